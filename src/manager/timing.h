@@ -2,8 +2,8 @@
 #pragma once
 
 /* The one table of time constants that tests can shrink: $QUPTIME_TIMING, read once by the daemon at start,
- * is a list like "heartbeat=200ms,settle=3s,confirm-delay=500ms"; docs/hacking.md names the words. Not for
- * production: the promises were tried with the defaults. */
+ * is a list like "heartbeat=200ms,settle=3s,confirm-delay=500ms"; docs/development/hacking.md names the
+ * words. Not for production: the promises were tried with the defaults. */
 
 #include "cluster/timing.h"
 #include "verdict/verdict.h"

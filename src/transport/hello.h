@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The messages that this room itself speaks: hello, refused, join.probe and join.prove. docs/wire.md has
- * their meaning; the manager never sees them. */
+/* The messages that this room itself speaks: hello, refused, join.probe and join.prove.
+ * docs/development/wire.md has their meaning; the manager never sees them. */
 
 #include "model/field.h"
 #include "wire/envelope.h"

@@ -3,10 +3,10 @@
 
 /* Joining, the part before trust. Probe: what is at this address? The operator compares the fingerprint and
  * confirms. Invite: a second connection to the same key, on which both sides prove that they know the
- * cluster secret (docs/wire.md, "The proof") before anything else is said; then the inviter makes its calls
- * on it, with methods of the manager's choice. Nothing here stores trust: that is the manager's, and it does
- * so after the proofs, on both sides. When the manager has added the new peer by transport_set_peers(), the
- * mesh dials it at once; the invitation's own connection serves joining alone. */
+ * cluster secret (docs/development/wire.md, "The proof") before anything else is said; then the inviter
+ * makes its calls on it, with methods of the manager's choice. Nothing here stores trust: that is the
+ * manager's, and it does so after the proofs, on both sides. When the manager has added the new peer by
+ * transport_set_peers(), the mesh dials it at once; the invitation's own connection serves joining alone. */
 
 #include "transport/transport.h"
 

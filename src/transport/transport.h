@@ -4,7 +4,7 @@
 /* The mesh: one TLS 1.3 connection per configured peer, kept up by redialling, over which messages and calls
  * go. Who speaks is decided by the pinned key of the connection alone. All of it runs on one sd-event loop;
  * nothing blocks. Functions called from outside (send, call, reply, set_peers) never call back before they
- * return. docs/wire.md describes the bytes. */
+ * return. docs/development/wire.md describes the bytes. */
 
 #include <systemd/sd-event.h>
 

@@ -33,7 +33,7 @@ def distribution(values):
 
 
 def table(title, head, rows):
-    """Prints a Markdown table, as docs/performance.md takes it."""
+    """Prints a Markdown table, as docs/development/performance.md takes it."""
     print(f"\n{title}\n")
     print("| " + " | ".join(head) + " |")
     print("|" + "---|" * len(head))

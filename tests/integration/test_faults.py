@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Faults that a monitor of this kind has had (docs/faults.md), each provoked end to end where no other suite does."""
+"""Faults that a monitor of this kind has had (docs/development/faults.md), each provoked end to end where no other suite does."""
 
 import contextlib
 import signal

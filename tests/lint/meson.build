@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# House rules that a program can check; docs/hacking.md tells them. Each lint must refuse its examples in bad/.
+# House rules that a program can check; docs/development/hacking.md tells them. Each lint must refuse its examples in bad/.
 lint_root = meson.project_source_root()
 
 foreach lint : [

@@ -5,7 +5,7 @@
     named_tests.py ROOT
 
 In docs/*.md `/room/noun/case` is a case of the unit tests and `test_file.py:test_function` one of the suites that
-run real daemons. docs/faults.md has a row for each of the 54 faults, in order.
+run real daemons. docs/development/faults.md has a row for each of the 54 faults, in order.
 """
 
 import os
@@ -60,9 +60,9 @@ def main():
                 named += 1
                 if name not in known:
                     complaints.append(f"{where}: there is no {name}")
-    rows = [int(n) for n in re.findall(r"(?m)^\| (\d+) \|", read(root, "docs", "faults.md"))]
+    rows = [int(n) for n in re.findall(r"(?m)^\| (\d+) \|", read(root, "docs", "development", "faults.md"))]
     if rows != list(range(1, FAULTS + 1)):
-        complaints.append(f"docs/faults.md: rows {rows} are not 1 to {FAULTS}")
+        complaints.append(f"docs/development/faults.md: rows {rows} are not 1 to {FAULTS}")
     return report(complaints, f"{named} names of tests in docs/")
 
 

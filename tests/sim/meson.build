@@ -47,7 +47,7 @@ test(
         suite: ['sim', 'plain'],
 )
 
-# What a page is worth (docs/truth.md): here some weeks; the year is run by hand, tools/sim --truth.
+# What a page is worth (docs/development/truth.md): here some weeks; the year is run by hand, tools/sim --truth.
 quptime_truth = executable(
         'quptime-truth',
         files('truth-cluster.c', 'truth-lead.c', 'truth-rules.c', 'truth-score.c', 'truth-world.c', 'truth.c'),

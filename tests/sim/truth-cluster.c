@@ -16,7 +16,7 @@
 
 #define CHECK_ID "check-0000"
 
-#define COMMIT_USEC (20 * USEC_PER_MSEC) /* docs/performance.md: p99 of a change */
+#define COMMIT_USEC (20 * USEC_PER_MSEC) /* docs/development/performance.md: p99 of a change */
 
 typedef enum EventKind {
         EVENT_PROBED,   /* on `node` a probe ended */

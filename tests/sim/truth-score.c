@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What each DOWN was worth, and what was never paged. The words are defined in docs/truth.md. */
+/* What each DOWN was worth, and what was never paged. The words are defined in docs/development/truth.md. */
 
 #include "truth.h"
 

@@ -2,7 +2,7 @@
 
 /* A year of uplinks, paths and targets. All that happens is laid out from the seed before anybody asks, and
  * the fate of a packet depends on the seed, on whose it is and on its instant alone. The figures are those
- * of docs/truth.md, which says where each comes from. */
+ * of docs/development/truth.md, which says where each comes from. */
 
 #include <math.h>
 

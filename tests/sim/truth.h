@@ -3,7 +3,7 @@
 
 /* How often a rule cries wolf, what it misses, and how long it takes: a simulated year in which several
  * rules watch the same targets through the same uplinks. What they are and where the figures come from
- * stands in docs/truth.md.
+ * stands in docs/development/truth.md.
  *
  *   truth-world.c    what a node sees when it probes a target at an instant: a function of the seed alone,
  *                    so that every rule asks the same world
