@@ -85,6 +85,14 @@ TESTS = {
         "no verb 'forget NAME'", "'remove NAME': the manager has no Delete"
     ),
     "a manual that does not render": in_tree("man.py", "man", "nosuchmacro", "no NAME", "SEE ALSO"),
+    "words that are not for users": in_tree(
+        "words.py", "words", 'verb.c:3: "for good"', 'bad.1:2: "given up"', 'bad.1:4: "leader": write "master"',
+        'README.md:2: "relay"', "docs/page.md:1", "bad.xml:1", "bad.catalog:1", "bad.policy:1", "bad.desktop:1",
+        ": 11 complaints"
+    ),
+    "an exception that is unused or has no reason": in_tree(
+        "words.py", "words", "exceptions.txt:2: unused exception", "exceptions.txt:3: expected"
+    ),
     "tabs, spaces at the end, long lines": in_tree(
         "format.py", "format", "ugly.c:3: a tab", "ugly.c:4: white space", "ugly.c:5: 1"
     ),
