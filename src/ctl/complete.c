@@ -10,7 +10,7 @@
 
 #include "base/names.h"
 #include "ctl/call.h"
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 #include "ctl/shell.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "ctl/complete.h"
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
 #include "ctl/text.h"

@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <stdio.h>
 
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 #include "ctl/table.h"
 #include "ctl/text.h"
 

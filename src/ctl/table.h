@@ -8,7 +8,7 @@
 #include <stdio.h>
 
 #include "base/cleanup.h"
-#include "ctl/lines.h"
+#include "ctl/styled-text.h"
 #include "ctl/text.h"
 
 typedef struct Table Table;

@@ -5,7 +5,7 @@
 #include "base/boolean.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
 #include "ctl/show.h"

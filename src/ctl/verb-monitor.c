@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "ctl/call.h"
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"

@@ -11,7 +11,7 @@
 #include "base/limits.h"
 #include "config/diagnostic.h"
 #include "ctl/call.h"
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"

@@ -3,7 +3,7 @@
 #include <stdio.h>
 
 #include "ctl/call.h"
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
 #include "ctl/table.h"

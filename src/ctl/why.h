@@ -5,7 +5,7 @@
  * for people, which the verb prints and the dashboard shows. */
 
 #include "alerts/explanation.h"
-#include "ctl/lines.h"
+#include "ctl/styled-text.h"
 
 typedef struct WhyStyle {
         usec_t now_realtime;

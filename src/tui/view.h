@@ -3,7 +3,7 @@
 
 /* A dialog that shows lines and scrolls; Escape, Enter or q closes it. */
 
-#include "ctl/lines.h"
+#include "ctl/styled-text.h"
 #include "tui/dialog.h"
 
 typedef struct ViewKind {

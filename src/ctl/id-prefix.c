@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "ctl/ids.h"
+#include "ctl/id-prefix.h"
 
 #include <assert.h>
 #include <limits.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "ctl/lines.h"
+#include "ctl/styled-text.h"
 
 #include <assert.h>
 
