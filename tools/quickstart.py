@@ -225,8 +225,8 @@ def story(cluster, processes, once):
     say("Two alerts and three checks, typed on any node")
     other = cluster.nodes[-1]
     for args in (
-            ("alert", "add", "smtp", "ops", "--host", "127.0.0.1", "--port", where["smtp"], "--from",
-             "quptime@example.com", "--to", "ops@example.com", "--starttls=false", "--default"),
+            ("alert", "add", "smtp", "ops", "--smtp-host", "127.0.0.1", "--smtp-port", where["smtp"], "--smtp-from",
+             "quptime@example.com", "--smtp-to", "ops@example.com", "--smtp-starttls=false", "--default"),
             ("alert", "add", "discord", "oncall", "--webhook", where["webhook"], "--default"),
             ("check", "add", "http", "homepage", where["http"], "--interval", "2s", "--timeout", "2s"),
             ("check", "add", "tcp", "db", where["tcp"], "--interval", "2s", "--timeout", "2s"),

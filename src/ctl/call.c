@@ -1,5 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "ctl/call.h"
+#include "ctl/json.h"
+#include "ctl/verbs.h"
+#include "model/methods.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -69,14 +72,31 @@ ExitStatus error_print(ClientError *error) {
 
 /* ---- calls ---- */
 
+static void print_results(const Context *context, const char *method, const Answer *answer) {
+        g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+        const char *results = method_find(method)->results;
+        Argument result;
+
+        while (argument_next(&results, &result))
+                g_ptr_array_add(names, g_strdup(result.name));
+        g_ptr_array_add(names, NULL);
+        json_print_object(&answer_type, answer, (const char *const *) names->pdata, context->json);
+}
+
 ExitStatus daemon_try(
                 Context *context, const char *method, const char *json, Answer **ret, ClientError *reterr) {
         ClientError error = {};
         ExitStatus status;
 
         status = daemon_connect(context);
-        if (status != STATUS_DONE || client_call(context->client, method, json, ret, &error) >= 0)
+        if (status != STATUS_DONE)
                 return status;
+
+        if (client_call(context->client, method, json, ret, &error) >= 0) {
+                if (context->json != JSON_OFF && g_strcmp0(method, context->verb->method) == 0)
+                        print_results(context, method, *ret);
+                return STATUS_DONE;
+        }
         if (!error.name || !reterr)
                 return error_print(&error);
         *reterr = error;

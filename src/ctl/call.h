@@ -13,7 +13,7 @@
 ClientOptions client_options(const Context *context);
 ExitStatus daemon_connect(Context *context);
 
-/* As client_call(). ret: may be NULL. */
+/* Like client_call(), but ret is required. With --json, prints the results of the verb's own method. */
 ExitStatus daemon_call(Context *context, const char *method, const char *json, Answer **ret);
 /* The same, but an error of the daemon's own (org.quptime1.Error.…) is not printed: it is in *reterr. */
 ExitStatus daemon_try(

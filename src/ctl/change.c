@@ -45,7 +45,6 @@ static ExitStatus call_with_fields(
 ExitStatus change_add(Context *context, const Arguments *arguments) {
         const Verb *verb = context->verb;
         GString *json = g_string_sized_new(FIELDS_BYTES);
-        g_autofree char *name = text_escape(arguments_word(arguments, 0)), *id = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
         size_t n_words = 0;
@@ -55,29 +54,23 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
                 if (verb->type->fields[i].flags & FIELD_WORD)
                         append_field(json, verb->type->fields[i].name, arguments_word(arguments, n_words++));
         status = call_with_fields(context, json, arguments, &answer);
-        if (status != STATUS_DONE || context->quiet)
-                return status;
-
-        id = text_escape(answer->id);
-        (void) printf("added %s %s (%s) id=%s — cluster version %" G_GUINT64_FORMAT "\n", verb->type->name,
-                        name, verb->kind, id, answer->version);
-        return STATUS_DONE;
+        if (status == STATUS_DONE)
+                inform(context, "added %s %s (%s) id=%s — cluster version %" G_GUINT64_FORMAT,
+                                verb->type->name, arguments_word(arguments, 0), verb->kind, answer->id,
+                                answer->version);
+        return status;
 }
 
 /* "removed alert ops — cluster version 7" */
 static void say_done(const Context *context, const Answer *answer, const char *id_or_name) {
         const Verb *verb = context->verb;
-        g_autofree char *name = text_escape(id_or_name);
 
-        if (context->quiet)
-                return;
-        (void) printf("%s %.*s %s — cluster version %" G_GUINT64_FORMAT "\n", verb->done,
-                        (int) strcspn(verb->name, " "), verb->name, name, answer->version);
+        inform(context, "%s %.*s %s — cluster version %" G_GUINT64_FORMAT, verb->done,
+                        (int) strcspn(verb->name, " "), verb->name, id_or_name, answer->version);
         if (answer->detached_from && answer->detached_from[0]) {
                 g_autofree char *joined = g_strjoinv(", ", answer->detached_from);
-                g_autofree char *names = text_escape(joined);
 
-                (void) printf("detached from: %s\n", names);
+                inform(context, "detached from: %s", joined);
         }
 }
 

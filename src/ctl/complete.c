@@ -45,7 +45,7 @@ static void completion_done(Completion *c) {
 
 static const Flag *find_in(const Flag *flags, const char *name, char letter) {
         for (; flags && flags->name; flags++)
-                if (name ? strcmp(flags->name, name) == 0 : letter && flags->letter == letter)
+                if (name ? flag_has_name(flags, name) : letter && flags->letter == letter)
                         return flags;
         return NULL;
 }
@@ -110,6 +110,9 @@ static void read_letters(Completion *c, const char *letters) {
 
 static void read_word(Completion *c, const char *word) {
         size_t n;
+
+        if (c->value_of && c->value_of->bits & FLAG_OPTIONAL && !flag_allows(c->value_of, word))
+                c->value_of = NULL;
 
         if (c->value_of) {
                 take_flag(c, c->value_of, word);
@@ -231,16 +234,18 @@ static bool is_file(const char *value) {
 
 static void offer_value(Completion *c, const Flag *flag, size_t n_kept) {
         g_autofree char *choices = flag_choices(flag);
+        const char *comma = strrchr(c->word + n_kept, ',');
+
+        if (comma && flag->type == FLAG_LIST)
+                n_kept = (size_t) (comma + 1 - c->word);
 
         if (flag->type == FLAG_BOOL)
                 offer_choices(c, n_kept, "true false", " ");
         else if (choices)
                 offer_choices(c, n_kept, choices, " ");
-        else if (flag->bits & FLAG_ALERTS) {
-                const char *comma = strrchr(c->word + n_kept, ',');
-
-                offer_objects(c, "ListAlerts", comma ? (size_t) (comma + 1 - c->word) : n_kept, true);
-        } else if (flag->file_of || is_file(flag->value))
+        else if (flag->bits & FLAG_ALERTS)
+                offer_objects(c, "ListAlerts", n_kept, /* in_list= */ true);
+        else if (flag->file_of || is_file(flag->value))
                 offer_files(c, n_kept);
 }
 
@@ -315,9 +320,13 @@ static void offer_argument(Completion *c) {
 static void completion_print(Completion *c) {
         const char *equals = strchr(c->word, '=');
 
-        if (c->value_of)
+        if (c->value_of) {
                 offer_value(c, c->value_of, 0);
-        else if (!c->ended && g_str_has_prefix(c->word, "--") && equals) {
+                if (!(c->value_of->bits & FLAG_OPTIONAL))
+                        return;
+        }
+
+        if (!c->ended && g_str_has_prefix(c->word, "--") && equals) {
                 g_autofree char *name = g_strndup(c->word + 2, (size_t) (equals - c->word - 2));
                 const Flag *flag = find_flag(c, name, 0);
 

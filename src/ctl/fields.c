@@ -7,8 +7,8 @@
 
 #include "base/limits.h"
 
-static char *option_of(const Field *field) {
-        return field->option ? g_strdup(field->option) : g_strdelimit(g_strdup(field->name), "_", '-');
+static char *dashed_name(const Field *field) {
+        return g_strdelimit(g_strdup(field->name), "_", '-');
 }
 
 static FlagType type_of(const Field *field) {
@@ -27,6 +27,7 @@ static FlagType type_of(const Field *field) {
 static void add_file(GArray *flags, const Flag *of) {
         const Flag flag = {
                 .name = g_strconcat(of->name, "-file", NULL),
+                .alias = of->alias ? g_strconcat(of->alias, "-file", NULL) : NULL,
                 .type = FLAG_TEXT,
                 .value = "FILE",
                 .max = PATH_MAX,
@@ -40,6 +41,7 @@ static void add_file(GArray *flags, const Flag *of) {
 static void add_credential(GArray *flags, const Flag *of) {
         const Flag flag = {
                 .name = g_strconcat(of->name, "-credential", NULL),
+                .alias = of->alias ? g_strconcat(of->alias, "-credential", NULL) : NULL,
                 .type = FLAG_TEXT,
                 .value = "NAME",
                 .field = of->field,
@@ -53,7 +55,8 @@ static void add_credential(GArray *flags, const Flag *of) {
 static void add_field(GArray *flags, const Field *field, bool is_new) {
         const bool is_secret = field->flags & FIELD_SECRET;
         const Flag flag = {
-                .name = option_of(field),
+                .name = field->option ?: dashed_name(field),
+                .alias = field->option ? dashed_name(field) : field->alias,
                 .type = type_of(field),
                 .bits = (is_new && field->flags & FIELD_NEEDED ? FLAG_REQUIRED : 0) |
                         (is_secret ? FLAG_SECRET : 0) | (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
@@ -61,7 +64,7 @@ static void add_field(GArray *flags, const Field *field, bool is_new) {
                 .standard = is_new ? field->standard : NULL,
                 .field = field->name,
                 /* who names a user has a password, too */
-                .asked_with = is_new && strcmp(field->name, "smtp_password") == 0 ? "user" : NULL,
+                .asked_with = is_new && strcmp(field->name, "smtp_password") == 0 ? "smtp-user" : NULL,
                 .max = field->type == FIELD_STRING ? field->max : 0,
                 .help = field->help,
         };

@@ -10,24 +10,6 @@
 #include "model/info.h"
 #include "wire/codec.h"
 
-static const char *const json_mode_names[_JSON_MODE_MAX] = {
-        [JSON_OFF] = "off",
-        [JSON_SHORT] = "short",
-        [JSON_PRETTY] = "pretty",
-};
-
-int json_mode_from_text(const char *text, JsonMode *ret) {
-        assert(text);
-        assert(ret);
-
-        for (JsonMode mode = 0; mode < _JSON_MODE_MAX; mode++)
-                if (g_str_equal(text, json_mode_names[mode])) {
-                        *ret = mode;
-                        return 0;
-                }
-        return -EINVAL;
-}
-
 /* ---- objects ---- */
 
 static void append_value(GString *json, const Field *field, const void *object) {
@@ -140,16 +122,6 @@ void json_write(JsonOutput *output, const char *piece) {
                 (void) fputs(escaped, stdout);
 }
 
-void json_write_part(JsonOutput *output, GString *list, bool is_first) {
-        assert(list->len >= 2);
-
-        g_string_truncate(list, list->len - 1);
-        if (!is_first)
-                list->str[0] = ',';
-        if (is_first || list->len > 1) /* a later part may be empty */
-                json_write(output, list->str);
-}
-
 void json_end(JsonOutput *output) {
         assert(output->depth == 0);
 
@@ -161,4 +133,18 @@ void json_print(const char *json, JsonMode mode) {
 
         json_write(&output, json);
         json_end(&output);
+}
+
+void json_print_list(const ObjectType *type, const GPtrArray *list, JsonMode mode) {
+        g_autoptr(GString) json = g_string_new(NULL);
+
+        json_append_list(json, type, list, /* names= */ NULL);
+        json_print(json->str, mode);
+}
+
+void json_print_object(const ObjectType *type, const void *object, const char *const *names, JsonMode mode) {
+        g_autoptr(GString) json = g_string_new(NULL);
+
+        json_append_object(json, type, object, names);
+        json_print(json->str, mode);
 }

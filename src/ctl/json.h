@@ -8,9 +8,6 @@
 #include "ctl/context.h"
 #include "model/field.h"
 
-/* "short", "pretty", "off"; -EINVAL otherwise */
-int json_mode_from_text(const char *text, JsonMode *ret);
-
 /* Appends an object with its named fields as members (names: NULL-terminated; NULL: all), or a list of them
  * (NULL: it is empty). */
 void json_append_object(GString *json, const ObjectType *type, const void *object, const char *const *names);
@@ -25,8 +22,9 @@ typedef struct JsonOutput {
         bool opened; /* the last bracket, and nothing is in it yet */
 } JsonOutput;
 void json_write(JsonOutput *output, const char *piece);
-/* A list of which this is a part, without its end: `]` is written after the last part. */
-void json_write_part(JsonOutput *output, GString *list, bool is_first);
+
 void json_end(JsonOutput *output);
 
 void json_print(const char *json, JsonMode mode); /* a whole one */
+void json_print_list(const ObjectType *type, const GPtrArray *list, JsonMode mode);
+void json_print_object(const ObjectType *type, const void *object, const char *const *names, JsonMode mode);

@@ -3,6 +3,7 @@ room_sources = files(
         'ask.c',
         'call.c',
         'change.c',
+        'check-list.c',
         'complete.c',
         'document.c',
         'editor.c',

@@ -58,7 +58,7 @@ static Option *option_at(const Arguments *arguments, size_t i) {
 
 static Option *option_find(const Arguments *arguments, const char *name) {
         for (size_t i = 0; i < arguments->options->len; i++)
-                if (strcmp(option_at(arguments, i)->flag->name, name) == 0)
+                if (flag_has_name(option_at(arguments, i)->flag, name))
                         return option_at(arguments, i);
         return NULL;
 }
@@ -98,6 +98,33 @@ char *flag_choices(const Flag *flag) {
         for (int i = 1; (size_t) i < flag->names->n; i++)
                 g_string_append_printf(s, " %s", strtab_to_string(flag->names, i));
         return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
+}
+
+bool flag_has_name(const Flag *flag, const char *name) {
+        return strcmp(flag->name, name) == 0 || g_strcmp0(flag->alias, name) == 0;
+}
+
+bool flag_allows(const Flag *flag, const char *value) {
+        g_autofree char *choices = flag_choices(flag);
+        g_auto(GStrv) list = choices ? g_strsplit(choices, " ", -1) : NULL;
+
+        return !list || g_strv_contains((const char *const *) list, value);
+}
+
+static int check_choice(const Flag *flag, const char *value, char **reterr_text) {
+        g_autofree char *choices = flag_choices(flag);
+        g_autoptr(GString) others = NULL;
+        const char *last;
+
+        if (flag_allows(flag, value))
+                return 0;
+
+        last = strrchr(choices, ' ');
+        others = g_string_new_len(choices, last - choices);
+        g_string_replace(others, " ", ", ", /* limit= */ 0);
+        *reterr_text = g_strdup_printf(
+                        "--%s must be %s or%s, not \"%s\".", flag->name, others->str, last, value);
+        return -EINVAL;
 }
 
 /* The nearest-name search of the fields' tables serves words as well: each word stands as a field. */
@@ -154,6 +181,8 @@ static int option_set(Option *option, const char *text, char **reterr_text) {
                         *reterr_text = g_strdup_printf("--%s is longer than %zu bytes", flag->name, max);
                         return -EINVAL;
                 }
+                if (check_choice(flag, text, reterr_text) < 0)
+                        return -EINVAL;
                 break;
         case FLAG_BOOL:
                 if (bool_from_text(text, &truth) < 0) {
@@ -170,6 +199,10 @@ static int option_set(Option *option, const char *text, char **reterr_text) {
                 break;
         case FLAG_LIST:
                 list_extend(option, text);
+                /* an empty list is checked as "": an unset shell variable must not disable --check */
+                for (unsigned i = 0; i == 0 || i + 1 < option->list->len; i++)
+                        if (check_choice(flag, option->list->pdata[i] ?: "", reterr_text) < 0)
+                                return -EINVAL;
                 break;
         }
 
@@ -226,6 +259,12 @@ static int take_value(
                 return option_set(option, attached, reterr_text);
         if (option->flag->type == FLAG_BOOL)
                 return option_set(option, "true", reterr_text);
+        if (option->flag->bits & FLAG_OPTIONAL && !flag_allows(option->flag, argv[*i + 1] ?: "")) {
+                option->given = true;
+                g_free(option->text);
+                option->text = g_strdup("");
+                return 0;
+        }
         if (argv[*i + 1])
                 return option_set(option, argv[++*i], reterr_text);
         if (option->flag->bits & FLAG_SECRET) {

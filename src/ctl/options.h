@@ -24,13 +24,15 @@ typedef enum FlagType {
 
 typedef enum FlagBits {
         FLAG_REQUIRED = 1 << 0,
-        FLAG_SECRET = 1 << 1, /* blanked in the argument vector; asked for hidden where it is missing */
-        FLAG_ALERTS = 1 << 2  /* a list of alerts, each by id or name */
+        FLAG_SECRET = 1 << 1,  /* blanked in the argument vector; asked for hidden where it is missing */
+        FLAG_ALERTS = 1 << 2,  /* a list of alerts, each by ID or name */
+        FLAG_OPTIONAL = 1 << 3 /* the value may be omitted; the text is then "" */
 } FlagBits;
 
 typedef struct Flag {
-        const char *name; /* without "--" */
-        char letter;      /* 0: none */
+        const char *name;  /* without "--" */
+        const char *alias; /* also accepted, but not shown in help; NULL: none */
+        char letter;       /* 0: none */
         FlagType type;
         unsigned bits;
         const char *value;    /* what stands for the value in help; NULL for a bool */
@@ -47,7 +49,9 @@ typedef struct Flag {
         const char *help;
 } Flag;
 
-char *flag_choices(const Flag *flag); /* separated by blanks, or NULL; caller frees */
+bool flag_has_name(const Flag *flag, const char *name); /* or that alias */
+bool flag_allows(const Flag *flag, const char *value);  /* true also if the flag has no choices */
+char *flag_choices(const Flag *flag);                   /* separated by blanks, or NULL; caller frees */
 /* the known word nearest to a mistyped one, or NULL; borrowed from words (NULL-terminated) */
 const char *nearest_word(const char *const *words, const char *word);
 

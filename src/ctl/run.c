@@ -24,11 +24,19 @@ void context_done(Context *context) {
         g_free(context->machine);
 }
 
-static ExitStatus take_output_options(Context *context, const Arguments *arguments) {
+static JsonMode json_mode(const char *text) {
+        if (!*text)
+                return output_is_terminal() ? JSON_PRETTY : JSON_SHORT;
+        return g_str_equal(text, "pretty")  ? JSON_PRETTY
+               : g_str_equal(text, "short") ? JSON_SHORT
+                                            : JSON_OFF;
+}
+
+static void take_output_options(Context *context, const Arguments *arguments) {
         const char *json = arguments_text(arguments, "json");
 
-        if (json && json_mode_from_text(json, &context->json) < 0)
-                return fail(STATUS_USAGE, "--json is short, pretty or off, not \"%s\"", json);
+        if (json)
+                context->json = json_mode(json);
         if (arguments_given(arguments, "quiet"))
                 context->quiet = arguments_bool(arguments, "quiet");
         if (arguments_given(arguments, "no-legend"))
@@ -39,7 +47,6 @@ static ExitStatus take_output_options(Context *context, const Arguments *argumen
                 context->no_pager = arguments_bool(arguments, "no-pager");
         if (arguments_given(arguments, "no-ask-password"))
                 context->no_ask_password = arguments_bool(arguments, "no-ask-password");
-        return STATUS_DONE;
 }
 
 static ExitStatus take_connection_options(Context *context, const Arguments *arguments) {
@@ -79,38 +86,9 @@ static ExitStatus take_place(Context *context, const Arguments *arguments) {
         return STATUS_DONE;
 }
 
-static ExitStatus wrong_verb(char *const *words) {
-        const char *nearest = verb_nearest(words);
-        g_autoptr(GString) typed = g_string_new(words[0]);
-
-        /* up to the first word that is wrong */
-        for (size_t i = 1; words[i] && words[i][0] != '-' && verbs_have_prefix(typed->str); i++)
-                g_string_append_printf(typed, " %s", words[i]);
-        if (nearest)
-                return fail(STATUS_USAGE, "unknown verb \"%s\": did you mean \"%s\"?", typed->str, nearest);
-        return fail(STATUS_USAGE, "unknown verb \"%s\": \"quctl help\" lists all verbs", typed->str);
-}
-
 static ExitStatus print_version(void) {
         (void) printf("quctl version %s\n", QUPTIME_VERSION);
         return STATUS_DONE;
-}
-
-/* "quctl node", "quctl alert add -h": a family's name alone shows its verbs, no name those of all */
-static bool is_family(char *const *words, char **ret_prefix) {
-        g_autoptr(GString) prefix = g_string_new(NULL);
-        size_t i;
-
-        if (words[0] && !*words[0])
-                return false;
-        for (i = 0; words[i] && words[i][0] != '-'; i++)
-                g_string_append_printf(prefix, "%s%s", i > 0 ? " " : "", words[i]);
-        for (; words[i]; i++)
-                if (!g_str_equal(words[i], "-h") && !g_str_equal(words[i], "--help"))
-                        return false;
-
-        *ret_prefix = g_strdup(prefix->str);
-        return true;
 }
 
 static ExitStatus check_words(const Verb *verb, const Arguments *arguments) {
@@ -174,16 +152,15 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
                 return fail(STATUS_USAGE, "%s", error);
 
         if (arguments_bool(arguments, "help")) {
-                (void) take_output_options(context, arguments);
+                take_output_options(context, arguments);
                 pager_open(context);
                 verb_print_help(verb);
                 return STATUS_DONE;
         }
         if (arguments_bool(arguments, "version"))
                 return print_version();
-        status = take_output_options(context, arguments);
-        if (status == STATUS_DONE)
-                status = take_place(context, arguments);
+        take_output_options(context, arguments);
+        status = take_place(context, arguments);
         if (status == STATUS_DONE)
                 status = check_words(verb, arguments);
         if (status == STATUS_DONE)
@@ -195,54 +172,51 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
         return status;
 }
 
-/* "quctl -h check add http", "quctl check" */
-static ExitStatus help_for(Context *context, char *const *words) {
-        g_autofree char *prefix = NULL;
-        const Verb *verb;
-        size_t n;
+/* Reads the name of a verb, and the options before and within the name, into words (NULL-terminated). If the
+ * name is unknown, the arguments that follow are added for the suggestion. Advances *argv. */
+static ExitStatus parse_verb(Arguments *arguments, char *const **argv, char **words) {
+        size_t n = 0, used;
 
-        verb = verb_find(words, &n);
-        if (!verb && (!is_family(words, &prefix) || !verbs_have_prefix(prefix)))
-                return wrong_verb(words);
+        while (!verb_find(words, &used)) {
+                g_autofree char *error = NULL, *prefix = g_strjoinv(" ", words);
 
-        pager_open(context);
-        if (verb)
-                verb_print_help(verb);
-        else
-                verbs_print_help(prefix);
+                if (verbs_have_prefix(prefix)) {
+                        if (arguments_parse(arguments, *argv, /* stop_at_word= */ true, &used, &error) < 0)
+                                return fail(STATUS_USAGE, "%s", error);
+                        *argv += used;
+                }
+                if (!**argv)
+                        break;
+                words[n++] = *(*argv)++;
+        }
         return STATUS_DONE;
-}
-
-static ExitStatus run_words(Context *context, char *const *words) {
-        const Verb *verb;
-        size_t n;
-
-        verb = verb_find(words, &n);
-        return verb ? run_verb(context, verb, words + n) : help_for(context, words);
 }
 
 static ExitStatus run(Context *context, char *const *argv) {
         _cleanup_(arguments_freep) Arguments *arguments = arguments_new();
-        g_autofree char *error = NULL;
+        g_autofree char **words = g_new0(char *, g_strv_length((char **) argv) + 1);
+        const Verb *verb;
         ExitStatus status;
-        size_t used;
+        size_t n;
 
         arguments_accept(arguments, connection_flags);
         arguments_accept(arguments, output_flags);
-        if (arguments_parse(arguments, argv, /* stop_at_word= */ true, &used, &error) < 0)
-                return fail(STATUS_USAGE, "%s", error);
+        status = parse_verb(arguments, &argv, words);
+        if (status != STATUS_DONE)
+                return status;
         if (arguments_bool(arguments, "version"))
                 return print_version();
 
-        status = take_output_options(context, arguments);
-        if (status == STATUS_DONE)
-                status = take_connection_options(context, arguments);
+        take_output_options(context, arguments);
+        status = take_connection_options(context, arguments);
         if (status == STATUS_DONE)
                 status = take_place(context, arguments);
         if (status != STATUS_DONE)
                 return status;
-        return arguments_bool(arguments, "help") ? help_for(context, argv + used)
-                                                 : run_words(context, argv + used);
+        verb = verb_find(words, &n);
+        if (!verb || arguments_bool(arguments, "help"))
+                return verbs_help(context, words);
+        return run_verb(context, verb, argv);
 }
 
 ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context)) {
@@ -257,7 +231,8 @@ ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context
 
         status = run(&context, argv);
         /* a full disk or a closed pipe shall not pass for success */
-        if (!pager_close(&context) && (fflush(stdout) != 0 || ferror(stdout)) && status == STATUS_DONE)
+        if (!pager_close(&context) && (fflush(stdout) != 0 || ferror(stdout)) &&
+                        (status == STATUS_DONE || status == STATUS_UNHEALTHY))
                 status = fail(STATUS_FAILED, "cannot write to standard output");
         return status;
 }

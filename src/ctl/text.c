@@ -262,3 +262,21 @@ void warn(const char *format, ...) {
         complain("warning", format, ap);
         va_end(ap);
 }
+
+bool wants_text(const Context *context) {
+        return !context->quiet && context->json == JSON_OFF;
+}
+
+void inform(const Context *context, const char *format, ...) {
+        g_autofree char *text = NULL, *escaped = NULL;
+        va_list ap;
+
+        if (!wants_text(context))
+                return;
+
+        va_start(ap, format);
+        text = g_strdup_vprintf(format, ap);
+        va_end(ap);
+        escaped = text_escape(text);
+        (void) puts(escaped);
+}

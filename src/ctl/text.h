@@ -46,3 +46,8 @@ const char *color_end(Color color, bool wanted);
 /* Prints one line on standard error, escaped as a whole. fail() prefixes "error: " and gives back status. */
 ExitStatus fail(ExitStatus status, const char *format, ...) G_GNUC_PRINTF(2, 3);
 void warn(const char *format, ...) G_GNUC_PRINTF(1, 2);
+
+/* False with --quiet or --json. */
+bool wants_text(const Context *context);
+/* Prints one escaped line on standard output, if wants_text(). */
+void inform(const Context *context, const char *format, ...) G_GNUC_PRINTF(2, 3);

@@ -60,7 +60,6 @@ static void print_text(const Context *context, const GPtrArray *alerts) {
 }
 
 static ExitStatus run_list(Context *context, const Arguments *arguments) {
-        g_autoptr(GString) json = NULL;
         g_autoptr(GPtrArray) alerts = NULL;
         ExitStatus status;
 
@@ -76,9 +75,7 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
                 show_failing_alerts(alerts, "\n"); /* no row of the table */
                 return STATUS_DONE;
         }
-        json = g_string_new(NULL);
-        json_append_list(json, &alert_info_type, alerts, /* names= */ NULL);
-        json_print(json->str, context->json);
+        json_print_list(&alert_info_type, alerts, context->json);
         return STATUS_DONE;
 }
 
@@ -125,7 +122,7 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
         escaped = text_escape_lines(text);
         if (!delivered)
                 return fail(STATUS_FAILED, "%s", text);
-        if (!context->quiet)
+        if (wants_text(context))
                 (void) printf("test message for %s sent%s%s\n", name, *escaped ? ": " : "", escaped);
         return STATUS_DONE;
 }
@@ -135,12 +132,12 @@ const Verb verb_alert_test = {
         .args = "ID|NAME",
         .help = "send a made-up DOWN through the master",
         .listed_by = "ListAlerts",
+        .method = "TestAlert",
         .run = run_test,
 };
 
 static ExitStatus run_default(Context *context, const Arguments *arguments) {
         const char *id_or_name = arguments_word(arguments, 0), *word = arguments_word(arguments, 1);
-        g_autofree char *escaped = text_escape(id_or_name);
         g_autoptr(GString) json = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
@@ -154,8 +151,8 @@ static ExitStatus run_default(Context *context, const Arguments *arguments) {
         codec_append_text(json, id_or_name);
         g_string_append_printf(json, ",\"fields\":{\"default\":%s}}", on ? "true" : "false");
         status = daemon_call(context, "EditAlert", json->str, &answer);
-        if (status == STATUS_DONE && !context->quiet)
-                (void) printf("alert %s default=%s — cluster version %" G_GUINT64_FORMAT "\n", escaped,
+        if (status == STATUS_DONE)
+                inform(context, "alert %s default=%s — cluster version %" G_GUINT64_FORMAT, id_or_name,
                                 on ? "on" : "off", answer->version);
         return status;
 }
@@ -165,5 +162,6 @@ const Verb verb_alert_default = {
         .args = "ID|NAME on|off",
         .help = "attach an alert to every check, or no longer",
         .listed_by = "ListAlerts",
+        .method = "EditAlert",
         .run = run_default,
 };

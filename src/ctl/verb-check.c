@@ -3,6 +3,7 @@
 
 #include "ctl/call.h"
 #include "ctl/change.h"
+#include "ctl/check-list.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
 #include "ctl/show.h"
@@ -16,46 +17,25 @@ const Verb verb_check_add = {
         .run = change_add,
 };
 
-typedef struct Listing {
-        Context *context;
-        bool begun;
-        JsonOutput output;
-} Listing;
-
-/* The first one begins the document, so that a refusal stands alone. */
-static void add_page(GPtrArray *checks, void *userdata) {
-        g_autoptr(GString) json = g_string_new(NULL);
-        Listing *listing = userdata;
-
-        if (!listing->begun)
-                pager_open(listing->context);
-        json_append_list(json, &check_info_type, checks, /* names= */ NULL);
-        json_write_part(&listing->output, json, !listing->begun);
-        listing->begun = true;
-        g_ptr_array_unref(checks);
-}
-
-static ExitStatus list_json(Context *context) {
-        Listing listing = { .context = context, .output.mode = context->json };
-        ExitStatus status;
-
-        status = daemon_list_checks(context, add_page, &listing);
-        if (status == STATUS_DONE) {
-                json_write(&listing.output, "]");
-                json_end(&listing.output);
-        }
-        return status;
-}
-
 static ExitStatus run_list(Context *context, const Arguments *arguments) {
+        _cleanup_(check_list_done) CheckList list = {};
         g_autoptr(GPtrArray) checks = NULL;
         ExitStatus status;
 
-        (void) arguments;
+        status = check_list_init(&list, context, arguments);
+        if (status != STATUS_DONE)
+                return status;
 
-        if (context->json != JSON_OFF)
-                return list_json(context);
-        status = daemon_list(context, "ListChecks", &checks);
+        if (context->json != JSON_OFF) {
+                JsonOutput output = { .mode = context->json };
+
+                status = check_list_write_json(&list, context, &output, /* keys= */ NULL);
+                if (status == STATUS_DONE)
+                        json_end(&output);
+                return status;
+        }
+
+        status = check_list_read(&list, context, &checks);
         if (status != STATUS_DONE)
                 return status;
 
@@ -64,8 +44,12 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         return STATUS_DONE;
 }
 
+static const Flag list_flags[] = { CHECK_STATE_FLAG, {} };
+
 const Verb verb_check_list = {
         .name = "check list",
+        .args = "[ID|NAME]",
+        .flags = list_flags,
         .help = "show all checks with their states",
         .run = run_list,
 };
@@ -92,16 +76,12 @@ static const Flag test_flags[] = {
 };
 
 static ExitStatus run_test(Context *context, const Arguments *arguments) {
-        static const char *const states[] = { "down", "recovered", "up", NULL };
         const char *id_or_name = arguments_word(arguments, 0), *state = arguments_text(arguments, "state");
         g_autofree char *json = client_arguments("id_or_name", id_or_name, "state", state ?: "down", NULL);
         g_autofree char *name = text_escape(id_or_name), *text = NULL, *escaped = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
         bool delivered;
-
-        if (state && !g_strv_contains(states, state))
-                return fail(STATUS_USAGE, "--state is down, recovered or up, not \"%s\"", state);
 
         status = daemon_call(context, "TestCheck", json, &answer);
         if (status != STATUS_DONE)
@@ -110,7 +90,7 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
         escaped = text_escape_lines(text);
         if (!delivered)
                 return fail(STATUS_FAILED, "%s", text);
-        if (!context->quiet)
+        if (wants_text(context))
                 (void) printf("test of %s: %s\n", name, escaped);
         return STATUS_DONE;
 }
@@ -121,6 +101,7 @@ const Verb verb_check_test = {
         .help = "send an invented transition of a check through its alerts",
         .flags = test_flags,
         .listed_by = "ListChecks",
+        .method = "TestCheck",
         .run = run_test,
 };
 

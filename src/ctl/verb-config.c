@@ -189,6 +189,7 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(document_freep) Document *document = NULL;
         _cleanup_(secret_freep) char *text = NULL;
+        unsigned n_checks, n_alerts;
         ExitStatus status;
         int r;
 
@@ -207,13 +208,12 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
 
                 return fail(STATUS_FAILED, "%s", problem);
         }
-        if (!context->quiet) {
-                g_autofree char *escaped = text_escape(label);
-                unsigned n_checks = length(document->checks), n_alerts = length(document->alerts);
-
-                (void) printf("%s: no mistake found: %u check%s, %u alert%s\n", escaped, n_checks,
-                                plural(n_checks), n_alerts, plural(n_alerts));
-        }
+        n_checks = length(document->checks);
+        n_alerts = length(document->alerts);
+        inform(context, "%s: no mistake found: %u check%s, %u alert%s", label, n_checks, plural(n_checks),
+                        n_alerts, plural(n_alerts));
+        if (context->json != JSON_OFF)
+                json_print("{}", context->json);
         return STATUS_DONE;
 }
 
@@ -222,8 +222,7 @@ const Verb verb_config_check = {
         .args = "FILE",
         .help = "look for mistakes in a cluster document, without a daemon",
         .more = "\"-\" is standard input. What it would change in this cluster, and whether the cluster "
-                "would "
-                "take it,\n\"quctl config diff\" says.\n",
+                "would take it,\n\"quctl config diff\" says.\n",
         .flags = check_flags,
         .run = run_check,
 };
@@ -237,7 +236,6 @@ static ExitStatus run_diff(Context *context, const Arguments *arguments) {
         g_autoptr(GPtrArray) differences = NULL, warnings = NULL;
         _cleanup_(client_error_done) ClientError error = { 0 };
         _cleanup_(secret_freep) char *text = NULL;
-        g_autoptr(GString) json = NULL;
         Draft draft = { .label = label_of(path), .adopt = arguments_bool(arguments, "adopt") };
         ExitStatus status;
 
@@ -250,11 +248,9 @@ static ExitStatus run_diff(Context *context, const Arguments *arguments) {
                 return draft_fail(status, &draft, &error);
 
         warnings_show(warnings, draft.label);
-        if (context->json != JSON_OFF) {
-                json = g_string_new(NULL);
-                json_append_list(json, &document_change_type, differences, /* names= */ NULL);
-                json_print(json->str, context->json);
-        } else if (!context->quiet) {
+        if (context->json != JSON_OFF)
+                json_print_list(&document_change_type, differences, context->json);
+        else if (!context->quiet) {
                 pager_open(context);
                 differences_show(context, differences);
         }
@@ -266,8 +262,7 @@ const Verb verb_config_diff = {
         .args = "FILE",
         .help = "show what a document would change in this cluster",
         .more = "\"-\" is standard input. Secrets are compared and not shown. The exit status is 0 where "
-                "nothing "
-                "differs, and\n5 where something does.\n",
+                "nothing differs, and\n5 where something does.\n",
         .flags = diff_flags,
         .run = run_diff,
 };
@@ -295,8 +290,7 @@ static ExitStatus confirm(
         if (!yes && peer)
                 return fail(STATUS_FAILED,
                                 "%s leaves out peer %s: --yes removes it from the cluster for good, or put "
-                                "it "
-                                "back; nothing was changed",
+                                "it back; nothing was changed",
                                 draft->label, peer);
         if (!context->quiet)
                 warn("removing %s that %s leaves out", removed, draft->label);
@@ -321,12 +315,13 @@ static ExitStatus run_apply(Context *context, const Arguments *arguments) {
                 return draft_fail(status, &draft, &error);
         warnings_show(warnings, draft.label);
         if (differences->len == 0) {
-                if (!context->quiet)
-                        (void) printf("no changes\n");
+                inform(context, "no changes");
+                if (context->json != JSON_OFF)
+                        json_print("{}", context->json);
                 return STATUS_DONE;
         }
 
-        if (!context->quiet)
+        if (wants_text(context))
                 differences_show(context, differences);
         status = confirm(context, differences, &draft, arguments_bool(arguments, "yes"));
         if (status != STATUS_DONE)
@@ -335,8 +330,7 @@ static ExitStatus run_apply(Context *context, const Arguments *arguments) {
         status = draft_apply(context, &draft, &version, &error);
         if (status != STATUS_DONE)
                 return draft_fail(status, &draft, &error);
-        if (!context->quiet)
-                (void) printf("cluster version now %" G_GUINT64_FORMAT "\n", version);
+        inform(context, "cluster version now %" G_GUINT64_FORMAT, version);
         return STATUS_DONE;
 }
 
@@ -345,10 +339,10 @@ const Verb verb_config_apply = {
         .args = "FILE",
         .help = "make the cluster document what a file says",
         .more = "\"-\" is standard input. The file is compared with the document of the version: that "
-                "stands in "
-                "it, and what\ndiffers is merged with what was changed since; \"quctl config diff\" shows "
-                "it "
-                "beforehand. Where something\nwould be removed you are asked, if there is a terminal.\n",
+                "stands in it, and what\ndiffers is merged with what was changed since; \"quctl config "
+                "diff\" shows it beforehand. Where something\nwould be removed you are asked, if there is a "
+                "terminal.\n",
         .flags = apply_flags,
+        .method = "ApplyDocument",
         .run = run_apply,
 };

@@ -260,13 +260,10 @@ static void show(const Doctor *doctor) {
 }
 
 static void print(Doctor *doctor) {
-        g_autoptr(GString) json = NULL;
 
-        if (doctor->context->json != JSON_OFF) {
-                json = g_string_new(NULL);
-                json_append_list(json, &finding_type, doctor->findings, /* names= */ NULL);
-                json_print(json->str, doctor->context->json);
-        } else if (!doctor->context->quiet)
+        if (doctor->context->json != JSON_OFF)
+                json_print_list(&finding_type, doctor->findings, doctor->context->json);
+        else if (!doctor->context->quiet)
                 show(doctor);
 }
 

@@ -67,7 +67,7 @@ bool verbs_have_prefix(const char *prefix) {
         return false;
 }
 
-void verbs_print_help(const char *prefix) {
+static void verbs_print_help(const char *prefix) {
         (void) printf("quctl [OPTION…] %s%sVERB …\n\nThe client of quptimed, the quorum-based uptime "
                       "monitor.\n\nVerbs:\n",
                         prefix, *prefix ? " " : "");
@@ -86,29 +86,41 @@ void verbs_print_help(const char *prefix) {
         (void) printf("\nquctl VERB -h shows a verb's own options; see also quctl(1).\n");
 }
 
-static ExitStatus run_help(Context *context, const Arguments *arguments) {
-        g_autoptr(GPtrArray) words = g_ptr_array_new();
-        g_autofree char *prefix = NULL;
+static ExitStatus wrong_verb(char *const *words) {
+        const char *nearest = verb_nearest(words);
+        g_autoptr(GString) typed = g_string_new(words[0]);
+
+        /* up to the first word that is wrong */
+        for (size_t i = 1; words[i] && words[i][0] != '-' && verbs_have_prefix(typed->str); i++)
+                g_string_append_printf(typed, " %s", words[i]);
+        if (nearest)
+                return fail(STATUS_USAGE, "unknown verb \"%s\": did you mean \"%s\"?", typed->str, nearest);
+        return fail(STATUS_USAGE, "unknown verb \"%s\": \"quctl help\" lists all verbs", typed->str);
+}
+
+ExitStatus verbs_help(Context *context, char *const *words) {
+        g_autofree char *prefix = g_strjoinv(" ", (char **) words);
         const Verb *verb;
         size_t n;
 
-        for (size_t i = 0; i < arguments_n_words(arguments); i++)
-                g_ptr_array_add(words, (void *) arguments_word(arguments, i));
-        g_ptr_array_add(words, NULL);
-
-        verb = verb_find((char *const *) words->pdata, &n);
-        if (verb) {
-                pager_open(context);
-                verb_print_help(verb);
-                return STATUS_DONE;
-        }
-        prefix = g_strjoinv(" ", (char **) words->pdata);
-        if (!verbs_have_prefix(prefix))
-                return fail(STATUS_USAGE, "no verb \"%s\": \"quctl help\" lists all verbs", prefix);
+        verb = verb_find(words, &n);
+        if (!verb && words[0] && (!*words[0] || !verbs_have_prefix(prefix)))
+                return wrong_verb(words);
 
         pager_open(context);
-        verbs_print_help(prefix);
+        if (verb)
+                verb_print_help(verb);
+        else
+                verbs_print_help(prefix);
         return STATUS_DONE;
+}
+
+static ExitStatus run_help(Context *context, const Arguments *arguments) {
+        g_autofree char **words = g_new0(char *, arguments_n_words(arguments) + 1);
+
+        for (size_t i = 0; i < arguments_n_words(arguments); i++)
+                words[i] = (char *) arguments_word(arguments, i);
+        return verbs_help(context, words);
 }
 
 const Verb verb_help = {

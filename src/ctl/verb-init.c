@@ -7,6 +7,7 @@
 #include "base/names.h"
 #include "base/secret.h"
 #include "ctl/call.h"
+#include "ctl/json.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
 
@@ -109,7 +110,8 @@ static ExitStatus run_init(Context *context, const Arguments *arguments) {
                 return status;
 
         warn_of_directory(node->directory);
-        print_node(context, node);
+        if (context->json == JSON_OFF)
+                print_node(context, node);
         if (node->secret)
                 explicit_bzero(node->secret, strlen(node->secret));
         return STATUS_DONE;
@@ -123,6 +125,7 @@ const Verb verb_init = {
                 "once, but a shell may remember it: --secret-file, or --secret alone as the last word, is "
                 "safer.\n",
         .flags = init_flags,
+        .method = "Init",
         .run = run_init,
 };
 
@@ -156,7 +159,11 @@ static ExitStatus run_fingerprint(Context *context, const Arguments *arguments) 
                 return fail(STATUS_FAILED, "this node has no key yet: run \"quctl init\" first");
 
         fingerprint = text_escape(node->fingerprint);
-        (void) printf("%s\n", fingerprint);
+        if (context->json != JSON_OFF)
+                json_print_object(&node_info_type, node, (const char *const[]){ "fingerprint", NULL },
+                                context->json);
+        else
+                (void) puts(fingerprint);
         return STATUS_DONE;
 }
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "ctl/call.h"
-#include "ctl/id-prefix.h"
+#include "ctl/check-list.h"
 #include "ctl/json.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
@@ -239,33 +239,6 @@ static const ClientObserver observer = {
 
 /* ---- the verb ---- */
 
-/* The checks that the arguments name; NULL: there are none. */
-static ExitStatus find_checks(Context *context, const Arguments *arguments, GPtrArray **ret) {
-        g_autoptr(GPtrArray) all = NULL, found = g_ptr_array_new_with_free_func(check_info_free_item);
-        size_t n = arguments_n_words(arguments);
-        ExitStatus status;
-
-        if (n == 0)
-                return STATUS_DONE;
-        status = daemon_list(context, "ListChecks", &all);
-        if (status != STATUS_DONE)
-                return status;
-        for (size_t i = 0; i < n; i++) {
-                g_autofree char *id = NULL;
-                const CheckInfo *check;
-
-                status = id_complete_in(all, &check_info_type, arguments_word(arguments, i), &id);
-                if (status != STATUS_DONE)
-                        return status;
-                check = row_find(all, &check_info_type, id);
-                if (!check)
-                        return fail(STATUS_FAILED, "no check named \"%s\"", id);
-                g_ptr_array_add(found, check_info_copy(check));
-        }
-        *ret = g_steal_pointer(&found);
-        return STATUS_DONE;
-}
-
 /* until somebody ends it, or standard output is closed */
 static ExitStatus follow(Monitor *monitor) {
         const ClientOptions options = client_options(monitor->context);
@@ -284,14 +257,14 @@ static ExitStatus follow(Monitor *monitor) {
 }
 
 static ExitStatus run_monitor(Context *context, const Arguments *arguments) {
-        g_autoptr(GPtrArray) checks = NULL;
+        _cleanup_(check_list_done) CheckList checks = {};
         Monitor monitor = { .context = context };
         ExitStatus status;
 
-        status = find_checks(context, arguments, &checks);
+        status = check_list_init(&checks, context, arguments);
         if (status != STATUS_DONE)
                 return status;
-        monitor.checks = checks;
+        monitor.checks = checks.named;
         status = follow(&monitor);
         (void) client_free(monitor.client);
         (void) sd_event_unref(monitor.event);

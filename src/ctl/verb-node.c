@@ -45,7 +45,7 @@ static ExitStatus confirm(const Context *context, const Answer *node, const char
         g_autofree char *id = text_escape(node->node_id), *fingerprint = text_escape(node->fingerprint);
         g_autofree char *state = text_escape(node->state), *where = text_escape(address), *question = NULL;
 
-        if (!yes || !context->quiet) {
+        if (!yes || wants_text(context)) {
                 (void) printf("remote node  %s\nfingerprint  %s\n", id, fingerprint);
                 if (*state)
                         (void) printf("state        %s\n", state);
@@ -60,17 +60,14 @@ static ExitStatus confirm(const Context *context, const Answer *node, const char
 static ExitStatus add(Context *context, const char *address, const Answer *node) {
         g_autofree char *json = client_arguments("address", address, "fingerprint", node->fingerprint, NULL);
         _cleanup_(answer_freep) Answer *answer = NULL;
-        g_autofree char *escaped = NULL;
         ExitStatus status;
 
         status = daemon_call(context, "AddNode", json, &answer);
         if (status != STATUS_DONE)
                 return status;
 
-        escaped = text_escape(answer->node_id);
-        if (!context->quiet)
-                (void) printf("added node %s (cluster version now %" G_GUINT64_FORMAT ")\n", escaped,
-                                answer->version);
+        inform(context, "added node %s (cluster version now %" G_GUINT64_FORMAT ")", answer->node_id,
+                        answer->version);
         return STATUS_DONE;
 }
 
@@ -103,12 +100,12 @@ const Verb verb_node_add = {
                 "ends when the new\n"
                 "node is a live member, so the next one may follow at once.\n",
         .flags = node_add_flags,
+        .method = "AddNode",
         .run = run_add,
 };
 
 static ExitStatus run_list(Context *context, const Arguments *arguments) {
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
-        g_autoptr(GString) json = NULL;
         g_autoptr(GPtrArray) peers = NULL;
         ExitStatus status;
 
@@ -129,9 +126,7 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
                 show_peers(context, peers);
                 return STATUS_DONE;
         }
-        json = g_string_new(NULL);
-        json_append_list(json, &peer_info_type, peers, /* names= */ NULL);
-        json_print(json->str, context->json);
+        json_print_list(&peer_info_type, peers, context->json);
         return STATUS_DONE;
 }
 
@@ -142,18 +137,17 @@ const Verb verb_node_list = {
 };
 
 static ExitStatus run_edit(Context *context, const Arguments *arguments) {
-        const char *id = arguments_word(arguments, 0), *address = arguments_text(arguments, "address");
+        const char *id = arguments_word(arguments, 0), *address = arguments_text(arguments, "advertise");
         g_autofree char *json = client_arguments("node_id", id, "address", address, NULL);
-        g_autofree char *escaped = text_escape(id), *where = text_escape(address);
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
         if (!address)
-                return fail(STATUS_USAGE, "--address is missing");
+                return fail(STATUS_USAGE, "--advertise is missing");
         status = daemon_call(context, "EditNode", json, &answer);
-        if (status == STATUS_DONE && !context->quiet)
-                (void) printf("updated node %s: %s (cluster version now %" G_GUINT64_FORMAT ")\n", escaped,
-                                where, answer->version);
+        if (status == STATUS_DONE)
+                inform(context, "updated node %s: %s (cluster version now %" G_GUINT64_FORMAT ")", id,
+                                address, answer->version);
         return status;
 }
 
@@ -163,19 +157,19 @@ const Verb verb_node_edit = {
         .help = "change the address under which the others reach a node",
         .listed_by = "ListPeers",
         .type = &peer_type,
+        .method = "EditNode",
         .run = run_edit,
 };
 
 static ExitStatus run_remove(Context *context, const Arguments *arguments) {
         g_autofree char *json = client_arguments("node_id", arguments_word(arguments, 0), NULL);
-        g_autofree char *escaped = text_escape(arguments_word(arguments, 0));
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
         status = daemon_call(context, "RemoveNode", json, &answer);
-        if (status == STATUS_DONE && !context->quiet)
-                (void) printf("removed %s (cluster version now %" G_GUINT64_FORMAT ")\n", escaped,
-                                answer->version);
+        if (status == STATUS_DONE)
+                inform(context, "removed %s (cluster version now %" G_GUINT64_FORMAT ")",
+                                arguments_word(arguments, 0), answer->version);
         return status;
 }
 
@@ -184,6 +178,7 @@ const Verb verb_node_remove = {
         .args = "NODE-ID",
         .help = "remove a node from the cluster and bar its key",
         .listed_by = "ListPeers",
+        .method = "RemoveNode",
         .run = run_remove,
 };
 
@@ -193,7 +188,7 @@ static const Flag node_reset_flags[] = {
 };
 
 static ExitStatus run_reset(Context *context, const Arguments *arguments) {
-        g_autofree char *question = NULL, *json = NULL, *escaped = NULL;
+        g_autofree char *question = NULL, *json = NULL;
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
@@ -212,10 +207,10 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
 
         json = client_arguments("node_id", node->node_id, NULL);
         status = daemon_call(context, "ResetNode", json, &answer);
-        if (status == STATUS_DONE && !context->quiet) {
-                escaped = text_escape(answer->directory);
-                (void) printf("node %s is given up: its files are in %s\n", node->node_id, escaped);
-                (void) printf("If it was a member, run \"quctl node remove %s\" on another node.\n",
+        if (status == STATUS_DONE) {
+                inform(context, "node %s is given up: its files are in %s", node->node_id,
+                                answer->directory);
+                inform(context, "If it was a member, run \"quctl node remove %s\" on another node.",
                                 node->node_id);
         }
         return status;
@@ -227,5 +222,6 @@ const Verb verb_node_reset = {
         .more = "The old files are put aside, not deleted. A daemon that refuses to start is reset with "
                 "\"quptimed --reset\".\n",
         .flags = node_reset_flags,
+        .method = "ResetNode",
         .run = run_reset,
 };

@@ -82,39 +82,14 @@ static void rendering_done(Rendering *rendering) {
 }
 
 /* -1: not given */
-static ExitStatus read_event(const Arguments *arguments, int *ret) {
+static int read_event(const Arguments *arguments) {
         static const NoticeEvent events[] = { NOTICE_DOWN, NOTICE_RECOVERED, NOTICE_UP };
-        const char *word = arguments_text(arguments, "event");
+        const char *name = arguments_text(arguments, "event");
 
-        *ret = -1;
-        if (!word)
-                return STATUS_DONE;
-        for (size_t i = 0; i < G_N_ELEMENTS(events); i++)
-                if (g_ascii_strcasecmp(word, notice_event_to_string(events[i])) == 0) {
-                        *ret = (int) events[i];
-                        return STATUS_DONE;
-                }
-        return fail(STATUS_USAGE, "the event is down, recovered or up, not \"%s\"", word);
-}
-
-static ExitStatus read_type(const Arguments *arguments, AlertKind *ret) {
-        const char *word = arguments_text(arguments, "type");
-        int type = word ? alert_kind_from_string(word) : ALERT_SMTP;
-
-        if (type < 0) {
-                g_autofree char *known = strtab_to_list(&alert_kind_table);
-
-                return fail(STATUS_USAGE, "the type is %s, not \"%s\"", known, word);
-        }
-        *ret = (AlertKind) type;
-        return STATUS_DONE;
-}
-
-static usec_t now(void) {
-        struct timespec ts = { 0 };
-
-        (void) clock_gettime(CLOCK_REALTIME, &ts);
-        return (usec_t) ts.tv_sec * USEC_PER_SEC + (usec_t) ts.tv_nsec / 1000;
+        for (size_t i = 0; name && i < G_N_ELEMENTS(events); i++)
+                if (g_ascii_strcasecmp(name, notice_event_to_string(events[i])) == 0)
+                        return (int) events[i];
+        return -1;
 }
 
 static ExitStatus read_data(const char *path, int event, Notice **ret) {
@@ -218,16 +193,12 @@ static ExitStatus render_default(const Context *context, const char *word, int e
         NoticeEvent shown = event < 0 ? NOTICE_DOWN : (NoticeEvent) event;
         int kind = check_kind_from_string(word);
 
-        if (kind < 0) {
-                g_autofree char *known = strtab_to_list(&check_kind_table);
-
-                return fail(STATUS_USAGE, "the kind is %s, not \"%s\"", known, word);
-        }
         for (AlertKind type = ALERT_SMTP; type < _ALERT_KIND_MAX; type++) {
                 Rendering rendering = { .type = type };
 
-                rendering.notice = sample_notice(
-                                sample_transition((CheckKind) kind, shown, NOBODY, now()), shown, "sample");
+                rendering.notice = sample_notice(sample_transition((CheckKind) kind, shown, NOBODY,
+                                                                 (usec_t) g_get_real_time()),
+                                shown, "sample");
                 if (context->json == JSON_OFF)
                         (void) printf("%s%s:\n\n", type == ALERT_SMTP ? "" : "\n",
                                         type == ALERT_SMTP ? "As mail" : "On Discord");
@@ -240,12 +211,12 @@ static ExitStatus render_default(const Context *context, const char *word, int e
 static ExitStatus render(Context *context, const Arguments *arguments, int event, Rendering *rendering) {
         const char *name = arguments_word(arguments, 0), *data = arguments_text(arguments, "data");
         NoticeEvent shown = event < 0 ? NOTICE_DOWN : (NoticeEvent) event;
-        ExitStatus status;
+        ExitStatus status = STATUS_DONE;
 
         rendering->subject = g_strdup(arguments_text(arguments, "subject"));
         rendering->body = g_strdup(arguments_text(arguments, "body"));
-        status = read_type(arguments, &rendering->type);
-        if (status == STATUS_DONE && name && !(data && (rendering->subject || rendering->body)))
+        rendering->type = (AlertKind) alert_kind_from_string(arguments_text(arguments, "type") ?: "smtp");
+        if (name && !(data && (rendering->subject || rendering->body)))
                 status = ask_daemon(context, name, rendering);
         if (status != STATUS_DONE)
                 return status;
@@ -254,7 +225,8 @@ static ExitStatus render(Context *context, const Arguments *arguments, int event
                 status = read_data(data, event, &rendering->notice);
         else
                 rendering->notice = sample_notice(
-                                sample_transition(CHECK_HTTP, shown, rendering->node_id ?: NOBODY, now()),
+                                sample_transition(CHECK_HTTP, shown, rendering->node_id ?: NOBODY,
+                                                (usec_t) g_get_real_time()),
                                 shown, "sample");
         return status == STATUS_DONE ? print_rendering(context, rendering) : status;
 }
@@ -262,12 +234,8 @@ static ExitStatus render(Context *context, const Arguments *arguments, int event
 static ExitStatus run_render(Context *context, const Arguments *arguments) {
         const char *kind = arguments_text(arguments, "default");
         _cleanup_(rendering_done) Rendering rendering = { 0 };
-        ExitStatus status;
-        int event;
+        const int event = read_event(arguments);
 
-        status = read_event(arguments, &event);
-        if (status != STATUS_DONE)
-                return status;
         if (arguments_n_words(arguments) > 1)
                 return fail(STATUS_USAGE, "one alert at a time");
         if (kind)

@@ -29,7 +29,6 @@ static void print_text(const Context *context, const GPtrArray *entries) {
 }
 
 static ExitStatus run_list(Context *context, const Arguments *arguments) {
-        g_autoptr(GString) json = NULL;
         g_autoptr(GPtrArray) entries = NULL;
         ExitStatus status;
 
@@ -44,9 +43,7 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
                 print_text(context, entries);
                 return STATUS_DONE;
         }
-        json = g_string_new(NULL);
-        json_append_list(json, &trust_info_type, entries, /* names= */ NULL);
-        json_print(json->str, context->json);
+        json_print_list(&trust_info_type, entries, context->json);
         return STATUS_DONE;
 }
 
@@ -58,21 +55,23 @@ const Verb verb_trust_list = {
 
 static ExitStatus run_remove(Context *context, const Arguments *arguments) {
         const char *id = arguments_word(arguments, 0);
-        g_autofree char *json = client_arguments("node_id", id, NULL), *escaped = text_escape(id);
+        g_autofree char *json = client_arguments("node_id", id, NULL);
+        _cleanup_(answer_freep) Answer *answer = NULL;
         _cleanup_(client_error_done) ClientError error = {};
         ExitStatus status;
 
-        status = daemon_try(context, "RemoveTrust", json, /* ret= */ NULL, &error);
+        status = daemon_try(context, "RemoveTrust", json, &answer, &error);
         if (error.code == -ENOENT) {
                 /* as the original: what was asked for is so */
-                if (!context->quiet)
-                        (void) printf("no entry for %s\n", escaped);
+                inform(context, "no entry for %s", id);
+                if (context->json != JSON_OFF)
+                        json_print("{}", context->json);
                 return STATUS_DONE;
         }
         if (error.code < 0)
                 return error_print(&error);
-        if (status == STATUS_DONE && !context->quiet)
-                (void) printf("removed %s\n", escaped);
+        if (status == STATUS_DONE)
+                inform(context, "removed %s", id);
         return status;
 }
 
@@ -81,5 +80,6 @@ const Verb verb_trust_remove = {
         .args = "NODE-ID",
         .help = "forget the key of a node that is not in the cluster",
         .listed_by = "ListTrust",
+        .method = "RemoveTrust",
         .run = run_remove,
 };

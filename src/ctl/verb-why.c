@@ -20,7 +20,6 @@ static void show(const Context *context, const Explanation *explanation) {
 static ExitStatus run_why(Context *context, const Arguments *arguments) {
         g_autofree char *json = client_arguments("id_or_name", arguments_word(arguments, 0), NULL);
         _cleanup_(answer_freep) Answer *answer = NULL;
-        g_autoptr(GString) shown = NULL;
         ExitStatus status;
 
         status = daemon_call(context, "ExplainCheck", json, &answer);
@@ -32,9 +31,7 @@ static ExitStatus run_why(Context *context, const Arguments *arguments) {
                 show(context, answer->explanation);
                 return STATUS_DONE;
         }
-        shown = g_string_new(NULL);
-        json_append_object(shown, &explanation_type, answer->explanation, /* names= */ NULL);
-        json_print(shown->str, context->json);
+        json_print_object(&explanation_type, answer->explanation, /* names= */ NULL, context->json);
         return STATUS_DONE;
 }
 

@@ -115,6 +115,7 @@ const Flag connection_flags[] = {
 const Flag output_flags[] = {
         { .name = "json",
                         .type = FLAG_TEXT,
+                        .bits = FLAG_OPTIONAL,
                         .value = "MODE",
                         .choices = "short pretty off",
                         .help = "lists as JSON: short, pretty or off" },
@@ -174,7 +175,7 @@ void verb_count_args(const Verb *verb, size_t *ret_least, size_t *ret_most) {
 bool verb_flag_is_secret(const char *name) {
         for (const Verb *const *verb = verbs_all(); *verb; verb++)
                 for (const Flag *flag = (*verb)->flags; flag && flag->name; flag++)
-                        if (flag->bits & FLAG_SECRET && strcmp(flag->name, name) == 0)
+                        if (flag->bits & FLAG_SECRET && flag_has_name(flag, name))
                                 return true;
         return false;
 }

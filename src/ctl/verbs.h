@@ -22,10 +22,9 @@ typedef struct Verb {
         /* of the object that it adds or edits. Its fields are the options; a verb without listed_by adds,
          * and becomes one verb for each kind. */
         const ObjectType *type;
-        const char *kind; /* of the object that it adds: "http" */
-        /* of ctl/change.h: the method that it calls, and what it then has done, "removed" */
-        const char *method;
-        const char *done;
+        const char *kind;   /* of the object that it adds: "http" */
+        const char *method; /* does the work; --json prints its results */
+        const char *done;   /* for ctl/change.h: "removed" */
 } Verb;
 
 const Verb *const *verbs_all(void); /* in the order of help; ends with NULL */
@@ -53,7 +52,7 @@ void verb_count_args(const Verb *verb, size_t *ret_least, size_t *ret_most);
 bool verb_flag_is_secret(const char *name);
 /* Prints the help of one verb, or of all verbs that begin with these words (none: of everything). */
 void verb_print_help(const Verb *verb);
-void verbs_print_help(const char *prefix);
+ExitStatus verbs_help(Context *context, char *const *words);
 /* whether any verb's name begins with these words */
 bool verbs_have_prefix(const char *prefix);
 /* the nearest verb to mistyped words, or NULL; borrowed */

@@ -57,7 +57,7 @@ static NodeDialog *make(Desk *desk, const FormDialogKind *kind, const char *titl
         const Field *field = object_field(&peer_type, "advertise");
         Form *form = form_new(title);
 
-        form_add(form, input_new(&(InputSpec){ .name = field->option,
+        form_add(form, input_new(&(InputSpec){ .name = field->alias,
                                                  .max = field->max,
                                                  .standard = field->value,
                                                  .help = field->help },

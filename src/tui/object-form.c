@@ -130,7 +130,7 @@ static Input *make_input(const Field *field, const void *row, const GPtrArray *a
         g_autofree const char **choices = NULL;
         InputSpec spec = {
                 .name = field->name,
-                .label = field->option,
+                .label = field->option ?: field->alias,
                 .kind = kind_of(field),
                 .max = max_of(field),
                 .standard = field->standard,
@@ -150,7 +150,7 @@ static Input *make_input(const Field *field, const void *row, const GPtrArray *a
 
 static Input *make_credential_input(const Field *field, const void *row) {
         g_autofree char *name = g_strconcat(field->name, ".credential", NULL);
-        g_autofree char *label = g_strconcat(field->option ?: field->name, "-credential", NULL);
+        g_autofree char *label = g_strconcat(field->option ?: field->alias ?: field->name, "-credential", NULL);
 
         return input_new(&(InputSpec){ .name = name,
                                          .label = label,

@@ -39,7 +39,7 @@ def latency(cluster, count):
     took = []
     for i in range(max(1, count // 5)):
         begin = time.monotonic()
-        follower.quctl("status")
+        follower.quctl("status", "--check=quorum")
         took.append((time.monotonic() - begin) * 1000)
     rows.append(["quctl status", len(took), *bench.distribution(took)])
     bench.table(f"Milliseconds to the answer, three nodes ({bench.machine()})",

@@ -36,7 +36,7 @@ def run(node, *words):
         high = re.search(r"VmHWM:\s+(\d+)", status.read_text())
         peak = max(peak, int(high[1]) if high else 0)
     process.stdout.close()
-    if process.wait() != 0:
+    if process.wait() not in (0, 6):  # 6: a check is down
         raise harness.Failure(f"quctl {' '.join(words)}: {process.returncode}")
     return first, time.monotonic() - begin, size, peak / 1024
 

@@ -135,7 +135,7 @@ def words_and_options(shell, node):
     shell.means("quctl ch\tlis\t", "check", "list")
     shell.means("quctl --js\tpre\tstat\t", "--json", "pretty", "status")
     shell.means("quctl --json=pre\tstat\t", "--json=pretty", "status")
-    shell.means("quctl al\tadd sm\tx --pass\t", "alert", "add", "smtp", "x", "--password")
+    shell.means("quctl al\tadd sm\tx --smtp-pass\t", "alert", "add", "smtp", "x", "--smtp-password")
     shell.means("quctl alert default web\ton\t", "alert", "default", "web server", "on")
     shell.means("quctl help al\trem\t", "help", "alert", "remove")
     shell.means(f"quctl node remove {node.node_id[:3]}\t", "node", "remove", node.node_id)

@@ -283,7 +283,7 @@ def test_rejected_file_and_no_quorum():
         # two are left; without the other one nothing can be agreed on, but compared
         text = shown(a)
         b.kill(signal.SIGKILL)
-        wait_for("no quorum", lambda: not a.status()["quorum"]["met"])
+        wait_for("no quorum", lambda: not a.status()["quorum"])
         document.write_text(text.replace("interval: 14s", "interval: 16s"))
         assert a.quctl("config", "diff", document, check=False).returncode == 5
         refused(a, 4, "nothing was changed", "config", "apply", document)
@@ -412,12 +412,12 @@ def test_edit():
         # without a quorum it is kept, and applied later
         b.kill(signal.SIGSTOP)
         c.kill(signal.SIGSTOP)
-        wait_for("no quorum", lambda: not a.status()["quorum"]["met"])
+        wait_for("no quorum", lambda: not a.status()["quorum"])
         edit = Edit(a, {"replace": [["interval: 8s", "interval: 9s"]]})
         b.kill(signal.SIGCONT)
         c.kill(signal.SIGCONT)
         assert edit.status == 4 and f"quctl config apply {edit.left()[0]}" in edit.text, edit.text
-        wait_for("a quorum", lambda: a.status()["quorum"]["met"])
+        wait_for("a quorum", lambda: a.status()["quorum"])
         a.quctl("config", "apply", edit.left()[0])
         assert check(a, "db")["interval"] == "9s"
         a.stop()

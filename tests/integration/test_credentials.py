@@ -42,7 +42,7 @@ def leaves_no_trace(cluster, secrets):
 
 
 def said(node):
-    return node.quctl("status").stdout
+    return node.quctl("status", "--check=quorum").stdout
 
 
 def alert_row(node):

@@ -177,7 +177,7 @@ def interrupted(victim, delay):
             done = a.quctl(*words, check=False)
             assert done.returncode == 0, (victim, delay, done, a.text()[-3000:], c.text()[-3000:])
         all_know(cluster.nodes, cluster.nodes)
-        wait_for("three voters", lambda: cluster.settled().status()["quorum"]["need"] == 2)
+        wait_for("three voters", lambda: cluster.settled().status()["quorum_need"] == 2)
 
 
 def test_kill_9_at_every_step_of_a_join():

@@ -96,7 +96,7 @@ def test_every_verb_on_the_largest_node_id():
         wait_for("it is gone everywhere", lambda: all(
             len(n.status()["peers"]) == 2 for n in (cluster.nodes[0], last)))
         wait_for("it knows", lambda: "removed from its cluster" in middle.text())
-        assert "neither may die" in last.quctl("status").stdout
+        assert "neither may die" in last.quctl("status", "--check=quorum").stdout
     for receiver in (smtp, hook, http):
         receiver.stop()
 
@@ -178,7 +178,7 @@ def test_secrets_stay_put():
                    input="the-very-secret-password\n")
         node.quctl("alert", "add", "discord", "oncall", "--webhook", hook.url)
         shown = [node.quctl("alert", "list").stdout, node.quctl("--json=pretty", "alert", "list").stdout,
-                 node.quctl("--json=pretty", "status").stdout, *(n.text() for n in cluster.nodes)]
+                 node.quctl("--json=pretty", "status", "--check=quorum").stdout, *(n.text() for n in cluster.nodes)]
         for text in shown:
             for secret in ("the-very-secret-password", "token-of-the-webhook", cluster.secret):
                 assert secret not in text, text

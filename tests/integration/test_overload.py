@@ -48,7 +48,7 @@ def main():
                 status = node.status()
                 if (status["term"], status["master"]) != (term, master):
                     raise Failure(f"{node.name}: the master was lost: term {term} -> {status['term']}, {status['master']!r}")
-        text = leader.quctl("status").stdout
+        text = leader.quctl("status", "--check=quorum").stdout
         if "cannot keep up" not in text:
             raise Failure(f"status says nothing of it:\n{text[:1000]}")
         if not any("keep up" in line for line in leader.quctl("doctor", check=False).stdout.splitlines()):

@@ -111,7 +111,7 @@ def test_a_node_alone_in_its_network_flips_nothing():
         # which of the two stands first is chance
         wait_for("the two others have a master", lambda: b.status()["master"] == c.status()["master"]
                  and b.status()["master"] in (b.node_id, c.node_id))
-        wait_for("a has none", lambda: not a.status()["master"] and not a.status()["quorum"]["met"])
+        wait_for("a has none", lambda: not a.status()["master"] and not a.status()["quorum"])
         assert a.check_state("homepage")["state"] == "up"
         wait_for("its state is called stale", lambda: "up (stale " in a.quctl("status", check=False).stdout)
         assert a.quctl("status", check=False).returncode == 4
@@ -148,7 +148,7 @@ def test_a_copied_host_is_noticed():
                      and (copy.address in problem(node) or "this host" in problem(node)))
             wait_for(f"{node.name} tells its journal", lambda node=node: "two hosts use the identity" in node.text())
             assert "two hosts use" in node.quctl("doctor", check=False).stdout
-        assert cluster.nodes[0].status()["quorum"]["met"]
+        assert cluster.nodes[0].status()["quorum"]
 
 
 if __name__ == "__main__":

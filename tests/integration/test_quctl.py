@@ -239,7 +239,7 @@ def test_monitor():
 def test_exit_statuses():
     with Cluster(3) as cluster:
         first, second, third = cluster.up().nodes
-        assert first.quctl("-q", "status").returncode == 0
+        assert first.quctl("-q", "status", "--check=quorum").returncode == 0
         second.stop()
         third.stop()
         wait_for("the first knows", lambda: first.quctl("-q", "status", check=False).returncode == 4)

@@ -152,7 +152,7 @@ def statuses(node):
     def ask(_):
         begin = time.monotonic()
         done = node.quctl("--json=short", "status", check=False)
-        assert done.returncode in (0, 4), done
+        assert done.returncode in (0, 4, 6), done
         assert "healthy" in done.stdout, done
         return time.monotonic() - begin
 

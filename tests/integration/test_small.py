@@ -39,11 +39,11 @@ def test_of_two_both_must_agree():
     with Cluster(2) as cluster:
         cluster.up()
         first, second = cluster.nodes
-        assert "neither may die" in first.quctl("status").stdout
+        assert "neither may die" in first.quctl("status", "--check=quorum").stdout
         second.quctl("check", "add", "http", "homepage", http.url, *FAST)
         cluster.all_see("homepage", "up")
         second.kill(signal.SIGKILL)
-        wait_for("no quorum", lambda: not first.status()["quorum"]["met"])
+        wait_for("no quorum", lambda: not first.status()["quorum"])
         assert first.quctl("status", check=False).returncode == 4
         http.stop()
         refused = first.quctl("check", "remove", "homepage", check=False)

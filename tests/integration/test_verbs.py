@@ -24,6 +24,7 @@ from harness import Cluster, HttpTarget, Node, Webhook, wait_for
 
 MANUAL = pathlib.Path(__file__).resolve().parents[2] / "man" / "quctl.1"
 DONE, REFUSED, USAGE, NO_DAEMON, NO_QUORUM = range(5)
+UNHEALTHY = 6
 UUID = r"[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}"
 TIME = r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ"
 VERSION = r"cluster version \d+\n"
@@ -32,7 +33,7 @@ NOW = r"\(cluster version now \d+\)\n"
 LISTS = {"status", "why", "node list", "check list", "alert list", "trust list", "config show", "alert render", "monitor",
          "doctor"}
 CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail"]
-STATUS_KEYS = ["node", "term", "master", "quorum", "version", "peers", "alerts", "checks"]
+STATUS_KEYS = ["node", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "peers", "alerts", "checks"]
 ALL_CHECK_KEYS = CHECK_KEYS + ["interval", "timeout", "expect_status", "body_match", "alert_ids", "suppress_alert_ids",
                                "disabled", "revision", "since", "stale_since"]
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
@@ -74,7 +75,7 @@ BEFORE = [
     no(REFUSED, "init --advertise delta:1 --secret short", "20", at="delta"),
     no(REFUSED, "init --advertise nonsense", "host:port", at="delta"),
     no(REFUSED, "init --advertise delta:1 --port 99999", "port", at="delta"),
-    no(REFUSED, "init --advertise delta:1 --key-type dsa", "ed25519", at="delta"),
+    no(USAGE, "init --advertise delta:1 --key-type dsa", "ed25519", at="delta"),
     no(USAGE, "init --port http", "--port is a number", at="delta"),
     no(USAGE, "init --secret-file", "--secret-file needs a value", at="delta"),
     no(REFUSED, "init --secret-file /nonexistent", "cannot read /nonexistent", at="delta"),
@@ -94,12 +95,12 @@ OPTIONS = [
     ok("help", r"(?s)quctl \[OPTION…\] VERB.*"),
     ok("help check add", r"(?s).*check add http.*check add icmp.*"),
     ok("help check add http", r"(?s)quctl check add http NAME URL.*--expect.*"),
-    no(USAGE, "help nonsense", 'no verb "nonsense"'),
+    no(USAGE, "help nonsense", 'unknown verb "nonsense"'),
     ok("serve", r"(?s).*quptimed.*systemctl start quptime.*"),
     ok("-h check add http", r"(?s)quctl check add http NAME URL.*"),
     ok("--help check add", r"(?s).*check add http.*check add icmp.*"),
     ok("check add -h", r"(?s).*check add http.*check add icmp.*"),
-    ok("check list -h", r"(?s)quctl check list\n.*"),
+    ok("check list -h", r"(?s)quctl check list \[.*"),
     no(USAGE, "-h nonsense", 'unknown verb "nonsense"'),
     no(USAGE, "''", 'unknown verb ""'),
     no(USAGE, "check ''", 'unknown verb "check "'),
@@ -116,9 +117,9 @@ OPTIONS = [
     no(USAGE, "status --jsn=short", "did you mean --json"),
     no(USAGE, "status -x", "unknown option -x"),
     no(USAGE, "--json=xml status", "short, pretty or off"),
-    no(USAGE, "status --json", "--json needs a value: short|pretty|off"),
+    ok("status --json", keys=STATUS_KEYS),
     no(USAGE, "--quiet=maybe status", "true or false"),
-    no(USAGE, "status more", "one word too many"),
+    no(REFUSED, "status more", "no check named"),
     # before the verb the connection's options, after it the verb's own; -H and -M anywhere
     no(USAGE, "status --user", "goes before the verb"),
     no(USAGE, "status --system", "goes before the verb"),
@@ -167,10 +168,10 @@ NODES = [
         out=r"(?s)remote node +" + UUID + r"\nfingerprint +sha256:.*Trust this fingerprint and add {delta} to the cluster\? .*"),
     ok("node add {delta} --yes", r"(?s)remote node.*added node " + UUID + " " + NOW, at="bravo"),
     no(REFUSED, "node add {delta} --yes", "already"),
-    no(REFUSED, "node edit {delta_id} --address nonsense", "host:port"),
-    no(USAGE, "node edit {delta_id}", "--address"),
-    no(REFUSED, "node edit nobody --address a:1", 'no peer "nobody"'),
-    ok("node edit {delta_id} --address {delta_local}", r"updated node {delta_id}: {delta_local} " + NOW),
+    no(REFUSED, "node edit {delta_id} --advertise nonsense", "host:port"),
+    no(USAGE, "node edit {delta_id}", "--advertise"),
+    no(REFUSED, "node edit nobody --advertise a:1", 'no peer "nobody"'),
+    ok("node edit {delta_id} --advertise {delta_local}", r"updated node {delta_id}: {delta_local} " + NOW),
     no(REFUSED, "trust remove {delta_id}", "is a member"),
     no(REFUSED, "node remove nobody", 'no peer "nobody"'),
     no(USAGE, "node remove", "too few words"),
@@ -214,7 +215,7 @@ CHECKS = [
     ok("--no-legend check list", r"(?s)" + UUID + r" +.*"),
     ok("--json=short check list", keys=ALL_CHECK_KEYS),
     ok("--json=pretty check list", keys=ALL_CHECK_KEYS, at="bravo"),
-    no(USAGE, "check list all", "one word too many"),
+    no(REFUSED, "check list all", "no check named"),
     ok("check edit db --name database --interval 2s", r"updated check db — " + VERSION, at="bravo"),
     ok("check edit {database_begin} --alerts=", r"updated check .* — " + VERSION),
     no(USAGE, "check edit database", "nothing to change"),
@@ -244,12 +245,12 @@ ALERTS = [
     ok("alert add discord oncall --webhook {hook} --default", r"added alert oncall \(discord\) id=" + UUID + " — " + VERSION),
     no(REFUSED, "alert add discord ops --webhook {hook}", 'already an alert named "ops"'),
     no(REFUSED, "alert add smtp oncall --host h --from a@b --to a@b", 'already an alert named "oncall"'),
-    no(USAGE, "alert add smtp x", "--host"),
-    no(USAGE, "alert add smtp x --host h --from a@b", "--to"),
-    no(USAGE, "alert add smtp x --host h --from a@b --to a@b --port smtp", "--port is a number"),
-    no(USAGE, "alert add smtp x --host h --from a@b --to a@b --starttls=perhaps", "--starttls is true or false"),
+    no(USAGE, "alert add smtp x", "--smtp-host"),
+    no(USAGE, "alert add smtp x --host h --from a@b", "--smtp-to"),
+    no(USAGE, "alert add smtp x --host h --from a@b --to a@b --port smtp", "--smtp-port is a number"),
+    no(USAGE, "alert add smtp x --host h --from a@b --to a@b --starttls=perhaps", "--smtp-starttls is true or false"),
     no(USAGE, "alert add smtp x --host h --from a@b --to a@b --webhook y", "unknown option --webhook"),
-    no(REFUSED, "alert add smtp x --host h --from nonsense --to a@b", "--from: "),
+    no(REFUSED, "alert add smtp x --host h --from nonsense --to a@b", "--smtp-from: "),
     no(REFUSED, "alert add smtp x --host h --from a@b --to a@b --body '{{nonsense}}'", "nonsense"),
     no(USAGE, "alert add discord x", "--webhook"),
     no(REFUSED, "alert add discord x --webhook http://192.0.2.1/x", "in clear"),
@@ -261,7 +262,7 @@ ALERTS = [
     ok("alert edit oncall --body '{{.Verb}}'", "updated alert oncall — " + VERSION, at="charlie"),
     ok("alert edit oncall --body ''", "updated alert oncall — " + VERSION),
     no(USAGE, "alert edit oncall", "nothing to change"),
-    no(REFUSED, "alert edit oncall --host h", "--host: no field of discord alerts; leave it out"),
+    no(REFUSED, "alert edit oncall --host h", "--smtp-host: no field of discord alerts; leave it out"),
     no(REFUSED, "alert edit nobody --name x", 'no alert "nobody"'),
     no(REFUSED, "alert edit oncall --name ops", 'already an alert named "ops"'),
     ok("alert default ops on", "alert ops default=on — " + VERSION),
@@ -289,19 +290,19 @@ ALERTS = [
     no(REFUSED, "alert render oncall --body '{{.Nothing}}'", "the default text is sent instead", out=r"(?s).*"),
     ok("--json=short check list", keys=ALL_CHECK_KEYS),
     ok("check edit page --alerts oncall,ops", r"updated check page — " + VERSION),
-    ok("status", r"(?s).*page +.*oncall,ops.*database +.*oncall\*.*|.*database +.*oncall\*.*page +.*oncall,ops.*"),
+    ok("status --check=quorum,nodes", r"(?s).*page +.*oncall,ops.*database +.*oncall\*.*|.*database +.*oncall\*.*page +.*oncall,ops.*"),
     ok("check edit database --suppress-alerts oncall", r"updated check database — " + VERSION, at="charlie"),
-    ok("status", r"(?s).*database [^\n]* +\d/3 +- .*"),
+    ok("status --check=quorum,nodes", r"(?s).*database [^\n]* +\d/3 +- .*"),
     no(REFUSED, "check edit database --suppress-alerts nobody", 'no alert "nobody"'),
     ok("check edit database --suppress-alerts=", r"updated check database — " + VERSION),
-    ok("status", r"(?s).*database [^\n]*oncall\*.*"),
+    ok("status --check=quorum,nodes", r"(?s).*database [^\n]*oncall\*.*"),
     ok("alert remove ops", r"removed alert ops — cluster version \d+\ndetached from: page\n"),
     no(REFUSED, "alert remove ops", 'no alert "ops"'),
     ok("check test page", r"test of page: 1 alert delivered\n    oncall: webhook: delivered: .*\n"),
     ok("check test page --state recovered", r"test of page: 1 alert delivered\n    oncall: webhook: delivered: .*\n", at="bravo"),
     ok("-q check test page --state=up"),
     no(REFUSED, "check test nobody", '"nobody"'),
-    no(USAGE, "check test page --state=sideways", "--state is down, recovered or up"),
+    no(USAGE, "check test page --state=sideways", "--state must be down, recovered or up"),
     no(USAGE, "check test", "too few words"),
     no(REFUSED, "monitor nobody", '"nobody"'),
     no(USAGE, "monitor --jsn=short", "did you mean --json"),
@@ -342,13 +343,14 @@ ALONE = [
     Row("status", NO_QUORUM, out=r"(?s).*quorum +false \(need 2\)\n.*false.*"),
     Row("--json=short status", NO_QUORUM, keys=STATUS_KEYS),
     ok("check list", r"(?s)ID.*"),
+    Row("status --check=nodes", UNHEALTHY, out=r"(?s).*\nNot healthy: 2 nodes are not live\.\n"),
     no(NO_QUORUM, "check add tcp x 127.0.0.1:1", "nothing was changed"),
     no(NO_QUORUM, "check edit database --interval 5s", "nothing was changed"),
     no(NO_QUORUM, "check disable database", "nothing was changed"),
     no(NO_QUORUM, "check remove database", "nothing was changed"),
     no(NO_QUORUM, "alert add discord x --webhook {hook}", "nothing was changed"),
     no(NO_QUORUM, "alert default oncall on", "nothing was changed"),
-    no(NO_QUORUM, "node edit {bravo_id} --address a:1", "nothing was changed"),
+    no(NO_QUORUM, "node edit {bravo_id} --advertise a:1", "nothing was changed"),
     no(NO_QUORUM, "node remove {bravo_id}", "nothing was changed"),
 ]
 GONE = [
@@ -423,7 +425,7 @@ class Play:
         else:
             self.compare_json(row, json.loads(done.stdout))
             self.keys[verb_of(self.words(row.words))] |= keys_of(json.loads(done.stdout))
-        if row.status in (DONE, 5) or row.status == NO_QUORUM and not row.err:
+        if row.status in (DONE, 5, UNHEALTHY) or row.status == NO_QUORUM and not row.err:
             assert re.fullmatch(f"warning: .*{re.escape(self.fill(row.err))}.*\n" if row.err else "", done.stderr), "standard error"
             return
         lines = [line for line in done.stderr.splitlines() if line.startswith("error: ")]
@@ -544,7 +546,8 @@ def test_every_verb():
         play.rows.append(ok("monitor", keys=list(first)))
         for name in ("bravo", "charlie"):
             play.nodes[name].stop()
-        wait_for("alpha knows", lambda: play.nodes["alpha"].status()["quorum"] == {"met": False, "live": 1, "need": 2})
+        wait_for("alpha knows", lambda: play.nodes["alpha"].status().items() >=
+                 {"quorum": False, "quorum_live": 1, "quorum_need": 2}.items())
         with concurrent.futures.ThreadPoolExecutor() as pool:  # each waits ten seconds for a master
             list(pool.map(lambda row: play.play([row]), ALONE))
         play.nodes["alpha"].stop()

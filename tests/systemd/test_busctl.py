@@ -59,7 +59,7 @@ def same_as_quctl(node, words, rows_, fields):
 
 def has_status(node, properties):
     status = node.status()
-    assert properties["NodeId"] == status["node"] and properties["Quorum"] is status["quorum"]["met"] is True, properties
+    assert properties["NodeId"] == status["node"] and properties["Quorum"] is status["quorum"] is True, properties
     assert set(properties) >= {"Master", "Term", "ConfigVersion", "QuorumLive", "QuorumNeed", "Version", "Hint"}
 
 

@@ -98,13 +98,13 @@ def test_formed_over_the_system_bus():
     if WHY:
         return WHY
     for node in ALL.bed.nodes:
-        status = json.loads(node.quctl("--json=short", "--system", "status").stdout)
+        status = json.loads(node.quctl("--json=short", "--system", "status", "--check=quorum").stdout)
         assert len(status["peers"]) == 3 and all(peer["live"] for peer in status["peers"]), status
         # and the same to whoever calls the bus himself
         rows = node.sh("busctl --json=short call org.quptime1 /org/quptime1 org.quptime1.Manager ListPeers")
         assert len(json.loads(rows)["data"][0]) == 3
         # others may look, and not touch
-        assert node.run("runuser", "-u", "nobody", "--", "quctl", "status").returncode == 0
+        assert node.run("runuser", "-u", "nobody", "--", "quctl", "status", "--check=quorum").returncode == 0
         done = node.run("runuser", "-u", "nobody", "--", "quctl", "check", "remove", "homepage", check=False)
         assert done.returncode == 1, done
         text = node.run("systemctl", "--no-pager", "status", "quptime").stdout

@@ -58,8 +58,8 @@ def is_lacking(b, *nodes):
     def said(node):
         found = row(node).get("lacking", [])
         if found != wanted or (wanted and "the credential smtp-ops is not on " + ", ".join(wanted)
-                               not in node.quctl("status").stdout):
-            raise Failure(f"{node.name} says {found}, not {wanted}: {node.quctl('status').stdout}")
+                               not in node.quctl("status", "--check=quorum").stdout):
+            raise Failure(f"{node.name} says {found}, not {wanted}: {node.quctl('status', '--check=quorum').stdout}")
         return True
     for node in b.nodes:
         wait_for(f"{node.name} says who lacks it", lambda node=node: said(node))

@@ -143,7 +143,7 @@ def test_it_is_used_by_those_who_may():
         refused(done)
     assert version(other) == before
     # reading is open, in all three ways
-    assert "homepage" in bob.quctl("status").stdout
+    assert "homepage" in bob.quctl("status", "--check=quorum").stdout
     assert "homepage" in bob.busctl("ListChecks", "tt", 0, 0).stdout
     assert "homepage" in bob.gdbus("ListChecks", 0, 0).stdout
     # the log level is a property that can be set
@@ -175,7 +175,7 @@ def test_without_polkit_root_alone():
         assert version(node) == before
         node.quctl("--system", "check", "add", "tcp", "by-root", f"{bed.WORLD}:25")
         node.run("busctl", "call", *MANAGER, "RemoveCheck", "s", "by-root")
-        assert "homepage" in bob.quctl("status").stdout
+        assert "homepage" in bob.quctl("status", "--check=quorum").stdout
     finally:
         node.systemctl("unmask", "--runtime", "polkit")
     # stopped only: the bus starts it when it is asked
@@ -199,7 +199,7 @@ def test_a_caller_that_is_killed_while_polkit_thinks():
         # it is asked, and waits; everybody else is served meanwhile
         wait_for("it waits", lambda: node.is_active("waits.service"))
         begin = time.monotonic()
-        assert node.quctl("--system", "status").returncode == 0
+        assert node.quctl("--system", "status", "--check=quorum").returncode == 0
         assert time.monotonic() - begin < 5 * bed.PATIENCE
         time.sleep(1)
         assert node.is_active("waits.service"), "it was answered without polkit"
@@ -210,7 +210,7 @@ def test_a_caller_that_is_killed_while_polkit_thinks():
     # an answer that comes too late changes nothing; the next question is answered as ever
     people(node)[0].quctl("check", "add", "tcp", "next", f"{bed.WORLD}:25")
     people(node)[0].quctl("check", "remove", "next")
-    assert version(node) == before + 2 and "homepage" in node.quctl("status").stdout
+    assert version(node) == before + 2 and "homepage" in node.quctl("status", "--check=quorum").stdout
     assert len(entries(node, MESSAGE_ID=CALLED)) == n_calls + 2
 
 

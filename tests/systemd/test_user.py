@@ -47,17 +47,17 @@ def test_enable_now():
         assert user.is_active() and user.is_active("quptime.socket") and user.is_active("quptime-control.socket")
         user.run("quctl", "--user", "init", "--advertise", f"{user.node.address}:9901")
         user.run("quctl", "--user", "check", "add", "icmp", "self", user.node.address, *bed.FAST)
-        assert "quorum      true" in user.run("quctl", "--user", "status").stdout
+        assert "quorum      true" in user.run("quctl", "--user", "status", "--check=quorum").stdout
         # also without the bus
-        assert "self" in user.run("quctl", "status").stdout
-        wait_for("ICMP without privileges", lambda: "1/1" in user.run("quctl", "status").stdout)
+        assert "self" in user.run("quctl", "status", "--check=quorum").stdout
+        wait_for("ICMP without privileges", lambda: "1/1" in user.run("quctl", "status", "--check=quorum").stdout)
         assert "check" in user.show("StatusText")
         # systemd 252 would have put the state into ~/.config
         assert user.sh("ls ~/.local/state/quptime").startswith("register.db")
         assert user.sh("stat -c %a ~/.config/quptime ~/.local/state/quptime") == "700\n700"
         assert "register.db" not in user.sh("ls ~/.config/quptime")
         user.run("systemctl", "--user", "restart", "quptime")
-        assert "self" in user.run("quctl", "status").stdout
+        assert "self" in user.run("quctl", "status", "--check=quorum").stdout
 
 
 def test_a_socket_or_the_bus_starts_it():
@@ -89,7 +89,7 @@ def test_it_lives_on_its_own():
         user.node.sh("loginctl enable-linger alice")
         user.node.reboot()
         wait_for("nobody logged in, and it is there", user.is_active)
-        assert "quorum" in user.run("quctl", "--user", "status").stdout
+        assert "quorum" in user.run("quctl", "--user", "status", "--check=quorum").stdout
 
 
 if __name__ == "__main__":

@@ -203,7 +203,7 @@ static void test_verbs(void) {
         verb_count_args(&verb_alert_default, &least, &most);
         g_assert_cmpuint(least, ==, 2);
         g_assert_cmpuint(most, ==, 2);
-        verb_count_args(&verb_status, &least, &most);
+        verb_count_args(&verb_doctor, &least, &most);
         g_assert_cmpuint(most, ==, 0);
 }
 

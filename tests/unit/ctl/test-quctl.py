@@ -107,7 +107,7 @@ class Case(unittest.TestCase):
             env={**self.env, **(env or {})},
         )
         self.assertEqual(done.returncode, status, (args, done.stdout, done.stderr))
-        if status not in (0, 4, 5):
+        if status not in (0, 4, 5, 6):
             # what goes on below is indented, so that it cannot be taken for another line of quctl's
             self.assertRegex(done.stderr, r"\Aerror: [^\n]+\n(    [^\n]*\n)*\Z", args)
         return done
@@ -134,7 +134,7 @@ class Status(Case):
     def test_text(self):
         self.daemon()
         self.assertEqual(
-            self.out("status"),
+            self.out("status", status=6),
             f"""\
 node        {SELF}
 term        2
@@ -156,22 +156,24 @@ ID                                    NAME      STATE  OK/TOTAL  ALERTS       DE
 00000000-0000-4000-8000-000000000000  homepage  up     3/3       oncall,ops*
 00000001-0000-4000-8000-000000000000  db1       down   1/3       -            dial timeout
 (alerts marked * are attached as defaults)
+
+Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
 """,
         )
         self.assertEqual(self.calls()[-1], {"member": "ListChecks", "args": [0, 1000]})
 
     def test_no_legend_and_quiet(self):
         self.daemon()
-        text = self.out("status", "--no-legend")
+        text = self.out("status", "--no-legend", status=6)
         self.assertNotIn("NODE_ID", text)
         self.assertNotIn("(* =", text)
         self.assertNotIn("marked", text)
         self.assertIn("homepage", text)
-        self.assertEqual(self.out("-q", "status"), "")
+        self.assertEqual(self.out("-q", "status", status=6), "")
 
     def test_hint_via_stale(self):
         self.daemon("--hint=two nodes: neither may die", f"--via={OTHER}", "--stale")
-        text = self.out("status")
+        text = self.out("status", status=6)
         self.assertIn(f"\nmaster      {SELF} via {OTHER}\n", text)
         self.assertIn("\nhint        two nodes: neither may die\n", text)
         self.assertIn("up (stale 4m)  3/3", text)
@@ -179,7 +181,7 @@ ID                                    NAME      STATE  OK/TOTAL  ALERTS       DE
     def test_json(self):
         self.daemon()
         for mode in ("short", "pretty"):
-            text = self.out(f"--json={mode}", "status")
+            text = self.out(f"--json={mode}", "status", status=6)
             self.assertEqual(text.count("\n") == 1, mode == "short")
             self.assertEqual(
                 json.loads(text),
@@ -187,7 +189,9 @@ ID                                    NAME      STATE  OK/TOTAL  ALERTS       DE
                     "node": SELF,
                     "term": 2,
                     "master": SELF,
-                    "quorum": {"met": True, "live": 3, "need": 2},
+                    "quorum": True,
+                    "quorum_live": 3,
+                    "quorum_need": 2,
                     "version": 4,
                     "peers": [
                         {
@@ -244,7 +248,26 @@ ID                                    NAME      STATE  OK/TOTAL  ALERTS       DE
                     ],
                 },
             )
-        self.assertEqual(self.out("status", "--json", "off"), self.out("status"))
+        self.assertEqual(self.out("status", "--json", "off", status=6), self.out("status", status=6))
+
+    def test_conditions(self):
+        self.daemon()
+        for args, status in (("--check=quorum", 0), ("--check=nodes", 6), ("--check=checks", 6), ("--check=alerts", 6),
+                             ("--check=quorum,checks homepage", 0), ("--check=checks homepage db1", 6),
+                             ("--check=checks --state=up", 6), ("--check=", 2), ("--check=quorum,db1", 2), ("nothing", 1)):
+            for output in ("-q", "--json", "--json=off"):
+                self.out("status", output, *args.split(), status=status)
+
+    def test_selection(self):
+        self.daemon()
+        for args, names in (("db1 00000001", ["db1"]), ("--state=up", ["homepage"]), ("--state=unknown", []),
+                            ("--state up,down", ["homepage", "db1"]), ("homepage --state=down", [])):
+            status = json.loads(self.out("status", "--json", *args.split(), status=6))
+            for rows in status["checks"], json.loads(self.out("check", "list", "--json=pretty", *args.split())):
+                self.assertEqual([row["name"] for row in rows], names)
+            lines = self.out("check", "list", "--no-legend", *args.split()).splitlines()
+            self.assertEqual([line.split()[1] for line in lines], names)
+        self.assertIn("up, down, unknown or disabled", self.error("check", "list", "--state=red", status=2))
 
     def test_no_quorum(self):
         self.daemon("--no-quorum")
@@ -252,8 +275,9 @@ ID                                    NAME      STATE  OK/TOTAL  ALERTS       DE
         self.assertIn("\nmaster      none — no quorum or election\n", text)
         self.assertIn("\nquorum      false (need 2)\n", text)
         document = json.loads(self.out("--json=short", "status", status=4))
-        self.assertEqual(document["quorum"], {"met": False, "live": 1, "need": 2})
+        self.assertEqual((document["quorum"], document["quorum_live"], document["quorum_need"]), (False, 1, 2))
         self.assertEqual(document["master"], "")
+        self.out("status", "--check=checks", "homepage")
         self.out("node", "list")  # a list is a list: 0
 
     def test_no_daemon(self):
@@ -269,14 +293,14 @@ ID                                    NAME      STATE  OK/TOTAL  ALERTS       DE
 
     def test_escapes(self):
         self.daemon("--evil")
-        for args in (["status"], ["check", "list"], ["node", "list"]):
+        for args in (["status", "--check=quorum"], ["check", "list"], ["node", "list"]):
             text = self.out(*args)
             self.assertNotRegex(text, r"[\x00-\x09\x0b-\x1f\x7f-\x9f\u202e]")
-        text = self.out("status")
+        text = self.out("status", status=6)
         self.assertIn(r"home\npage\x1b[2J", text)
         self.assertIn(r"503 \u009b2J\u202e", text)
         self.assertIn(r"\x1b]0;owned\x07", text)
-        text = self.out("--json=short", "status")
+        text = self.out("--json=short", "status", status=6)
         self.assertNotRegex(text, r"[\x00-\x09\x0b-\x1f\x7f-\x9f\u202e]")
         document = json.loads(text)
         self.assertEqual(document["checks"][0]["name"], "home\npage\x1b[2J")
@@ -513,11 +537,11 @@ class Node(Case):
         self.daemon()
         for typed in (OTHER, "2222"):
             self.assertEqual(
-                self.out("node", "edit", typed, "--address", "charlie:9901"),
+                self.out("node", "edit", typed, "--advertise", "charlie:9901"),
                 f"updated node {OTHER}: charlie:9901 (cluster version now 8)\n",
             )
             self.assertEqual(self.last("EditNode"), [OTHER, "charlie:9901"])
-        self.assertIn("--address is missing", self.error("node", "edit", OTHER, status=2))
+        self.assertIn("--advertise is missing", self.error("node", "edit", OTHER, status=2))
 
 
 class Check(Case):
@@ -650,6 +674,13 @@ class Alert(Case):
             ],
         )
 
+    def test_names_of_cluster_yaml(self):
+        self.daemon()
+        options = "--host h --port 25 --user u --password-file - --from f@x --to a@x --starttls=false"
+        for prefix in ("--", "--smtp-"):
+            self.out("alert", "add", "smtp", "ops", *options.replace("--", prefix).split(), input="p")
+        self.assertEqual(*self.calls())
+
     def test_smtp_standards(self):
         self.daemon()
         self.out(*"alert add smtp ops --host h --from f@x --to a@x,b@x --to c@x --default --starttls=false".split())
@@ -689,7 +720,7 @@ class Alert(Case):
         self.assertEqual(self.last("AddAlert")[0]["discord_webhook"], {"a{sv}": {"credential": {"s": "hook"}}})
 
     def test_missing(self):
-        self.assertIn("--host", self.error("alert", "add", "smtp", "ops", "--from=f", "--to=t", status=2))
+        self.assertIn("--smtp-host", self.error("alert", "add", "smtp", "ops", "--from=f", "--to=t", status=2))
         self.assertIn("--webhook", self.error("alert", "add", "discord", "o", status=2))
         self.assertIn("give only one", self.error(
             *"alert add discord o --webhook w --webhook-credential hook".split(), status=2))
@@ -812,9 +843,9 @@ class Switches(Case):
 
     def test_shown(self):
         self.daemon("--disabled", "--stale")
-        for args in ("status", "check list"):
+        for args in ("status --check=quorum", "check list"):
             self.assertRegex(self.out(*args.split()), r"homepage  disabled  3/3")
-        self.assertEqual(json.loads(self.out("--json=short", "status"))["checks"][0]["state"], "disabled")
+        self.assertEqual(json.loads(self.out("--json=short", "status", status=6))["checks"][0]["state"], "disabled")
         row = json.loads(self.out("--json=short", "check", "list"))[0]
         self.assertEqual((row["disabled"], row["state"], row["stale_since"]), (True, "disabled", None))
         self.assertIn("true (disabled)  ops", self.out("alert", "list"))
@@ -846,7 +877,7 @@ class Usage(Case):
             (["check", "add", "htp", "a", "b"], 'did you mean "check add http"'),
             (["xylophone"], "quctl help"),
             (["status", "--jsno=short"], "--json"),
-            (["status", "extra"], "too many"),
+            (["doctor", "extra"], "too many"),
             (["check", "add", "tcp", "name"], "quctl check add tcp NAME HOST:PORT"),
             (["status", "--json=xml"], "short, pretty or off"),
             (["status", "--user"], "before the verb"),
@@ -931,7 +962,7 @@ class Connection(Case):
         self.out("fingerprint", env=both)
         for options in (["--system"], ["--user"], ["--address", address]):
             self.out(*options, "fingerprint", env=both)
-        self.out("status", env=both)
+        self.out("status", status=6, env=both)
 
     def program(self, name, text):
         """An executable of that name, first in $PATH."""
@@ -1085,6 +1116,8 @@ class Secrets(Terminal):
         for member, args in (
             ("Init", ["init", "--secret", "hunter2", "--port", "9901"]),
             ("AddAlert", ["alert", "add", "smtp", "o", "--host=h", "--from=f", "--to=t", "--password=hunter2"]),
+            ("AddAlert", ["alert", "add", "smtp", "o", "--host=h", "--from=f", "--to=t", "--smtp-password", "hunter2"]),
+            ("AddAlert", ["alert", "add", "discord", "o", "--discord-webhook=https://d/hunter2"]),
             ("AddAlert", ["alert", "add", "discord", "o", "--webhook", "https://d/hunter2"]),
             ("AddCheck", ["check", "add", "http", "n", "https://u:hunter2@h/"]),
         ):
@@ -1142,7 +1175,7 @@ class Secrets(Terminal):
 
     def test_color_only_on_a_terminal(self):
         self.daemon()
-        self.assertNotIn("\x1b", self.out("status", env={"TERM": "xterm"}))
+        self.assertNotIn("\x1b", self.out("status", status=6, env={"TERM": "xterm"}))
         process, master = self.terminal("status")
         self.assertIn("\x1b[0;32mtrue (need 2)\x1b[0m", self.read_until(master, "marked"))
         process.wait(WAIT)
@@ -1199,7 +1232,7 @@ class Pager(Terminal):
             text = self.read_until(master, "END")
             self.assertIn("PAGER -x FRSXMK None", text, args)
             self.assertIn(says, text)
-            self.assertEqual(process.wait(WAIT), 0)
+            self.assertEqual(process.wait(WAIT), 6 if args[-1] == "status" else 0)
 
     def test_environment(self):
         self.env.update(PAGER=self.pager, SYSTEMD_LESS="ABC")
@@ -1229,8 +1262,8 @@ class Pager(Terminal):
         ):
             process, master = self.terminal(*args, pager=pager)
             self.assertNotIn("PAGER", self.read_until(master, "marked"))
-            self.assertEqual(process.wait(WAIT), 0)
-        self.assertNotIn("PAGER", self.out("status", env={"SYSTEMD_PAGER": self.pager}))
+            self.assertEqual(process.wait(WAIT), 6)
+        self.assertNotIn("PAGER", self.out("status", status=6, env={"SYSTEMD_PAGER": self.pager}))
 
     def test_quits_early(self):
         self.daemon("--checks=2000")
@@ -1280,7 +1313,7 @@ class Beginnings(Case):
 
     def test_full_off_a_terminal(self):
         self.daemon()
-        for args in ("status", "check list"):
+        for args in ("status --check=quorum", "check list"):
             self.assertIn(self.FULL, self.out(*args.split(), env={"COLUMNS": "40"}))
 
 
@@ -1589,7 +1622,7 @@ class ExitStatus(Case):
     # what a verb takes -> the member that may refuse it
     VERBS = {
         "init": "Init",
-        "status": "ListPeers",
+        "status --check=quorum": "ListPeers",
         "why x": "ExplainCheck",
         "fingerprint": None,
         "tui": None,
@@ -1646,7 +1679,7 @@ class ExitStatus(Case):
     def test_wrong_usage(self):
         for line in [*self.VERBS, *self.WITHOUT_DAEMON]:
             self.error(*line.split(), "--no-such-option", status=2)
-            if line != "help" and not line.startswith("alert render"):
+            if not line.startswith(("help", "alert render", "status", "check list")):
                 self.error(*line.split(), "one", "too", "many", status=2)
 
     def test_refusals(self):
@@ -1663,6 +1696,15 @@ class ExitStatus(Case):
                     self.assertIn("a sentence", message, line)
             self.end(daemon)
             os.unlink(self.socket)
+
+    def test_json_anywhere(self):
+        self.daemon()
+        for line in self.VERBS.keys() - {"tui", "edit"}:
+            json.loads(self.out(*line.split(), "--json"))
+        args = "check add tcp n h:1".split()
+        for i in range(len(args)):
+            self.assertEqual(json.loads(self.out(*args[:i], "--json", *args[i:])), {"id": "new-id", "version": 7})
+        self.assertEqual(json.loads(self.out("init", "--json"))["secret"], "made-secret-made-secret")
 
     def test_done(self):
         self.daemon()

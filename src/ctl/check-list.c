@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "ctl/check-list.h"
+#include "ctl/call.h"
+#include "ctl/id-prefix.h"
+#include "ctl/pager.h"
+#include "ctl/show.h"
+#include "ctl/text.h"
+
+typedef struct JsonList {
+        CheckList *list;
+        Context *context;
+        JsonOutput *output;
+        const char *const *keys;
+        bool started;
+} JsonList;
+
+static ExitStatus add_named(CheckList *list, const GPtrArray *all, const char *argument) {
+        g_autofree char *id = NULL;
+        const CheckInfo *check;
+        ExitStatus status;
+
+        status = id_complete_in(all, &check_info_type, argument, &id);
+        if (status != STATUS_DONE)
+                return status;
+
+        check = row_find(all, &check_info_type, id);
+        if (!check)
+                return fail(STATUS_FAILED,
+                                "There is no check named \"%s\". Run \"quctl check list\" to list the "
+                                "checks.",
+                                id);
+
+        if (!row_find(list->named, &check_info_type, row_id(&check_info_type, check)))
+                g_ptr_array_add(list->named, check_info_copy(check));
+        return STATUS_DONE;
+}
+
+ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *arguments) {
+        g_autoptr(GPtrArray) all = NULL;
+        ExitStatus status;
+
+        *list = (CheckList){ .states = arguments_list(arguments, "state") };
+        if (arguments_n_words(arguments) == 0)
+                return STATUS_DONE;
+
+        list->named = g_ptr_array_new_with_free_func(check_info_free_item);
+        status = daemon_list(context, "ListChecks", &all);
+        for (size_t i = 0; i < arguments_n_words(arguments) && status == STATUS_DONE; i++)
+                status = add_named(list, all, arguments_word(arguments, i));
+        return status;
+}
+
+void check_list_done(CheckList *list) {
+        g_clear_pointer(&list->named, g_ptr_array_unref);
+}
+
+static void count_and_filter(CheckList *list, GPtrArray *checks) {
+        for (unsigned i = checks->len; i > 0; i--) {
+                const CheckInfo *check = g_ptr_array_index(checks, i - 1);
+                const char *state = check->check.disabled ? "disabled" : check_state_to_string(check->state);
+
+                list->n_down += check_is(check, CHECK_DOWN);
+                if (list->states && !g_strv_contains((const char *const *) list->states, state))
+                        g_ptr_array_remove_index(checks, i - 1);
+        }
+}
+
+ExitStatus check_list_read(CheckList *list, Context *context, GPtrArray **ret) {
+        ExitStatus status = STATUS_DONE;
+
+        if (list->named)
+                *ret = g_ptr_array_ref(list->named);
+        else
+                status = daemon_list(context, "ListChecks", ret);
+        if (status == STATUS_DONE)
+                count_and_filter(list, *ret);
+        return status;
+}
+
+/* The array starts with its first check, so that a failed call prints only its error. */
+static void write_page(GPtrArray *checks, void *userdata) {
+        g_autoptr(GString) text = g_string_new(NULL);
+        JsonList *json = userdata;
+
+        count_and_filter(json->list, checks);
+        for (unsigned i = 0; i < checks->len; i++) {
+                g_string_append_c(text, json->started ? ',' : '[');
+                json_append_object(text, &check_info_type, g_ptr_array_index(checks, i), json->keys);
+                json->started = true;
+        }
+        pager_open(json->context);
+        json_write(json->output, text->str);
+        g_ptr_array_unref(checks);
+}
+
+ExitStatus check_list_write_json(
+                CheckList *list, Context *context, JsonOutput *output, const char *const *keys) {
+        JsonList json = { .list = list, .context = context, .output = output, .keys = keys };
+        ExitStatus status = STATUS_DONE;
+
+        if (list->named)
+                write_page(g_ptr_array_ref(list->named), &json);
+        else
+                status = daemon_list_checks(context, write_page, &json);
+        if (status == STATUS_DONE)
+                json_write(output, json.started ? "]" : "[]");
+        return status;
+}
