@@ -1,16 +1,16 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'alerts.c',
-        'context.c',
+        'attempt-result.c',
         'delivery-history.c',
         'explanation.c',
         'mentions.c',
         'message.c',
         'notices.c',
         'outbox.c',
-        'outcome.c',
         'retry.c',
         'sample.c',
-        'templates.c',
+        'template-rules.c',
+        'template-variables.c',
         'texts.c',
 )

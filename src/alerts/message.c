@@ -5,7 +5,7 @@
 #include <json-glib/json-glib.h>
 
 #include "alerts/mentions.h"
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "alerts/texts.h"
 #include "base/limits.h"
 

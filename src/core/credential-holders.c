@@ -111,7 +111,7 @@ int holders_receive(Core *core, const char *from, const char *params, size_t siz
 static bool is_live(const Core *core, Instant now, const char *node_id) {
         PeerLife life;
 
-        register_peer_life(core->reg, now.boottime, node_id, &life);
+        consensus_peer_life(core->consensus, now.boottime, node_id, &life);
         return life.live;
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the cores of two nodes say to each other besides the register (cluster/message.h) and what is about
- * checks (verdict/messages.h): notifications. */
+/* What the cores of two nodes say to each other besides the register (consensus/messages.h) and what is
+ * about checks (verdict/messages.h): notifications. */
 
 #include "model/notice.h"
 

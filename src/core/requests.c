@@ -109,13 +109,13 @@ const char *requests_objection(const Core *core, Instant now, const Delivery *de
                 return "it is too late";
         if (delivery->number > 0 && !delivery->params->is_test && !is_owed(core, delivery->params))
                 return "it is not owed any more";
-        return register_objects(core->reg, now.boottime, delivery->master, delivery->params->term);
+        return consensus_objects(core->consensus, now.boottime, delivery->master, delivery->params->term);
 }
 
 static bool start(Core *core, Instant now, Delivery *delivery) {
         const DeliverParams *params = delivery->params;
         const char *why = requests_objection(core, now, delivery);
-        bool is_final = params->term < register_term(core->reg) ||
+        bool is_final = params->term < consensus_term(core->consensus) ||
                         now.boottime >= MIN(delivery->patience, delivery->deadline);
 
         if (!why && is_known(core, delivery)) {

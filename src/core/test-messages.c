@@ -155,7 +155,7 @@ uint64_t core_test(Core *core, Instant now, const CoreTest *what) {
 
         if (!alert)
                 return 0;
-        params->term = register_term(core->reg);
+        params->term = consensus_term(core->consensus);
         params->notice = uuid_new(&core->seed);
         params->alert = g_strdup(alert->id);
         params->revision = alert->revision;

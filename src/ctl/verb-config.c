@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "config/import-qu.h"
 #include "config/merge.h"

@@ -251,7 +251,7 @@ static void add_phase(Page *page) {
                                 e->candidate ?: "");
 }
 
-/* The term and the number in it: next_round() of verdict/round.c puts them into one. */
+/* The term and the number in it: next_round() of verdict/rounds.c puts them into one. */
 static void add_round_number(Table *table, uint64_t number) {
         g_autofree char *text = g_strdup_printf(
                         "%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT, number >> 32, number & UINT32_MAX);

@@ -55,7 +55,7 @@ static void on_written(void *userdata, int error) {
         core_loop_run(m);
 }
 
-static void write_down(Manager *m, RegisterWrite *write_consumed) {
+static void write_down(Manager *m, ConsensusWrite *write_consumed) {
         Writing *writing = g_new0(Writing, 1);
 
         *writing = (Writing){ .manager = m, .number = write_consumed->number };

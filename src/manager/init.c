@@ -7,7 +7,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "config/import-qu.h"
@@ -39,13 +39,13 @@ static Durable *first_durable(const IdentityFiles *files) {
         durable->vote = g_strdup("");
         durable->term = durable->accepted_term = durable->committed_term = 1;
         durable->accepted_seq = durable->committed_seq = 1;
-        durable->accepted = register_first_value(cluster_id, &self, now_realtime());
+        durable->accepted = consensus_first_value(cluster_id, &self, now_realtime());
         durable->committed = value_ref(durable->accepted);
         return durable;
 }
 
-static RegisterWrite *batch_of(const Durable *durable) {
-        RegisterWrite *batch = g_new0(RegisterWrite, 1);
+static ConsensusWrite *batch_of(const Durable *durable) {
+        ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
         _cleanup_(value_unrefp) Value *nothing = value_new_empty();
 
         batch->term = durable->term;
@@ -65,7 +65,8 @@ static void note_error(void *userdata, int error) {
 
 /* Writes one batch and waits for it: nothing else works with the register now. state_id: NULL, or of a
  * database to be made. */
-static int write_alone(Manager *m, const char *state_id, RegisterWrite *batch_consumed, char **reterr_text) {
+static int write_alone(
+                Manager *m, const char *state_id, ConsensusWrite *batch_consumed, char **reterr_text) {
         const char *path = m->files->paths->register_db;
         _cleanup_(durable_freep) Durable *ignored = NULL;
         Store *store;
@@ -73,7 +74,7 @@ static int write_alone(Manager *m, const char *state_id, RegisterWrite *batch_co
 
         r = store_open(m->event, path, state_id, &store, &ignored, reterr_text);
         if (r < 0) {
-                (void) register_write_free(batch_consumed);
+                (void) consensus_write_free(batch_consumed);
                 return r;
         }
         store_submit(store, batch_consumed, note_error, &error);
@@ -383,7 +384,7 @@ static void adopt(Manager *m, Adoption *adoption) {
         const char *cluster_id = value_meta(adoption->value)->cluster_id;
         g_autofree char *error = NULL, *write_error = NULL;
         Store *store;
-        RegisterWrite *batch;
+        ConsensusWrite *batch;
         int r;
 
         durable = adopted_durable(m->files, adoption->value);

@@ -14,8 +14,8 @@
 
 #include "alerts/explanation.h"
 #include "cluster/change.h"
-#include "cluster/problem.h"
 #include "cluster/value.h"
+#include "consensus/problem.h"
 #include "model/document.h"
 #include "model/info.h"
 #include "verdict/view.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the managers of two nodes say to each other besides the register (cluster/message.h) and what is
+/* What the managers of two nodes say to each other besides the register (consensus/messages.h) and what is
  * about checks and alerts (verdict/messages.h, core/messages.h): mostly calls. */
 
 #include "alerts/delivery-history.h"

@@ -23,7 +23,7 @@ const char *manager_node_id(const Manager *m) {
 }
 
 const char *manager_master(const Manager *m) {
-        return m->core ? register_leader(core_register(m->core)) : "";
+        return m->core ? consensus_leader(core_consensus(m->core)) : "";
 }
 
 bool manager_is_master(const Manager *m) {
@@ -31,7 +31,7 @@ bool manager_is_master(const Manager *m) {
 }
 
 uint64_t manager_term(const Manager *m) {
-        return m->core ? register_term(core_register(m->core)) : 0;
+        return m->core ? consensus_term(core_consensus(m->core)) : 0;
 }
 
 /* ---- the node ---- */
@@ -45,7 +45,7 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
                 return "another node says that this node was removed, but too few others can be asked; if "
                        "it "
                        "was: `quctl node reset`";
-        if (register_disk_failed(core_register(m->core)))
+        if (consensus_disk_failed(core_consensus(m->core)))
                 return "the disk fails: this node probes, but neither votes nor leads";
         if (uncounted)
                 return "a live node does not count: see \"quctl doctor\"";
@@ -94,7 +94,7 @@ static const char *add_credentials(Manager *m, const char *hint) {
 }
 
 static void add_cluster(Manager *m, ManagerStatus *status) {
-        const Register *reg = core_register(m->core);
+        const Consensus *consensus = core_consensus(m->core);
         const ClusterMeta *meta = value_meta(m->value);
         bool uncounted = false;
 
@@ -102,18 +102,18 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
         status->version = meta ? meta->version : 0;
         status->fingerprint = identity_fingerprint_text(m->files->identity);
         status->advertise = m->files->config->advertise ?: "";
-        status->term = register_term(reg);
+        status->term = consensus_term(consensus);
         status->n_voters = (unsigned) value_n_voters(m->value);
         status->need = status->n_voters / 2 + 1;
         for (unsigned i = 0; i < status->n_voters; i++) {
                 PeerLife life;
 
-                register_peer_life(reg, now_boottime(), value_voter(m->value, i), &life);
+                consensus_peer_life(consensus, now_boottime(), value_voter(m->value, i), &life);
                 status->live += life.live && !life.problem;
                 uncounted |= life.live && life.problem;
         }
-        status->master = register_leader(reg);
-        status->master_via = register_via(reg);
+        status->master = consensus_leader(consensus);
+        status->master_via = consensus_via(consensus);
         if (strcmp(status->master, status->node_id) == 0 && !manager_is_master(m))
                 status->master = ""; /* it leads, but has no lease now */
         status->quorum = status->live >= status->need && *status->master;
@@ -175,7 +175,7 @@ int manager_peer_view(Manager *m, const char *node_id, PeerView *ret) {
         if (!peer)
                 return -ENOENT;
 
-        register_peer_life(core_register(m->core), now_boottime(), node_id, &life);
+        consensus_peer_life(core_consensus(m->core), now_boottime(), node_id, &life);
         *ret = (PeerView){
                 .peer = peer,
                 .self = strcmp(node_id, manager_node_id(m)) == 0,

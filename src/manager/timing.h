@@ -5,7 +5,7 @@
  * is a list like "heartbeat=200ms,settle=3s,confirm-delay=500ms"; docs/development/hacking.md names the
  * words. Not for production: the promises were tried with the defaults. */
 
-#include "cluster/timing.h"
+#include "consensus/timing.h"
 #include "verdict/verdict.h"
 
 typedef struct Timing {

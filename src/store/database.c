@@ -384,7 +384,7 @@ static int write_op(Database *database, const DeltaOp *op) {
         return run_for_key(database, DELETE, op->kind, op->id);
 }
 
-static int write_accepted(Database *database, const RegisterWrite *batch) {
+static int write_accepted(Database *database, const ConsensusWrite *batch) {
         Meta *next = &database->next;
         int r;
 
@@ -466,7 +466,7 @@ static int write_new_state(Database *database, const char *state_id) {
         return 0;
 }
 
-int database_write_batch(Database *database, const RegisterWrite *batch) {
+int database_write_batch(Database *database, const ConsensusWrite *batch) {
         int r;
 
         assert(database);

@@ -18,7 +18,7 @@ DEFINE_CLEANUP(Database, database_free);
 
 /* steps */
 int database_begin(Database *database);
-int database_write_batch(Database *database, const RegisterWrite *batch);
+int database_write_batch(Database *database, const ConsensusWrite *batch);
 int database_write_document(Database *database, uint64_t version, const char *text);
 /* On failure it has rolled back. When the commit failed but the disk has it after all, it succeeded. */
 int database_commit(Database *database);

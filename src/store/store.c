@@ -36,7 +36,7 @@ typedef struct Job {
         store_done_t done;
         void *userdata;
         int error;
-        RegisterWrite *batch;
+        ConsensusWrite *batch;
         uint64_t epoch;   /* see Store.epoch */
         uint64_t version; /* of a document */
         char *text;       /* of a document, in or out; JOB_KEEP_MARK: the path */
@@ -86,7 +86,7 @@ static Job *job_new(JobKind kind, store_done_t done, void *userdata) {
 }
 
 static void job_free(Job *job) {
-        (void) register_write_free(job->batch);
+        (void) consensus_write_free(job->batch);
         g_free(job->text);
         g_free(job);
 }
@@ -479,7 +479,7 @@ int store_set_aside(const char *path) {
         return 0;
 }
 
-void store_submit(Store *store, RegisterWrite *batch_consumed, store_done_t done, void *userdata) {
+void store_submit(Store *store, ConsensusWrite *batch_consumed, store_done_t done, void *userdata) {
         Job *job;
 
         assert(store);
@@ -492,11 +492,11 @@ void store_submit(Store *store, RegisterWrite *batch_consumed, store_done_t done
 }
 
 void store_reset(Store *store, const char *state_id, store_done_t done, void *userdata) {
-        RegisterWrite *batch;
+        ConsensusWrite *batch;
 
         assert(state_id);
 
-        batch = g_new0(RegisterWrite, 1);
+        batch = g_new0(ConsensusWrite, 1);
         batch->new_state_id = g_strdup(state_id);
         store_submit(store, batch, done, userdata);
 }

@@ -11,7 +11,7 @@
 
 #include <systemd/sd-event.h>
 
-#include "cluster/durable.h"
+#include "consensus/durable.h"
 
 typedef struct Store Store;
 
@@ -45,7 +45,7 @@ int store_set_aside(const char *path);
 
 /* steps */
 
-void store_submit(Store *store, RegisterWrite *batch_consumed, store_done_t done, void *userdata);
+void store_submit(Store *store, ConsensusWrite *batch_consumed, store_done_t done, void *userdata);
 /* drops everything and begins anew under another state id */
 void store_reset(Store *store, const char *state_id, store_done_t done, void *userdata);
 

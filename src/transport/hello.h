@@ -17,7 +17,7 @@ typedef struct Hello {
         char *node_id;
         char *cluster_id;
         uint64_t value_format;
-        uint64_t incarnation; /* of the process: cluster/sightings.h; 0: an older version */
+        uint64_t incarnation; /* of the process: consensus/sightings.h; 0: an older version */
         bool stranger;        /* of the listener: your key is no member's, only joining is open to you */
 } Hello;
 DECLARE_OBJECT(Hello, hello);

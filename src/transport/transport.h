@@ -33,7 +33,7 @@ typedef struct TransportOptions {
         Network *network;                  /* the same */
         const char *cluster_id;            /* copied; NULL or "": none yet, then no peer comes up */
         uint64_t value_format;       /* the newest format of values this node reads; announced in hello */
-        uint64_t incarnation;        /* random, of this process: cluster/sightings.h */
+        uint64_t incarnation;        /* random, of this process: consensus/sightings.h */
         const TransportTimes *times; /* copied; NULL: the defaults */
 } TransportOptions;
 

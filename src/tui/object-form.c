@@ -6,7 +6,7 @@
 
 #include "alerts/message.h"
 #include "alerts/sample.h"
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/secret.h"
 #include "config/validate.h"

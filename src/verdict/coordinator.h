@@ -22,7 +22,7 @@ typedef struct CoordinatorNow {
         usec_t now_usec;      /* CLOCK_BOOTTIME */
         usec_t realtime_usec; /* CLOCK_REALTIME at the same instant */
         const char *leader;   /* NodeID by the register, "": none known */
-        bool is_master;       /* register_acts() of this node, now */
+        bool is_master;       /* consensus_acts() of this node, now */
         uint64_t term;
 } CoordinatorNow;
 

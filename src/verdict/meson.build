@@ -1,2 +1,11 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-room_sources = files('ballot.c', 'check-votes.c', 'coordinator.c', 'messages.c', 'round.c', 'show.c', 'verdict.c', 'view.c')
+room_sources = files(
+        'ballot.c',
+        'check-votes.c',
+        'coordinator.c',
+        'messages.c',
+        'rounds.c',
+        'show.c',
+        'verdict.c',
+        'view.c',
+)

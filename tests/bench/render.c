@@ -8,7 +8,7 @@
 #include <time.h>
 
 #include "alerts/sample.h"
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "template/template.h"
 

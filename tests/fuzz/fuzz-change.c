@@ -3,10 +3,10 @@
  * planned can be sent, read back, and written as a cluster.yaml that obeys the rules; what is refused says
  * why, and the same change asked again gets the same answer. */
 #include "base/limits.h"
-#include "cluster/message.h"
-#include "cluster/register.h"
 #include "config/validate.h"
 #include "config/yaml.h"
+#include "consensus/consensus.h"
+#include "consensus/messages.h"
 #include "promise.h"
 #include "wire/codec.h"
 
@@ -26,7 +26,7 @@ static void put(Delta *delta, RecordKind kind, const char *id, const char *body)
 
 static Value *first_value(void) {
         const Peer self = { .node_id = (char *) "n1", .fingerprint = (char *) FINGERPRINT };
-        _cleanup_(value_unrefp) Value *alone = register_first_value("k", &self, 1);
+        _cleanup_(value_unrefp) Value *alone = consensus_first_value("k", &self, 1);
         _cleanup_(delta_freep) Delta *delta = delta_new();
 
         put(delta, RECORD_CHECK, "c1",

@@ -4,7 +4,7 @@
  * and leaves nothing behind. */
 #include "alerts/explanation.h"
 #include "base/limits.h"
-#include "cluster/message.h"
+#include "consensus/messages.h"
 #include "core/messages.h"
 #include "manager/messages.h"
 #include "promise.h"
@@ -17,18 +17,18 @@ static const struct {
         const char *method;
         const ObjectType *type;
 } messages[] = {
-        { REGISTER_METHOD_PING, &ping_type },
-        { REGISTER_METHOD_PONG, &pong_type },
-        { REGISTER_METHOD_VOTE, &vote_request_type },
-        { REGISTER_METHOD_VOTED, &vote_answer_type },
-        { REGISTER_METHOD_OFFER, &offer_type },
-        { REGISTER_METHOD_HANDOVER, &handover_type },
-        { REGISTER_METHOD_CHANGE, &forward_type },
-        { REGISTER_METHOD_ANSWER, &forward_answer_type },
-        { REGISTER_METHOD_HEARTBEAT, &heartbeat_type },
-        { REGISTER_METHOD_FETCH, &fetch_type },
-        { REGISTER_METHOD_VALUE, &offer_type },
-        { REGISTER_METHOD_REMOVED, &removed_type },
+        { CONSENSUS_METHOD_PING, &ping_type },
+        { CONSENSUS_METHOD_PONG, &pong_type },
+        { CONSENSUS_METHOD_VOTE, &vote_request_type },
+        { CONSENSUS_METHOD_VOTED, &vote_answer_type },
+        { CONSENSUS_METHOD_OFFER, &offer_type },
+        { CONSENSUS_METHOD_HANDOVER, &handover_type },
+        { CONSENSUS_METHOD_CHANGE, &forward_type },
+        { CONSENSUS_METHOD_ANSWER, &forward_answer_type },
+        { CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type },
+        { CONSENSUS_METHOD_FETCH, &fetch_type },
+        { CONSENSUS_METHOD_VALUE, &offer_type },
+        { CONSENSUS_METHOD_REMOVED, &removed_type },
         { METHOD_OBSERVE, &observe_params_type },
         { METHOD_ROUND, &round_params_type },
         { METHOD_VIEWS, &views_params_type },

@@ -18,7 +18,7 @@ fuzz_targets = [
         ['mail', files('fuzz-mail.c'), shell_dep],
         ['mark', files('fuzz-mark.c'), shell_dep],
         ['message', files('fuzz-message.c'), shell_dep],
-        ['register', files('fuzz-register.c'), pure_dep],
+        ['consensus', files('fuzz-consensus.c'), pure_dep],
         ['template', files('fuzz-template.c'), pure_dep],
         ['yaml', files('fuzz-yaml.c'), pure_dep],
         ['relay', files('fuzz-relay.c'), shell_dep],

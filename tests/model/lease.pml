@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The lease: no two act at one instant, with clocks that run 10 % apart, with E raised and lowered on the
- * way, with restarts and with the lead handed over. src/cluster/register-lease.c, register-election.c
- * (is_silent(), is_newborn(), election_handed_over()), register-members.c (hand_over()), register-offer.c
+ * way, with restarts and with the lead handed over. src/consensus/lease.c, election.c
+ * (is_silent(), is_newborn(), election_handed_over()), membership.c (hand_over()), replication.c
  * (short_at).
  *
  * Time is in ticks of true time; things happen between two ticks, as many as like. All clocks are the worst

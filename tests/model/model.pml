@@ -9,7 +9,7 @@
  * and a request of its own could only use up votes and raise terms, which is the same as hearing less of the
  * others. A write is one instant; what depends on it is said in
  * that instant (the network may delay it as long as it likes). A write that is under way when the process
- * dies has either happened or not; a write that fails (register-disk.c, write_failed()) leaves a node deaf
+ * dies has either happened or not; a write that fails (storage.c, write_failed()) leaves a node deaf
  * and mute with its memory as the disk's copy, which is to all others the same as a crash.
  *
  * CHECK(n, condition, name): an invariant. WITNESS(n, name): something that must be reachable, or the model

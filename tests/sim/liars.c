@@ -23,7 +23,7 @@ static void ask_to_deliver(Sim *sim, SimNode *from, const SimNode *to, const Not
         /* in a term that another leads, or in one that never comes */
         bool is_ahead = sim_chance(sim, 50);
         DeliverParams params = {
-                .term = register_term(node_register(from)) + (is_ahead ? 1000000 : 0),
+                .term = consensus_term(node_consensus(from)) + (is_ahead ? 1000000 : 0),
                 .notice = notice->id,
                 .recipient = recipient->address,
                 .within = USEC_PER_MINUTE,
@@ -58,8 +58,8 @@ void liars_speak(Sim *sim) {
 
         if (!to || sim_chance(sim, 50))
                 to = &sim->nodes[sim_random(sim, sim->n_nodes)];
-        if (from == to || !from->up || !to->up || !*register_leader(node_register(from)) ||
-                        strcmp(register_leader(node_register(from)), from->id) == 0)
+        if (from == to || !from->up || !to->up || !*consensus_leader(node_consensus(from)) ||
+                        strcmp(consensus_leader(node_consensus(from)), from->id) == 0)
                 return;
         notices = value_slice(core_value(to->core), RECORD_NOTICE, &n);
         if (n == 0)

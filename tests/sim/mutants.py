@@ -14,102 +14,102 @@ import subprocess
 import sys
 from pathlib import Path
 
-ROOMS = ("base", "model", "config", "wire", "cluster", "schedule", "verdict", "template", "alerts", "core")
+ROOMS = ("base", "model", "config", "wire", "cluster", "consensus", "schedule", "verdict", "template", "alerts", "core")
 
 MUTANTS = {
     # name: (file, below src/cluster where no room is named, what stands there, what stands there instead)
     "vote without looking at the value": (
-        "register-election.c", "if (stamp_compare(candidate, r->memory.accepted.at) < 0)", "if (false)"),
+        "consensus/election.c", "if (stamp_compare(candidate, c->memory.accepted.at) < 0)", "if (false)"),
     "two votes in a term": (
-        "register-election.c", "(!*r->memory.vote || strcmp(r->memory.vote, from) == 0)", "true"),
+        "consensus/election.c", "(!*c->memory.vote || strcmp(c->memory.vote, from) == 0)", "true"),
     "no silence after a ping": (
-        "register-election.c", "return r->now < r->silent_until &&", "return false && r->now < r->silent_until &&"),
+        "consensus/election.c", "return c->now < c->silent_until &&", "return false && c->now < c->silent_until &&"),
     "no silence in the first E of a process": (
-        "register-election.c",
-        "if (r->now - r->started < value_election_timeout(r, r->disk.accepted.value)) return true;", ""),
+        "consensus/election.c",
+        "if (c->now - c->started < value_election_timeout(c, c->disk.accepted.value)) return true;", ""),
     "handing over lifts every silence": (
-        "register-election.c", "request->handover != r->silent_term", "false"),
+        "consensus/election.c", "request->handover != c->silent_term", "false"),
     "no new term for a sole voter": (
-        "register-election.c", "r->memory.term++;", "r->memory.term += value_n_voters(r->memory.accepted.value) > 1;"),
+        "consensus/election.c", "c->memory.term++;", "c->memory.term += value_n_voters(c->memory.accepted.value) > 1;"),
     "lease counted from the answer": (
-        "register-lease.c", "peering->echo = pong->sent;", "peering->echo = r->now;"),
+        "consensus/lease.c", "peering->echo = pong->sent;", "peering->echo = c->now;"),
     "lease of a whole E and a half": (
-        "register-lease.c", "election * 3 / 4", "election * 3 / 2"),
+        "consensus/lease.c", "election * 3 / 4", "election * 3 / 2"),
     "lease with the leader's own E": (
-        "register-lease.c",
-        "MIN(peering->echo_election, value_election_timeout(r, r->memory.accepted.value))",
-        "value_election_timeout(r, r->memory.accepted.value)"),
+        "consensus/lease.c",
+        "MIN(peering->echo_election, value_election_timeout(c, c->memory.accepted.value))",
+        "value_election_timeout(c, c->memory.accepted.value)"),
     "lease of E as the leader told it": (
-        "register-lease.c",
-        "MIN(clamp_election(r, ping->election_timeout), value_election_timeout(r, r->disk.accepted.value))",
-        "clamp_election(r, ping->election_timeout)"),
+        "consensus/lease.c",
+        "MIN(clamp_election(c, ping->election_timeout), value_election_timeout(c, c->disk.accepted.value))",
+        "clamp_election(c, ping->election_timeout)"),
     "acts before its own stamp is committed": (
-        "register-lease.c", "|| r->shown.at.term != r->memory.term", ""),
+        "consensus/lease.c", "|| c->shown.at.term != c->memory.term", ""),
     "acts on after handing over": (
-        "register-members.c", "election_step_down(r); /* for good in this term: only then it is said */", ""),
+        "consensus/membership.c", "election_step_down(c); /* for good in this term: only then it is said */", ""),
     "no step down without a majority": (
-        "register-lease.c",
-        "if (r->now >= usec_add(lease_quorum_at(r), value_election_timeout(r, r->memory.accepted.value)))",
+        "consensus/lease.c",
+        "if (c->now >= usec_add(lease_quorum_at(c), value_election_timeout(c, c->memory.accepted.value)))",
         "if (false)"),
     "commits what an earlier term stamped": (
-        "register-offer.c",
-        "Stamp at = { r->memory.term, r->memory.accepted.at.seq + 1 };",
-        "Stamp at = { r->lead_since == r->now && r->memory.accepted.at.seq ? r->memory.accepted.at.term : "
-        "r->memory.term, r->memory.accepted.at.seq + 1 };"),
+        "consensus/replication.c",
+        "Stamp at = { c->memory.term, c->memory.accepted.at.seq + 1 };",
+        "Stamp at = { c->lead_since == c->now && c->memory.accepted.at.seq ? c->memory.accepted.at.term : "
+        "c->memory.term, c->memory.accepted.at.seq + 1 };"),
     "acknowledges before the disk has it": (
-        "register-lease.c", ".durable_term = r->disk.accepted.at.term, .durable_seq = r->disk.accepted.at.seq,",
-        ".durable_term = r->memory.accepted.at.term, .durable_seq = r->memory.accepted.at.seq,"),
+        "consensus/lease.c", ".durable_term = c->disk.accepted.at.term, .durable_seq = c->disk.accepted.at.seq,",
+        ".durable_term = c->memory.accepted.at.term, .durable_seq = c->memory.accepted.at.seq,"),
     "votes before the disk has it": (
-        "register-disk.c", "if (dirty) hold(r, effect, number);", "if (false) hold(r, effect, number);"),
+        "consensus/storage.c", "if (dirty) hold(c, effect, number);", "if (false) hold(c, effect, number);"),
     "commits on half of the voters": (
-        "register-offer.c", "return n * 2 > value_n_voters(value);", "return n * 2 >= value_n_voters(value);"),
+        "consensus/replication.c", "return n * 2 > value_n_voters(value);", "return n * 2 >= value_n_voters(value);"),
     "wins with half of the votes": (
-        "register-election.c", "return n * 2 > value_n_voters(value);", "return n * 2 >= value_n_voters(value);"),
+        "consensus/election.c", "return n * 2 > value_n_voters(value);", "return n * 2 >= value_n_voters(value);"),
     "shows what is only accepted": (
-        "register-offer.c", "if (!stamp_equal(r->known_committed, r->disk.accepted.at) ||", "if ("),
+        "consensus/replication.c", "if (!stamp_equal(c->known_committed, c->disk.accepted.at) ||", "if ("),
     "a failed write leaves memory as it was": (
-        "register-disk.c", "hard_copy(&r->memory, &r->disk);\n        g_clear_pointer",
-        "hard_copy(&r->disk, &r->memory);\n        g_clear_pointer"),
+        "consensus/storage.c", "hard_copy(&c->memory, &c->disk);\n        g_clear_pointer",
+        "hard_copy(&c->disk, &c->memory);\n        g_clear_pointer"),
     "a failed write leaves the lead": (
-        "register-disk.c", "static void write_failed(Register *r) { election_step_down(r);",
-        "static void write_failed(Register *r) {"),
+        "consensus/storage.c", "static void write_failed(Consensus *c) { election_step_down(c);",
+        "static void write_failed(Consensus *c) {"),
     "the write after a failed one is a delta": (
-        "register-disk.c", "r->write_whole = true;", "r->write_whole = false;"),
+        "consensus/storage.c", "c->write_whole = true;", "c->write_whole = false;"),
     "two writes under way": (
-        "register-disk.c", "bool flying = r->flight_write.number > 0;", "bool flying = false;"),
+        "consensus/storage.c", "bool flying = c->flight_write.number > 0;", "bool flying = false;"),
     "no memory of changes": (
         "change.c", "if (remembered) {", "if (false) {"),
     "two voters at a time": (
-        "register-batch.c", "if (!same_voters(*value, next) && !same_voters(r->memory.accepted.value, *value))",
+        "consensus/batch.c", "if (!same_voters(*value, next) && !same_voters(c->memory.accepted.value, *value))",
         "if (false)"),
     "changes voters before its own stamp is committed": (
-        "register-offer.c",
-        "r->shown.at.term == r->memory.term && stamp_equal(r->shown.at, r->memory.accepted.at);",
-        "r->disk.accepted.at.seq > 0;"),
+        "consensus/replication.c",
+        "c->shown.at.term == c->memory.term && stamp_equal(c->shown.at, c->memory.accepted.at);",
+        "c->disk.accepted.at.seq > 0;"),
     "plans without a lease": (
-        "register-batch.c", "|| !register_acts(r, r->now)", ""),
+        "consensus/batch.c", "|| !consensus_acts(c, c->now)", ""),
     "the leader removes itself": (
-        "register-batch.c", "value_voter_rank(next, r->node_id) < 0", "false"),
+        "consensus/batch.c", "value_voter_rank(next, c->node_id) < 0", "false"),
     "a delta fits anything": (
-        "register-offer.c",
-        "bool fits = base_at.seq == 0 || stamp_equal(base_at, r->memory.accepted.at);", "bool fits = true;"),
+        "consensus/replication.c",
+        "bool fits = base_at.seq == 0 || stamp_equal(base_at, c->memory.accepted.at);", "bool fits = true;"),
     "hands over to whoever is there": (
-        "register-members.c", "!is_current(r, node_id) || !said || !said->hears_majority ||", "!peering ||"),
+        "consensus/membership.c", "!is_current(c, node_id) || !said || !said->hears_majority ||", "!peering ||"),
     "no settling before the lead": (
-        "register-members.c", "liveness_unbroken(&r->liveness, r->now, node_id) >= r->timing.settle", "true"),
+        "consensus/membership.c", "liveness_unbroken(&c->liveness, c->now, node_id) >= c->timing.settle", "true"),
     "no pre-vote": (
-        "register-election.c", "stand(r, handover == 0);", "stand(r, false);"),
+        "consensus/election.c", "stand(c, handover == 0);", "stand(c, false);"),
     "no answer is repeated": (
-        "register-request.c", "|| r->now >= request->again_at)", ")"),
+        "consensus/forwarding.c", "|| c->now >= request->again_at)", ")"),
     "a withdrawn change stays queued": (
-        "register-request.c", "batch_withdraw(r, request->change->id);", ""),
+        "consensus/forwarding.c", "batch_withdraw(c, request->change->id);", ""),
     "takes what a lower term offers": (
-        "register-offer.c", "if (offer->term < r->memory.term) {", "if (false) {"),
+        "consensus/replication.c", "if (offer->term < c->memory.term) {", "if (false) {"),
     "newest wins, whoever stamped it": (
-        "register-offer.c", "if (stamp_compare(at, r->memory.accepted.at) > 0) {", "if (true) {"),
+        "consensus/replication.c", "if (stamp_compare(at, c->memory.accepted.at) > 0) {", "if (true) {"),
     # verdict
     "flips after one round": (
-        "verdict/round.c", "n_agreed >= ROUNDS_NEEDED", "n_agreed >= 1"),
+        "verdict/rounds.c", "n_agreed >= ROUNDS_NEEDED", "n_agreed >= 1"),
     "majority of whoever spoke": (
         "verdict/ballot.c", "majority_of(tally->n)", "majority_of(MAX(tally->ok + tally->not_ok, 1))"),
     "half of the voters is a majority": (
@@ -119,13 +119,13 @@ MUTANTS = {
     "any answer counts for the open round": (
         "verdict/verdict.c", "observation->round == votes->round)", "true)"),
     "rounds of the last lead count": (
-        "verdict/round.c", "return (verdict->term & UINT64_C(0x7fffffff)) << 32 |", "return UINT64_C(1) << 32 |"),
+        "verdict/rounds.c", "return (verdict->term & UINT64_C(0x7fffffff)) << 32 |", "return UINT64_C(1) << 32 |"),
     "a check's edit keeps its votes": (
         "verdict/verdict.c", "ballot_clear(&votes->ballot);", ""),
     "a stale vote is fresh": (
         "verdict/check-votes.c", "return vote_instant(now_usec, MAX(span, verdict->timing.stale_min));", "return 0;"),
     "nobody suspects": (
-        "verdict/round.c", "return n > 0 || votes->forced;", "return votes->forced;"),
+        "verdict/rounds.c", "return n > 0 || votes->forced;", "return votes->forced;"),
     "a transition that failed is never judged again": (
         "verdict/verdict.c", "if (votes && votes->phase == CHECK_PHASE_PROPOSED)", "if (false)"),
     # alerts: transitions
@@ -143,11 +143,11 @@ MUTANTS = {
     "RECOVERED where DOWN was refused for certain": (
         "alerts/alerts.c", "if (!told || !recipient_may_know(told))", "if (!told)"),
     "a refusal is believed, whatever came before": (
-        "alerts/outcome.c", "else if (casts_doubt(notice, outcome)) recipient->in_doubt = true;", ""),
+        "alerts/attempt-result.c", "else if (casts_doubt(notice, outcome)) recipient->in_doubt = true;", ""),
     "what a dead master began is forgotten": (
-        "alerts/outcome.c", "|| outcome->term != notice->transition->term;", ";"),
+        "alerts/attempt-result.c", "|| outcome->term != notice->transition->term;", ";"),
     "what was broken off cannot have arrived": (
-        "alerts/outcome.c", "|| outcome->result == ATTEMPT_BROKEN_OFF", ""),
+        "alerts/attempt-result.c", "|| outcome->result == ATTEMPT_BROKEN_OFF", ""),
     "a delivered DOWN is forgotten at once": (
         "alerts/notices.c", "if (!owed && !is_of_use)", "if (!owed)"),
     "DOWN to the default alerts alone": (
@@ -167,10 +167,10 @@ MUTANTS = {
         "alerts/alerts.c", "transition->from == (status ? status->state : CHECK_UNKNOWN)", "true"),
     # alerts: deliveries
     "an owed notice leaves before its outcome is known": (
-        "alerts/outcome.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
+        "alerts/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
         "recipient->state = DELIVERY_DELIVERED;"),
     "a busy relay is a refusal": (
-        "alerts/outcome.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
+        "alerts/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
         "recipient->state = DELIVERY_REFUSED;"),
     "the master alone tries": (
         "alerts/retry.c", "may_master = master && has(able, master) && !has(tried, master);", "may_master = master && has(able, master);"),
@@ -189,9 +189,9 @@ MUTANTS = {
         "char *text_body(const Notice *notice) { if (((Recipient *) g_ptr_array_index(notice->recipients, 0))->attempts) "
         "return g_strdup(\"again\");"),
     "the first refusal is final": (
-        "alerts/outcome.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
+        "alerts/attempt-result.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
     "a refusal is final while a node is not connected": (
-        "alerts/outcome.c", "return !outcome->has_others || retry_is_late(recipient->pauses);",
+        "alerts/attempt-result.c", "return !outcome->has_others || retry_is_late(recipient->pauses);",
         "return true;"),
     "what cannot be sent here waits for this node": (
         "core/deliveries.c", "return retry_node(able, core->node_id, tried, is_last) ?:", "return core->node_id ?:"),
@@ -208,7 +208,7 @@ MUTANTS = {
     "a lost sender is waited for": (
         "core/core.c", "deliveries_lose(core, now, node_id);", ""),
     "a node sends for any master": (
-        "core/requests.c", "return register_objects(", "return false ? \"\" : NULL; register_objects("),
+        "core/requests.c", "return consensus_objects(", "return false ? \"\" : NULL; consensus_objects("),
     "a node sends what is not owed any more": (
         "core/requests.c", "if (params->is_test || is_owed(core, params)) {", "if (true) {"),
     "a node sends with the alert as it was": (

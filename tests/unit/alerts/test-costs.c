@@ -5,7 +5,7 @@
 #include <time.h>
 
 #include "alerts/sample.h"
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "base/limits.h"
 
 #define HASHED_BYTES (8 * 1024 * 1024)

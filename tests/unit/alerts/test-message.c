@@ -4,7 +4,7 @@
 #include <json-glib/json-glib.h>
 
 #include "alerts/message.h"
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "base/limits.h"
 
 static Value *value;

@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
-        ['cluster-register', files('test-register.c'), pure_dep],
         ['cluster-change', files('test-change.c'), pure_dep],
         ['cluster-record', files('test-record.c'), pure_dep],
-        ['cluster-sightings', files('test-sightings.c'), pure_dep],
         ['cluster-value', files('test-value.c'), pure_dep],
 ]

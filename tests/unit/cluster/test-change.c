@@ -3,8 +3,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "cluster/register.h"
 #include "config/secrets.h"
+#include "consensus/consensus.h"
 #include "wire/codec.h"
 
 #define CERTIFICATE "-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n"
@@ -34,7 +34,7 @@ static void set_up(Fixture *f, gconstpointer data) {
         _cleanup_(peer_freep) Peer *peer = some_peer(1);
 
         (void) data;
-        f->value = register_first_value("k", peer, 1);
+        f->value = consensus_first_value("k", peer, 1);
 }
 
 static void tear_down(Fixture *f, gconstpointer data) {

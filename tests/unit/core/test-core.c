@@ -426,7 +426,7 @@ static void test_other_alert(void) {
         begin_owing(2, NULL, /* is_down= */ true);
         notice = fixture_notice(core_value(nodes[1].core), 0);
         ask_to_deliver(1, "node-0",
-                        &(DeliverParams){ .term = register_term(core_register(nodes[1].core)),
+                        &(DeliverParams){ .term = consensus_term(core_consensus(nodes[1].core)),
                                         .notice = notice->id,
                                         .recipient = (char *) "a@example.com",
                                         .attempt = 1,

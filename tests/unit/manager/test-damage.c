@@ -50,7 +50,7 @@ static char *fresh(void) {
 }
 
 static void change(World *world) {
-        RegisterWrite *batch = fixture_batch(++world->seq);
+        ConsensusWrite *batch = fixture_batch(++world->seq);
         unsigned done = 0;
 
         batch->term = world->seq;

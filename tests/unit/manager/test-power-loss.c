@@ -136,7 +136,7 @@ static void change(World *world, unsigned n) {
 /* enough that SQLite brings its log into the database in the middle of a life */
 static void change_much(World *world) {
         for (unsigned i = 0; i < 3; i++) {
-                RegisterWrite *batch = fixture_batch(++world->truth.seq);
+                ConsensusWrite *batch = fixture_batch(++world->truth.seq);
                 unsigned done = 0;
 
                 asks(world);
@@ -153,7 +153,7 @@ static void change_much(World *world) {
 }
 
 static void vote(World *world) {
-        RegisterWrite *batch = g_new0(RegisterWrite, 1);
+        ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
         unsigned done = 0;
 
         batch->term = ++world->truth.term;
@@ -217,7 +217,7 @@ static void stop(World *world) {
 
 /* as manager/init.c adopts */
 static void join(World *world) {
-        RegisterWrite *batch = g_new0(RegisterWrite, 1);
+        ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
         unsigned done = 0;
         Truth after = world->truth;
 

@@ -58,8 +58,8 @@ static inline bool fixture_commits(uint64_t n) {
 }
 
 /* The same step as a batch: term 1, seq n, every third one commits. */
-static inline RegisterWrite *fixture_batch(uint64_t n) {
-        RegisterWrite *batch = g_new0(RegisterWrite, 1);
+static inline ConsensusWrite *fixture_batch(uint64_t n) {
+        ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
 
         batch->has_accepted = true;
         batch->accepted_term = 1;

@@ -65,8 +65,8 @@ static void assert_refused(const Place *place, const char *state_id, int error, 
         g_assert_nonnull(strstr(text, "register.db"));
 }
 
-static int apply(Database *database, RegisterWrite *batch_consumed) {
-        _cleanup_(register_write_freep) RegisterWrite *batch = batch_consumed;
+static int apply(Database *database, ConsensusWrite *batch_consumed) {
+        _cleanup_(consensus_write_freep) ConsensusWrite *batch = batch_consumed;
         int r;
 
         r = database_begin(database);
@@ -113,7 +113,7 @@ static void test_empty_file(void) {
 static void test_vote(void) {
         _cleanup_(database_freep) Database *database = NULL;
         _cleanup_(durable_freep) Durable *durable = NULL;
-        RegisterWrite *batch = g_new0(RegisterWrite, 1);
+        ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
         PLACE(place);
 
         place_init(&place);
@@ -150,7 +150,7 @@ static void test_stamp_alone(void) {
         _cleanup_(database_freep) Database *database = NULL;
         _cleanup_(durable_freep) Durable *durable = NULL;
         _cleanup_(value_unrefp) Value *expected = fixture_value(2);
-        RegisterWrite *batch = g_new0(RegisterWrite, 1);
+        ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
         PLACE(place);
 
         place_init(&place);
@@ -173,7 +173,7 @@ static void test_whole(void) {
         _cleanup_(database_freep) Database *database = NULL;
         _cleanup_(durable_freep) Durable *durable = NULL;
         _cleanup_(value_unrefp) Value *empty = value_new_empty(), *old = fixture_value(3), *expected = NULL;
-        RegisterWrite *batch;
+        ConsensusWrite *batch;
         PLACE(place);
 
         place_init(&place);
@@ -181,7 +181,7 @@ static void test_whole(void) {
         for (uint64_t n = 1; n <= 3; n++)
                 g_assert_cmpint(apply(database, fixture_batch(n)), ==, 0);
 
-        batch = g_new0(RegisterWrite, 1);
+        batch = g_new0(ConsensusWrite, 1);
         batch->has_accepted = batch->whole = true;
         batch->accepted_term = 2;
         batch->accepted_seq = 9;
@@ -194,7 +194,7 @@ static void test_whole(void) {
         fixture_assert_value(durable->accepted, expected);
         fixture_assert_value(durable->committed, old);
 
-        batch = g_new0(RegisterWrite, 1);
+        batch = g_new0(ConsensusWrite, 1);
         batch->commit = true;
         g_assert_cmpint(apply(database, batch), ==, 0);
         (void) durable_free(durable);
@@ -207,7 +207,7 @@ static void test_commit_first(void) {
         _cleanup_(database_freep) Database *database = NULL;
         _cleanup_(value_unrefp) Value *accepted = fixture_value(5), *committed = fixture_value(4);
         _cleanup_(durable_freep) Durable *durable = NULL;
-        RegisterWrite *batch;
+        ConsensusWrite *batch;
         PLACE(place);
 
         place_init(&place);
@@ -228,7 +228,7 @@ static void test_commit_first(void) {
 static void test_new_state(void) {
         _cleanup_(database_freep) Database *database = NULL;
         _cleanup_(durable_freep) Durable *durable = NULL;
-        RegisterWrite *batch;
+        ConsensusWrite *batch;
         char *document;
         PLACE(place);
 
@@ -423,9 +423,9 @@ static void test_set_aside(void) {
 }
 
 /* The n-th step with the whole value, as it comes after a failure. */
-static RegisterWrite *whole_batch(uint64_t n) {
+static ConsensusWrite *whole_batch(uint64_t n) {
         _cleanup_(value_unrefp) Value *empty = value_new_empty(), *value = fixture_value(n);
-        RegisterWrite *batch = fixture_batch(n);
+        ConsensusWrite *batch = fixture_batch(n);
 
         (void) delta_free(batch->delta);
         batch->delta = delta_between(empty, value);
@@ -512,7 +512,7 @@ static unsigned writes_of_step(Database *database, uint64_t n) {
         unsigned best = UINT_MAX;
 
         for (uint64_t i = 0; i < 7; i++) {
-                RegisterWrite *batch = fixture_batch(n + i);
+                ConsensusWrite *batch = fixture_batch(n + i);
                 unsigned before = fault_vfs_n_writes();
 
                 batch->commit = true;
@@ -526,7 +526,7 @@ static unsigned writes_of_step(Database *database, uint64_t n) {
  */
 static void test_cost_of_a_step(void) {
         _cleanup_(database_freep) Database *database = NULL;
-        RegisterWrite *batch = g_new0(RegisterWrite, 1);
+        ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
         unsigned small, large;
         PLACE(place);
 

@@ -1,0 +1,284 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The leader's queue. One proposal is under way at a time; what queues meanwhile is planned one after the
+ * other and goes out as one. Answers, refusals among them, leave only when what they were planned on is
+ * committed; and nothing is planned without the lease, for a refusal by a leader of yesterday would be a
+ * lie. */
+
+#include <string.h>
+
+#include "consensus/state.h"
+
+void queued_free(void *data) {
+        Queued *queued = data;
+
+        if (!queued)
+                return;
+        (void) change_free(queued->change);
+        (void) change_answer_free(queued->answer);
+        g_free(queued->reply_to);
+        g_free(queued);
+}
+
+static void reply(Consensus *c, const char *to, const char *id, const ChangeAnswer *answer, Stamp at) {
+        ForwardAnswer message = {
+                .id = (char *) id,
+                .answer = (ChangeAnswer *) answer,
+                .value_term = at.term,
+                .value_seq = at.seq,
+        };
+
+        if (!to) {
+                if (answer)
+                        request_answer_locally(c, id, answer, at);
+                else
+                        request_retry(c, id);
+                return;
+        }
+        consensus_send(c, to, CONSENSUS_METHOD_ANSWER, &forward_answer_type, &message,
+                        /* urgent= */ false,
+                        /* immediate= */ true);
+}
+
+static Queued *find_queued(Consensus *c, const char *id) {
+        for (unsigned i = 0; i < c->proposed->len; i++) {
+                Queued *queued = g_ptr_array_index(c->proposed, i);
+
+                if (g_strcmp0(queued->change->id, id) == 0)
+                        return queued;
+        }
+        for (GList *l = c->queue.head; l; l = l->next)
+                if (g_strcmp0(((Queued *) l->data)->change->id, id) == 0)
+                        return l->data;
+        return NULL;
+}
+
+/* A refusal is not remembered by the cluster, but by the leader for as long as it leads: a copy of the
+ * change that comes late must not be made after its asker was told that it was not. Later leaders take no
+ * copy of it, for each names the term it was sent to. */
+static void remember_refusal(Consensus *c, const ChangeAnswer *answer, Stamp at) {
+        ForwardAnswer *refusal;
+
+        if (answer->outcome == CHANGE_DONE)
+                return;
+        refusal = forward_answer_new();
+        refusal->id = g_strdup(answer->id);
+        refusal->answer = change_answer_copy(answer);
+        refusal->value_term = at.term;
+        refusal->value_seq = at.seq;
+        g_queue_push_tail(&c->refused, refusal);
+        if (g_queue_get_length(&c->refused) > CHANGES_QUEUED_MAX)
+                (void) forward_answer_free(g_queue_pop_head(&c->refused));
+}
+
+static const ForwardAnswer *find_refusal(const Consensus *c, const char *id) {
+        for (GList *l = c->refused.tail; l; l = l->prev)
+                if (strcmp(((ForwardAnswer *) l->data)->id, id) == 0)
+                        return l->data;
+        return NULL;
+}
+
+void batch_forget_refusals(Consensus *c) {
+        ForwardAnswer *refusal;
+
+        while ((refusal = g_queue_pop_head(&c->refused)))
+                (void) forward_answer_free(refusal);
+}
+
+/* A peer that asks without end must not keep out the others, nor the verdicts and outcomes of the leader. */
+static bool has_room(const Consensus *c, const char *reply_to) {
+        unsigned n = 0;
+
+        for (const GList *l = c->queue.head; reply_to && l; l = l->next)
+                n += g_strcmp0(((const Queued *) l->data)->reply_to, reply_to) == 0;
+        return n < CHANGES_OF_PEER_MAX && g_queue_get_length((GQueue *) &c->queue) < CHANGES_QUEUED_MAX;
+}
+
+void batch_enqueue(Consensus *c, const Change *change, const char *reply_to) {
+        Queued *queued = find_queued(c, change->id);
+        const ForwardAnswer *refusal = find_refusal(c, change->id);
+
+        if (refusal) {
+                reply(c, reply_to, change->id, refusal->answer,
+                                (Stamp){ refusal->value_term, refusal->value_seq });
+                return;
+        }
+
+        if (queued) { /* asked again: whoever asked last is told */
+                g_free(queued->reply_to);
+                queued->reply_to = g_strdup(reply_to);
+                return;
+        }
+        if (!has_room(c, reply_to)) {
+                reply(c, reply_to, change->id, NULL, (Stamp){});
+                return;
+        }
+        queued = g_new0(Queued, 1);
+        queued->change = change_copy(change);
+        queued->reply_to = g_strdup(reply_to);
+        g_queue_push_tail(&c->queue, queued);
+}
+
+void batch_withdraw(Consensus *c, const char *id) {
+        for (GList *l = c->queue.head; l; l = l->next) {
+                Queued *queued = l->data;
+
+                if (queued->reply_to || strcmp(queued->change->id, id) != 0)
+                        continue;
+                g_queue_delete_link(&c->queue, l);
+                queued_free(queued);
+                return;
+        }
+}
+
+/* An id made of the change's own: every leader that plans it makes the same. */
+typedef struct IdSource {
+        const char *change_id;
+        unsigned n;
+} IdSource;
+
+static char *next_id(void *userdata) {
+        IdSource *source = userdata;
+        g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+        g_autofree char *text = g_strdup_printf("%u %s", source->n++, source->change_id);
+        char *id;
+
+        g_checksum_update(sum, (const guchar *) text, -1);
+        id = g_strdup(g_checksum_get_string(sum));
+        /* in the form of RFC 9562's version 8: 8-4-4-4-12 digits */
+        memmove(id + 9, id + 8, 4);
+        id[8] = id[13] = id[18] = id[23] = '-';
+        id[14] = '8';
+        id[19] = 'a';
+        id[36] = '\0';
+        return id;
+}
+
+static bool same_voters(const Value *a, const Value *b) {
+        if (value_n_voters(a) != value_n_voters(b))
+                return false;
+        for (size_t i = 0; i < value_n_voters(a); i++)
+                if (strcmp(value_voter(a, i), value_voter(b, i)) != 0)
+                        return false;
+        return true;
+}
+
+typedef enum Planned {
+        PLANNED,        /* answered in this batch */
+        PLANNED_LATER,  /* must wait for this batch's commit */
+        PLANNED_LEAVING /* would remove ourselves */
+} Planned;
+
+static Value *apply_with_what_follows(
+                Consensus *c, const Value *value, const Change *change, const Delta *delta) {
+        _cleanup_(value_unrefp) Value *next = value_apply(value, delta);
+        _cleanup_(delta_freep) Delta *more = NULL;
+
+        if (!c->follow || change->kind == CHANGE_RECORDS)
+                return TAKE_PTR(next);
+        more = c->follow(value, next, c->node_id, c->memory.term, change->asked_at);
+        return value_apply(next, more);
+}
+
+/* *value becomes the value after the change, when there is one */
+static Planned plan(Consensus *c, Queued *queued, Value **value) {
+        _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
+        _cleanup_(delta_freep) Delta *delta = NULL;
+        _cleanup_(value_unrefp) Value *next = NULL;
+        IdSource source = { queued->change->id };
+
+        change_plan(*value, queued->change, queued->change->asked_at, c->node_id, next_id, &source, &delta,
+                        &answer);
+        if (delta && !delta_is_empty(delta)) {
+                next = apply_with_what_follows(c, *value, queued->change, delta);
+                if (value_voter_rank(next, c->node_id) < 0 && members_leave(c))
+                        return PLANNED_LEAVING;
+                if (value_voter_rank(next, c->node_id) < 0) {
+                        answer->outcome = CHANGE_REFUSED;
+                        answer->version = value_meta(*value)->version;
+                        answer->text = g_strdup("the master cannot be removed now: there is no other peer, "
+                                                "alive and "
+                                                "up to date, to hand over to");
+                        queued->answer = TAKE_PTR(answer);
+                        return PLANNED;
+                }
+                /* voters of two values in a row must share a majority: one comes or goes per commit */
+                if (!same_voters(*value, next) && !same_voters(c->memory.accepted.value, *value))
+                        return PLANNED_LATER;
+                (void) value_unref(*value);
+                *value = TAKE_PTR(next);
+        }
+        queued->answer = TAKE_PTR(answer);
+        return PLANNED;
+}
+
+static void plan_queue(Consensus *c, Value **value) {
+        while (c->proposed->len < CHANGES_BATCHED_MAX) {
+                Queued *queued = g_queue_pop_head(&c->queue);
+
+                if (!queued)
+                        return;
+                switch (plan(c, queued, value)) {
+                case PLANNED:
+                        if (!queued->reply_to)
+                                request_proposed(c, queued->change->id);
+                        g_ptr_array_add(c->proposed, queued);
+                        break;
+                case PLANNED_LATER:
+                        g_queue_push_head(&c->queue, queued);
+                        return;
+                case PLANNED_LEAVING:
+
+                        reply(c, queued->reply_to, queued->change->id, NULL, (Stamp){});
+                        queued_free(queued);
+                        break;
+                }
+        }
+}
+
+static void answer_proposed(Consensus *c) {
+        g_autoptr(GPtrArray) proposed = g_steal_pointer(&c->proposed);
+
+        c->proposed = g_ptr_array_new_with_free_func(queued_free);
+        for (unsigned i = 0; i < proposed->len; i++) {
+                const Queued *queued = g_ptr_array_index(proposed, i);
+
+                remember_refusal(c, queued->answer, c->shown.at);
+                reply(c, queued->reply_to, queued->change->id, queued->answer, c->shown.at);
+        }
+}
+
+void batch_step(Consensus *c) {
+        _cleanup_(value_unrefp) Value *value = NULL;
+
+        if (g_queue_is_empty(&c->queue) || !offer_is_ready(c) || !consensus_acts(c, c->now))
+                return;
+
+        value = value_ref(c->memory.accepted.value);
+        plan_queue(c, &value);
+        if (value == c->memory.accepted.value)
+                answer_proposed(c); /* nothing to propose; what they were planned on is committed */
+        else
+                offer_propose(c, value);
+}
+
+void batch_committed(Consensus *c) {
+        if (stamp_equal(c->shown.at, c->memory.accepted.at))
+                answer_proposed(c);
+}
+
+/* The lead is lost. What was proposed may still be committed by another leader; asking again finds out. */
+void batch_abandon(Consensus *c) {
+        g_autoptr(GPtrArray) proposed = g_steal_pointer(&c->proposed);
+        Queued *queued;
+
+        c->proposed = g_ptr_array_new_with_free_func(queued_free);
+        for (unsigned i = 0; i < proposed->len; i++) {
+                queued = g_ptr_array_index(proposed, i);
+                reply(c, queued->reply_to, queued->change->id, NULL, (Stamp){});
+        }
+        while ((queued = g_queue_pop_head(&c->queue))) {
+                reply(c, queued->reply_to, queued->change->id, NULL, (Stamp){});
+                queued_free(queued);
+        }
+}

@@ -1,0 +1,427 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "consensus/consensus.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <string.h>
+
+#include "consensus/state.h"
+#include "wire/codec.h"
+
+/* peers */
+
+static void peering_free(void *data) {
+        Peering *peering = data;
+
+        sightings_done(&peering->sightings);
+        g_free(peering->node_id);
+        g_free(peering);
+}
+
+static unsigned peering_place(const Consensus *c, const char *node_id) {
+        unsigned i = 0;
+
+        while (i < c->peerings->len &&
+                        strcmp(((Peering *) g_ptr_array_index(c->peerings, i))->node_id, node_id) < 0)
+                i++;
+        return i;
+}
+
+Peering *peering_find(const Consensus *c, const char *node_id) {
+        unsigned place = peering_place(c, node_id);
+        Peering *peering = place < c->peerings->len ? g_ptr_array_index(c->peerings, place) : NULL;
+
+        return peering && strcmp(peering->node_id, node_id) == 0 ? peering : NULL;
+}
+
+Peering *peering_get(Consensus *c, const char *node_id) {
+        Peering *peering = peering_find(c, node_id);
+
+        if (peering)
+                return peering;
+        peering = g_new0(Peering, 1);
+        peering->node_id = g_strdup(node_id);
+        g_ptr_array_insert(c->peerings, (int) peering_place(c, node_id), peering);
+        return peering;
+}
+
+bool consensus_is_member(const Consensus *c, const char *node_id) {
+        return value_peer(c->memory.accepted.value, node_id) || value_peer(c->shown.value, node_id);
+}
+
+bool consensus_is_voter(const Consensus *c) {
+        return value_voter_rank(c->memory.accepted.value, c->node_id) >= 0;
+}
+
+void consensus_each_peer(Consensus *c, void (*fn)(Consensus *c, const Peer *peer)) {
+        _cleanup_(value_unrefp) Value *value = value_ref(c->memory.accepted.value); /* fn may replace it */
+        size_t n;
+        Record *const *peers = value_slice(value, RECORD_PEER, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (strcmp(peers[i]->id, c->node_id) != 0)
+                        fn(c, peers[i]->object);
+}
+
+/* what a step uses */
+
+usec_t consensus_random(Consensus *c, usec_t below) {
+        /* splitmix64: any seed will do, and the same seed tells the same story */
+        uint64_t z = c->random += UINT64_C(0x9e3779b97f4a7c15);
+
+        z = (z ^ z >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
+        z = (z ^ z >> 27) * UINT64_C(0x94d049bb133111eb);
+        return (z ^ z >> 31) % below;
+}
+
+usec_t value_election_timeout(const Consensus *c, const Value *value) {
+        const ClusterMeta *meta = value_meta(value);
+        usec_t election = meta && meta->election_timeout > 0 ? meta->election_timeout
+                                                             : c->timing.election_default;
+
+        return CLAMP(election, c->timing.election_min, c->timing.election_max);
+}
+
+ConsensusEffect *consensus_effect_new(ConsensusEffectKind kind) {
+        ConsensusEffect *effect = g_new0(ConsensusEffect, 1);
+
+        effect->kind = kind;
+        return effect;
+}
+
+void consensus_emit(Consensus *c, ConsensusEffect *effect, bool immediate) {
+        g_queue_push_tail(immediate ? &c->effects->queue : &c->step_effects, effect);
+}
+
+void consensus_send_text(Consensus *c, const char *node, const char *method, char *params, bool urgent,
+                bool immediate) {
+        ConsensusEffect *effect = consensus_effect_new(CONSENSUS_SEND);
+
+        effect->node = g_strdup(node);
+        effect->method = method;
+        effect->params = params;
+        effect->urgent = urgent;
+        consensus_emit(c, effect, immediate);
+}
+
+void consensus_send(Consensus *c, const char *node, const char *method, const ObjectType *type,
+                const void *message, bool urgent, bool immediate) {
+        consensus_send_text(c, node, method, codec_encode_text(type, message), urgent, immediate);
+}
+
+/* lifecycle */
+
+Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
+        Consensus *c = g_new0(Consensus, 1);
+        Stamp accepted = { setup->accepted_term, setup->accepted_seq };
+        Stamp committed = { setup->committed_term, setup->committed_seq };
+
+        assert(setup->node_id);
+        assert(setup->accepted);
+        assert(setup->committed);
+
+        c->node_id = g_strdup(setup->node_id);
+        c->timing = setup->timing ? *setup->timing : CLUSTER_TIMING_DEFAULT;
+        c->random = setup->seed;
+        c->follow = setup->follow;
+        c->incarnation = setup->incarnation;
+        c->started = c->now = now;
+        c->peerings = g_ptr_array_new_with_free_func(peering_free);
+        liveness_init(&c->liveness, &c->timing);
+
+        c->disk.term = setup->term;
+        c->disk.vote = g_strdup(setup->vote ?: "");
+        stamped_set(&c->disk.accepted, accepted, setup->accepted);
+        hard_copy(&c->memory, &c->disk);
+        hard_copy(&c->flight, &c->disk);
+        c->disk_committed = committed;
+        stamped_set(&c->shown, committed, setup->committed);
+        c->known_committed = committed;
+        g_queue_init(&c->step_effects);
+        g_queue_init(&c->held_effects);
+
+        c->leader = g_strdup("");
+        c->view_leader = g_strdup("");
+        c->view_via = g_strdup("");
+        c->view_term = setup->term;
+        g_queue_init(&c->queue);
+        g_queue_init(&c->relays);
+        g_queue_init(&c->refused);
+        c->proposed = g_ptr_array_new_with_free_func(queued_free);
+        c->requests = g_ptr_array_new_with_free_func(request_free);
+        offer_remember(c, &c->shown);
+        offer_remember(c, &c->memory.accepted);
+
+        election_arm(c);
+        if (value_n_voters(c->memory.accepted.value) == 1 && consensus_is_voter(c))
+                c->timer = now; /* nobody to wait for */
+        return c;
+}
+
+Consensus *consensus_free(Consensus *c) {
+        if (!c)
+                return NULL;
+
+        disk_release(c);
+        hard_done(&c->memory);
+        hard_done(&c->disk);
+        hard_done(&c->flight);
+        for (size_t i = 0; i < HISTORY_SIZE; i++)
+                (void) value_unref(c->history[i].value);
+        (void) value_unref(c->shown.value);
+        (void) ping_free(c->unanswered);
+        batch_forget_refusals(c);
+        g_queue_clear_full(&c->queue, queued_free);
+        g_queue_clear_full(&c->relays, relay_free);
+        g_ptr_array_unref(c->proposed);
+        g_ptr_array_unref(c->requests);
+        g_ptr_array_unref(c->peerings);
+        liveness_done(&c->liveness);
+        g_free(c->leader);
+        g_free(c->view_leader);
+        g_free(c->view_via);
+        g_free(c->fetch_from);
+        g_free(c->node_id);
+        g_free(c);
+        return NULL;
+}
+
+Value *consensus_first_value(const char *cluster_id, const Peer *self, usec_t now_realtime) {
+        _cleanup_(value_unrefp) Value *empty = value_new_empty();
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        ClusterMeta *meta = cluster_meta_new();
+        Peer *peer = peer_copy(self);
+
+        peer->joining = false;
+        peer->order = 1;
+        peer->revision = 1;
+        meta->cluster_id = g_strdup(cluster_id);
+        meta->version = 1;
+        meta->updated_at = now_realtime;
+        meta->updated_by = g_strdup(self->node_id);
+        meta->next_order = 2;
+        meta->next_change = 1;
+        delta_put_object(delta, RECORD_META, meta);
+        delta_put_object(delta, RECORD_PEER, peer);
+        return value_apply(empty, delta);
+}
+
+/* steps */
+
+static void begin(Consensus *c, usec_t now, ConsensusEffects *effects) {
+        assert(c);
+        assert(effects);
+
+        c->now = MAX(c->now, now);
+        c->effects = effects;
+}
+
+/* What follows from what happened, in an order in which each may use what those before it found. A commit
+ * frees the leader for the next proposal, and a proposal of a sole voter needs nothing but the write. */
+static void end(Consensus *c) {
+        view_identities_step(c);
+        election_timeout(c);
+        lease_step(c);
+        offer_commit_step(c);
+        view_step(c);
+        request_step(c);
+        batch_step(c);
+        members_step(c);
+        batch_step(c);
+        request_step(c);
+        offer_step(c);
+        if (c->role == ROLE_LEADER && !c->commit_told)
+                lease_ping_all(c);
+        view_step(c);
+        disk_step(c);
+        c->effects = NULL;
+}
+
+void consensus_tick(Consensus *c, usec_t now, ConsensusEffects *effects) {
+        begin(c, now, effects);
+        end(c);
+}
+
+void consensus_persisted(Consensus *c, usec_t now, uint64_t number, int error, ConsensusEffects *effects) {
+        begin(c, now, effects);
+        disk_persisted(c, number, error);
+        end(c);
+}
+
+void consensus_connected(Consensus *c, usec_t now, const char *node, ConsensusEffects *effects) {
+        Peering *peering;
+
+        begin(c, now, effects);
+        peering = peering_find(c, node);
+        if (peering)
+                peering->offered = (Stamp){};
+        request_connected(c, node);
+        end(c);
+}
+
+#define HANDLER(fn, Type)                                                                                   \
+        static void handle_##fn(Consensus *c, const char *from, void *message) {                            \
+                fn(c, from, (const Type *) message);                                                        \
+        }
+HANDLER(lease_pinged, Ping)
+HANDLER(lease_ponged, Pong)
+HANDLER(election_requested, VoteRequest)
+HANDLER(election_answered, VoteAnswer)
+HANDLER(offer_received, Offer)
+HANDLER(election_handed_over, Handover)
+HANDLER(request_forwarded, Forward)
+HANDLER(request_answered, ForwardAnswer)
+HANDLER(view_fetched, Fetch)
+HANDLER(view_value, Offer)
+HANDLER(members_told_removed, Removed)
+
+static void handle_heartbeat(Consensus *c, const char *from, void *message) {
+        view_heartbeat(c, from, heartbeat_copy(message));
+}
+
+static const struct {
+        const char *method;
+        const ObjectType *type;
+        void (*handle)(Consensus *c, const char *from, void *message);
+        bool binds; /* its terms and seqs may become ours */
+} handlers[] = {
+        { CONSENSUS_METHOD_PING, &ping_type, handle_lease_pinged, .binds = true },
+        { CONSENSUS_METHOD_PONG, &pong_type, handle_lease_ponged, .binds = true },
+        { CONSENSUS_METHOD_VOTE, &vote_request_type, handle_election_requested, .binds = true },
+        { CONSENSUS_METHOD_VOTED, &vote_answer_type, handle_election_answered, .binds = true },
+        { CONSENSUS_METHOD_OFFER, &offer_type, handle_offer_received, .binds = true },
+        { CONSENSUS_METHOD_HANDOVER, &handover_type, handle_election_handed_over },
+        { CONSENSUS_METHOD_CHANGE, &forward_type, handle_request_forwarded },
+        { CONSENSUS_METHOD_ANSWER, &forward_answer_type, handle_request_answered },
+        { CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type, handle_heartbeat },
+        { CONSENSUS_METHOD_FETCH, &fetch_type, handle_view_fetched },
+        { CONSENSUS_METHOD_VALUE, &offer_type, handle_view_value, .binds = true },
+        { CONSENSUS_METHOD_REMOVED, &removed_type, handle_members_told_removed },
+};
+
+static void dispatch(Consensus *c, const char *from, size_t handler, void *message) {
+        if (strcmp(from, c->node_id) == 0 || members_answer_barred(c, from))
+                return;
+        /* a node that has no value yet knows nobody and listens to all whom its door lets in */
+        if (consensus_is_member(c, from) || c->shown.at.seq == 0)
+                liveness_heard(&c->liveness, c->now, from);
+        /* two hosts could vote twice, and lead twice in one term */
+        if (view_seen_twice(c, c->now, from) && handlers[handler].binds &&
+                        handlers[handler].handle != handle_lease_ponged) /* which does not count */
+                return;
+        if (claim_is_believed(c, from, handlers[handler].type, message, handlers[handler].binds))
+                handlers[handler].handle(c, from, message);
+}
+
+int consensus_receive(Consensus *c, usec_t now, const char *from, const char *method, const char *params,
+                size_t size, ConsensusEffects *effects, char **reterr_text) {
+        void *message;
+        int error;
+
+        assert(from);
+        assert(method);
+
+        for (size_t i = 0; i < G_N_ELEMENTS(handlers); i++) {
+                if (strcmp(handlers[i].method, method) != 0)
+                        continue;
+                error = codec_decode(handlers[i].type, params, size, &message, reterr_text);
+                if (error < 0)
+                        return error;
+
+                begin(c, now, effects);
+                dispatch(c, from, i, message);
+                end(c);
+                (void) object_free(handlers[i].type, message);
+                return 0;
+        }
+        if (reterr_text)
+                *reterr_text = g_strdup_printf("no such method: %s", method);
+        return -EOPNOTSUPP;
+}
+
+/* questions */
+
+/* nobody to send pings and heartbeats to */
+static bool is_alone(const Consensus *c) {
+        size_t n;
+
+        (void) value_slice(c->memory.accepted.value, RECORD_PEER, &n);
+        return n <= 1;
+}
+
+usec_t consensus_deadline(const Consensus *c) {
+        usec_t deadline;
+
+        assert(c);
+
+        deadline = MIN(disk_deadline(c), request_deadline(c));
+        if (!is_alone(c))
+                deadline = MIN(deadline, c->heartbeat_next);
+        if (c->role == ROLE_LEADER) {
+                if (!is_alone(c))
+                        deadline = MIN(deadline, c->ping_next);
+                deadline = MIN(deadline,
+                                usec_add(lease_quorum_at(c),
+                                                value_election_timeout(c, c->memory.accepted.value)));
+                if (c->view_acts)
+                        deadline = MIN(deadline, consensus_acts_until(c));
+        } else {
+                deadline = MIN(deadline, c->timer);
+        }
+        return deadline;
+}
+
+uint64_t consensus_term(const Consensus *c) {
+        return c->view_term;
+}
+
+const char *consensus_leader(const Consensus *c) {
+        return c->view_leader;
+}
+
+const char *consensus_via(const Consensus *c) {
+        return c->view_via;
+}
+
+Value *consensus_committed(const Consensus *c) {
+        return c->shown.value;
+}
+
+uint64_t consensus_committed_term(const Consensus *c) {
+        return c->shown.at.term;
+}
+
+uint64_t consensus_committed_seq(const Consensus *c) {
+        return c->shown.at.seq;
+}
+
+usec_t consensus_election_timeout(const Consensus *c) {
+        return value_election_timeout(c, c->shown.value);
+}
+
+void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerLife *ret) {
+        const LivePeer *peer = liveness_find(&c->liveness, node);
+        bool self = strcmp(node, c->node_id) == 0;
+
+        *ret = (PeerLife){
+                .live = self || liveness_is_live(&c->liveness, now, node),
+                .last_heard = self   ? now
+                              : peer ? peer->last_heard
+                                     : 0,
+                .problem = view_problem(c, now, node),
+                .hosts = view_two_hosts(c, now, node),
+        };
+}
+
+const char *consensus_objects(const Consensus *c, usec_t now, const char *node, uint64_t term) {
+        PeerLife life;
+
+        if (term < consensus_term(c))
+                return "the term is over";
+        if (term > consensus_term(c) || strcmp(consensus_leader(c), node) != 0 || *consensus_via(c))
+                return "this node follows another leader, or none";
+        consensus_peer_life(c, now, node, &life);
+        if (life.last_heard + consensus_election_timeout(c) < now)
+                return "this node has lost contact with the leader";
+        return NULL;
+}

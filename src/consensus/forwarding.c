@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* This node's own changes, from the asking to the answer. Whoever leads is asked, through another node if
+ * need be, again and again until the deadline; the cluster's memory of change ids makes the change count
+ * once. Done means seen: the answer waits until this node itself shows the value that holds the change. */
+
+#include <assert.h>
+#include <string.h>
+
+#include "consensus/state.h"
+
+void request_free(void *data) {
+        Request *request = data;
+
+        if (!request)
+                return;
+        (void) change_free(request->change);
+        (void) forward_answer_free(request->answer);
+        g_free(request->sent_to);
+        g_free(request);
+}
+
+void relay_free(void *data) {
+        Relay *relay = data;
+
+        if (!relay)
+                return;
+        g_free(relay->id);
+        g_free(relay->from);
+        g_free(relay);
+}
+
+static Request *find_request(const Consensus *c, const char *id) {
+        for (unsigned i = 0; i < c->requests->len; i++) {
+                Request *request = g_ptr_array_index(c->requests, i);
+
+                if (g_strcmp0(request->change->id, id) == 0)
+                        return request;
+        }
+        return NULL;
+}
+
+static void emit_answer(Consensus *c, ChangeAnswer *answer_consumed) {
+        ConsensusEffect *effect = consensus_effect_new(CONSENSUS_ANSWER);
+
+        effect->answer = answer_consumed;
+        consensus_emit(c, effect, /* immediate= */ true);
+}
+
+static ChangeAnswer *make_answer(
+                const Consensus *c, const char *id, ChangeOutcome outcome, const char *text) {
+        const ClusterMeta *meta = value_meta(c->shown.value);
+        ChangeAnswer *answer = change_answer_new();
+
+        answer->id = g_strdup(id);
+        answer->outcome = outcome;
+        answer->text = g_strdup(text);
+        answer->version = meta ? meta->version : 0;
+        return answer;
+}
+
+void consensus_submit(
+                Consensus *c, usec_t now, const Change *change, usec_t deadline, ConsensusEffects *effects) {
+        Request *request;
+
+        assert(change && change->id && *change->id);
+
+        c->effects = effects;
+        c->now = MAX(c->now, now);
+        if (find_request(c, change->id)) {
+                emit_answer(c, make_answer(c, change->id, CHANGE_REFUSED,
+                                               "this change is already under way"));
+                return;
+        }
+        if (c->requests->len >= CHANGES_QUEUED_MAX) {
+                emit_answer(c, make_answer(c, change->id, CHANGE_REFUSED,
+                                               "too many changes are waiting on this node"));
+                return;
+        }
+        request = g_new0(Request, 1);
+        request->change = change_copy(change);
+        g_free(request->change->origin);
+        request->change->origin = g_strdup(c->node_id);
+        request->deadline = deadline;
+        g_ptr_array_add(c->requests, request);
+        consensus_tick(c, now, effects);
+}
+
+void request_answer_locally(Consensus *c, const char *id, const ChangeAnswer *answer, Stamp at) {
+        Request *request = find_request(c, id);
+
+        if (!request)
+                return;
+        (void) forward_answer_free(request->answer);
+        request->answer = forward_answer_new();
+        request->answer->answer = change_answer_copy(answer);
+        request->answer->value_term = at.term;
+        request->answer->value_seq = at.seq;
+}
+
+void request_proposed(Consensus *c, const char *id) {
+        Request *request = find_request(c, id);
+
+        if (request)
+                request->maybe_done = true;
+}
+
+/* not taken; soon again, or at once when another leads */
+void request_retry(Consensus *c, const char *id) {
+        Request *request = find_request(c, id);
+
+        if (request)
+                request->again_at = c->now + value_election_timeout(c, c->memory.accepted.value) / 4;
+}
+
+/* What was remembered with the value settles it, whoever proposed it. */
+static ChangeAnswer *settled(const Consensus *c, const Request *request) {
+        const ChangeAnswer *remembered = value_object(c->shown.value, RECORD_CHANGE, request->change->id);
+
+        if (remembered)
+                return change_answer_copy(remembered);
+        if (request->answer) {
+                Stamp at = { request->answer->value_term, request->answer->value_seq };
+
+                if (stamp_compare(c->shown.at, at) >= 0)
+                        return change_answer_copy(request->answer->answer);
+        }
+        if (c->now < request->deadline)
+                return NULL;
+        if (request->maybe_done)
+                return make_answer(c, request->change->id, CHANGE_UNKNOWN_OUTCOME,
+                                "the master was lost on the way, the change may or may not have been made; "
+                                "asking "
+                                "again is safe");
+        return make_answer(c, request->change->id, CHANGE_NO_QUORUM,
+                        "no master: too few nodes of the cluster hear each other; nothing was changed");
+}
+
+static void forward(Consensus *c, Request *request, const char *to) {
+        Forward message = { .change = request->change, .term = c->view_term };
+
+        g_free(request->sent_to);
+        request->sent_to = g_strdup(to);
+        request->sent_term = c->view_term;
+        request->again_at = c->now + 2 * value_election_timeout(c, c->memory.accepted.value);
+        request->maybe_done = true;
+        consensus_send(c, to, CONSENSUS_METHOD_CHANGE, &forward_type, &message,
+                        /* urgent= */ false,
+                        /* immediate= */ true);
+}
+
+static void pursue(Consensus *c, Request *request) {
+        const char *to;
+
+        if (request->answer)
+                return; /* decided; only the value must still come */
+        if (c->role == ROLE_LEADER) {
+                if (g_strcmp0(request->sent_to, c->node_id) == 0 && c->now < request->again_at)
+                        return;
+                g_free(request->sent_to);
+                request->sent_to = g_strdup(c->node_id);
+                request->again_at = c->now + value_election_timeout(c, c->memory.accepted.value) / 4;
+                batch_enqueue(c, request->change, NULL);
+                return;
+        }
+
+        to = *c->view_via ? c->view_via : c->view_leader;
+        if (!*to || strcmp(to, c->node_id) == 0)
+                return;
+        if (g_strcmp0(request->sent_to, to) != 0 || c->now >= request->again_at)
+                forward(c, request, to);
+}
+
+void request_step(Consensus *c) {
+        for (unsigned i = 0; i < c->requests->len;) {
+                Request *request = g_ptr_array_index(c->requests, i);
+                ChangeAnswer *answer = settled(c, request);
+
+                if (answer) {
+                        batch_withdraw(c, request->change->id);
+                        emit_answer(c, answer);
+                        g_ptr_array_remove_index(c->requests, i);
+                        continue;
+                }
+                pursue(c, request);
+                i++;
+        }
+}
+
+/* what was sent on the old connection may be lost */
+void request_connected(Consensus *c, const char *node) {
+        for (unsigned i = 0; i < c->requests->len; i++) {
+                Request *request = g_ptr_array_index(c->requests, i);
+
+                if (g_strcmp0(request->sent_to, node) == 0)
+                        g_clear_pointer(&request->sent_to, g_free);
+        }
+}
+
+static bool waits_for_leader(const Consensus *c, const Request *request) {
+        return !request->answer && (c->role == ROLE_LEADER || *c->view_leader);
+}
+
+usec_t request_deadline(const Consensus *c) {
+        usec_t deadline = USEC_INFINITY;
+
+        for (unsigned i = 0; i < c->requests->len; i++) {
+                const Request *request = g_ptr_array_index(c->requests, i);
+
+                deadline = MIN(deadline, request->deadline);
+                if (waits_for_leader(c, request) && request->again_at > 0)
+                        deadline = MIN(deadline, request->again_at);
+        }
+        return deadline;
+}
+
+/* other nodes' changes */
+
+/* text: NULL where another node, or this one later, may take it */
+static void refuse(Consensus *c, const char *to, const char *id, const char *text) {
+        ChangeAnswer refusal = { .id = (char *) id, .outcome = CHANGE_REFUSED, .text = (char *) text };
+        ForwardAnswer message = {
+                .id = (char *) id,
+                .answer = text ? &refusal : NULL,
+                .value_term = text ? c->memory.term : 0,
+        };
+
+        consensus_send(c, to, CONSENSUS_METHOD_ANSWER, &forward_answer_type, &message,
+                        /* urgent= */ false,
+                        /* immediate= */ true);
+}
+
+static void relay(Consensus *c, const char *from, const Forward *forward) {
+        Forward message = { .change = forward->change, .term = forward->term, .relayed = true };
+        Relay *relay = g_new(Relay, 1);
+
+        *relay = (Relay){ g_strdup(forward->change->id), g_strdup(from) };
+        g_queue_push_tail(&c->relays, relay);
+        if (g_queue_get_length(&c->relays) > RELAYS_MAX)
+                relay_free(g_queue_pop_head(&c->relays));
+        consensus_send(c, c->leader, CONSENSUS_METHOD_CHANGE, &forward_type, &message,
+                        /* urgent= */ false,
+                        /* immediate= */ true);
+}
+
+/* What the leader itself alone may ask for. A relay's word on who made an attempt is not enough: the node
+ * asks again when it hears the leader itself. */
+static const char *objection(const Consensus *c, const char *from, const Forward *forward) {
+        const Peering *peering = peering_find(c, from);
+
+        if (forward->change->kind == CHANGE_PROMOTE)
+                return "only the master makes a voter of a peer, once that has the cluster's state";
+        if (forward->change->kind == CHANGE_RECORDS &&
+                        (forward->relayed || !change_tells_outcomes(c->memory.accepted.value,
+                                                             forward->change, peering ? peering->led : 0)))
+                return "only the master changes states and notifications; other nodes tell what came of "
+                       "their own attempts";
+        return NULL;
+}
+
+/* Who asks is known by the connection; for whom a relay asks, only by the relay's word. */
+static void set_origin(const Consensus *c, const char *from, const Forward *forward) {
+        g_autofree char *claimed = g_steal_pointer(&forward->change->origin);
+        bool is_member = claimed && consensus_is_member(c, claimed);
+
+        if (!forward->relayed || c->role != ROLE_LEADER)
+                forward->change->origin = g_strdup(from);
+        else
+                forward->change->origin =
+                                g_strdup_printf("%s via %s", is_member ? claimed : "unknown", from);
+}
+
+void request_forwarded(Consensus *c, const char *from, const Forward *forward) {
+        Change *change = forward->change;
+        const char *text;
+
+        if (!*change->id || !consensus_is_member(c, from))
+                return;
+        set_origin(c, from, forward);
+
+        if (forward->term != c->memory.term)
+                refuse(c, from, change->id, NULL);
+        else if (c->role == ROLE_LEADER && (text = objection(c, from, forward)))
+                refuse(c, from, change->id, text);
+        else if (c->role == ROLE_LEADER)
+                batch_enqueue(c, change, from);
+        else if (!forward->relayed && *c->leader)
+                relay(c, from, forward);
+        else
+                refuse(c, from, change->id, NULL);
+}
+
+static char *take_relay(Consensus *c, const char *id) {
+        for (GList *l = c->relays.head; l; l = l->next) {
+                Relay *relay = l->data;
+
+                if (strcmp(relay->id, id) == 0) {
+                        char *from = g_strdup(relay->from);
+
+                        g_queue_delete_link(&c->relays, l);
+                        relay_free(relay);
+                        return from;
+                }
+        }
+        return NULL;
+}
+
+void request_answered(Consensus *c, const char *from, const ForwardAnswer *answer) {
+        Request *request = find_request(c, answer->id);
+        g_autofree char *relayed_for = NULL;
+        Stamp at = { answer->value_term, answer->value_seq };
+
+        if (!request) {
+                relayed_for = take_relay(c, answer->id);
+                if (relayed_for)
+                        consensus_send(c, relayed_for, CONSENSUS_METHOD_ANSWER, &forward_answer_type, answer,
+                                        /* urgent= */ false,
+                                        /* immediate= */ true);
+                return;
+        }
+        if (g_strcmp0(request->sent_to, from) != 0)
+                return;
+        /* what an earlier leader refused, the one asked since may make: only its word counts */
+        if (answer->answer && answer->answer->outcome != CHANGE_DONE && at.term != request->sent_term)
+                return;
+        if (answer->answer && strcmp(answer->answer->id, answer->id) == 0)
+                request_answer_locally(c, answer->id, answer->answer, at);
+        else
+                request_retry(c, answer->id);
+}

@@ -1,0 +1,242 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Who acts. Every ping carries its send time and E; who answers promises to grant no vote for that E. So
+ * long as a majority has answered pings sent less than 3/4 E ago, nobody else can have been elected, even
+ * with clocks that run 10 % apart: the promise began after the ping was sent and lasts a third longer than
+ * the lease.
+ *
+ * Pings and their answers speak only of what is on the disk, so they wait for no write: a slow disk delays
+ * changes, not the lease.
+ *
+ * E is part of the value and may change. A lease counts with the smallest of three: the E that was answered,
+ * our own present one, and (the answerer sees to it) the one on the answerer's disk, which is how long it
+ * will be silent after a restart. That E may still become a smaller one, when an offer that was replaced
+ * meanwhile comes late: until its disk is past the last of these, the lease counts with the least of
+ * them. */
+
+#include <string.h>
+
+#include "consensus/state.h"
+
+static void ping_peer(Consensus *c, const Peer *peer) {
+        const Peering *peering = peering_get(c, peer->node_id);
+        Ping ping = {
+                .term = c->memory.term,
+                .sent = c->now,
+                .election_timeout = value_election_timeout(c, c->memory.accepted.value),
+                .committed_term = c->known_committed.term,
+                .committed_seq = c->known_committed.seq,
+                .told_term = peering->durable.term,
+                .told_seq = peering->durable.seq,
+        };
+
+        consensus_send(c, peer->node_id, CONSENSUS_METHOD_PING, &ping_type, &ping,
+                        /* urgent= */ true,
+                        /* immediate= */ true);
+}
+
+void lease_ping_all(Consensus *c) {
+        c->ping_next = c->now + value_election_timeout(c, c->memory.accepted.value) / 10;
+        if (!disk_has_term(c)) /* a sole voter elects itself before its term is on the disk */
+                return;
+        c->commit_told = true;
+        consensus_each_peer(c, ping_peer);
+}
+
+/* the follower's side */
+
+static usec_t clamp_election(const Consensus *c, usec_t election) {
+        return CLAMP(election, c->timing.election_min, c->timing.election_max);
+}
+
+/* told on when the ping's own term is durable here; the silence was promised when the ping came */
+void lease_pong(Consensus *c, const char *to, const Ping *ping, bool wants_whole) {
+        Pong pong = {
+                .term = c->memory.term,
+                .durable_term = c->disk.accepted.at.term,
+                .durable_seq = c->disk.accepted.at.seq,
+                .held_term = c->memory.accepted.at.term,
+                .held_seq = c->memory.accepted.at.seq,
+                .wants_whole = wants_whole,
+        };
+
+        if (ping) {
+                pong.sent = ping->sent;
+                pong.election_timeout = MIN(clamp_election(c, ping->election_timeout),
+                                value_election_timeout(c, c->disk.accepted.value));
+                pong.told_term = ping->told_term;
+                pong.told_seq = ping->told_seq;
+        }
+        consensus_send(c, to, CONSENSUS_METHOD_PONG, &pong_type, &pong,
+                        /* urgent= */ true,
+                        /* immediate= */ disk_has_term(c));
+}
+
+/* after a write: the leader's waiting ping, or at least what we hold now */
+void lease_answer_waiting(Consensus *c) {
+        if (c->role != ROLE_FOLLOWER || !*c->leader || !disk_has_term(c))
+                return;
+        lease_pong(c, c->leader, c->unanswered, false);
+        g_clear_pointer(&c->unanswered, ping_free);
+}
+
+void lease_pinged(Consensus *c, const char *from, const Ping *ping) {
+        Stamp committed = { ping->committed_term, ping->committed_seq };
+        usec_t until = c->now + clamp_election(c, ping->election_timeout);
+
+        if (c->disk_failed || c->removed)
+                return;
+        if (ping->term < c->memory.term) {
+                lease_pong(c, from, NULL, false); /* our term tells it that it leads no more */
+                return;
+        }
+        election_adopt_term(c, ping->term);
+        if (c->role == ROLE_LEADER || (*c->leader && strcmp(c->leader, from) != 0))
+                return; /* there is one leader in a term, and this is not it */
+
+        c->silent_until = MAX(c->silent_until, until);
+        c->silent_term = ping->term;
+        election_follow(c, from);
+        /* nothing is committed ahead of its term; believing it would hide all that is to come */
+        if (committed.term <= ping->term && stamp_compare(committed, c->known_committed) > 0)
+                c->known_committed = committed;
+        offer_contact(c, c->known_committed);
+
+        if (disk_has_term(c)) {
+                lease_pong(c, from, ping, false);
+        } else {
+                (void) ping_free(c->unanswered);
+                c->unanswered = ping_copy(ping);
+        }
+        view_refute(c, committed);
+}
+
+/* the leader's side */
+
+static void forget(Consensus *c, Peering *peering) {
+        ConsensusEffect *effect;
+
+        if (peering->uncounted)
+                return;
+        peering->uncounted = PEER_PROBLEM_ROLLED_BACK;
+        effect = consensus_effect_new(CONSENSUS_FORGETFUL);
+        effect->node = g_strdup(peering->node_id);
+        effect->term = c->memory.term;
+        consensus_emit(c, effect, /* immediate= */ true);
+}
+
+static void take_echo(Consensus *c, Peering *peering, const Pong *pong) {
+        Stamp told = { pong->told_term, pong->told_seq },
+              durable = { pong->durable_term, pong->durable_seq };
+
+        /* the ping was sent after the peer had acknowledged `told`, so what it says now cannot be older */
+        if (stamp_compare(durable, told) < 0 && stamp_compare(told, peering->durable) <= 0)
+                forget(c, peering);
+        if (pong->sent < c->lead_since || pong->sent > c->now || pong->sent <= peering->echo)
+                return;
+        peering->echo = pong->sent;
+        peering->echo_election = clamp_election(c, pong->election_timeout);
+        peering->echo_durable = durable;
+}
+
+void lease_ponged(Consensus *c, const char *from, const Pong *pong) {
+        Stamp durable = { pong->durable_term, pong->durable_seq },
+              held = { pong->held_term, pong->held_seq };
+        Peering *peering;
+
+        if (c->disk_failed)
+                return;
+        if (pong->term > c->memory.term) {
+                election_adopt_term(c, pong->term);
+                return;
+        }
+        if (c->role != ROLE_LEADER || pong->term != c->memory.term ||
+                        !value_peer(c->memory.accepted.value, from) ||
+                        stamp_compare(durable, c->memory.accepted.at) > 0)
+                return;
+
+        peering = peering_get(c, from);
+        if (pong->sent > 0)
+                take_echo(c, peering, pong);
+        if (stamp_compare(durable, peering->durable) > 0)
+                peering->durable = durable;
+        peering->known = true;
+        peering->held = held;
+        if (pong->wants_whole && !stamp_equal(held, c->memory.accepted.at))
+                peering->wants_whole = true;
+}
+
+/* Of the instants one per voter (our own is the farthest): the one that a majority reaches. */
+static usec_t majority_of(
+                const Consensus *c, usec_t (*instant)(const Consensus *c, const Peering *peering)) {
+        const Value *value = c->memory.accepted.value;
+        size_t n = value_n_voters(value), n_at_least;
+        usec_t best = 0;
+
+        for (size_t i = 0; i < n; i++) {
+                usec_t candidate = strcmp(value_voter(value, i), c->node_id) == 0
+                                                   ? USEC_INFINITY
+                                                   : instant(c, peering_find(c, value_voter(value, i)));
+
+                if (candidate <= best)
+                        continue;
+                n_at_least = 0;
+                for (size_t j = 0; j < n; j++)
+                        n_at_least += strcmp(value_voter(value, j), c->node_id) == 0 ||
+                                      instant(c, peering_find(c, value_voter(value, j))) >= candidate;
+                if (n_at_least * 2 > n)
+                        best = candidate;
+        }
+        return best;
+}
+
+static usec_t echo_at(const Consensus *c, const Peering *peering) {
+        if (!peering || peering->uncounted)
+                return 0;
+        return MAX(peering->echo, c->lead_since);
+}
+
+static usec_t lease_end(const Consensus *c, const Peering *peering) {
+        usec_t election;
+
+        if (!peering || peering->uncounted || peering->echo == 0)
+                return 0;
+        election = MIN(peering->echo_election, value_election_timeout(c, c->memory.accepted.value));
+        if (stamp_compare(peering->echo_durable, c->short_at) <= 0)
+                election = MIN(election, c->short_election);
+        return peering->echo + election * 3 / 4;
+}
+
+/* the newest send time that a majority has answered */
+usec_t lease_quorum_at(const Consensus *c) {
+        return majority_of(c, echo_at);
+}
+
+bool lease_is_fresh(const Consensus *c, const char *node_id, usec_t within) {
+        const Peering *peering = peering_find(c, node_id);
+
+        return peering && peering->echo > 0 && c->now - peering->echo < within;
+}
+
+usec_t consensus_acts_until(const Consensus *c) {
+        if (c->role != ROLE_LEADER || c->disk_failed || !disk_has_term(c) ||
+                        c->shown.at.term != c->memory.term)
+                return 0;
+        return majority_of(c, lease_end);
+}
+
+bool consensus_acts(const Consensus *c, usec_t now) {
+        return now < consensus_acts_until(c);
+}
+
+void lease_step(Consensus *c) {
+        if (c->role != ROLE_LEADER)
+                return;
+        if (c->now >= usec_add(lease_quorum_at(c), value_election_timeout(c, c->memory.accepted.value))) {
+                election_step_down(c);
+                return;
+        }
+        if (c->now >= c->ping_next || !c->commit_told)
+                lease_ping_all(c);
+        view_refute(c, c->known_committed);
+}

@@ -1,0 +1,194 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Who comes and goes, and to whom the lead is handed. A joining peer becomes a voter when it is alive and
+ * has the present value on its disk. The lead goes to a smaller NodeID that has lived unbroken for a while,
+ * and away from a leader that is to be removed. Handing over ends mastership for the rest of the term before
+ * a word of it leaves, whether it succeeds or not. */
+
+#include <string.h>
+
+#include "consensus/state.h"
+
+const Barred *value_barred_node(const Value *value, const char *node_id) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_BARRED, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Barred *barred = records[i]->object;
+
+                if (g_strcmp0(barred->node_id, node_id) == 0)
+                        return barred;
+        }
+        return NULL;
+}
+
+static bool is_current(const Consensus *c, const char *node_id) {
+        const Peering *peering = peering_find(c, node_id);
+
+        return peering && !peering->uncounted && stamp_equal(peering->durable, c->memory.accepted.at) &&
+               lease_is_fresh(c, node_id, value_election_timeout(c, c->memory.accepted.value) / 2);
+}
+
+/* a change that would remove us has come, and comes again until it is done or given up */
+static bool is_leaving(const Consensus *c) {
+        return c->now < c->leaving_until;
+}
+
+bool members_leave(Consensus *c) {
+        const Value *value = c->memory.accepted.value;
+
+        for (size_t i = 0; i < value_n_voters(value); i++)
+                if (strcmp(value_voter(value, i), c->node_id) != 0 && is_current(c, value_voter(value, i))) {
+                        c->leaving_until = c->now + 5 * value_election_timeout(c, value);
+                        return true;
+                }
+        return false;
+}
+
+static void promote(Consensus *c, const Peer *peer) {
+        Change change = { .kind = CHANGE_PROMOTE };
+        g_autofree char *id = NULL;
+
+        if (!peer->joining || !is_current(c, peer->node_id))
+                return;
+        id = g_strdup_printf("promote %s %" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT, peer->node_id,
+                        c->memory.accepted.at.term, c->memory.accepted.at.seq);
+        change.id = id;
+        change.target = peer->node_id;
+        change.cause = (char *) "joined";
+        change.origin = c->node_id;
+        /* when it was admitted, at the latest */
+        change.asked_at = value_meta(c->memory.accepted.value)->updated_at;
+        batch_enqueue(c, &change, NULL);
+}
+
+static bool may_lead(const Consensus *c, const char *node_id) {
+        const Peering *peering = peering_find(c, node_id);
+        const Heartbeat *said = liveness_last_said(&c->liveness, c->now, node_id);
+
+        if (!is_current(c, node_id) || !said || !said->hears_majority || c->now < peering->handover_next)
+                return false;
+        return is_leaving(c) || liveness_unbroken(&c->liveness, c->now, node_id) >= c->timing.settle;
+}
+
+static const char *choose_successor(const Consensus *c) {
+        const Value *value = c->memory.accepted.value;
+
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const char *voter = value_voter(value, i);
+
+                if (strcmp(voter, c->node_id) == 0) {
+                        if (!is_leaving(c))
+                                return NULL;
+                } else if (may_lead(c, voter)) {
+                        return voter;
+                }
+        }
+        return NULL;
+}
+
+static void hand_over(Consensus *c, const char *successor) {
+        g_autofree char *to = g_strdup(successor);
+        Handover message = { .term = c->memory.term };
+        Peering *peering = peering_get(c, to);
+        usec_t election = value_election_timeout(c, c->memory.accepted.value);
+
+        peering->handover_next = c->now + (election << MIN(peering->handover_failures, 4u));
+        peering->handover_failures++;
+        election_step_down(c); /* for good in this term: only then it is said */
+        consensus_send(c, to, CONSENSUS_METHOD_HANDOVER, &handover_type, &message,
+                        /* urgent= */ true,
+                        /* immediate= */ true);
+}
+
+void members_step(Consensus *c) {
+        const char *successor;
+
+        if (!offer_is_ready(c) || !g_queue_is_empty(&c->queue) || !consensus_acts(c, c->now))
+                return;
+
+        consensus_each_peer(c, promote);
+        if (!g_queue_is_empty(&c->queue))
+                return;
+
+        /* a new leader first has time for what was asked of the old one, its removal for example */
+        if (!is_leaving(c) &&
+                        c->now - c->lead_since < 2 * value_election_timeout(c, c->memory.accepted.value))
+                return;
+        successor = choose_successor(c);
+        if (successor)
+                hand_over(c, successor);
+}
+
+/* removal */
+
+static void tell_removed(Consensus *c, const char *node, uint64_t version) {
+        Removed message = { .version = version };
+
+        consensus_send(c, node, CONSENSUS_METHOD_REMOVED, &removed_type, &message,
+                        /* urgent= */ true,
+                        /* immediate= */ true);
+}
+
+/* After a commit: those who are gone are told. */
+void members_shown(Consensus *c, const Value *previous) {
+        size_t n;
+        Record *const *peers = value_slice(previous, RECORD_PEER, &n);
+
+        for (size_t i = 0; i < n && c->role == ROLE_LEADER; i++) {
+                const Barred *barred = value_peer(c->shown.value, peers[i]->id)
+                                                       ? NULL
+                                                       : value_barred_node(c->shown.value, peers[i]->id);
+
+                if (barred)
+                        tell_removed(c, barred->node_id, barred->version);
+        }
+        liveness_prune(&c->liveness, c->shown.value, c->memory.accepted.value);
+}
+
+/* Those who stay have a majority among them that committed the removal: as many must say so. */
+static bool is_removal_confirmed(const Consensus *c) {
+        const Value *value = c->memory.accepted.value;
+        size_t n_others = 0, n = 0;
+
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const Peering *peering = peering_find(c, value_voter(value, i));
+
+                if (strcmp(value_voter(value, i), c->node_id) == 0)
+                        continue;
+                n_others++;
+                n += peering && peering->says_removed;
+        }
+        return n * 2 > n_others;
+}
+
+void members_told_removed(Consensus *c, const char *from, const Removed *removed) {
+        Peering *peering;
+        ConsensusEffect *effect;
+
+        if (c->removed || removed->version == 0 || !consensus_is_member(c, from))
+                return;
+        peering = peering_get(c, from);
+        if (peering->says_removed)
+                return;
+        peering->says_removed = true;
+
+        c->removed = is_removal_confirmed(c);
+        if (c->removed)
+                election_step_down(c);
+        effect = consensus_effect_new(CONSENSUS_REMOVED);
+        effect->node = g_strdup(from);
+        effect->seq = removed->version;
+        effect->gained = c->removed;
+        consensus_emit(c, effect, /* immediate= */ true);
+}
+
+/* A barred node gets one answer, whatever it says. */
+bool members_answer_barred(Consensus *c, const char *from) {
+        const Barred *barred = value_barred_node(c->shown.value, from);
+
+        if (!barred || value_peer(c->shown.value, from))
+                return false;
+        tell_removed(c, from, barred->version);
+        return true;
+}

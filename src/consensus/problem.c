@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "consensus/problem.h"
+
+#include <assert.h>
+
+DEFINE_STRTAB(peer_problem, PeerProblem, "", "disk", "rolled-back", "two-hosts");
+
+void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, char **ret_text,
+                char **ret_remedy) {
+        assert(peer);
+        assert(ret_text);
+        assert(ret_remedy);
+
+        switch (problem) {
+        case PEER_PROBLEM_DISK:
+                *ret_text = g_strdup("its disk is full or fails, so it neither votes nor leads");
+                *ret_remedy = g_strdup_printf(
+                                "free space on %s or replace its disk; the node then votes again",
+                                peer->advertise);
+                break;
+        case PEER_PROBLEM_ROLLED_BACK:
+                *ret_text = g_strdup("its state is older than what it had confirmed, as after a restored "
+                                     "backup or snapshot");
+                *ret_remedy = g_strdup_printf("run \"quctl node remove %s\" on another node, \"quctl node "
+                                              "reset\" on %s, then \"quctl node add %s\"",
+                                peer->node_id, peer->advertise, peer->advertise);
+                break;
+        case PEER_PROBLEM_TWO_HOSTS:
+                *ret_text = g_strdup_printf(
+                                "two hosts use this node's identity, %s; one is a copy of the other, and "
+                                "neither counts as a voter",
+                                hosts);
+                *ret_remedy = g_strdup("run \"quctl node reset\" on the copy; the other host then counts "
+                                       "again within a minute");
+                break;
+        default:
+                *ret_text = g_strdup("");
+                *ret_remedy = g_strdup("");
+        }
+}

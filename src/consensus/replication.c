@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* How a value spreads and is committed. The leader's value goes to every peer, as a delta against what the
+ * peer said to hold where the leader still knows that, else whole. It is committed when it is on the disks
+ * of a majority of its own voters and carries the leader's own term. Only what is committed, and on this
+ * node's disk, is shown. */
+
+#include <assert.h>
+#include <errno.h>
+#include <string.h>
+
+#include "consensus/state.h"
+#include "wire/codec.h"
+
+/* A whole value may take a while on a thin line; a delta is small. A new connection starts afresh anyway. */
+#define WHOLE_AGAIN_USEC (5 * USEC_PER_SEC)
+
+/* values that deltas can start from */
+
+void offer_remember(Consensus *c, const Stamped *stamped) {
+        if (stamped->at.seq == 0 || offer_recall(c, stamped->at))
+                return;
+        stamped_set(&c->history[c->history_next], stamped->at, stamped->value);
+        c->history_next = (c->history_next + 1) % HISTORY_SIZE;
+}
+
+const Value *offer_recall(const Consensus *c, Stamp at) {
+        for (size_t i = 0; i < HISTORY_SIZE; i++)
+                if (c->history[i].value && stamp_equal(c->history[i].at, at))
+                        return c->history[i].value;
+        return NULL;
+}
+
+Offer *offer_from_values(const Value *base, Stamp base_at, const Stamped *to) {
+        _cleanup_(value_unrefp) Value *empty = value_new_empty();
+        _cleanup_(delta_freep) Delta *delta = delta_between(base ?: empty, to->value);
+        Offer *offer = offer_new();
+        char hash[RECORD_DIGEST_TEXT_SIZE];
+
+        offer->value_term = to->at.term;
+        offer->value_seq = to->at.seq;
+        if (base) {
+                offer->base_term = base_at.term;
+                offer->base_seq = base_at.seq;
+        }
+        offer->records = delta_to_wire(delta);
+        offer->hash = g_strdup(record_digest_to_string(value_hash(to->value), hash));
+        return offer;
+}
+
+/* -EBADMSG: a record is none, or the result is not what was meant; a value without a voter is never meant */
+int offer_to_value(const Offer *offer, const Value *base, Value **ret) {
+        _cleanup_(value_unrefp) Value *value = NULL;
+        _cleanup_(delta_freep) Delta *delta = NULL;
+        char hash[RECORD_DIGEST_TEXT_SIZE];
+        int r;
+
+        r = delta_from_wire(offer->records, &delta, NULL);
+        if (r < 0)
+                return r;
+        value = value_apply(base, delta);
+        if (g_strcmp0(offer->hash, record_digest_to_string(value_hash(value), hash)) != 0 ||
+                        !value_meta(value) || value_n_voters(value) == 0)
+                return -EBADMSG;
+        *ret = TAKE_PTR(value);
+        return 0;
+}
+
+/* the leader's side */
+
+void offer_propose(Consensus *c, Value *value) {
+        Stamp at = { c->memory.term, c->memory.accepted.at.seq + 1 };
+        usec_t election = value_election_timeout(c, c->memory.accepted.value);
+
+        if (value_election_timeout(c, value) > election) {
+                c->short_at = c->memory.accepted.at;
+                c->short_election = MIN(c->short_election, election);
+        }
+        offer_remember(c, &c->memory.accepted);
+        c->proposed_on = c->memory.accepted.at;
+        stamped_set(&c->memory.accepted, at, value);
+        offer_remember(c, &c->memory.accepted);
+}
+
+/* Most peers hold the same: what a large change says is written once per step, not once per peer. */
+static const char *offer_text(Consensus *c, const Value *base, Stamp base_at) {
+        _cleanup_(offer_freep) Offer *offer = NULL;
+
+        if (!base)
+                base_at = (Stamp){};
+        if (c->offer_text && stamp_equal(c->offer_base, base_at))
+                return c->offer_text;
+
+        offer = offer_from_values(base, base_at, &c->memory.accepted);
+        offer->term = c->memory.term;
+        g_free(c->offer_text);
+        c->offer_text = codec_encode_text(&offer_type, offer);
+        c->offer_base = base_at;
+        return c->offer_text;
+}
+
+static void send_offer(Consensus *c, Peering *peering) {
+        const Stamped *accepted = &c->memory.accepted;
+        const Value *base = NULL;
+        Stamp base_at = peering->held;
+
+        if (!peering->known) {
+                /* not heard yet: most likely it holds what we held before our stamp */
+                base_at = c->proposed_on;
+                base = offer_recall(c, base_at);
+        } else if (!peering->wants_whole) {
+                base = offer_recall(c, base_at);
+        }
+
+        peering->offered = accepted->at;
+        peering->offered_at = c->now;
+        peering->offered_whole = !base;
+        peering->wants_whole = false;
+        consensus_send_text(c, peering->node_id, CONSENSUS_METHOD_OFFER,
+                        g_strdup(offer_text(c, base, base_at)),
+                        /* urgent= */ false,
+                        /* immediate= */ true);
+}
+
+static void offer_to_peer(Consensus *c, const Peer *peer) {
+        Peering *peering = peering_get(c, peer->node_id);
+        Stamp at = c->memory.accepted.at;
+        usec_t election = value_election_timeout(c, c->memory.accepted.value);
+        usec_t again = peering->offered_whole ? MAX(WHOLE_AGAIN_USEC, 2 * election) : election / 2;
+
+        if (stamp_equal(peering->durable, at) || stamp_equal(peering->held, at) || peering->uncounted)
+                return;
+        if (stamp_equal(peering->offered, at) && c->now - peering->offered_at < again &&
+                        !(peering->wants_whole && !peering->offered_whole))
+                return;
+        send_offer(c, peering);
+}
+
+void offer_step(Consensus *c) {
+        /* on our own disk first */
+        if (c->role == ROLE_LEADER && hard_equal(&c->memory, &c->disk))
+                consensus_each_peer(c, offer_to_peer);
+        g_clear_pointer(&c->offer_text, g_free);
+}
+
+/* the follower's side */
+
+void offer_received(Consensus *c, const char *from, const Offer *offer) {
+        Stamp at = { offer->value_term, offer->value_seq }, base_at = { offer->base_term, offer->base_seq };
+        _cleanup_(value_unrefp) Value *empty = value_new_empty(), *value = NULL;
+
+        if (c->disk_failed || c->removed || offer->value_term != offer->term || offer->value_seq == 0)
+                return;
+        if (offer->term < c->memory.term) {
+                lease_pong(c, from, NULL, false);
+                return;
+        }
+        election_adopt_term(c, offer->term);
+        if (c->role == ROLE_LEADER || (*c->leader && strcmp(c->leader, from) != 0))
+                return;
+        election_follow(c, from);
+
+        if (stamp_compare(at, c->memory.accepted.at) > 0) {
+                bool fits = base_at.seq == 0 || stamp_equal(base_at, c->memory.accepted.at);
+
+                if (!fits || offer_to_value(offer, base_at.seq == 0 ? empty : c->memory.accepted.value,
+                                             &value) < 0) {
+                        lease_pong(c, from, NULL, /* wants_whole= */ true);
+                        return;
+                }
+                stamped_set(&c->memory.accepted, at, value);
+        }
+        lease_pong(c, from, NULL, false);
+}
+
+/* commit */
+
+static bool is_on_majority(const Consensus *c) {
+        const Value *value = c->memory.accepted.value;
+        Stamp at = c->memory.accepted.at;
+        size_t n = 0;
+
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const Peering *peering = peering_find(c, value_voter(value, i));
+
+                if (strcmp(value_voter(value, i), c->node_id) == 0)
+                        n += stamp_equal(c->disk.accepted.at, at);
+                else
+                        n += peering && !peering->uncounted && stamp_equal(peering->durable, at);
+        }
+        return n * 2 > value_n_voters(value);
+}
+
+bool offer_is_ready(const Consensus *c) {
+        return c->role == ROLE_LEADER && !c->disk_failed && c->shown.at.term == c->memory.term &&
+               stamp_equal(c->shown.at, c->memory.accepted.at);
+}
+
+/* A node that was away tells people how things stand, and does not report old events as new ones. */
+void offer_contact(Consensus *c, Stamp committed) {
+        if (c->contact_at == 0 || c->now - c->contact_at > c->timing.dead_after)
+                c->missed_to = committed;
+        c->contact_at = c->now;
+}
+
+void show(Consensus *c, const Stamped *stamped) {
+        _cleanup_(value_unrefp) Value *previous = value_ref(c->shown.value);
+        ConsensusEffect *effect = consensus_effect_new(CONSENSUS_COMMITTED);
+
+        effect->missed = stamp_compare(c->shown.at, c->missed_to) < 0;
+        stamped_set(&c->shown, stamped->at, stamped->value);
+        c->hearsay = false;
+        offer_remember(c, &c->shown);
+        effect->value = value_ref(stamped->value);
+        effect->previous = value_ref(previous);
+        effect->term = stamped->at.term;
+        effect->seq = stamped->at.seq;
+        consensus_emit(c, effect, /* immediate= */ true);
+        members_shown(c, previous);
+}
+
+void offer_commit_step(Consensus *c) {
+        if (c->role == ROLE_LEADER && c->disk.accepted.at.term == c->memory.term &&
+                        stamp_compare(c->memory.accepted.at, c->known_committed) > 0 && is_on_majority(c)) {
+                c->known_committed = c->memory.accepted.at;
+                c->commit_told = false;
+        }
+        if (!stamp_equal(c->known_committed, c->disk.accepted.at) ||
+                        stamp_compare(c->known_committed, c->shown.at) <= 0)
+                return;
+        show(c, &c->disk.accepted);
+        if (c->role == ROLE_LEADER)
+                batch_committed(c);
+}

@@ -1,0 +1,320 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a node shows. Everyone tells everyone once a second whom it hears leading and what is committed. A
+ * node that hears of a leader but not from it (the link between just those two is cut, or its own disk
+ * fails) shows it as master via whom it heard it from, and fetches the committed value there. It learns no
+ * term from this. */
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "consensus/state.h"
+
+#define TELL_AGAIN_USEC (10 * USEC_PER_MINUTE) /* that two hosts use one identity */
+
+bool view_hears_majority(const Consensus *c) {
+        const Value *value = c->memory.accepted.value;
+        usec_t recent = c->timing.heartbeat * 5 / 2;
+        size_t n = 0;
+
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const LivePeer *peer = liveness_find(&c->liveness, value_voter(value, i));
+
+                n += strcmp(value_voter(value, i), c->node_id) == 0 ||
+                     (peer && c->now - peer->last_heard <= recent);
+        }
+        return n * 2 > value_n_voters(value);
+}
+
+const char *view_seen_twice(const Consensus *c, usec_t now, const char *node_id) {
+        const Peering *peering = peering_find(c, node_id);
+
+        return peering ? sightings_two_hosts(&peering->sightings, now, c->timing.dead_after) : NULL;
+}
+
+static void add_uncounted(GPtrArray *list, const char *node_id, PeerProblem problem, const char *hosts) {
+        Uncounted *uncounted = uncounted_new();
+
+        uncounted->node_id = g_strdup(node_id);
+        uncounted->problem = g_strdup(peer_problem_to_string(problem));
+        uncounted->hosts = g_strdup(hosts);
+        g_ptr_array_add(list, uncounted);
+}
+
+/* What this node tells the others: that its disk fails, which identities it saw on two hosts, and as the
+ * leader all other problems. That another host has its own identity it knows only by a peer's word, and the
+ * others see both hosts themselves. */
+static GPtrArray *list_uncounted(const Consensus *c) {
+        GPtrArray *list = g_ptr_array_new_with_free_func(uncounted_free_item);
+
+        if (consensus_disk_failed(c))
+                add_uncounted(list, c->node_id, PEER_PROBLEM_DISK, NULL);
+        for (unsigned i = 0; i < c->peerings->len && list->len < PEERS_MAX; i++) {
+                const Peering *peering = g_ptr_array_index(c->peerings, i);
+
+                const char *hosts = view_seen_twice(c, c->now, peering->node_id);
+
+                if (strcmp(peering->node_id, c->node_id) != 0 && peering->uncounted &&
+                                (c->role == ROLE_LEADER || hosts) &&
+                                value_peer(c->memory.accepted.value, peering->node_id))
+                        add_uncounted(list, peering->node_id, peering->uncounted, hosts);
+        }
+        return list;
+}
+
+static const Uncounted *uncounted_said(const Consensus *c, usec_t now, const char *by, const char *node_id) {
+        const Heartbeat *said = liveness_last_said(&c->liveness, now, by);
+
+        for (unsigned i = 0; said && said->uncounted && i < said->uncounted->len; i++) {
+                const Uncounted *uncounted = g_ptr_array_index(said->uncounted, i);
+
+                if (strcmp(uncounted->node_id, node_id) == 0)
+                        return uncounted;
+        }
+        return NULL;
+}
+
+/* A problem that this version does not know is none: the node's own version shows it. */
+static PeerProblem problem_said(const Consensus *c, usec_t now, const char *by, const char *node_id) {
+        const Uncounted *uncounted = uncounted_said(c, now, by, node_id);
+
+        return uncounted ? MAX(peer_problem_from_string(uncounted->problem), PEER_PROBLEM_NONE)
+                         : PEER_PROBLEM_NONE;
+}
+
+static const char *hosts_said(const Consensus *c, usec_t now, const char *by, const char *node_id) {
+        const Uncounted *uncounted = uncounted_said(c, now, by, node_id);
+
+        return uncounted ? uncounted->hosts : NULL;
+}
+
+/* What this node saw itself, what the leader says, and about this node what any peer says: while two use its
+ * identity it may hear no leader. */
+const char *view_two_hosts(const Consensus *c, usec_t now, const char *node_id) {
+        const char *hosts = view_seen_twice(c, now, node_id) ?: hosts_said(c, now, c->view_leader, node_id);
+
+        for (unsigned i = 0; !hosts && strcmp(node_id, c->node_id) == 0 && i < c->liveness.peers->len; i++)
+                hosts = hosts_said(c, now,
+                                ((const LivePeer *) g_ptr_array_index(c->liveness.peers, i))->node_id,
+                                node_id);
+        return hosts;
+}
+
+/* A node is believed about itself, and the leader about all. */
+PeerProblem view_problem(const Consensus *c, usec_t now, const char *node_id) {
+        const Peering *peering = c->role == ROLE_LEADER ? peering_find(c, node_id) : NULL;
+        PeerProblem problem;
+
+        if (strcmp(node_id, c->node_id) == 0 && consensus_disk_failed(c))
+                return PEER_PROBLEM_DISK;
+        if (view_two_hosts(c, now, node_id))
+                return PEER_PROBLEM_TWO_HOSTS;
+        if (peering && peering->uncounted)
+                return peering->uncounted;
+        problem = problem_said(c, now, node_id, node_id);
+        return problem ?: problem_said(c, now, c->view_leader, node_id);
+}
+
+static void send_heartbeat(Consensus *c, const Peer *peer) {
+        g_autoptr(GPtrArray) uncounted = list_uncounted(c);
+        Heartbeat heartbeat = {
+                .incarnation = c->incarnation,
+                .term = c->disk.term,
+                .leader = disk_has_term(c) ? c->leader : (char *) "", /* who leads in the term above */
+                .committed_term = c->shown.at.term,
+                .committed_seq = c->shown.at.seq,
+                .hears_majority = view_hears_majority(c),
+                .uncounted = uncounted,
+        };
+
+        consensus_send(c, peer->node_id, CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type, &heartbeat,
+                        /* urgent= */ true,
+                        /* immediate= */ true);
+}
+
+static void sight(Consensus *c, usec_t now, const char *node_id, uint64_t incarnation, const char *host) {
+        sightings_add(&peering_get(c, node_id)->sightings, now, c->timing.dead_after, incarnation, host);
+}
+
+void consensus_sighted(Consensus *c, usec_t now, const char *node, uint64_t incarnation, const char *host) {
+        if (!consensus_is_member(c, node))
+                return;
+        if (strcmp(node, c->node_id) == 0)
+                sight(c, now, node, c->incarnation, "this host");
+        sight(c, now, node, incarnation, host);
+}
+
+static void look_for_two_hosts(Consensus *c, const Peer *peer) {
+        Peering *peering = peering_get(c, peer->node_id);
+        const char *hosts;
+        ConsensusEffect *effect;
+
+        if (view_seen_twice(c, c->now, peer->node_id))
+                peering->uncounted = PEER_PROBLEM_TWO_HOSTS;
+        else if (peering->uncounted == PEER_PROBLEM_TWO_HOSTS)
+                peering->uncounted = PEER_PROBLEM_NONE;
+
+        hosts = view_two_hosts(c, c->now, peer->node_id);
+        if (hosts && (peering->hosts_told == 0 || c->now - peering->hosts_told >= TELL_AGAIN_USEC)) {
+                peering->hosts_told = c->now;
+                effect = consensus_effect_new(CONSENSUS_TWO_HOSTS);
+                effect->node = g_strdup(peer->node_id);
+                effect->via = g_strdup(hosts);
+                consensus_emit(c, effect, /* immediate= */ true);
+        }
+}
+
+/* with each heartbeat, before it is decided who leads */
+void view_identities_step(Consensus *c) {
+        const Peer *self = value_peer(c->memory.accepted.value, c->node_id);
+
+        if (c->now < c->heartbeat_next)
+                return;
+        consensus_each_peer(c, look_for_two_hosts);
+        if (self)
+                look_for_two_hosts(c, self);
+}
+
+void view_heartbeat(Consensus *c, const char *from, Heartbeat *heartbeat_consumed) {
+        if (consensus_is_member(c, from))
+                sight(c, c->now, from, heartbeat_consumed->incarnation, NULL);
+        liveness_said(&c->liveness, c->now, from, heartbeat_consumed);
+}
+
+/* The best informed of those who hear a leader themselves; *ret_leader is borrowed from what it said. */
+static const char *find_witness(const Consensus *c, const Heartbeat **ret) {
+        const char *witness = NULL;
+        const Heartbeat *best = NULL;
+        usec_t recent = c->timing.heartbeat * 5 / 2;
+
+        for (unsigned i = 0; i < c->liveness.peers->len; i++) {
+                const LivePeer *peer = g_ptr_array_index(c->liveness.peers, i);
+
+                if (!peer->said || c->now - peer->said_at > recent || !consensus_is_member(c, peer->node_id))
+                        continue;
+                if (!peer->said->leader || !*peer->said->leader ||
+                                strcmp(peer->said->leader, c->node_id) == 0)
+                        continue;
+                if (peer->said->term < c->disk.term || (best && peer->said->term <= best->term))
+                        continue;
+                best = peer->said;
+                witness = peer->node_id;
+        }
+        *ret = best;
+        return witness;
+}
+
+static void set_view(Consensus *c, uint64_t term, const char *leader, const char *via) {
+        ConsensusEffect *effect;
+
+        if (term == c->view_term && strcmp(leader, c->view_leader) == 0 && strcmp(via, c->view_via) == 0)
+                return;
+        g_free(c->view_leader);
+        g_free(c->view_via);
+        c->view_term = term;
+        c->view_leader = g_strdup(leader);
+        c->view_via = g_strdup(via);
+
+        effect = consensus_effect_new(CONSENSUS_LEADER);
+        effect->term = term;
+        effect->node = g_strdup(leader);
+        effect->via = g_strdup(via);
+        consensus_emit(c, effect, /* immediate= */ true);
+}
+
+static void report_lease(Consensus *c) {
+        bool acts = consensus_acts(c, c->now);
+        ConsensusEffect *effect;
+
+        if (acts == c->view_acts)
+                return;
+        c->view_acts = acts;
+        effect = consensus_effect_new(CONSENSUS_LEASE);
+        effect->gained = acts;
+        effect->term = c->memory.term;
+        consensus_emit(c, effect, /* immediate= */ true);
+}
+
+static void fetch(Consensus *c, const char *from, const Heartbeat *said) {
+        Stamp theirs = { said->committed_term, said->committed_seq };
+        Fetch message = { .value_term = c->shown.at.term, .value_seq = c->shown.at.seq };
+
+        if (c->now < c->fetch_next || stamp_compare(theirs, c->shown.at) <= 0)
+                return;
+        c->fetch_next = c->now + c->timing.fetch_again;
+        g_free(c->fetch_from);
+        c->fetch_from = g_strdup(from);
+        consensus_send(c, from, CONSENSUS_METHOD_FETCH, &fetch_type, &message,
+                        /* urgent= */ false,
+                        /* immediate= */ true);
+}
+
+void view_step(Consensus *c) {
+        const Heartbeat *said;
+        const char *witness;
+
+        if (c->role == ROLE_LEADER)
+                c->contact_at = c->now;
+        if (*c->leader && !c->disk_failed && disk_has_term(c)) {
+                set_view(c, c->disk.term, c->leader, "");
+        } else if ((witness = find_witness(c, &said)) && !c->removed) {
+                set_view(c, said->term, said->leader, strcmp(said->leader, witness) == 0 ? "" : witness);
+                offer_contact(c, (Stamp){ said->committed_term, said->committed_seq });
+                fetch(c, witness, said);
+        } else {
+                set_view(c, c->disk.term, "", "");
+        }
+        report_lease(c);
+
+        if (c->now >= c->heartbeat_next) {
+                c->heartbeat_next = c->now + c->timing.heartbeat;
+                if (!c->removed)
+                        consensus_each_peer(c, send_heartbeat);
+        }
+}
+
+void view_fetched(Consensus *c, const char *from, const Fetch *fetch) {
+        Stamp theirs = { fetch->value_term, fetch->value_seq };
+        _cleanup_(offer_freep) Offer *offer = NULL;
+        Peering *peering;
+
+        if (!consensus_is_member(c, from) || stamp_compare(c->shown.at, theirs) <= 0)
+                return;
+        peering = peering_get(c, from);
+        if (peering->served_at > 0 && c->now - peering->served_at < c->timing.fetch_again / 2)
+                return;
+        peering->served_at = c->now;
+
+        offer = offer_from_values(offer_recall(c, theirs), theirs, &c->shown);
+        consensus_send(c, from, CONSENSUS_METHOD_VALUE, &offer_type, offer,
+                        /* urgent= */ false,
+                        /* immediate= */ true);
+}
+
+/* A value that was fetched, and of which the leader knows nothing after a while, was a lie, and would hide
+ * all that the leader commits. What is shown never goes back, so the cluster must get past it: in a new
+ * term. */
+void view_refute(Consensus *c, Stamp committed) {
+        if (c->hearsay && committed.term == c->memory.term && stamp_compare(committed, c->shown.at) < 0 &&
+                        c->now - c->leader_since > c->timing.dead_after)
+                election_adopt_term(c, MAX(c->memory.term, c->shown.at.term) + 1);
+}
+
+/* Only shown, not accepted: it came from no leader, and nothing is promised by it. */
+void view_value(Consensus *c, const char *from, const Offer *offer) {
+        Stamp at = { offer->value_term, offer->value_seq }, base_at = { offer->base_term, offer->base_seq };
+        _cleanup_(value_unrefp) Value *empty = value_new_empty(), *value = NULL;
+        Stamped stamped;
+
+        if (g_strcmp0(c->fetch_from, from) != 0 || stamp_compare(at, c->shown.at) <= 0)
+                return;
+        if (base_at.seq != 0 && !stamp_equal(base_at, c->shown.at))
+                return;
+        if (offer_to_value(offer, base_at.seq == 0 ? empty : c->shown.value, &value) < 0)
+                return;
+
+        g_clear_pointer(&c->fetch_from, g_free);
+        stamped = (Stamped){ at, value };
+        show(c, &stamped);
+        c->hearsay = true;
+}
