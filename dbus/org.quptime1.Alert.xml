@@ -2,83 +2,74 @@
  "http://www.freedesktop.org/standards/dbus/1.0/introspect.dtd">
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <!--
-  An alert: one channel to people. The objects are /org/quptime1/alert/ID, with the alert's id escaped as
-  sd_bus_path_encode(3) says. Its templates are read by Manager.ListAlerts(); no secret is readable anywhere.
+  An alert sends notifications to a mail server or webhook. Its path is /org/quptime1/alert/ID, escaped by
+  sd_bus_path_encode(3). Use Manager.ListAlerts() to read its templates. Secrets cannot be read.
 -->
 <node>
   <interface name="org.quptime1.Alert">
 
-    <!-- Id: made once, never changed; a UUID unless the document says otherwise. -->
+    <!-- Id: The permanent ID of the alert, by default a UUID. -->
     <property name="Id" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
-    <!-- Name: unique among the alerts. -->
+    <!-- Name: The unique name of the alert. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Type: "smtp" or "discord". -->
+    <!-- Type: Either "smtp" or "discord". -->
     <property name="Type" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
-    <!-- Default: whether it is notified of every check that does not suppress it. -->
+    <!-- Default: Whether the alert applies to every check that does not suppress it. -->
     <property name="Default" type="b" access="read"/>
 
-    <!-- Disabled: nobody is notified through it. -->
+    <!-- Disabled: Whether the alert is disabled. A disabled alert sends no notifications. -->
     <property name="Disabled" type="b" access="read"/>
 
-    <!-- SmtpHost: the mail server; empty for other types, like all that begin with Smtp. -->
+    <!-- SmtpHost: The mail server. All Smtp properties are empty for other types of alerts. -->
     <property name="SmtpHost" type="s" access="read"/>
 
-    <!-- SmtpPort: its port, as configured; 0 is the default. -->
+    <!-- SmtpPort: The effective port of the mail server. -->
     <property name="SmtpPort" type="t" access="read"/>
 
-    <!-- SmtpUser: the user that logs in there, or empty. -->
+    <!-- SmtpUser: The user name for the mail server, or empty. -->
     <property name="SmtpUser" type="s" access="read"/>
 
-    <!-- SmtpFrom: the sender. -->
+    <!-- SmtpFrom: The sender address. -->
     <property name="SmtpFrom" type="s" access="read"/>
 
-    <!-- SmtpTo: the recipients. -->
+    <!-- SmtpTo: The recipient addresses. -->
     <property name="SmtpTo" type="as" access="read"/>
 
-    <!-- SmtpStarttls: whether the connection is encrypted with STARTTLS. -->
+    <!-- SmtpStarttls: Whether the connection is encrypted with STARTTLS. -->
     <property name="SmtpStarttls" type="b" access="read"/>
 
-    <!-- Senders: the NodeIds of the nodes that may send it; none: all may. -->
+    <!-- Senders: The IDs of the nodes that may send this alert. If empty, all nodes may. -->
     <property name="Senders" type="as" access="read"/>
 
-    <!-- Revision: the version of the document that last changed this alert. -->
+    <!-- Revision: The configuration version that last changed this alert. -->
     <property name="Revision" type="t" access="read"/>
 
-    <!-- Endpoint: where it goes, without secrets: "host:port" of the mail server, or the host of the webhook. -->
+    <!-- Endpoint: The host and port of the mail server, or the host of the webhook. -->
     <property name="Endpoint" type="s" access="read"/>
 
-    <!-- Owed: notices not yet delivered, refused or given up. A live value, not announced. -->
+    <!-- Owed: The number of pending notifications. -->
     <property name="Owed" type="t" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!--
-      Lacking: the NodeIds of live nodes that do not have the credential that the alert names. A live value, not
-      announced.
-    -->
+    <!-- Lacking: The IDs of the live nodes that lack the alert's credential. -->
     <property name="Lacking" type="as" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!--
-      FailingSince: when the oldest message that the alert could not deliver was made; empty if none failed. A live
-      value, not announced.
-    -->
+    <!-- FailingSince: The creation time of the oldest notification that failed, or empty. -->
     <property name="FailingSince" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!--
-      Answer: what the mail server or webhook answered last, or why it was not reached; empty if none failed. It has
-      no secret. A live value, not announced.
-    -->
+    <!-- Answer: The last error from the mail server or webhook, without secrets. Empty if nothing failed. -->
     <property name="Answer" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>

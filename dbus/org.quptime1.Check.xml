@@ -2,81 +2,82 @@
  "http://www.freedesktop.org/standards/dbus/1.0/introspect.dtd">
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <!--
-  A check: something that is watched. The objects are /org/quptime1/check/ID, with the check's id escaped as
-  sd_bus_path_encode(3) says. What is configured and what the cluster has agreed on is announced by
-  PropertiesChanged; the live values are not, and are read all at once by Manager.ListChecks().
+  A check monitors one target. Its path is /org/quptime1/check/ID, escaped by sd_bus_path_encode(3). Changes of the
+  configuration and the state emit PropertiesChanged. Votes do not: read them with Manager.ListChecks().
 -->
 <node>
   <interface name="org.quptime1.Check">
 
-    <!-- Id: made once, never changed; a UUID unless the document says otherwise. -->
+    <!-- Id: The permanent ID of the check, by default a UUID. -->
     <property name="Id" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
-    <!-- Name: unique among the checks. -->
+    <!-- Name: The unique name of the check. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Type: "http", "tcp" or "icmp". -->
+    <!-- Type: One of "http", "tcp" or "icmp". -->
     <property name="Type" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
-    <!-- Target: a URL, host:port or host. User information in a URL reads as ***. -->
+    <!-- Target: A URL, host:port or host. User information in a URL is shown as ***. -->
     <property name="Target" type="s" access="read"/>
 
-    <!-- Interval: as in effect. -->
+    <!-- Interval: The effective time between probes. -->
     <property name="Interval" type="s" access="read"/>
 
-    <!-- Timeout: of one probe, as in effect. -->
+    <!-- Timeout: The effective timeout of one probe. -->
     <property name="Timeout" type="s" access="read"/>
 
-    <!-- ExpectStatus: the HTTP status that is up, as in effect; 0 for other types. -->
+    <!-- ExpectStatus: The expected HTTP status, or 0 for other types of checks. -->
     <property name="ExpectStatus" type="t" access="read"/>
 
-    <!-- BodyMatch: what the HTTP body must contain, empty for anything. -->
+    <!-- BodyMatch: The text that the HTTP body must contain, or empty. -->
     <property name="BodyMatch" type="s" access="read"/>
 
-    <!-- AlertIds: the alerts attached to it, by id or name, as configured. -->
+    <!-- AlertIds: The IDs or names of the attached alerts. -->
     <property name="AlertIds" type="as" access="read"/>
 
-    <!-- SuppressAlertIds: the default alerts that do not hear of it, by id or name. -->
+    <!-- SuppressAlertIds: The IDs or names of the default alerts that do not apply to this check. -->
     <property name="SuppressAlertIds" type="as" access="read"/>
 
-    <!-- Disabled: it is neither probed nor judged, and State is that before. -->
+    <!-- Disabled: Whether the check is disabled. A disabled check is not probed and keeps its state. -->
     <property name="Disabled" type="b" access="read"/>
 
-    <!-- Revision: the version of the document that last changed this check. -->
+    <!-- Revision: The configuration version that last changed this check. -->
     <property name="Revision" type="t" access="read"/>
 
-    <!-- State: "unknown", "up" or "down", as the cluster has agreed. -->
+    <!-- State: The state that the cluster agreed on: "unknown", "up" or "down". -->
     <property name="State" type="s" access="read"/>
 
-    <!-- Since: when it came into that state. -->
+    <!-- Since: The time of the last state change. -->
     <property name="Since" type="s" access="read"/>
 
-    <!-- Ok: fresh votes that say up. A live value, not announced. -->
+    <!-- Ok: The number of fresh votes for up. -->
     <property name="Ok" type="t" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!-- Total: nodes that may vote. A live value, not announced. -->
+    <!-- Total: The number of nodes that may vote. -->
     <property name="Total" type="t" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!-- Detail: what a failing node said, and who abstains for what reason. A live value, not announced. -->
+    <!-- Detail: The error of a failed probe, and the reasons for abstentions. -->
     <property name="Detail" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!-- StaleSince: since when no majority of fresh votes is known; empty while it is known. A live value, not announced. -->
+    <!-- StaleSince: The time since which fresh votes have been too few for a majority, or empty. -->
     <property name="StaleSince" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!-- Alerts: those that are notified of it: the name (s) of each, and default (b): only because it is a default
-         alert. -->
+    <!--
+      Alerts: The alerts that apply to this check. Each has name (s) and default (b). If default is true, the alert
+      applies only because it is a default alert.
+    -->
     <property name="Alerts" type="aa{sv}" access="read"/>
   </interface>
 </node>

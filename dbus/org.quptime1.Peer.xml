@@ -2,50 +2,50 @@
  "http://www.freedesktop.org/standards/dbus/1.0/introspect.dtd">
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <!--
-  A peer: one node of the cluster, this one included. The objects are /org/quptime1/peer/ID, with the NodeID escaped
-  as sd_bus_path_encode(3) says.
+  A peer is a node of the cluster, including the local node. Its path is /org/quptime1/peer/ID, with the node ID
+  escaped by sd_bus_path_encode(3).
 -->
 <node>
   <interface name="org.quptime1.Peer">
 
-    <!-- NodeId: the node's name in its cluster, a UUID. -->
+    <!-- NodeId: The node ID, a UUID. -->
     <property name="NodeId" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
-    <!-- Advertise: host:port under which others reach it. -->
+    <!-- Advertise: The host:port that the other nodes connect to. -->
     <property name="Advertise" type="s" access="read"/>
 
-    <!-- Fingerprint: "sha256:" and the hash of its public key: its identity. -->
+    <!-- Fingerprint: The hash of the node's public key, with the prefix "sha256:". -->
     <property name="Fingerprint" type="s" access="read"/>
 
-    <!-- Joining: admitted, but not yet a voter. -->
+    <!-- Joining: Whether the node was added but does not vote yet. -->
     <property name="Joining" type="b" access="read"/>
 
-    <!-- Self: whether it is the node that answers. -->
+    <!-- Self: Whether this is the local node. -->
     <property name="Self" type="b" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
-    <!-- Live: whether it was heard of within the last seconds. A live value, not announced. -->
+    <!-- Live: Whether the node was reachable within the last few seconds. -->
     <property name="Live" type="b" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!-- LastSeen: when, empty for never. A live value, not announced. -->
+    <!-- LastSeen: The time of the last contact, or empty. -->
     <property name="LastSeen" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
     <!--
-      Problem: why the node does not count although it is live, as a sentence; empty if it counts. A full disk and a
-      restored backup are reasons. A live value, not announced.
+      Problem: The reason why a live node does not count towards the quorum, such as a full disk. Empty if the node
+      counts.
     -->
     <property name="Problem" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
-    <!-- Remedy: what to do about the problem; empty if there is none. A live value, not announced. -->
+    <!-- Remedy: The fix for the problem, or empty. -->
     <property name="Remedy" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>

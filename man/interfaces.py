@@ -14,7 +14,7 @@ import sys
 import xml.dom.minidom
 
 CHANGED_SIGNAL = "org.freedesktop.DBus.Property.EmitsChangedSignal"
-ANNOUNCED = {"true": "announced", "const": "constant", "false": "not announced"}
+ANNOUNCED = {"true": "emits changes", "const": "constant", "false": "does not emit changes"}
 
 
 class Undocumented(Exception):
@@ -72,14 +72,20 @@ def escape(text):
     return text.replace("\\", "\\e").replace("-", "\\-")
 
 
-def lines(text):
-    """A text's words as roff takes them: no line begins with a dot or a quote."""
+def sentences(text):
+    """One sentence on each line. No line starts with a dot or a quote, which roff would take for a request."""
+    split = re.split(r"(?<=[a-z)]\.) ", escape(" ".join(text.split())))
+    return "\n".join(re.sub(r"^[.']", r"\\&\g<0>", one) for one in split)
+
+
+def lines(text, indented=False):
+    """An empty line starts a paragraph, and "- " an item of a list."""
     out = []
     for paragraph in re.split(r"\n\s*\n", text.strip()):
-        words = " ".join(paragraph.split())
-        # a sentence a line: roff ends it with its own space
-        out.append([re.sub(r"^[.']", r"\\&\g<0>", one) for one in re.split(r"(?<=[a-z)][.:;]) ", escape(words))])
-    return "\n.PP\n".join("\n".join(paragraph) for paragraph in out)
+        head, *items = map(sentences, re.split(r"\n\s*- ", paragraph))
+        bullets = "".join(f"\n.IP \\(bu 2\n{item}" for item in items)
+        out.append(f"{head}\n.RS{bullets}\n.RE" if items and indented else head + bullets)
+    return ("\n.IP\n" if indented else "\n.PP\n").join(out)
 
 
 def section(interface):
@@ -91,14 +97,14 @@ def section(interface):
             yield f".SS {title}"
         for member in members:
             yield f".TP\n.BR {member.name} \" {escape(member.signature())}\""
-            yield lines(member.text)
+            yield lines(member.text, indented=True)
 
 
 def page(version, interfaces):
     yield ".\\\" SPDX-License-Identifier: LGPL-2.1-or-later"
     yield ".\\\" Made from dbus/*.xml by man/interfaces.py; edit those."
     yield f".TH ORG.QUPTIME1 5 \"\" \"quptime {version}\" \"File formats and protocols\"\n.nh\n.ad l"
-    yield ".SH NAME\norg.quptime1 \\- the D\\-Bus interfaces of the uptime monitor"
+    yield ".SH NAME\norg.quptime1 \\- D\\-Bus interfaces of the quptime uptime monitor"
     yield ".SH SYNOPSIS\n.nf"
     for path, names in (("", "org.quptime1.Manager, org.freedesktop.DBus.ObjectManager"),
                         ("/check/ID", "org.quptime1.Check"), ("/alert/ID", "org.quptime1.Alert"),
@@ -106,9 +112,9 @@ def page(version, interfaces):
         yield f"/org/quptime1{path}: {names}"
     yield "/org/freedesktop/LogControl1: org.freedesktop.LogControl1\n.fi"
     yield ".SH DESCRIPTION"
-    yield lines("Whatever quctl shows or does is one of these calls; busctl and gdbus can make them, too. After the "
-                "name of a method stand its arguments and its answer, each with its D-Bus type; after that of a "
-                "property its type, and whether it never changes, or a change is announced by PropertiesChanged.")
+    yield lines("quctl uses these interfaces for everything that it shows or changes. Any D-Bus client can use them. "
+                "Each method is listed with the types of its arguments and results. Each property is listed with "
+                "its type, and whether a change emits PropertiesChanged.")
     for interface in interfaces:
         yield from section(interface)
     yield ".SH EXAMPLE\n.nf"

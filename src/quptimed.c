@@ -40,15 +40,13 @@ typedef struct Arguments {
 
 static void usage(FILE *to) {
         (void) fputs("quptimed [OPTION…]\n\n"
-                     "Watches, votes and alerts with its peers, in the foreground, until SIGTERM.\n"
-                     "Its files are in $QUPTIME_DIR, or /etc/quptime (root), or ~/.config/quptime.\n\n"
-                     "  --private-only  serve the private socket alone, no bus\n"
-                     "  --user          serve the session bus instead of the system bus\n"
-                     "  --reset         put this node's identity and state aside, so that it can be "
-                     "initialized\n"
-                     "                  anew, and end; for a daemon that refuses to start\n"
-                     "  --version       say which version this is\n"
-                     "  -h, --help      this text\n",
+                     "Run one node of the quptime uptime monitor in the foreground.\n"
+                     "Configuration: $QUPTIME_DIR, /etc/quptime (root) or ~/.config/quptime.\n\n"
+                     "  --private-only  Serve only the private socket, not the bus\n"
+                     "  --user          Serve the session bus instead of the system bus\n"
+                     "  --reset         Reset a node that fails to start, and exit\n"
+                     "  --version       Show the version\n"
+                     "  -h, --help      Show this help\n",
                         to);
 }
 
@@ -88,7 +86,7 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
                         return 0;
                 }
         if (optind < argc) {
-                (void) fprintf(stderr, "quptimed: \"%s\": there are options alone\n", argv[optind]);
+                (void) fprintf(stderr, "quptimed: Unexpected argument \"%s\".\n", argv[optind]);
                 usage(stderr);
                 *ret_code = 2;
                 return 0;
@@ -231,7 +229,7 @@ static int run(const Arguments *arguments) {
 
         if (level && log_level_from_string(level) < 0)
                 return refuse(ENV_LOG_LEVEL
-                                ": want one of emerg, alert, crit, err, warning, notice, info or debug",
+                                " is invalid. Use emerg, alert, crit, err, warning, notice, info or debug.",
                                 -EINVAL);
         if (level)
                 journal_set_level(log_level_from_string(level));
@@ -272,7 +270,7 @@ static int run(const Arguments *arguments) {
 
         r = loop_run(loop);
         (void) sd_notify(0, "STOPPING=1");
-        journal_event(EVENT_STOPPED, NULL, "stopped");
+        journal_event(EVENT_STOPPED, NULL, "Stopped.");
         return r < 0 ? EXIT_FAILURE : r;
 }
 
@@ -287,14 +285,16 @@ static int reset(void) {
                 return refuse(NULL, r);
         lock = directory_lock(paths->config_dir);
         if (lock == -EBUSY)
-                return refuse("a quptimed runs on this directory; stop it, or use `quctl node reset`", lock);
+                return refuse("Another quptimed is using this directory. Stop it, or run \"quctl node "
+                              "reset\" instead.",
+                                lock);
         if (lock < 0)
                 return refuse(NULL, lock);
         r = identity_files_set_aside(paths, &where);
         if (r < 0)
                 return refuse(NULL, r);
-        (void) printf("the old identity and state are in %s and %s.old; start quptimed and run `quctl "
-                      "init`\n",
+        (void) printf("This node was reset. The old files were moved to %s and %s.old.\nStart quptimed and "
+                      "run \"quctl init\".\n",
                         where, paths->register_db);
         return EXIT_SUCCESS;
 }

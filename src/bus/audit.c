@@ -107,7 +107,7 @@ static void write_entry(const Audit *a, const ManagerAnswer *answer) {
                                         { JOURNAL_VERSION, version },
                                         { JOURNAL_ORIGIN, *status.node_id ? status.node_id : NULL },
                                         { JOURNAL_DETAIL, text }),
-                        "uid %s asked for %s%s%s: %s%s%s%s%s%s", uid, a->member, a->name ? " of " : "",
+                        "User %s called %s%s%s: %s%s%s%s%s%s", uid, a->member, a->name ? " on " : "",
                         a->name ?: "", outcome, version ? ", version " : "", version ?: "",
                         text && *text ? ": " : "", text ?: "", a->more ?: "");
 }
@@ -168,8 +168,8 @@ static bool count_refusal(Bus *bus, uid_t uid, char **ret_more) {
         *ret_more = NULL;
         if (refusals->since == 0 || now >= refusals->since + USEC_PER_MINUTE) {
                 if (refusals->since > 0 && refusals->n > AUDIT_REFUSALS_MAX)
-                        *ret_more = g_strdup_printf(
-                                        " (and %u refusals before it)", refusals->n - AUDIT_REFUSALS_MAX);
+                        *ret_more = g_strdup_printf(" (%u earlier rejections not logged)",
+                                        refusals->n - AUDIT_REFUSALS_MAX);
                 *refusals = (Refusals){ .since = MAX(now, 1U), .uid = uid };
         }
         return ++refusals->n <= AUDIT_REFUSALS_MAX;
@@ -200,6 +200,6 @@ void audit_refused(Bus *bus, uid_t uid, const char *member, const char *action) 
                 return;
         journal_event(EVENT_CHANGE_REFUSED,
                         JOURNAL_FIELDS({ JOURNAL_CALLER_UID, uid_text }, { JOURNAL_MEMBER, member }),
-                        "%s%s may not %s (%s)%s", uid_text ? "uid " : "A caller whose uid is not known",
+                        "%s%s is not authorized to call %s (%s)%s", uid_text ? "User " : "An unknown user",
                         uid_text ?: "", member, action, more ?: "");
 }

@@ -143,7 +143,7 @@ int bus_new(sd_event *event, Manager *manager, const BusOptions *options, Bus **
         bus->userdata = options->userdata;
         r = add_sources(bus);
         if (r < 0) {
-                *reterr_text = g_strdup_printf("The event loop takes no more: %s.", strerror(-r));
+                *reterr_text = g_strdup_printf("Cannot add an event source: %s.", strerror(-r));
                 (void) close_fd(options->control_fd);
                 return r;
         }

@@ -30,7 +30,7 @@ static int on_caller_gone(sd_bus_message *m, void *userdata, sd_bus_error *reter
 
 static int too_many(unsigned n, sd_bus_error *reterr) {
         return bus_error_setf(reterr, SD_BUS_ERROR_LIMITS_EXCEEDED,
-                        "%u of your calls are waiting for their answers already; wait for one.", n);
+                        "%u of your calls are already in progress. Wait for one to finish.", n);
 }
 
 /* sender: NULL on a private connection, which is one caller's */

@@ -32,7 +32,7 @@ static int check_target(const ChangeArguments *a, sd_bus_error *reterr) {
         if (*a->target && strlen(a->target) <= NAME_MAX_BYTES)
                 return 0;
         return bus_error_setf(
-                        reterr, BUS_ERROR_NOT_FOUND, "there is no %s \"%.128s\"", a->type->name, a->target);
+                        reterr, BUS_ERROR_NOT_FOUND, "No %s named \"%.128s\".", a->type->name, a->target);
 }
 
 int read_add(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
@@ -84,7 +84,7 @@ int read_address(const ChangeArguments *arguments, Change **ret, sd_bus_error *r
 
         if (strlen(address) > ADVERTISE_MAX_BYTES || address_split(address, NULL, NULL) < 0)
                 return bus_error_setf(reterr, BUS_ERROR_INVALID,
-                                "address: \"%.128s\" should be host:port, such as alpha.example.com:9901.",
+                                "Invalid address \"%.128s\". Use host:port, such as alpha.example.com:9901.",
                                 address);
         json = g_strdup_printf("{\"advertise\":\"%s\"}", address); /* a host name has no quotes */
         return read_fields(arguments, json, ret, reterr);

@@ -48,13 +48,13 @@ static int on_message(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         if (c->dead)
                 return 1;
         if (n > BUS_QUEUE_MAX) {
-                connection_close(c, "it does not read its answers");
+                connection_close(c, "too many unread replies");
                 return 1;
         }
         if (c->private && n > BUS_BIG_CALLS_MAX && sd_bus_message_is_method_call(m, NULL, NULL) > 0 &&
                         is_big(m))
                 return sd_bus_error_set(reterr, SD_BUS_ERROR_LIMITS_EXCEEDED,
-                                "Read the answers that are waiting before you ask for more.");
+                                "Too many unread replies. Read them before you make more calls.");
         return 0;
 }
 
@@ -159,7 +159,8 @@ void connection_close(Connection *connection, const char *reason) {
         if (connection->dead)
                 return;
         if (reason)
-                journal_debug("bus: closing a connection of uid %u: %s", (unsigned) connection->uid, reason);
+                journal_debug("Closing a D-Bus connection of user %u: %s", (unsigned) connection->uid,
+                                reason);
         connection->dead = true;
         bus_schedule(connection->bus);
 }
@@ -214,7 +215,7 @@ PumpResult connection_pump(Connection *connection, unsigned n) {
         }
         connection->n_unread = unread(connection);
         if (has_stalled(connection)) {
-                connection_close(connection, "it does not read");
+                connection_close(connection, "too many unread signals");
                 return PUMP_DONE;
         }
         connection->pumping = outbox_length(&connection->outbox) > 0;

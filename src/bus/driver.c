@@ -126,7 +126,7 @@ static int method_get_pid(sd_bus_message *m, void *userdata, sd_bus_error *reter
                 return r;
         if (owner == buffer)
                 return sd_bus_error_set(reterr, "org.freedesktop.DBus.Error.UnixProcessIdUnknown",
-                                "A client knows its own process id.");
+                                "The process ID of a client is not available on this socket.");
         return sd_bus_reply_method_return(m, "u", (uint32_t) getpid());
 }
 

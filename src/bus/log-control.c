@@ -25,9 +25,8 @@ static int set_level(const char *name, sd_bus_error *reterr) {
 
         if (level < 0)
                 return bus_error_setf(reterr, SD_BUS_ERROR_INVALID_ARGS,
-                                "\"%.64s\" is no log level; use emerg, alert, crit, err, warning, notice, "
-                                "info or "
-                                "debug.",
+                                "Invalid log level \"%.64s\". Use emerg, alert, crit, err, warning, notice, "
+                                "info or debug.",
                                 name);
         journal_set_level(level);
         return 0;
@@ -83,8 +82,8 @@ static int on_set(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         if (r < 0)
                 return r;
         if (strcmp(interface, BUS_INTERFACE_LOG_CONTROL) != 0 || strcmp(property, "LogLevel") != 0)
-                return bus_error_setf(
-                                reterr, SD_BUS_ERROR_PROPERTY_READ_ONLY, "%s cannot be written.", property);
+                return bus_error_setf(reterr, SD_BUS_ERROR_PROPERTY_READ_ONLY, "Property %s is read-only.",
+                                property);
         r = sd_bus_message_read(m, "v", "s", &name);
         if (r < 0)
                 return r;

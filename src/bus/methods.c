@@ -136,7 +136,7 @@ static const Field document_fields[] = {
         FIELD(DocumentOptions, remove_node, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 static const ObjectType document_options_type =
-                OBJECT_TYPE(DocumentOptions, "document option", document_fields);
+                OBJECT_TYPE(DocumentOptions, "configuration option", document_fields);
 
 static int read_dictionary(const Request *r, const ObjectType *type, void **ret, sd_bus_error *reterr) {
         g_autofree char *text = NULL;
@@ -159,7 +159,8 @@ static int call_init(const Request *request, sd_bus_error *reterr) {
         if (r < 0)
                 return r;
         if (a->port > UINT16_MAX)
-                r = sd_bus_error_set(reterr, BUS_ERROR_INVALID, "port: wants a number from 1 to 65535.");
+                r = sd_bus_error_set(
+                                reterr, BUS_ERROR_INVALID, "Invalid port. Use a number from 1 to 65535.");
         if (r >= 0)
                 r = begin(request, &call, reterr);
         if (r >= 0)
@@ -196,7 +197,7 @@ static int call_with_document(const Request *request, sd_bus_error *reterr) {
         int r;
 
         if (strlen(request->texts[0]) > DOCUMENT_MAX_BYTES)
-                return bus_error_setf(reterr, BUS_ERROR_INVALID, "The text is longer than %d MiB.",
+                return bus_error_setf(reterr, BUS_ERROR_INVALID, "The configuration is larger than %d MiB.",
                                 DOCUMENT_MAX_BYTES / (1024 * 1024));
         r = read_dictionary(request, &document_options_type, (void **) &options, reterr);
         if (r < 0)
@@ -353,7 +354,7 @@ static int refuse_before_init(const Request *request, sd_bus_error *reterr) {
         if (status.initialized || request->method->flags & METHOD_BEFORE_INIT)
                 return 0;
         return sd_bus_error_set(reterr, BUS_ERROR_NOT_INITIALIZED,
-                        "This node has no identity yet; run \"quctl init\", or call Init().");
+                        "This node is not initialized. Run \"quctl init\" first.");
 }
 
 /* The caller may make this call. */

@@ -50,23 +50,24 @@ static bool may_do_all(uid_t uid) {
 static int refuse(Connection *c, uid_t uid, const char *member, const char *action, sd_bus_error *reterr) {
         audit_refused(c->bus, uid, member, action);
         return bus_error_setf(reterr, SD_BUS_ERROR_ACCESS_DENIED,
-                        "Only root and the daemon's own user may do this (%s).", action);
+                        "Access denied (%s). Only root and the daemon's user are authorized.", action);
 }
 
 static int too_many(sd_bus_error *reterr) {
         return sd_bus_error_set(reterr, SD_BUS_ERROR_LIMITS_EXCEEDED,
-                        "Too many calls wait for permission already; wait for an answer, or try again.");
+                        "Too many calls are waiting for authorization. Try again later.");
 }
 
 static int too_large(sd_bus_error *reterr) {
         return sd_bus_error_set(reterr, SD_BUS_ERROR_LIMITS_EXCEEDED,
-                        "The call is too large to be kept until it is known who calls and what he may.");
+                        "The call is too large to wait for authorization. Send less data, or use the "
+                        "private socket.");
 }
 
 static int too_heavy(size_t bytes, const char *whose, sd_bus_error *reterr) {
         return bus_error_setf(reterr, SD_BUS_ERROR_LIMITS_EXCEEDED,
-                        "With this call those of %s that wait for permission would be larger than %zu MiB; "
-                        "wait for an answer, or try again.",
+                        "The calls of %s that are waiting for authorization would exceed %zu MiB. Try again "
+                        "later.",
                         whose, bytes / (1024 * 1024));
 }
 
@@ -119,25 +120,22 @@ static void on_decided(PolkitAnswer answer, const char *reason, void *userdata) 
                 return;
         case POLKIT_CHALLENGE:
                 (void) bus_error_setf(&error, SD_BUS_ERROR_INTERACTIVE_AUTHORIZATION_REQUIRED,
-                                "Authentication is required for this (%s), and %s.", action,
-                                may_interact(q->message)
-                                                ? "no polkit agent runs that could ask the caller for it"
-                                                : "the caller does not allow that a person is asked");
+                                "Authentication is required (%s), but %s.", action,
+                                may_interact(q->message) ? "no polkit agent is running"
+                                                         : "the client disabled interactive authentication");
                 break;
         case POLKIT_DISMISSED:
-                (void) bus_error_setf(&error, SD_BUS_ERROR_ACCESS_DENIED, "The question was dismissed (%s).",
-                                action);
+                (void) bus_error_setf(&error, SD_BUS_ERROR_ACCESS_DENIED,
+                                "The authentication dialog was dismissed (%s).", action);
                 break;
         case POLKIT_NO:
-                (void) bus_error_setf(&error, SD_BUS_ERROR_ACCESS_DENIED, "polkit does not allow this (%s).",
-                                action);
+                (void) bus_error_setf(
+                                &error, SD_BUS_ERROR_ACCESS_DENIED, "Access denied by polkit (%s).", action);
                 break;
         case POLKIT_UNREACHABLE:
                 (void) bus_error_setf(&error, SD_BUS_ERROR_ACCESS_DENIED,
-                                "Without polkit only root and the daemon's own user may do this (%s; "
-                                "polkit: "
-                                "%s).",
-                                action, reason ?: "no answer");
+                                "Access denied (%s): polkit is unavailable (%s).", action,
+                                reason ?: "no answer");
                 break;
         }
         audit_refused(q->connection->bus, q->uid, q->member, action);

@@ -30,7 +30,7 @@ static PolkitAnswer read_answer(sd_bus_message *m, const char **ret_reason) {
         }
         if (sd_bus_message_enter_container(m, 'r', "bba{ss}") <= 0 ||
                         sd_bus_message_read(m, "bb", &is_authorized, &is_challenge) <= 0) {
-                *ret_reason = "its answer cannot be read";
+                *ret_reason = "invalid reply";
                 return POLKIT_UNREACHABLE;
         }
         answer = is_authorized ? POLKIT_YES : is_challenge ? POLKIT_CHALLENGE : POLKIT_NO;

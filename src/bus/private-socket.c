@@ -88,16 +88,17 @@ static int on_connect(sd_event_source *source, int listen_fd, uint32_t events, v
         if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) < 0)
                 return 0;
         if (peer.uid != 0 && peer.uid != geteuid()) {
-                journal_debug("bus: turned uid %u away from the private socket", (unsigned) peer.uid);
+                journal_debug("Rejected user %u on the private socket.", (unsigned) peer.uid);
                 return 0;
         }
         if (n_private(s->bus) >= BUS_CONNECTIONS_MAX) {
-                journal_debug("bus: %d connections on the private socket already", BUS_CONNECTIONS_MAX);
+                journal_debug("Rejected a client: the private socket already has %d connections.",
+                                BUS_CONNECTIONS_MAX);
                 return 0;
         }
         r = serve(s->bus, TAKE_FD(fd), &peer);
         if (r < 0)
-                journal_debug("bus: cannot serve a connection: %s", strerror(-r));
+                journal_debug("Cannot serve a client of the private socket: %s.", strerror(-r));
         return 0;
 }
 
@@ -147,22 +148,23 @@ static int remove_stale(
         int r;
 
         if (lstat(path, &st) < 0)
-                return errno == ENOENT ? 0 : fail(-errno, reterr_text, "%s: %s.", path, strerror(errno));
+                return errno == ENOENT ? 0
+                                       : fail(-errno, reterr_text, "Cannot use %s: %s.", path,
+                                                         strerror(errno));
         if (!S_ISSOCK(st.st_mode))
                 return fail(-EEXIST, reterr_text,
-                                "%s is in the way and no socket; move it, or set QUPTIME_SOCKET.", path);
+                                "%s exists and is not a socket. Move it, or set QUPTIME_SOCKET.", path);
         r = is_answered(address, size);
         if (r < 0)
-                return fail(r, reterr_text, "%s: cannot tell whether a daemon answers there: %s.", path,
-                                strerror(-r));
+                return fail(r, reterr_text, "Cannot check whether another daemon is listening on %s: %s.",
+                                path, strerror(-r));
         if (r > 0)
                 return fail(-EADDRINUSE, reterr_text,
-                                "Another daemon answers on %s; stop it first, or set QUPTIME_SOCKET for one "
-                                "of "
-                                "the two.",
+                                "Another daemon is listening on %s. Stop it, or set QUPTIME_SOCKET to "
+                                "another path.",
                                 path);
         if (unlink(path) < 0 && errno != ENOENT)
-                return fail(-errno, reterr_text, "%s: cannot remove the old socket: %s.", path,
+                return fail(-errno, reterr_text, "Cannot remove the old socket %s: %s.", path,
                                 strerror(errno));
         return 0;
 }
@@ -176,14 +178,15 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
 
         if (strlen(path) >= sizeof(address.sun_path))
                 return fail(-ENAMETOOLONG, reterr_text,
-                                "%s: a socket's path has at most %zu bytes; set QUPTIME_SOCKET to a shorter "
-                                "one.",
+                                "The socket path %s is longer than %zu bytes. Set QUPTIME_SOCKET to a "
+                                "shorter path.",
                                 path, sizeof(address.sun_path) - 1);
         (void) memcpy(address.sun_path, path, strlen(path) + 1);
         size = (socklen_t) (offsetof(struct sockaddr_un, sun_path) + strlen(path) + 1);
 
         if (g_mkdir_with_parents(folder, 0700) < 0)
-                return fail(-errno, reterr_text, "%s: cannot make the folder: %s.", folder, strerror(errno));
+                return fail(-errno, reterr_text, "Cannot create the directory %s: %s.", folder,
+                                strerror(errno));
         folder_fd = lock_folder(folder);
         r = remove_stale(path, &address, size, reterr_text);
         if (r < 0)
@@ -191,11 +194,11 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
 
         fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
         if (fd < 0)
-                return fail(-errno, reterr_text, "%s: %s.", path, strerror(errno));
+                return fail(-errno, reterr_text, "Cannot use %s: %s.", path, strerror(errno));
         /* nobody gets in between: until listen() every connect() is refused */
         if (bind(fd, (const struct sockaddr *) &address, size) < 0 || chmod(path, 0600) < 0 ||
                         listen(fd, LISTEN_BACKLOG) < 0)
-                return fail(-errno, reterr_text, "%s: cannot listen: %s.", path, strerror(errno));
+                return fail(-errno, reterr_text, "Cannot listen on %s: %s.", path, strerror(errno));
         *ret = TAKE_FD(fd);
         return 0;
 }

@@ -50,15 +50,16 @@ static void schedule_retry(SharedBus *s) {
                 r = sd_event_add_time_relative(s->bus->event, &s->retry, CLOCK_MONOTONIC, s->pause_usec,
                                 MIN(s->pause_usec / 8, RETRY_ACCURACY_USEC), on_retry, s);
         if (r < 0)
-                journal_event(EVENT_WARNING, NULL, "The bus cannot be tried again: %s", strerror(-r));
+                journal_event(EVENT_WARNING, NULL, "Cannot schedule a reconnection to the bus: %s.",
+                                strerror(-r));
         s->pause_usec = MIN(s->pause_usec * 2, RETRY_MAX_USEC);
 }
 
 static void missing(SharedBus *s, const char *reason) {
         if (!s->told)
                 journal_event(EVENT_BUS_LOST, NULL,
-                                "Not on the %s bus: %s. The private socket serves all the same; trying "
-                                "again.",
+                                "Not connected to the %s bus: %s. Retrying. The private socket remains "
+                                "available.",
                                 kind_text(s), reason);
         s->told = true;
         schedule_retry(s);
@@ -71,7 +72,8 @@ static int on_impatient(sd_event_source *source, uint64_t usec, void *userdata) 
         SharedBus *s = userdata;
 
         journal_event(EVENT_BUS_LOST, NULL,
-                        "Not on the %s bus: it does not answer. The private socket serves all the same.",
+                        "Not connected to the %s bus: the bus does not answer. The private socket remains "
+                        "available.",
                         kind_text(s));
         s->told = true;
         settle(s);
@@ -88,8 +90,8 @@ static int on_name(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
                 s->owned = true;
                 s->pause_usec = s->first_usec;
                 if (s->told)
-                        journal_event(EVENT_BUS_FOUND, NULL, "On the %s bus as %s again", kind_text(s),
-                                        BUS_NAME);
+                        journal_event(EVENT_BUS_FOUND, NULL, "Reconnected to the %s bus as %s.",
+                                        kind_text(s), BUS_NAME);
                 s->told = false;
                 settle(s);
                 return 0;
@@ -136,7 +138,7 @@ static void connect_or_wait(SharedBus *s) {
 
         r = try_connect(s);
         if (r < 0)
-                missing(s, r == -ENOENT || r == -ECONNREFUSED || r == -ENOMEDIUM ? "there is none"
+                missing(s, r == -ENOENT || r == -ECONNREFUSED || r == -ENOMEDIUM ? "the bus is not running"
                                                                                  : strerror(-r));
 }
 
@@ -193,5 +195,5 @@ void shared_bus_lost(SharedBus *shared, const Connection *connection) {
         shared->connection = NULL;
         shared->request = sd_bus_slot_unref(shared->request);
         shared->owned = false;
-        missing(shared, "it has gone away");
+        missing(shared, "the connection was lost");
 }

@@ -34,9 +34,8 @@ static int check_members(const GPtrArray *peers, char **reterr_text) {
         }
         for (unsigned i = 0; i < peers->len; i++)
                 if (!has_its_certificate(g_ptr_array_index(peers, i)))
-                        return refuse(reterr_text,
-                                        "the list of members has one whose certificate is not of its "
-                                        "fingerprint");
+                        return refuse(reterr_text, "The list of nodes contains a certificate that does not "
+                                                   "match its fingerprint.");
         return 0;
 }
 
@@ -83,14 +82,13 @@ int adoption_value(const JoinOffer *offer, const char *node_id, const char *fing
         assert(ret);
 
         if (!offer->peers)
-                return refuse(reterr_text, "the list of members is empty");
+                return refuse(reterr_text, "The list of nodes is empty.");
         r = check_members(offer->peers, reterr_text);
         if (r < 0)
                 return r;
         if (!names_us(offer->peers, node_id, fingerprint))
                 return refuse(reterr_text,
-                                "the list of members does not have this node with its key, and a voter "
-                                "besides");
+                                "The list of nodes must contain the new node with its key, and one voter.");
         *ret = make_value(offer, node_id);
         return 0;
 }

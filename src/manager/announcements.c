@@ -92,7 +92,7 @@ static void tell_member(
                         JOURNAL_FIELDS({ JOURNAL_NODE, id }, { JOURNAL_CHANGE, kinds[kind].change },
                                         { JOURNAL_ADDRESS, (new ?: old)->advertise },
                                         { JOURNAL_VERSION, version }, { JOURNAL_ORIGIN, origin }),
-                        "peer %s %s (version %s%s%s)", id, kinds[kind].words, version,
+                        "Node %s %s (version %s%s%s)", id, kinds[kind].words, version,
                         origin ? ", by node " : "", origin ?: "");
 }
 
@@ -127,7 +127,8 @@ static char *differences(RecordKind kind, const void *before, const void *after)
 static void tell_change(const DeltaOp *op, const void *before, const void *after, uint64_t version,
                 const char *origin) {
         g_autofree char *version_text = g_strdup_printf("%" G_GUINT64_FORMAT, version);
-        const char *kind = record_kind_to_string(op->kind), *name = object_name(op->kind, after ?: before);
+        const char *kind = op->kind == RECORD_CHECK ? "Check" : "Alert",
+                   *name = object_name(op->kind, after ?: before);
         const char *change = !after ? "removed" : !before ? "added" : "changed";
         bool is_check = op->kind == RECORD_CHECK;
         g_autofree char *detail = NULL;
@@ -183,7 +184,7 @@ static void tell_state(const Check *check, CheckState from, const CheckStatus *n
                                         { JOURNAL_NODE, new->decided_by }, { JOURNAL_TERM, term },
                                         { JOURNAL_TRANSITION, number }, { JOURNAL_OK, ok },
                                         { JOURNAL_NOT_OK, not_ok }, { JOURNAL_DETAIL, new->detail }),
-                        "check %s: %s%s%s", check->name, words, new->detail &&*new->detail ? ": " : "",
+                        "Check %s: %s%s%s", check->name, words, new->detail &&*new->detail ? ": " : "",
                         new->detail ?: "");
 }
 
@@ -244,11 +245,10 @@ static void tell_missed(const Value *before, const Value *after) {
         missed_text = g_strdup_printf("%" G_GUINT64_FORMAT, missed);
         journal_event(EVENT_MISSED,
                         JOURNAL_FIELDS({ JOURNAL_MISSED, missed_text }, { JOURNAL_VERSION, version }),
-                        "%s at version %s of the configuration; changes of state missed: %s. Checks up: "
-                        "%zu, "
-                        "down: %zu, unknown: %zu",
-                        joined ? "joined" : "back after an absence,", version, missed_text, n_in[CHECK_UP],
-                        n_in[CHECK_DOWN], n_in[CHECK_UNKNOWN]);
+                        "%s at configuration version %s. State changes missed: %s. Checks up: %zu, down: "
+                        "%zu, unknown: %zu.",
+                        joined ? "Joined the cluster" : "Caught up with the cluster", version, missed_text,
+                        n_in[CHECK_UP], n_in[CHECK_DOWN], n_in[CHECK_UNKNOWN]);
         list_missed(before, after);
 }
 
@@ -280,10 +280,10 @@ static const struct {
         Event event;
         const char *words;
 } delivery_words[] = {
-        [DELIVERY_OWED] = { EVENT_DELIVERY_RETRY, "was not delivered and is tried again" },
+        [DELIVERY_OWED] = { EVENT_DELIVERY_RETRY, "was not delivered and will be retried" },
         [DELIVERY_DELIVERED] = { EVENT_DELIVERED, "was delivered" },
-        [DELIVERY_REFUSED] = { EVENT_DELIVERY_REFUSED, "was refused for good" },
-        [DELIVERY_GAVE_UP] = { EVENT_DELIVERY_GAVE_UP, "was given up" },
+        [DELIVERY_REFUSED] = { EVENT_DELIVERY_REFUSED, "failed permanently" },
+        [DELIVERY_GAVE_UP] = { EVENT_DELIVERY_GAVE_UP, "expired" },
 };
 
 static void tell_delivery(Manager *m, const Notice *notice, const Recipient *recipient) {
@@ -299,11 +299,11 @@ static void tell_delivery(Manager *m, const Notice *notice, const Recipient *rec
                                         { JOURNAL_EVENT, notice_event_to_string(notice->event) },
                                         { JOURNAL_RECIPIENT, recipient->address },
                                         { JOURNAL_ATTEMPT, recipient->attempts > 0 ? attempt : NULL },
-                                        { JOURNAL_NOTICE, notice->id },
+                                        { JOURNAL_NOTIFICATION, notice->id },
                                         { JOURNAL_DETAIL, recipient->answer }),
-                        "alert %s: %s of %s to %s %s%s%s", notice->alert_name,
+                        "Alert %s: %s of %s to %s %s%s%s", notice->alert_name,
                         notice_event_to_string(notice->event), check->name, recipient->address,
-                        needs_edit ? "was refused; the alert needs a change"
+                        needs_edit ? "was rejected because of the alert's settings"
                                    : delivery_words[recipient->state].words,
                         recipient->answer && *recipient->answer ? ": " : "", recipient->answer ?: "");
         if (m->history)

@@ -107,7 +107,8 @@ void calls_give_up(Calls *calls) {
 
                 if (!call->answered && call->waits_for)
                         call_fail(call, CHANGE_UNKNOWN_OUTCOME,
-                                        "this node stopped before it knew the outcome");
+                                        "This node stopped before the change was confirmed. The change may "
+                                        "have been applied; check with \"quctl status\".");
         }
 }
 

@@ -47,8 +47,8 @@ static void on_written(void *userdata, int error) {
                 return;
         if (error == -ENOTRECOVERABLE) {
                 journal_event(EVENT_DISK_FAILED, NULL,
-                                "the register's file was exchanged while it was in use; ending, to read it "
-                                "again");
+                                "The database file was replaced while in use. Exiting, to read it again at "
+                                "the next start.");
                 loop_quit(m->loop, EXIT_FAILURE);
         }
         core_written(m->core, instant_now(), writing->number, error);

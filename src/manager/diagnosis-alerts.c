@@ -83,23 +83,26 @@ static void look_at(const Manager *m, const Alert *alert, const GArray *reports,
         bool fails = alert_failure(m->value, alert, &failure);
 
         if (fails || reached == 0)
-                remedy = g_strdup_printf("correct it with quctl alert edit %s, then quctl alert test %s",
+                remedy = g_strdup_printf("fix the alert with \"quctl alert edit %s\", then run \"quctl "
+                                         "alert test %s\"",
                                 alert->name, alert->name);
         if (fails) {
                 since = usec_to_rfc3339(failure.since, /* without_fraction= */ true);
-                finding_add(findings, name, GRADE_FAIL, remedy, "it fails since %s: %s%s%s", since,
+                finding_add(findings, name, GRADE_FAIL, remedy, "failing since %s: %s%s%s", since,
                                 failure.answer && *failure.answer ? failure.answer : "no answer",
-                                *problems ? "; its server is not reached from " : "", problems);
+                                *problems ? "; server unreachable from " : "", problems);
         } else if (!*able)
                 finding_add(findings, name, GRADE_FAIL, remedy,
-                                "no node that may send it can be reached from here");
+                                "none of the nodes that may send this alert is reachable");
         else if (*problems)
                 finding_add(findings, name, reached == 0 ? GRADE_FAIL : GRADE_WARN,
-                                remedy ?: "allow outgoing connections there; until then other nodes send",
-                                "its server is not reached from %s", problems);
+                                remedy
+                                                ?: "allow outgoing connections on these nodes; until then "
+                                                   "the other nodes send",
+                                "server unreachable from %s", problems);
         else if (reached > 0)
-                finding_add(findings, name, GRADE_OK, NULL, "its server answers, asked from %u nodes",
-                                reached);
+                finding_add(findings, name, GRADE_OK, NULL, "server reachable from %u node%s", reached,
+                                reached == 1 ? "" : "s");
 }
 
 void diagnosis_look_at_alerts(

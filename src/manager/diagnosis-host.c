@@ -31,11 +31,10 @@ static void look_at_clock(const Manager *m, GPtrArray *findings) {
         if (r < 0)
                 return;
         if (r == TIME_ERROR || now.status & STA_UNSYNC)
-                finding_add(findings, "clock", GRADE_WARN,
-                                "keep it right with a time service: timedatectl set-ntp true",
-                                "the system's clock is not synchronised: times in messages may be wrong");
+                finding_add(findings, "clock", GRADE_WARN, "enable a time service: timedatectl set-ntp true",
+                                "the system clock is not synchronised: times in notifications may be wrong");
         else
-                finding_add(findings, "clock", GRADE_OK, NULL, "the system's clock is synchronised");
+                finding_add(findings, "clock", GRADE_OK, NULL, "the system clock is synchronised");
 }
 
 static bool has_check_of_kind(const Manager *m, CheckKind kind) {
@@ -70,13 +69,13 @@ static void look_at_icmp(const Manager *m, GPtrArray *findings) {
 
         if (r < 0)
                 finding_add(findings, "icmp", needed ? GRADE_FAIL : GRADE_WARN,
-                                "sysctl -w net.ipv4.ping_group_range=\"0 2147483647\", and the same line in "
-                                "/etc/sysctl.d/",
+                                "sysctl -w net.ipv4.ping_group_range=\"0 2147483647\", and add the setting "
+                                "to /etc/sysctl.d/",
                                 "echo requests are not allowed (%s): this node abstains from icmp checks",
                                 g_strerror(-r));
         else
                 finding_add(findings, "icmp", GRADE_OK, NULL, "echo requests are allowed%s",
-                                r6 < 0 ? " (IPv4 alone)" : "");
+                                r6 < 0 ? " (IPv4 only)" : "");
 }
 
 /* Whether there is a way to an address: of a datagram socket, connect() sends nothing. */
@@ -103,19 +102,16 @@ static void look_at_networks(const Manager *m, GPtrArray *findings) {
         int r4 = try_route(AF_INET, "192.0.2.1"), r6 = try_route(AF_INET6, "2001:db8::1");
 
         if (r4 >= 0)
-                finding_add(findings, "ipv4", GRADE_OK, NULL, "there is a default route");
+                finding_add(findings, "ipv4", GRADE_OK, NULL, "default route found");
         else
-                finding_add(findings, "ipv4", GRADE_WARN, "look at the routes: ip -4 route",
-                                "no default route (%s): this node abstains from targets with IPv4 addresses "
-                                "elsewhere",
+                finding_add(findings, "ipv4", GRADE_WARN, "check the routes: ip -4 route",
+                                "no default route (%s): this node abstains from remote IPv4 targets",
                                 g_strerror(-r4));
         if (r6 >= 0)
-                finding_add(findings, "ipv6", GRADE_OK, NULL, "there is a default route");
+                finding_add(findings, "ipv6", GRADE_OK, NULL, "default route found");
         else
                 finding_add(findings, "ipv6", GRADE_OK, NULL,
-                                "no default route (%s): this node abstains from targets that have IPv6 "
-                                "addresses "
-                                "alone",
+                                "no default route (%s): this node abstains from IPv6-only targets",
                                 g_strerror(-r6));
 }
 
@@ -143,7 +139,7 @@ static void look_at_limits(const Manager *m, GPtrArray *findings) {
         finding_add(findings, "files", limit.rlim_cur < wanted ? GRADE_WARN : GRADE_OK,
                         limit.rlim_cur < wanted ? "raise LimitNOFILE= of quptime.service, or ulimit -n"
                                                 : NULL,
-                        "%u of at most %" G_GUINT64_FORMAT " descriptors are open; up to %" G_GUINT64_FORMAT
+                        "%u of %" G_GUINT64_FORMAT " file descriptors in use; up to %" G_GUINT64_FORMAT
                         " may be needed",
                         count_descriptors(), (uint64_t) limit.rlim_cur, wanted);
 }
@@ -167,19 +163,19 @@ static void look_at_disk(const Manager *m, GPtrArray *findings) {
                         left < DISK_FAIL_BYTES   ? GRADE_FAIL
                         : left < DISK_WARN_BYTES ? GRADE_WARN
                                                  : GRADE_OK,
-                        left < DISK_WARN_BYTES
-                                        ? "make room: a node whose disk is full neither votes nor leads"
-                                        : NULL,
-                        "%" G_GUINT64_FORMAT " MiB are free in %s", left / (1024 * 1024), place);
+                        left < DISK_WARN_BYTES ? "free disk space: a node with a full disk cannot count "
+                                                 "towards the quorum"
+                                               : NULL,
+                        "%" G_GUINT64_FORMAT " MiB free in %s", left / (1024 * 1024), place);
 }
 
 static void look_at_journal(const Manager *m, GPtrArray *findings) {
         if (access(JOURNAL_SOCKET, W_OK) >= 0)
-                finding_add(findings, "journal", GRADE_OK, NULL, "events go to the journal");
+                finding_add(findings, "journal", GRADE_OK, NULL, "logging to the journal");
         else
                 finding_add(findings, "journal", GRADE_WARN,
-                                "run it as a service of systemd, or keep what it prints",
-                                "there is no journal: events go to standard error alone");
+                                "run quptimed as a systemd service, or collect its standard error",
+                                "no journal: logging to standard error only");
 }
 
 static void look_at_watchdog(const Manager *m, GPtrArray *findings) {
@@ -187,23 +183,23 @@ static void look_at_watchdog(const Manager *m, GPtrArray *findings) {
         g_autofree char *text = every > 0 ? usec_to_duration(every) : NULL;
 
         if (every > 0)
-                finding_add(findings, "watchdog", GRADE_OK, NULL, "systemd hears of this process every %s",
-                                text);
+                finding_add(findings, "watchdog", GRADE_OK, NULL, "systemd is notified every %s", text);
         else if (g_getenv("NOTIFY_SOCKET"))
                 finding_add(findings, "watchdog", GRADE_WARN, "set WatchdogSec=20s in quptime.service",
-                                "systemd would not notice if this process hung");
+                                "disabled: systemd cannot detect a hanging daemon");
         else
                 finding_add(findings, "watchdog", GRADE_OK, NULL,
-                                "not started by systemd, so there is none");
+                                "not used: the daemon was not started by systemd");
 }
 
 static void look_at_rejected_edit(const Manager *m, GPtrArray *findings) {
         g_autofree char *path = paths_config(m->files->paths, FILE_CLUSTER_REJECTED);
-        g_autofree char *remedy = g_strdup_printf("quctl config diff %s, then apply or delete it", path);
+        g_autofree char *remedy =
+                        g_strdup_printf("run \"quctl config diff %s\", then apply or delete the file", path);
 
         if (access(path, F_OK) >= 0)
                 finding_add(findings, "edit", GRADE_WARN, remedy,
-                                "an edit of " FILE_CLUSTER " was not taken and is kept");
+                                "an edit of " FILE_CLUSTER " was rejected");
 }
 
 static void look_at_cluster(Manager *m, GPtrArray *findings) {
@@ -211,26 +207,27 @@ static void look_at_cluster(Manager *m, GPtrArray *findings) {
 
         manager_status(m, &status);
         if (!status.initialized) {
-                finding_add(findings, "cluster", GRADE_WARN, "quctl init", "this node has no identity yet");
+                finding_add(findings, "cluster", GRADE_WARN, "quctl init", "this node is not initialized");
                 return;
         }
         if (core_is_removed(m->core))
                 finding_add(findings, "cluster", GRADE_FAIL,
-                                "quctl node reset; to join again, run quctl init here and quctl node add on "
-                                "another "
-                                "node",
+                                "run \"quctl node reset\"; to rejoin, run \"quctl init\" here and \"quctl "
+                                "node add\" on another node",
                                 "this node was removed from its cluster");
         else if (!status.quorum)
                 finding_add(findings, "cluster", GRADE_FAIL,
-                                status.live < status.need ? "start the other nodes, and see the peers below"
-                                                          : "a master is elected within seconds: ask again",
-                                "%s: live nodes: %u of %u, %u are needed",
+                                status.live < status.need
+                                                ? "start the other nodes, and check the peers listed below"
+                                                : "an election takes a few seconds: run \"quctl doctor\" "
+                                                  "again",
+                                "%s: %u of %u nodes live, %u needed",
                                 status.live < status.need ? "no quorum" : "no master", status.live,
                                 status.n_voters, status.need);
         else
                 finding_add(findings, "cluster", *status.hint ? GRADE_WARN : GRADE_OK,
-                                *status.hint ? "quctl status shows it, too" : NULL,
-                                "%s%slive nodes: %u of %u, and there is a master", status.hint,
+                                *status.hint ? "run \"quctl status\" for details" : NULL,
+                                "%s%s%u of %u nodes live, master elected", status.hint,
                                 *status.hint ? "; " : "", status.live, status.n_voters);
 }
 

@@ -91,20 +91,22 @@ static void tell_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
         if (tell_problem(diagnosis, name, answer->node_id))
                 return;
         if (!answer->is_there) {
-                remedy = g_strdup_printf("is quptimed running there, and may it be reached at %s, from here "
-                                         "and back?",
+                remedy = g_strdup_printf("check that quptimed is running on that node, and that no firewall "
+                                         "blocks %s",
                                 address);
                 finding_add(diagnosis->findings, name, GRADE_FAIL, remedy, "%s does not answer", address);
         } else if (answer->round_trip * 10 > election)
                 finding_add(diagnosis->findings, name, GRADE_WARN,
-                                "set election_timeout to at least ten times that (quctl edit)",
+                                "run \"quctl edit\" and set election_timeout to at least ten times the "
+                                "round trip",
                                 "%s takes %.1f ms to answer: too long for an election_timeout of %.1f s",
                                 address, round_trip, (double) election / USEC_PER_SEC);
         else if (ABS(skew) > (int64_t) SKEW_WARN_USEC)
                 finding_add(diagnosis->findings, name, GRADE_WARN,
-                                "one of the two clocks is wrong: timedatectl set-ntp true there, or here",
-                                "%s answers in %.1f ms; its clock is %.1f s %s ours", address, round_trip,
-                                (double) ABS(skew) / USEC_PER_SEC, skew > 0 ? "ahead of" : "behind");
+                                "run \"timedatectl set-ntp true\" on both nodes",
+                                "%s answers in %.1f ms; its clock is %.1f s %s this node's", address,
+                                round_trip, (double) ABS(skew) / USEC_PER_SEC,
+                                skew > 0 ? "ahead of" : "behind");
         else
                 finding_add(diagnosis->findings, name, GRADE_OK, NULL, "%s answers in %.1f ms", address,
                                 round_trip);
@@ -169,18 +171,16 @@ static void tell_resolver(Diagnosis *diagnosis) {
 
         if (!diagnosis->name)
                 finding_add(diagnosis->findings, "resolver", GRADE_OK, NULL,
-                                "nothing that is configured needs one");
+                                "not needed: no host names are configured");
         else if (unable)
                 finding_add(diagnosis->findings, "resolver", GRADE_FAIL,
-                                "look at /etc/resolv.conf, and whether its servers answer: resolvectl "
-                                "status",
-                                "nobody answers for %s%s%s: names cannot be looked up", diagnosis->name,
+                                "check /etc/resolv.conf and its name servers: resolvectl status",
+                                "no name server answers for %s%s%s", diagnosis->name,
                                 diagnosis->resolve_detail ? ": " : "", diagnosis->resolve_detail ?: "");
         else
                 finding_add(diagnosis->findings, "resolver", GRADE_OK, NULL,
-                                diagnosis->resolve_result == RESOLVE_FOUND
-                                                ? "answers (asked for %s)"
-                                                : "answers, though %s was not found",
+                                diagnosis->resolve_result == RESOLVE_FOUND ? "working (looked up %s)"
+                                                                           : "working, but %s was not found",
                                 diagnosis->name);
 }
 
@@ -315,7 +315,8 @@ Diagnosis *diagnosis_free(Diagnosis *diagnosis) {
                 return NULL;
 
         for (unsigned i = 0; i < diagnosis->waiting->len; i++)
-                call_fail(g_ptr_array_index(diagnosis->waiting, i), CHANGE_REFUSED, "the daemon is ending");
+                call_fail(g_ptr_array_index(diagnosis->waiting, i), CHANGE_REFUSED,
+                                "The daemon is stopping.");
         let_go(diagnosis);
         sd_event_source_disable_unref(diagnosis->deadline);
         g_ptr_array_unref(diagnosis->waiting);

@@ -71,17 +71,17 @@ static void reject(const DocumentFile *file, const EditResult *result) {
         int r;
 
         journal_event(EVENT_EDIT_REJECTED, JOURNAL_FIELDS({ JOURNAL_DETAIL, reason }),
-                        "manual-edit: %s: %s%s It is kept as %s; the running configuration stays. Correct "
-                        "it, and `quctl config apply %s` takes it",
-                        file->path, reason, g_str_has_suffix(reason, "?") ? "" : ".", file->rejected_path,
-                        file->rejected_path);
-        text = g_strdup_printf("%s# Correct it. What it would change, and having it done:\n"
-                               "# quctl config diff %s\n"
-                               "# quctl config apply %s\n%s",
+                        "manual-edit: %s: %s%s The running configuration is unchanged. The edit was saved "
+                        "as %s. Fix it, then run \"quctl config apply %s\".",
+                        file->path, reason,
+                        g_str_has_suffix(reason, "?") || g_str_has_suffix(reason, ".") ? "" : ".",
+                        file->rejected_path, file->rejected_path);
+        text = g_strdup_printf("%s# Fix this file, then preview and apply it:\n# quctl config diff %s\n# "
+                               "quctl config apply %s\n%s",
                         head, file->rejected_path, file->rejected_path, result->edited);
         r = file_replace(file->rejected_path, text, strlen(text), 0600);
         if (r < 0)
-                journal_event(EVENT_WARNING, NULL, "cannot write %s: %s", file->rejected_path,
+                journal_event(EVENT_WARNING, NULL, "Cannot write %s: %s.", file->rejected_path,
                                 g_strerror(-r));
 }
 
@@ -132,7 +132,7 @@ static char *describe_misfit(const char *path) {
                            : S_ISLNK(st.st_mode) ? "a symbolic link"
                            : S_ISDIR(st.st_mode) ? "a directory"
                            : S_ISREG(st.st_mode) ? "a file"
-                                                 : "no regular file";
+                                                 : "not a regular file";
 
         return g_strdup_printf("%s (%s)", kind, owner);
 }
@@ -156,14 +156,13 @@ static void put_aside(DocumentFile *file, const char *why) {
                 r = file_move_aside(file->path, ".rejected", &where);
         if (r < 0) {
                 journal_event(EVENT_EDIT_REJECTED, NULL,
-                                "manual-edit: %s is %s, so it is not taken as an edit%s%s, and cannot be "
-                                "moved aside: %s",
+                                "manual-edit: %s is %s and was ignored%s%s. Cannot rename it: %s.",
                                 file->path, what, why ? ": " : "", why ?: "", g_strerror(-r));
                 return;
         }
         journal_event(EVENT_EDIT_REJECTED, NULL,
-                        "manual-edit: %s is %s, so it is not taken as an edit%s%s; moved to %s. It should "
-                        "be a file of this daemon's user with mode 0600 and at most 16 MiB",
+                        "manual-edit: %s is %s and was ignored%s%s. It was moved to %s. It must be a "
+                        "regular file of at most 16 MiB, owned by the daemon's user, with mode 0600.",
                         file->path, what, why ? ": " : "", why ?: "", where ?: file->rejected_path);
         write_file(file);
 }
@@ -234,7 +233,7 @@ static int on_retry(sd_event_source *source, uint64_t usec, void *userdata) {
 static void write_failed(DocumentFile *file, int error) {
         if (error != file->write_error)
                 journal_event(EVENT_WARNING, NULL,
-                                "cannot write %s: %s; the register has it, the file does not show it",
+                                "Cannot write %s: %s. The change is in effect, but the file is out of date.",
                                 file->path, g_strerror(-error));
         file->write_error = error;
         (void) timer_arm(file->manager->event, &file->retry, now_boottime() + WRITE_RETRY_USEC,

@@ -10,11 +10,11 @@
 #include "store/store.h"
 
 static const char file_comment[] =
-                "The cluster document: edit it on any node, or use quctl. version, updated_at and\n"
-                "updated_by are kept by the cluster. Keep the last line when you save in place.";
+                "The cluster configuration. Edit it on any node, or use quctl. The cluster sets "
+                "version,\nupdated_at and updated_by. Do not remove the last line.";
 static const char masked_comment[] =
-                "The cluster document, as \"quctl config show\" prints it; secrets are not shown, and kept\n"
-                "where {kept: true} stands. \"quctl config apply\" takes it back, changed.";
+                "The cluster configuration, from \"quctl config show\". {kept: true} replaces a secret "
+                "and\nleaves it unchanged. To apply your changes, run \"quctl config apply\".";
 
 /* ---- making ---- */
 
@@ -155,7 +155,8 @@ void document_texts_read(DocumentTexts *texts, Call *call) {
         }
         if (texts->waiting->len >= DOCUMENT_READERS_MAX) { /* each gets a copy, and everybody may ask */
                 call_fail(call, CHANGE_REFUSED,
-                                "%d callers wait for the document already; try again in a moment",
+                                "%d clients are already waiting for the cluster configuration. Try again in "
+                                "a moment.",
                                 DOCUMENT_READERS_MAX);
                 return;
         }

@@ -151,7 +151,9 @@ void manager_check_explain(Manager *m, const char *id_or_name, manager_answer_t 
         size_t n_peers;
 
         if (!explanation) {
-                call_fail(call, CHANGE_NOT_FOUND, "no check named \"%s\"", id_or_name);
+                call_fail(call, CHANGE_NOT_FOUND,
+                                "No check named \"%s\". Run \"quctl check list\" to list the checks.",
+                                id_or_name);
                 return;
         }
         inquiry = g_new0(Inquiry, 1);

@@ -12,6 +12,7 @@
 #include "base/names.h"
 #include "base/secret.h"
 #include "manager/timer.h"
+#include "store/error.h"
 #include "store/file.h"
 #include "store/mark.h"
 #include "store/nodefile.h"
@@ -19,9 +20,7 @@
 
 /* ---- reading ---- */
 
-#define WAY_OUT                                                                                             \
-        "put it back from a backup, or give this host a new identity with \"quptimed --reset\" and invite " \
-        "it again"
+#define RESTORE_ADVICE "Restore the file from a backup, or run \"quptimed --reset\" and add the node again."
 
 /* What an interrupted init leaves is no past: node.yaml is written last. cluster.yaml comes only after it,
  * so with that and a register beside it node.yaml is lost. */
@@ -30,15 +29,14 @@ static int check_no_past(const Paths *paths, char **reterr_text) {
 
         if (access(cluster, F_OK) < 0 || access(paths->register_db, F_OK) < 0)
                 return 0;
-        *reterr_text = g_strdup_printf("%s/" FILE_NODE
-                                       " is missing, though this node's register and " FILE_CLUSTER
-                                       " are there: " WAY_OUT,
+        *reterr_text = g_strdup_printf("%s/" FILE_NODE " is missing, but the database and " FILE_CLUSTER
+                                       " exist. " RESTORE_ADVICE,
                         paths->config_dir);
         return -ENOENT;
 }
 
 /* adds the way out to a sentence that names the file */
-static int fail_file(int r, const char *way_out, char **reterr_text) {
+static int fail_file(int r, const char *advice, char **reterr_text) {
         g_autofree char *why = *reterr_text;
 
         if (r == -EACCES) { /* which says what to do */
@@ -47,7 +45,8 @@ static int fail_file(int r, const char *way_out, char **reterr_text) {
         }
         if (!why)
                 why = g_strdup(g_strerror(-r));
-        *reterr_text = g_strdup_printf("%s%s %s", why, g_str_has_suffix(why, "?") ? "" : ".", way_out);
+        *reterr_text = g_strdup_printf("%s%s %s", why,
+                        g_str_has_suffix(why, "?") || g_str_has_suffix(why, ".") ? "" : ".", advice);
         return r;
 }
 
@@ -60,7 +59,7 @@ static int check_state_id(const IdentityFiles *files, char **reterr_text) {
                 return 0;
         *reterr_text = g_strdup_printf(
                         "%s/" FILE_NODE
-                        ": state_id: missing, though %s says that this node had one: " WAY_OUT,
+                        ": state_id: missing, but %s shows that this node had one. " RESTORE_ADVICE,
                         files->paths->config_dir, mark);
         return -EBADMSG;
 }
@@ -100,13 +99,13 @@ static int load_identity(IdentityFiles *files, char **reterr_text) {
                                         files->paths->config_dir, files->paths->config_dir, why);
         }
         if (r < 0)
-                return fail_file(r, "It is what the others know this node by: " WAY_OUT, reterr_text);
+                return fail_file(r, RESTORE_ADVICE, reterr_text);
 
         if (!restore_join_key(files->config, &files->join_key)) {
                 r = join_key_derive(files->config->cluster_secret ?: "", &files->join_key);
                 if (r < 0) {
                         *reterr_text = g_strdup_printf("%s/" FILE_NODE
-                                                       ": cluster_secret must have at least %d characters",
+                                                       ": cluster_secret must have at least %d characters.",
                                         files->paths->config_dir, SECRET_MIN_CHARS);
                         return r;
                 }
@@ -124,11 +123,11 @@ static int lock_directory(IdentityFiles *files, char **reterr_text) {
                 r = files->lock_fd = directory_lock(directory);
         if (r >= 0)
                 return 0;
-        *reterr_text = r == -EBUSY ? g_strdup_printf("another quptimed works on %s; stop it, or set " ENV_DIR
-                                                     " to another directory",
+        *reterr_text = r == -EBUSY ? g_strdup_printf("Another quptimed is using %s. Stop it, or set " ENV_DIR
+                                                     " to another directory.",
                                                      directory)
-                                   : g_strdup_printf("%s: %s; it must be a directory that this user can "
-                                                     "write",
+                                   : g_strdup_printf("Cannot use %s: %s. It must be a directory that is "
+                                                     "writable by this user.",
                                                      directory, g_strerror(-r));
         return r;
 }
@@ -145,8 +144,8 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
 
         r = paths_new(&files->paths);
         if (r < 0) {
-                *reterr_text = g_strdup_printf("a path in the environment (" ENV_DIR ", " ENV_SOCKET
-                                               ", XDG_…) is not absolute");
+                *reterr_text = g_strdup_printf("A path in the environment (" ENV_DIR ", " ENV_SOCKET
+                                               ", XDG_…) is not absolute.");
                 return r;
         }
 
@@ -164,7 +163,10 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
                 return 0;
         }
         if (r < 0)
-                return fail_file(r, "Mend it, " WAY_OUT, reterr_text);
+                return fail_file(r,
+                                "Fix the file or restore it from a backup. Otherwise run \"quptimed "
+                                "--reset\" and add the node again.",
+                                reterr_text);
         r = check_state_id(files, reterr_text);
         if (r < 0)
                 return r;
@@ -177,7 +179,8 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
         files->trust = NULL;
         r = trust_load(files->paths, &files->trust, reterr_text);
         if (r < 0)
-                return fail_file(r, "Delete it: it is written anew from the register", reterr_text);
+                return fail_file(r, "Delete the file. The daemon recreates it from the cluster state.",
+                                reterr_text);
 
         *ret = TAKE_PTR(files);
         return 0;
@@ -214,22 +217,16 @@ uint16_t identity_files_bind_port(const IdentityFiles *files) {
 }
 
 static int fail_exchanged(const IdentityFiles *files, char **reterr_text) {
-        *reterr_text = g_strdup_printf(
-                        "%s belongs to another state id than %s/" FILE_NODE
-                        ": one of them was restored or exchanged. Starting could vote twice, so it is "
-                        "refused; give this host a new identity with \"quptimed --reset\" and invite it "
-                        "again",
+        *reterr_text = g_strdup_printf("%s has another state ID than %s/" FILE_NODE
+                                       ": one of them was restored or replaced. " RESET_ADVICE,
                         files->paths->register_db, files->paths->config_dir);
         return -ESTALE;
 }
 
 static int fail_no_register(const IdentityFiles *files, char **reterr_text) {
         g_free(*reterr_text);
-        *reterr_text = g_strdup_printf(
-                        "%s is missing or empty, though %s/" FILE_NODE
-                        " says that this node has one. Beginning without it could vote twice, so it is "
-                        "refused; give this host a new identity with \"quptimed --reset\" and invite it "
-                        "again",
+        *reterr_text = g_strdup_printf("%s is missing or empty, but %s/" FILE_NODE
+                                       " shows that this node had a database. " RESET_ADVICE,
                         files->paths->register_db, files->paths->config_dir);
         return -ENOENT;
 }
@@ -252,9 +249,8 @@ static int check_own_id(const IdentityFiles *files, const Value *value, char **r
                 if (strcmp(peer->fingerprint, fingerprint) != 0 ||
                                 strcmp(peer->node_id, files->config->node_id) == 0)
                         continue;
-                *reterr_text = g_strdup_printf("%s/" FILE_NODE
-                                               " says node_id: %s, but the cluster knows this node's key as "
-                                               "%s; put that back",
+                *reterr_text = g_strdup_printf("%s/" FILE_NODE " contains node_id: %s, but the cluster "
+                                               "knows this node as %s. Change node_id back.",
                                 files->paths->config_dir, files->config->node_id, peer->node_id);
                 return -EUCLEAN;
         }
@@ -306,19 +302,19 @@ static char *default_advertise(const char *bind, uint16_t port) {
 static int check_init(const char *advertise, const char *secret, const char *key_type, char **reterr_text) {
         if (advertise && *advertise && address_split(advertise, NULL, NULL) < 0) {
                 *reterr_text = g_strdup_printf(
-                                "--advertise %s: should be host:port, such as alpha.example.com:9901",
+                                "Invalid --advertise \"%s\". Use host:port, such as alpha.example.com:9901.",
                                 advertise);
                 return -EINVAL;
         }
         if (secret && *secret && g_utf8_strlen(secret, -1) < SECRET_MIN_CHARS) {
-                *reterr_text = g_strdup_printf("the cluster secret is too short: it should have at least "
-                                               "%d characters; without "
-                                               "one, a good one is made",
+                *reterr_text = g_strdup_printf("The cluster secret is too short. Use at least %d "
+                                               "characters, or omit the secret to generate one.",
                                 SECRET_MIN_CHARS);
                 return -EINVAL;
         }
         if (key_type && *key_type && key_type_from_string(key_type) < 0) {
-                *reterr_text = g_strdup_printf("--key-type %s: should be ed25519 or rsa3072", key_type);
+                *reterr_text = g_strdup_printf(
+                                "Invalid --key-type \"%s\". Use ed25519 or rsa3072.", key_type);
                 return -EINVAL;
         }
         return 0;
@@ -396,7 +392,7 @@ int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **r
         if (r >= 0)
                 r = node_save(files->paths, new_node->config);
         if (r < 0) {
-                *reterr_text = g_strdup_printf("cannot write this node's files in %s: %s",
+                *reterr_text = g_strdup_printf("Cannot write this node's files in %s: %s.",
                                 files->paths->config_dir, g_strerror(-r));
                 return r;
         }
@@ -420,8 +416,8 @@ int identity_files_adopt(IdentityFiles *files, char **reterr_text) {
         files->config->join_key = bound_join_key(&files->join_key, files->config->cluster_secret);
         r = node_save(files->paths, files->config);
         if (r < 0)
-                *reterr_text = g_strdup_printf("cannot write %s/" FILE_NODE ": %s", files->paths->config_dir,
-                                g_strerror(-r));
+                *reterr_text = g_strdup_printf("Cannot write %s/" FILE_NODE ": %s.",
+                                files->paths->config_dir, g_strerror(-r));
         return r;
 }
 

@@ -80,7 +80,7 @@ static int write_alone(
         store_submit(store, batch_consumed, note_error, &error);
         (void) store_free(store); /* waits, and tells */
         if (error < 0 && reterr_text)
-                *reterr_text = g_strdup_printf("cannot write %s: %s", path, g_strerror(-error));
+                *reterr_text = g_strdup_printf("Cannot write %s: %s.", path, g_strerror(-error));
         return error;
 }
 
@@ -93,7 +93,7 @@ static int write_first(Manager *m, const Durable *durable, Store **ret, char **r
         (void) store_set_aside(paths->register_db); /* of a node.yaml that is no more */
         r = directory_make(paths->state_dir, 0700);
         if (r < 0) {
-                *reterr_text = g_strdup_printf("cannot make %s: %s", paths->state_dir, g_strerror(-r));
+                *reterr_text = g_strdup_printf("Cannot create %s: %s.", paths->state_dir, g_strerror(-r));
                 return r;
         }
         r = write_alone(m, durable->state_id, batch_of(durable), reterr_text);
@@ -155,7 +155,8 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
 
         if (identity_files_is_initialized(m->files)) {
                 call_fail(call, CHANGE_EXISTS,
-                                "%s/node.yaml already exists: this is node %s; refusing to overwrite it",
+                                "%s/node.yaml already exists: this host is node %s. To start over, run "
+                                "\"quctl node reset\".",
                                 m->files->paths->config_dir, manager_node_id(m));
                 return;
         }
@@ -168,7 +169,7 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
         }
 
         journal_event(EVENT_INITIALIZED, JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }),
-                        "initialized as node %s, %s", manager_node_id(m),
+                        "Initialized as node %s with fingerprint %s.", manager_node_id(m),
                         identity_fingerprint_text(m->files->identity));
         call_answer(call,
                         &(ManagerAnswer){
@@ -218,7 +219,7 @@ static int read_original(const IdentityFiles *files, Document **ret, char **rete
                 return 0;
         }
         if (r < 0) {
-                *reterr_text = g_strdup_printf("cannot read %s: %s", path, g_strerror(-r));
+                *reterr_text = g_strdup_printf("Cannot read %s: %s.", path, g_strerror(-r));
                 return r;
         }
 
@@ -231,7 +232,7 @@ static int read_original(const IdentityFiles *files, Document **ret, char **rete
         for (unsigned i = 0; i < warnings->len; i++) {
                 g_autofree char *warning = diagnostic_to_string(g_ptr_array_index(warnings, i), path);
 
-                journal_event(EVENT_WARNING, NULL, "taking over %s", warning);
+                journal_event(EVENT_WARNING, NULL, "Importing %s", warning);
         }
         return 0;
 }
@@ -287,10 +288,8 @@ int manager_adopt_original(Manager *m, char **reterr_text) {
                 return r;
 
         journal_event(EVENT_INITIALIZED, NULL,
-                        "took over the files of the original in %s: %u checks and %u alerts. Invite the "
-                        "other "
-                        "nodes "
-                        "with `quctl node add`",
+                        "Imported the files of qu in %s: %u checks and %u alerts. Add the other nodes with "
+                        "\"quctl node add\".",
                         m->files->paths->config_dir, document->checks ? document->checks->len : 0,
                         document->alerts ? document->alerts->len : 0);
         return 0;
@@ -302,16 +301,16 @@ void manager_node_reset(Manager *m, const char *node_id, manager_answer_t done, 
         Call *call = call_new(m->calls, done, userdata);
         _cleanup_(value_unrefp) Value *nothing = value_new_empty();
         _cleanup_(delta_freep) Delta *gone = NULL;
-        g_autofree char *where = NULL, *text = NULL;
+        g_autofree char *where = NULL;
         int r;
 
         if (!m->core) {
                 call_fail(call, CHANGE_REFUSED,
-                                "this node has no identity to give up: it waits for `quctl init`");
+                                "This node is not initialized, so there is nothing to reset.");
                 return;
         }
         if (strcmp(node_id, manager_node_id(m)) != 0) {
-                call_fail(call, CHANGE_INVALID, "this is node %s, not %s; nothing was changed",
+                call_fail(call, CHANGE_INVALID, "This is node %s, not %s. Nothing was changed.",
                                 manager_node_id(m), node_id);
                 return;
         }
@@ -328,16 +327,17 @@ void manager_node_reset(Manager *m, const char *node_id, manager_answer_t done, 
         if (r < 0) {
                 /* half aside is as good as all: without node.yaml nothing counts, with it a restart goes
                  * on */
-                journal_event(EVENT_WARNING, NULL, "cannot put the old files aside: %s", g_strerror(-r));
-                call_fail(call, CHANGE_REFUSED, "cannot put the old files aside: %s", g_strerror(-r));
+                journal_event(EVENT_WARNING, NULL, "Cannot move the old files: %s.", g_strerror(-r));
+                call_fail(call, CHANGE_REFUSED, "Cannot move the old files: %s.", g_strerror(-r));
                 loop_quit(m->loop, EXIT_FAILURE);
                 return;
         }
         identity_files_forget(m->files);
         m->turned_away = activation_turn_away(m->event, m->peer_fds, m->n_peer_fds);
-        text = g_strdup_printf("the old files are in %s", where);
-        journal_event(EVENT_INITIALIZED, NULL, "node %s gave up its identity; %s. Waiting for `quctl init`",
-                        node_id, text);
+
+        journal_event(EVENT_INITIALIZED, NULL,
+                        "Node %s was reset. The old files were moved to %s. Waiting for \"quctl init\".",
+                        node_id, where);
         call_answer(call, &(ManagerAnswer){ .outcome = CHANGE_DONE, .text = where });
         manager_touch_status(m);
 }
@@ -366,7 +366,7 @@ static void adoption_free(void *p) {
         Adoption *adoption = p;
 
         if (adoption->call)
-                transport_call_fail(adoption->call, "the invited node stops or gave up its identity");
+                transport_call_fail(adoption->call, "The new node is stopping or was reset.");
         (void) value_unref(adoption->value);
         g_free(adoption);
 }
@@ -397,17 +397,19 @@ static void adopt(Manager *m, Adoption *adoption) {
         if (r >= 0)
                 r = manager_start_parts(m, store, loaded, &error);
         if (r < 0) {
-                journal_event(EVENT_START_REFUSED, NULL, "joining: %s", error ?: g_strerror(-r));
+                journal_event(EVENT_START_REFUSED, NULL, "Failed to join the cluster: %s",
+                                error ?: g_strerror(-r));
                 loop_quit(m->loop, EXIT_FAILURE); /* a new start reads the database again */
         }
 
         if (loaded ? is_member_of(loaded->committed, cluster_id) : !write_error)
                 transport_call_reply(TAKE_PTR(adoption->call), "{}");
         else {
-                g_autofree char *text = g_strdup_printf("the invited node stays as it was: %s",
-                                write_error ?: "its register is in the way");
+                g_autofree char *text = g_strdup_printf("The new node failed to join and is unchanged. %s",
+                                write_error ?: "Its database could not be replaced.");
 
-                journal_event(EVENT_JOIN_FAILED, NULL, "joining: %s", write_error ?: "not written");
+                journal_event(EVENT_JOIN_FAILED, NULL, "Failed to join the cluster: %s",
+                                write_error ?: "The database could not be replaced.");
                 transport_call_fail(TAKE_PTR(adoption->call), text);
         }
 }
@@ -423,7 +425,8 @@ static int on_adopt(sd_event_source *source, void *userdata) {
                         transport_call_reply(TAKE_PTR(adoption->call), "{}");
                 else if (!m->joining || !joining_is_free(m->joining))
                         transport_call_fail(TAKE_PTR(adoption->call),
-                                        "the invited node is not alone and empty any more");
+                                        "The new node is no longer alone and empty. Run \"quctl node "
+                                        "reset\" on it first.");
                 else
                         adopt(m, adoption);
                 adoption_free(adoption);

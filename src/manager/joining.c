@@ -55,10 +55,8 @@ static void invite_free(void *p) {
 
         if (invite->call)
                 call_fail(invite->call, CHANGE_UNKNOWN_OUTCOME,
-                                "this node stopped, joined another cluster or gave up its identity before "
-                                "%s was "
-                                "a "
-                                "member",
+                                "This node stopped, was reset or joined another cluster while adding %s. "
+                                "Check with \"quctl node list\".",
                                 invite->address);
         manager_forget(m, invite);
         (void) invitation_free(invite->invitation);
@@ -94,14 +92,13 @@ Joining *joining_free(Joining *joining) {
 
 static char *describe(const JoinState *state) {
         if (!state->node_id || !*state->node_id)
-                return g_strdup("not initialized: run `quctl init` there first");
+                return g_strdup("not initialized: run \"quctl init\" on it first");
         if (state->is_free)
-                return g_strdup("alone and empty: may be invited");
-        return g_strdup_printf(
-                        "member of cluster %s with %" G_GUINT64_FORMAT " peers and %" G_GUINT64_FORMAT
-                        " checks: only a node that is alone and empty may be invited. Type the command over "
-                        "there, "
-                        "or give it a new identity (`quctl node reset`)",
+                return g_strdup("alone and empty: can be added");
+        return g_strdup_printf("a member of cluster %s with %" G_GUINT64_FORMAT
+                               " nodes and %" G_GUINT64_FORMAT
+                               " checks. Only a node that is alone and empty can be added. Run \"quctl node "
+                               "add\" on that node instead, or erase it with \"quctl node reset\"",
                         state->cluster_id ?: "?", state->n_peers, state->n_checks);
 }
 
@@ -127,7 +124,8 @@ void joining_probe(Joining *joining, const char *address, Call *call) {
         assert(joining);
 
         if (address_split(address, NULL, NULL) < 0) {
-                call_fail(call, CHANGE_INVALID, "%s: should be host:port, such as bravo.example.com:9901",
+                call_fail(call, CHANGE_INVALID,
+                                "Invalid address \"%s\". Use host:port, such as bravo.example.com:9901.",
                                 address);
                 return;
         }
@@ -184,14 +182,14 @@ static void invite_failed(Invite *invite, ChangeOutcome outcome, const char *tex
         journal_event(EVENT_JOIN_FAILED,
                         JOURNAL_FIELDS({ JOURNAL_ADDRESS, invite->address },
                                         { JOURNAL_NODE, invite->node_id }),
-                        "inviting %s failed: %s", invite->address, text);
+                        "Failed to add the node at %s: %s", invite->address, text);
         call_fail(TAKE_PTR(invite->call), outcome, "%s", text);
         take_back(invite);
         end_first(joining);
 }
 
 static void lost_connection(Invite *invite) {
-        invite_failed(invite, CHANGE_REFUSED, "the connection to the invited node was lost; try again");
+        invite_failed(invite, CHANGE_REFUSED, "Lost the connection to the new node. Try again.");
 }
 
 static void on_adopted(void *userdata, int error, const char *result, const char *text) {
@@ -316,12 +314,11 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         if (!invite)
                 return 0;
         text = invite->stage >= INVITE_ADOPTING
-                               ? g_strdup("the new member did not come up and hold the cluster's value in "
-                                          "time: can the members reach each other's advertised addresses? "
-                                          "It "
-                                          "was taken out again; give it a new identity (`quctl node reset`) "
-                                          "and try again")
-                               : g_strdup(invite->busy ?: "not done in time; try again");
+                               ? g_strdup("The new node did not receive the cluster state in time and was "
+                                          "removed. Check that all nodes can reach each other's advertised "
+                                          "addresses. Then run \"quctl node reset\" and \"quctl init\" on "
+                                          "the new node, and try again.")
+                               : g_strdup(invite->busy ?: "Timed out while adding the node. Try again.");
         invite_failed(invite, CHANGE_REFUSED, text);
         return 0;
 }
@@ -338,10 +335,8 @@ static void start_first(Joining *joining) {
                         m->event, &joining->deadline, invite->deadline, TIMER_RELAXED, on_deadline, joining);
         if (!*manager_master(m)) {
                 invite_failed(invite, CHANGE_NO_QUORUM,
-                                "no quorum: nobody leads the cluster, so nobody can be added. `quctl "
-                                "status` "
-                                "shows "
-                                "who is missing");
+                                "No quorum: not enough nodes can reach each other. Nothing was changed. Run "
+                                "\"quctl status\" to see which nodes are missing.");
                 return;
         }
         invite->invitation = transport_invite(m->transport, invite->address, &invite->fingerprint,
@@ -356,15 +351,15 @@ void joining_add(Joining *joining, const char *address, const char *fingerprint,
         assert(joining);
 
         if (address_split(address, NULL, NULL) < 0) {
-                call_fail(call, CHANGE_INVALID, "%s: should be host:port, such as bravo.example.com:9901",
+                call_fail(call, CHANGE_INVALID,
+                                "Invalid address \"%s\". Use host:port, such as bravo.example.com:9901.",
                                 address);
                 return;
         }
         if (fingerprint_from_string(fingerprint, &expected) < 0) {
                 call_fail(call, CHANGE_INVALID,
-                                "%s: a fingerprint is sha256: and 64 hex digits, as `quctl fingerprint` "
-                                "prints it "
-                                "there",
+                                "Invalid fingerprint \"%s\": expected sha256: and 64 hex digits. Run "
+                                "\"quctl fingerprint\" on the new node.",
                                 fingerprint);
                 return;
         }
@@ -392,7 +387,7 @@ void joining_committed(Joining *joining, const Value *value) {
         journal_event(EVENT_JOIN,
                         JOURNAL_FIELDS({ JOURNAL_NODE, invite->node_id },
                                         { JOURNAL_ADDRESS, invite->address }),
-                        "node %s at %s joined the cluster", invite->node_id, invite->address);
+                        "Node %s at %s joined the cluster.", invite->node_id, invite->address);
         call_answer(TAKE_PTR(invite->call), &(ManagerAnswer){
                                                             .outcome = CHANGE_DONE,
                                                             .version = value_meta(value)->version,
@@ -439,12 +434,13 @@ static void refuse(Joining *joining, const Joiner *joiner, TransportCall *call) 
         state->cluster_id = g_strdup(value_meta(m->value) ? value_meta(m->value)->cluster_id : "");
         joining_join_state(joining, state);
         words = describe(state);
-        text = g_strdup_printf("this node is %s", words);
+        text = g_strdup_printf("The new node is %s.", words);
 
         journal_event(EVENT_JOIN_FAILED,
                         JOURNAL_FIELDS({ JOURNAL_ADDRESS, joiner->address },
                                         { JOURNAL_NODE, joiner->node_id }),
-                        "refused an invitation by %s from %s: %s", joiner->node_id, joiner->address, text);
+                        "Rejected the request of node %s at %s to join its cluster: %s", joiner->node_id,
+                        joiner->address, text);
         transport_call_fail(call, text);
 }
 
@@ -465,7 +461,7 @@ void joining_join_call(Joining *joining, const Joiner *joiner, const char *metho
         if (r < 0)
                 transport_call_fail(call, error);
         else if (strcmp(offer->cluster_id, joiner->cluster_id) != 0)
-                transport_call_fail(call, "the proof was for another cluster");
+                transport_call_fail(call, "The cluster secret was proven for another cluster.");
         else if (!joining_is_free(joining) &&
                         !(strcmp(method, METHOD_JOIN_ADOPT) == 0 && is_member_of(m, offer->cluster_id)))
                 refuse(joining, joiner, call);
@@ -479,7 +475,7 @@ void joining_join_call(Joining *joining, const Joiner *joiner, const char *metho
                 journal_event(EVENT_JOIN,
                                 JOURNAL_FIELDS({ JOURNAL_NODE, joiner->node_id },
                                                 { JOURNAL_ADDRESS, joiner->address }),
-                                "joining cluster %s by invitation of %s from %s", offer->cluster_id,
+                                "Joining cluster %s at the request of node %s at %s.", offer->cluster_id,
                                 joiner->node_id, joiner->address);
                 manager_adopt(m, value, call);
         } else

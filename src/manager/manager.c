@@ -44,7 +44,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         if (r >= 0)
                 r = sender_context_new(m->network, /* options= */ NULL, &m->senders);
         if (r < 0) {
-                *reterr_text = g_strdup_printf("cannot set up probing and sending: %s", g_strerror(-r));
+                *reterr_text = g_strdup_printf("Cannot set up probing and sending: %s.", g_strerror(-r));
                 return r;
         }
         m->reach = reach_new(m, m->senders);
@@ -58,7 +58,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         r = document_file_new(m, &m->file);
         if (r < 0) {
                 *reterr_text = g_strdup_printf(
-                                "cannot watch %s: %s", m->files->paths->config_dir, g_strerror(-r));
+                                "Cannot watch %s: %s.", m->files->paths->config_dir, g_strerror(-r));
                 return r;
         }
         manager_touch_status(m);
@@ -94,7 +94,7 @@ int manager_listen(Manager *m, char **reterr_text) {
                                           .incarnation = m->incarnation },
                         &peers_callbacks, m, &m->transport);
         if (r < 0) {
-                *reterr_text = g_strdup_printf("cannot set up the peer port: %s", g_strerror(-r));
+                *reterr_text = g_strdup_printf("Cannot set up the peer port: %s.", g_strerror(-r));
                 return r;
         }
         for (size_t i = 0; i < m->n_peer_fds; i++) {
@@ -148,7 +148,7 @@ int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char *
 
         r = network_new(m->event, /* options= */ NULL, &m->network);
         if (r < 0) {
-                *reterr_text = g_strdup_printf("cannot set up the network: %s", g_strerror(-r));
+                *reterr_text = g_strdup_printf("Cannot set up the network: %s.", g_strerror(-r));
                 return r;
         }
         r = identity_files_open(&m->files, reterr_text);
@@ -167,7 +167,8 @@ int manager_start(Manager *m, char **reterr_text) {
         assert(m);
 
         if (!identity_files_is_initialized(m->files)) {
-                journal_event(EVENT_STARTED, NULL, "waiting for `quctl init` (%s is empty)",
+                journal_event(EVENT_STARTED, NULL,
+                                "Waiting for \"quctl init\": %s contains no " FILE_NODE ".",
                                 m->files->paths->config_dir);
                 m->turned_away = activation_turn_away(m->event, m->peer_fds, m->n_peer_fds);
                 manager_touch_status(m);
@@ -192,7 +193,8 @@ int manager_start(Manager *m, char **reterr_text) {
                 return r;
 
         journal_event(EVENT_STARTED, JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }),
-                        "node %s listens on port %u", manager_node_id(m), transport_port(m->transport));
+                        "Node %s is listening on port %u.", manager_node_id(m),
+                        transport_port(m->transport));
         return 0;
 }
 

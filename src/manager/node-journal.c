@@ -19,8 +19,8 @@ static void tell_leader(const CoreEffect *effect) {
 
         journal_event(EVENT_LEADER,
                         JOURNAL_FIELDS({ JOURNAL_NODE, *leader ? leader : NULL }, { JOURNAL_TERM, term }),
-                        *leader ? "term %s: %s leads%s%s" : "term %s: nobody leads%s%s%s", term, leader,
-                        *via ? ", heard via " : "", via);
+                        *leader ? "Term %s: node %s was elected master%s%s." : "Term %s: no master%s%s%s.",
+                        term, leader, *via ? ", reachable via " : "", via);
 }
 
 static void tell_lease(const Manager *m, const CoreEffect *effect) {
@@ -28,8 +28,8 @@ static void tell_lease(const Manager *m, const CoreEffect *effect) {
 
         journal_event(effect->gained ? EVENT_MASTER : EVENT_MASTER_NO_MORE,
                         JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }, { JOURNAL_TERM, term }),
-                        effect->gained ? "this node is master in term %s"
-                                       : "this node is no longer master (term %s)",
+                        effect->gained ? "This node is master in term %s."
+                                       : "This node is no longer master (term %s).",
                         term);
 }
 
@@ -40,15 +40,15 @@ static void tell_removal(const CoreEffect *effect) {
 
         if (effect->gained)
                 journal_event(EVENT_REMOVED, fields,
-                                "this node was removed from its cluster at version %" G_GUINT64_FORMAT
-                                " (said %s). It watches nothing any more; to use the host again, give it a "
-                                "new identity: `quctl node reset`",
+                                "This node was removed from its cluster at version %" G_GUINT64_FORMAT
+                                ", according to node %s. It no longer probes. To reuse this host, run "
+                                "\"quctl node reset\".",
                                 effect->seq, effect->node);
         else
                 journal_event(EVENT_WARNING, fields,
-                                "peer %s says that this node was removed from the cluster at version "
-                                "%" G_GUINT64_FORMAT
-                                "; this node goes on until more than half of the others say so",
+                                "Node %s reports that this node was removed from the cluster at version "
+                                "%" G_GUINT64_FORMAT ". This node continues until a majority of the other "
+                                "nodes confirms the removal.",
                                 effect->node, effect->seq);
 }
 
@@ -57,8 +57,8 @@ static void tell_two_hosts(const CoreEffect *effect) {
 
         journal_event(EVENT_TWO_HOSTS,
                         JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }, { JOURNAL_ADDRESS, hosts }),
-                        "two hosts use the identity of node %s: %s. One is a copy of the other, and neither "
-                        "counts as a voter. Run \"quctl node reset\" on the copy",
+                        "Two hosts use the identity of node %s: %s. One is a copy of the other, and neither "
+                        "counts as a voter. Run \"quctl node reset\" on the copy.",
                         effect->node, hosts);
 }
 
@@ -73,7 +73,7 @@ static void tell_round(const Manager *m, const CoreEffect *effect) {
         round = g_strdup_printf("%" G_GUINT64_FORMAT, effect->round);
         journal_event(EVENT_ROUND,
                         JOURNAL_FIELDS({ JOURNAL_CHECK, effect->check->id }, { JOURNAL_ROUND, round }),
-                        "check %s: round %s is open", effect->check->id, round);
+                        "Check %s: round %s started", effect->check->id, round);
 }
 
 void node_journal_vote(const Check *check, const Observation *observation) {
@@ -84,7 +84,7 @@ void node_journal_vote(const Check *check, const Observation *observation) {
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
                                         { JOURNAL_ROUND, round }, { JOURNAL_RESULT, result },
                                         { JOURNAL_DETAIL, observation->detail }),
-                        "check %s: answer to round %s: %s", check->name, round, result);
+                        "Check %s: vote in round %s: %s", check->name, round, result);
 }
 
 void node_journal_abstention(const Check *check, const Observation *observation) {
@@ -93,16 +93,16 @@ void node_journal_abstention(const Check *check, const Observation *observation)
         journal_event(abstains ? EVENT_ABSTAINS : EVENT_ABSTAINS_ENDED,
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
                                         { JOURNAL_DETAIL, observation->detail }),
-                        abstains ? "check %s: this node cannot probe and abstains: %s"
-                                 : "check %s: this node can probe again%s",
+                        abstains ? "Check %s: this node cannot probe and abstains: %s"
+                                 : "Check %s: this node can probe again%s",
                         check->name, abstains ? observation->detail : "");
 }
 
 void node_journal_overload(bool overloaded) {
         journal_event(overloaded ? EVENT_OVERLOADED : EVENT_OVERLOADED_ENDED, NULL,
-                        overloaded ? "this node cannot keep up with its checks, and abstains from some. Use "
-                                     "longer intervals, fewer checks or a faster host"
-                                   : "this node keeps up with its checks again");
+                        overloaded ? "This node cannot keep up with its checks, and abstains from some. Use "
+                                     "longer intervals, fewer checks or a faster host."
+                                   : "This node keeps up with its checks again.");
 }
 
 /* ---- deliveries ---- */
@@ -118,9 +118,9 @@ static void tell_faults(const CoreEffect *effect) {
                                 JOURNAL_FIELDS({ JOURNAL_CHECK, notice->check_id },
                                                 { JOURNAL_ALERT, notice->alert_id },
                                                 { JOURNAL_ALERT_NAME, notice->alert_name },
-                                                { JOURNAL_NOTICE, notice->id },
+                                                { JOURNAL_NOTIFICATION, notice->id },
                                                 { JOURNAL_DETAIL, sentence }),
-                                "alert %s: %s, line %u, column %u: %s; the default text is sent instead",
+                                "Alert %s: %s, line %u, column %u: %s. The default text is sent instead.",
                                 notice->alert_name, fault->field, fault->line, fault->column, sentence);
         }
 }
@@ -146,15 +146,16 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
                 break;
         case CORE_DISK:
                 journal_event(effect->gained ? EVENT_DISK_RECOVERED : EVENT_DISK_FAILED, NULL,
-                                effect->gained ? "the register can be written again; this node takes part "
-                                                 "again"
-                                               : "the register cannot be written: this node goes on "
-                                                 "probing, but neither votes nor leads until it can");
+                                effect->gained ? "The database is writable again. This node counts towards "
+                                                 "the quorum again."
+                                               : "Cannot write the database. This node keeps probing, but "
+                                                 "does not count towards the quorum. Check the disk with "
+                                                 "\"quctl doctor\".");
                 break;
         case CORE_LOST_STATE:
                 journal_event(EVENT_PEER_BEHIND, JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }),
-                                "peer %s has less on its disk than it once acknowledged; it is not counted. "
-                                "Run `quctl node remove %s` and give that host a new identity",
+                                "Node %s lost data that it had acknowledged, and no longer counts. Run "
+                                "\"quctl node remove %s\", then reset that node and add it again.",
                                 effect->node, effect->node);
                 break;
         case CORE_TWO_HOSTS:
@@ -162,9 +163,9 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
                 break;
         case CORE_IMPOSSIBLE:
                 journal_event(EVENT_WARNING, JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }),
-                                "peer %s claims term %" G_GUINT64_FORMAT " and sequence %" G_GUINT64_FORMAT
-                                ", which no honest node can have come to; what it said was not heard. Is it "
-                                "still yours? `quctl node remove %s` bars its key",
+                                "Ignoring a message from node %s: term %" G_GUINT64_FORMAT
+                                " and sequence %" G_GUINT64_FORMAT
+                                " are impossible. If the node is compromised, run \"quctl node remove %s\".",
                                 effect->node, effect->term, effect->seq, effect->node);
                 break;
         default:

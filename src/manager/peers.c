@@ -32,7 +32,7 @@ void peers_follow(Manager *m, const Value *value) {
                 int r = trust_save(m->files->paths, m->files->trust);
 
                 if (r < 0)
-                        journal_event(EVENT_WARNING, NULL, "cannot write " FILE_TRUST ": %s",
+                        journal_event(EVENT_WARNING, NULL, "Cannot write " FILE_TRUST ": %s.",
                                         g_strerror(-r));
         }
 }
@@ -51,7 +51,8 @@ static void on_message(void *userdata, const char *from, const char *method, con
         else
                 r = core_receive(m->core, instant_now(), from, method, params, strlen(params), &error);
         if (r < 0)
-                journal_debug("%s of %s was not understood: %s", method, from, error ?: g_strerror(-r));
+                journal_debug("Ignoring invalid message %s from node %s: %s", method, from,
+                                error ?: g_strerror(-r));
         core_loop_run(m);
 }
 
@@ -82,7 +83,7 @@ static void on_peer_up(void *userdata, const TransportPeerInfo *info) {
 
         journal_event(EVENT_PEER_UP,
                         JOURNAL_FIELDS({ JOURNAL_NODE, info->node_id }, { JOURNAL_ADDRESS, info->address }),
-                        "connected to peer %s (%s)", info->node_id, info->address);
+                        "Connected to node %s (%s).", info->node_id, info->address);
         if (!m->core)
                 return;
         core_connected(m->core, instant_now(), info->node_id);
@@ -103,7 +104,7 @@ static void on_peer_down(void *userdata, const char *node_id, const char *reason
         Manager *m = userdata;
 
         journal_event(EVENT_PEER_DOWN, JOURNAL_FIELDS({ JOURNAL_NODE, node_id }, { JOURNAL_DETAIL, reason }),
-                        "lost the connection to peer %s: %s", node_id, reason);
+                        "Lost the connection to node %s: %s", node_id, reason);
         if (!m->core)
                 return;
         core_disconnected(m->core, instant_now(), node_id);
@@ -131,9 +132,9 @@ static void on_event(void *userdata, const TransportEvent *event) {
                 [TRANSPORT_EVENT_UNREACHABLE] = EVENT_PEER_DOWN,
                 [TRANSPORT_EVENT_PROTOCOL] = EVENT_WARNING,
         };
-        g_autofree char *more =
-                        event->suppressed > 0 ? g_strdup_printf(" (and %u more like it)", event->suppressed)
-                                              : NULL;
+        g_autofree char *more = event->suppressed > 0 ? g_strdup_printf(" (%u similar messages suppressed)",
+                                                                        event->suppressed)
+                                                      : NULL;
 
         /* EVENT_WARNING is about this cluster; a client without a pinned key is not */
         journal_event(event->kind == TRANSPORT_EVENT_PROTOCOL && !*event->node_id ? EVENT_STRANGER

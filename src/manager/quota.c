@@ -42,12 +42,11 @@ bool quota_take(Quota *quota, const char *node_id, char **reterr_text) {
 
         if (n_of_node(quota, node_id) >= TESTS_PER_NODE)
                 *reterr_text = g_strdup_printf(
-                                "the node that asks has %d test messages under way already; wait until one "
-                                "has been answered",
+                                "This node already has %d tests in progress. Wait for one to finish.",
                                 TESTS_PER_NODE);
         else if (quota->taken->len >= TESTS_AT_ONCE)
                 *reterr_text = g_strdup_printf(
-                                "%d test messages are under way already; try again in a minute",
+                                "The cluster already has %d tests in progress. Try again in a minute.",
                                 TESTS_AT_ONCE);
         else {
                 g_ptr_array_add(quota->taken, g_strdup(node_id));

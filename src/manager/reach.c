@@ -61,7 +61,7 @@ Reach *reach_free(Reach *reach) {
                 const Waiting *waiting = g_ptr_array_index(reach->waiting, i);
 
                 if (waiting->call)
-                        transport_call_fail(waiting->call, "this node stops");
+                        transport_call_fail(waiting->call, "this node is stopping");
         }
         sd_event_source_disable_unref(reach->timer);
         g_ptr_array_unref(reach->waiting);

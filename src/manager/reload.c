@@ -21,12 +21,12 @@ static void compare_node(const IdentityFiles *files) {
 
         r = node_load(files->paths, &config, &error);
         if (r < 0)
-                journal_event(EVENT_WARNING, NULL, "the next start would fail: %s",
-                                error ?: FILE_NODE " is not there any more");
+                journal_event(EVENT_WARNING, NULL, "The next start will fail: %s",
+                                error ?: FILE_NODE " is missing.");
         else if (!node_config_equal(config, files->config))
                 journal_event(EVENT_WARNING, NULL,
-                                "%s/" FILE_NODE " has changed; it is read at a start: `systemctl restart "
-                                "quptime`",
+                                "%s/" FILE_NODE
+                                " has changed. To apply it, run \"systemctl restart quptime\".",
                                 files->paths->config_dir);
 }
 
@@ -40,6 +40,6 @@ void manager_reload(Manager *m) {
         network_reload(m->network);
         if (m->file)
                 document_file_reload(m->file);
-        journal_event(EVENT_RELOADED, NULL, "read the files again");
+        journal_event(EVENT_RELOADED, NULL, "Reloaded the configuration.");
         manager_touch_status(m);
 }

@@ -51,10 +51,9 @@ static char *remedy(const char *bind, uint16_t port) {
         listen = is_wildcard(bind) ? g_strdup_printf("%u", (unsigned) port) : address_join(bind, port);
         return g_strdup_printf(
                         /* quctl prints only indented lines as lines */
-                        "To change the socket, write with `%s edit quptime.socket`\n"
-                        "    [Socket]\n    ListenStream=\n    ListenStream=%s\n"
-                        "    and run `%s stop quptime.socket quptime.service` and `%s start "
-                        "quptime.service`",
+                        "To change the socket, run \"%s edit quptime.socket\" and enter:\n    [Socket]\n    "
+                        "ListenStream=\n    ListenStream=%s\n    Then run \"%s stop quptime.socket "
+                        "quptime.service\" and \"%s start quptime.service\".",
                         systemctl, listen, systemctl, systemctl);
 }
 
@@ -62,7 +61,8 @@ static int differs(const char *what, const char *bind, uint16_t port, const char
                 char **reterr_text) {
         g_autofree char *how = remedy(bind, port);
 
-        *reterr_text = g_strdup_printf("%s, but this node's address is %s, port %u (%s/" FILE_NODE "). %s",
+        *reterr_text = g_strdup_printf(
+                        "%s, but this node is configured for address %s, port %u (%s/" FILE_NODE "). %s",
                         what, is_wildcard(bind) ? "any" : bind, (unsigned) port, directory, how);
         return -EADDRNOTAVAIL;
 }

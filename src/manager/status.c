@@ -39,22 +39,21 @@ uint64_t manager_term(const Manager *m) {
 /* What people should know first; "" for nothing. */
 static const char *find_hint(const Manager *m, const ManagerStatus *status, bool uncounted) {
         if (core_is_removed(m->core))
-                return "this node was removed from its cluster and probes nothing; to use the host again: "
-                       "`quctl node reset`";
+                return "this node was removed from its cluster and no longer probes; to reuse the host, run "
+                       "\"quctl node reset\"";
         if (m->removal_claimed && !*status->master)
-                return "another node says that this node was removed, but too few others can be asked; if "
-                       "it "
-                       "was: `quctl node reset`";
+                return "another node reports that this node was removed; if that is correct, run \"quctl "
+                       "node reset\"";
         if (consensus_disk_failed(core_consensus(m->core)))
-                return "the disk fails: this node probes, but neither votes nor leads";
+                return "cannot write to disk: this node probes, but does not count towards the quorum";
         if (uncounted)
                 return "a live node does not count: see \"quctl doctor\"";
         if (prober_is_overloaded(m->prober))
                 return "this node cannot keep up with its checks: see \"quctl doctor\"";
         if (status->n_voters == 2)
-                return "two nodes: neither may die; add a third";
+                return "two nodes tolerate no failure; add a third";
         if (status->n_voters == 4)
-                return "four nodes survive one loss, as three do; add a fifth";
+                return "four nodes tolerate only one failure, like three; add a fifth";
         return "";
 }
 
@@ -76,12 +75,12 @@ static const char *add_credentials(Manager *m, const char *hint) {
                 g_string_append(text, text->len > 0 ? "; " : "");
                 if (g_strv_length(lacking) == n_live)
                         g_string_append_printf(text,
-                                        "alert %s: no live node has the credential %s, so its messages stay "
-                                        "owed",
+                                        "alert %s: no live node has the credential %s, so notifications "
+                                        "remain pending",
                                         alert->name, name);
                 else
-                        g_string_append_printf(text, "alert %s: the credential %s is not on %s", alert->name,
-                                        name, nodes);
+                        g_string_append_printf(text, "alert %s: the credential %s is missing on %s",
+                                        alert->name, name, nodes);
         }
         if (n_hints > HINT_ALERTS_MAX)
                 g_string_append_printf(text, "; and %u more alerts", n_hints - HINT_ALERTS_MAX);

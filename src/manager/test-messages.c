@@ -72,7 +72,7 @@ static void settle(Test *test, unsigned i, bool delivered, const char *answer) {
 
         test->size += strlen(answer);
         result->delivered = delivered;
-        result->answer = g_strdup(test->size <= TEST_TEXT_MAX_BYTES ? answer : "(left out)");
+        result->answer = g_strdup(test->size <= TEST_TEXT_MAX_BYTES ? answer : "(omitted)");
 }
 
 static void begin_alert(Test *test, unsigned i) {
@@ -85,9 +85,7 @@ static void begin_alert(Test *test, unsigned i) {
         if (test->numbers[i] > 0)
                 test->n_running++;
         else
-                settle(test, i, false,
-                                "the message cannot be made: the check, the alert or its recipients are "
-                                "gone");
+                settle(test, i, false, "not sent: the check, the alert or its recipients were removed");
 }
 
 static void go_on(Test *test) {
@@ -147,11 +145,12 @@ static bool begin(TestMessages *tests, const Request *request, char **reterr_tex
         Test *test;
 
         if (!manager_is_master(m)) {
-                *reterr_text = g_strdup("this node is not the master any more; try again");
+                *reterr_text = g_strdup("The master has changed. Try again.");
                 return false;
         }
         if (alerts->len == 0) {
-                *reterr_text = g_strdup("no such alert or check, or no alert applies to the check");
+                *reterr_text = g_strdup(
+                                "The check or alert does not exist, or no alert applies to the check.");
                 return false;
         }
         if (!quota_take(tests->quota, request->asker, reterr_text))
@@ -212,7 +211,8 @@ TestMessages *test_messages_new(Manager *manager) {
 }
 
 TestMessages *test_messages_free(TestMessages *tests) {
-        static const char stopped[] = "this node stopped before it knew the outcome";
+        static const char stopped[] =
+                        "The master stopped during the test. The notification may have been sent.";
 
         if (!tests)
                 return NULL;
@@ -243,7 +243,8 @@ static void on_tested(void *userdata, int error, const char *result, const char 
                 results = g_steal_pointer(&decoded->tests);
         (void) test_results_free(decoded);
         if (!results) {
-                call_fail(call, CHANGE_REFUSED, "the master did not send it: %s", text ?: "no answer");
+                call_fail(call, CHANGE_REFUSED, "The master failed to send the test notification: %s",
+                                text ?: "no answer");
                 return;
         }
         g_ptr_array_set_free_func(results, test_result_free_item);
@@ -272,13 +273,14 @@ static void have_tested(Manager *m, Request *request) {
         request->asker = manager_node_id(m);
         if (!*master)
                 call_fail(request->caller, CHANGE_NO_QUORUM,
-                                "no quorum: there is no master that could send it");
+                                "No quorum: there is no master to send the test notification. Check with "
+                                "\"quctl status\".");
         else if (manager_is_master(m)) {
                 if (!begin(m->test_messages, request, &error))
                         call_fail(request->caller, CHANGE_REFUSED, "%s", error);
         } else if (ask_master(m, request) < 0)
                 call_fail(request->caller, CHANGE_REFUSED,
-                                "the master %s cannot be reached from here; type the command over there",
+                                "Cannot reach the master from this node. Run the command on node %s.",
                                 master);
 }
 
@@ -289,9 +291,11 @@ void manager_alert_test(Manager *m, const char *id_or_name, manager_answer_t don
 
         if (!m->core)
                 call_fail(request.caller, CHANGE_REFUSED,
-                                "this node is not initialized: run `quctl init` first");
+                                "This node is not initialized. Run \"quctl init\" first.");
         else if (!request.alert)
-                call_fail(request.caller, CHANGE_NOT_FOUND, "no alert named \"%s\"", id_or_name);
+                call_fail(request.caller, CHANGE_NOT_FOUND,
+                                "No alert named \"%s\". Run \"quctl alert list\" to list the alerts.",
+                                id_or_name);
         else
                 have_tested(m, &request);
 }
@@ -320,16 +324,18 @@ void manager_check_test(Manager *m, const char *id_or_name, const char *state, m
 
         if (!m->core)
                 call_fail(request.caller, CHANGE_REFUSED,
-                                "this node is not initialized: run `quctl init` first");
+                                "This node is not initialized. Run \"quctl init\" first.");
         else if (!check)
-                call_fail(request.caller, CHANGE_NOT_FOUND, "no check named \"%s\"", id_or_name);
+                call_fail(request.caller, CHANGE_NOT_FOUND,
+                                "No check named \"%s\". Run \"quctl check list\" to list the checks.",
+                                id_or_name);
         else if (event < 0)
                 call_fail(request.caller, CHANGE_INVALID,
-                                "state: \"%.64s\" is not one of down, recovered, up", state);
+                                "Invalid state \"%.64s\". Use one of down, recovered, up.", state);
         else if (alerts->len == 0)
                 call_fail(request.caller, CHANGE_REFUSED,
-                                "no alert hears of %s: attach one (`quctl check edit %s --alerts=…`), or "
-                                "make one a default (`quctl alert default …`)",
+                                "No alert applies to check %s. Attach one with \"quctl check edit %s "
+                                "--alerts=ALERT\", or run \"quctl alert default ALERT on\".",
                                 check->name, check->name);
         else
                 have_tested(m, &request);

@@ -54,8 +54,9 @@ int timing_set(const char *text, char **reterr_text) {
                 usec_t *value = pair[0] ? find(pair[0]) : NULL;
 
                 if (!value || !pair[1] || usec_from_duration(pair[1], value) < 0) {
-                        *reterr_text = g_strdup_printf(
-                                        "QUPTIME_TIMING: \"%s\" is no word=duration known here", *p);
+                        *reterr_text = g_strdup_printf("Invalid entry \"%s\" in QUPTIME_TIMING. Use "
+                                                       "NAME=DURATION with a known name.",
+                                        *p);
                         return -EINVAL;
                 }
         }

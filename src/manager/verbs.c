@@ -23,7 +23,7 @@ void manager_forget(Manager *m, void *userdata) {
 static bool refuse_uninitialized(Manager *m, Call *call) {
         if (m->core)
                 return false;
-        call_fail(call, CHANGE_REFUSED, "this node is not initialized: run `quctl init` first");
+        call_fail(call, CHANGE_REFUSED, "This node is not initialized. Run \"quctl init\" first.");
         return true;
 }
 
@@ -86,7 +86,7 @@ static void edit(Manager *m, const DocumentRequest *request, bool check_only, ma
                 return;
         if (m->n_edits >= DOCUMENTS_AT_ONCE) {
                 call_fail(call, CHANGE_REFUSED,
-                                "%d documents are being looked at already; try again in a moment",
+                                "%d configurations are already being processed. Try again in a moment.",
                                 DOCUMENTS_AT_ONCE);
                 return;
         }
@@ -165,9 +165,11 @@ void manager_trust_remove(Manager *m, const char *node_id, manager_answer_t done
                 return;
         if (value_peer(m->value, node_id))
                 call_fail(call, CHANGE_REFUSED,
-                                "%s is a member; trust follows membership: `quctl node remove %s` takes "
-                                "both away, on every node",
+                                "Node %s is a member of the cluster and must remain trusted. To remove it, "
+                                "run \"quctl node remove %s\".",
                                 node_id, node_id);
         else
-                call_fail(call, CHANGE_NOT_FOUND, "no trust entry for %s", node_id);
+                call_fail(call, CHANGE_NOT_FOUND,
+                                "No trust entry for %s. Run \"quctl trust list\" to list the entries.",
+                                node_id);
 }

@@ -33,14 +33,14 @@ int credential_read(const char *directory, const char *name, char **ret, char **
         assert(ret);
 
         if (!credential_name_is_valid(name)) /* it becomes part of a path */
-                return refuse(-EINVAL, "?", "has a name that no credential has", reterr_text);
+                return refuse(-EINVAL, "?", "has an invalid name", reterr_text);
         if (!directory || !*directory)
-                return refuse(-ENOENT, name, "is not on this node", reterr_text);
+                return refuse(-ENOENT, name, "is missing on this node", reterr_text);
 
         path = g_build_filename(directory, name, NULL);
         r = file_read(path, SECRET_FIELD_MAX_BYTES + 1, &text, &size);
         if (r == -ENOENT)
-                return refuse(r, name, "is not on this node", reterr_text);
+                return refuse(r, name, "is missing on this node", reterr_text);
         if (r == -EFBIG)
                 return refuse(r, name, "is too long for a secret", reterr_text);
         if (r < 0)
@@ -48,7 +48,7 @@ int credential_read(const char *directory, const char *name, char **ret, char **
 
         if (strlen(text) != size) {
                 explicit_bzero(text, size);
-                return refuse(-EBADMSG, name, "holds a zero byte", reterr_text);
+                return refuse(-EBADMSG, name, "contains a zero byte", reterr_text);
         }
         strip_line_end(text, &size);
         if (size == 0)
@@ -56,7 +56,7 @@ int credential_read(const char *directory, const char *name, char **ret, char **
         if (size > SECRET_FIELD_MAX_BYTES)
                 return refuse(-EFBIG, name, "is too long for a secret", reterr_text);
         if (!g_utf8_validate(text, (gssize) size, NULL) || text_has_control(text, ""))
-                return refuse(-EBADMSG, name, "is no line of UTF-8 text", reterr_text);
+                return refuse(-EBADMSG, name, "is not a single line of UTF-8 text", reterr_text);
 
         *ret = TAKE_PTR(text);
         return 0;

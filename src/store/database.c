@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "store/documents.h"
+#include "store/error.h"
 #include "store/file.h"
 #include "store/load.h"
 #include "store/meta.h"
@@ -119,9 +120,9 @@ static int create(Database *database, const char *state_id) {
 
 static int fail_open(int r, const char *path, char **reterr_text) {
         if (reterr_text)
-                *reterr_text = r == -EBUSY    ? g_strdup_printf("%s is in use by another quptimed", path)
-                               : r == -ENOENT ? g_strdup_printf("%s does not exist", path)
-                                              : g_strdup_printf("cannot open %s: %s", path, g_strerror(-r));
+                *reterr_text = r == -EBUSY    ? g_strdup_printf("%s is in use by another quptimed.", path)
+                               : r == -ENOENT ? g_strdup_printf("%s does not exist.", path)
+                                              : g_strdup_printf("Cannot open %s: %s.", path, g_strerror(-r));
         return r;
 }
 
@@ -162,10 +163,9 @@ static int load(Database *database, const char *state_id, Durable **ret, char **
 
         if (state_id && strcmp(database->durable.state_id, state_id) != 0) {
                 if (reterr_text)
-                        *reterr_text = g_strdup_printf("%s belongs to another identity than node.yaml "
-                                                       "(state id %s, not %s): one of "
-                                                       "them was put back from a copy; \"quptimed "
-                                                       "--reset\" makes a new identity",
+                        *reterr_text = g_strdup_printf(
+                                        "%s belongs to another identity than node.yaml (state ID %s, not "
+                                        "%s): one of them was restored or replaced. " RESET_ADVICE,
                                         database->path, database->durable.state_id, state_id);
                 return -ESTALE;
         }

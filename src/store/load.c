@@ -41,7 +41,7 @@ static int load_record(sqlite3_stmt *row, const Value *known, Record **ret, char
 
         kind = record_kind_from_string(kind_name);
         if (kind < 0) {
-                *reterr_why = g_strdup("a record of a kind that does not exist");
+                *reterr_why = g_strdup("unknown kind of record");
                 return -EBADMSG;
         }
 
@@ -53,7 +53,7 @@ static int load_record(sqlite3_stmt *row, const Value *known, Record **ret, char
         }
         if (sqlite3_column_bytes(row, 3) != sizeof(record->digest) ||
                         memcmp(sqlite3_column_blob(row, 3), &record->digest, sizeof(record->digest)) != 0)
-                return refuse(reterr_why, "%s %s does not have its checksum", kind_name, id);
+                return refuse(reterr_why, "wrong checksum of %s %s", kind_name, id);
 
         *ret = TAKE_PTR(record);
         return 0;
@@ -89,7 +89,7 @@ static int load_value(sqlite3 *db, const char *table, const RecordDigest *hash, 
 
         value = value_new((Record *const *) records->pdata, records->len);
         if (!digest_equal(value_hash(value), hash)) {
-                *reterr_why = g_strdup_printf("the %s records do not have their checksum", table);
+                *reterr_why = g_strdup_printf("wrong checksum of the %s records", table);
                 return -EBADMSG;
         }
         *ret = TAKE_PTR(value);

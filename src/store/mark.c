@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "store/error.h"
 #include "store/file.h"
 
 static char *mark_text(const char *state_id, uint64_t generation) {
@@ -53,11 +54,9 @@ static int parse(const char *text, char **ret_state_id, uint64_t *ret_generation
 static int fail_damaged(const char *path, char **reterr_text) {
         if (reterr_text)
                 *reterr_text = g_strdup_printf(
-                                "%s is damaged: it tells whether the register is an old copy. Delete it "
-                                "only if "
-                                "this disk lost nothing and no copy was put back; otherwise \"quptimed "
-                                "--reset\" gives "
-                                "this node a new identity",
+                                "%s is damaged, so the daemon cannot check that the database is current. If "
+                                "no data was lost or restored on this disk, delete the file. Otherwise run "
+                                "\"quptimed --reset\" and add the node again.",
                                 path);
         return -EBADMSG;
 }
@@ -78,7 +77,7 @@ int mark_check(const char *path, const char *register_path, const char *state_id
                 return 0;
         if (r < 0) {
                 if (reterr_text)
-                        *reterr_text = g_strdup_printf("cannot read %s: %s", path, g_strerror(-r));
+                        *reterr_text = g_strdup_printf("Cannot read %s: %s.", path, g_strerror(-r));
                 return r;
         }
         if (strlen(text) != size || parse(text, &marked_id, &marked) < 0)
@@ -88,12 +87,9 @@ int mark_check(const char *path, const char *register_path, const char *state_id
 
         if (reterr_text)
                 *reterr_text = g_strdup_printf(
-                                "%s is older than this node was (transaction %" G_GUINT64_FORMAT
-                                ", but %s tells of %" G_GUINT64_FORMAT
-                                "): a copy of it was put back, or its log was lost. Starting could vote "
-                                "twice, so it is "
-                                "refused; give this host a new identity with \"quptimed --reset\" and "
-                                "invite it again",
+                                "%s is out of date (transaction %" G_GUINT64_FORMAT
+                                ", but %s records %" G_GUINT64_FORMAT
+                                "). It was restored from a copy, or its log was lost. " RESET_ADVICE,
                                 register_path, generation, path, marked);
         return -ESTALE;
 }

@@ -121,7 +121,7 @@ int meta_read(sqlite3 *db, Meta *ret, char **reterr_why) {
 
         if (code == SQLITE_ROW) {
                 r = read_row(statement, ret);
-                why = "term and vote do not have their checksum";
+                why = "wrong checksum of term and vote";
         } else if (code == SQLITE_DONE) {
                 r = -EBADMSG;
                 why = "term and vote are missing";

@@ -18,11 +18,11 @@ static int fail_read(int r, const char *path, char **reterr_text) {
         if (!reterr_text)
                 return r;
         if (r == -ENOENT) {
-                *reterr_text = g_strdup_printf("%s does not exist", path);
+                *reterr_text = g_strdup_printf("%s does not exist.", path);
                 return r;
         }
         about = file_describe(path);
-        *reterr_text = g_strdup_printf("cannot read %s (%s): %s", path, about, g_strerror(-r));
+        *reterr_text = g_strdup_printf("Cannot read %s (%s): %s.", path, about, g_strerror(-r));
         return r;
 }
 
@@ -39,8 +39,8 @@ static int refuse_open_to_others(const char *path, char **reterr_text) {
         about = file_describe(path);
         if (reterr_text)
                 *reterr_text = g_strdup_printf(
-                                "%s can be read or changed by others (%s): run \"chmod 0600 %s\", and if a "
-                                "stranger may have read it, \"quptimed --reset\" for a new key",
+                                "%s is accessible to other users (%s). Run \"chmod 0600 %s\". If the file "
+                                "may have been read, replace the key with \"quptimed --reset\".",
                                 path, about, path);
         return -EACCES;
 }
@@ -103,8 +103,7 @@ int node_load(const Paths *paths, NodeConfig **ret, char **reterr_text) {
         node = object;
         if (!node->node_id || !*node->node_id) {
                 if (reterr_text)
-                        *reterr_text = g_strdup_printf(
-                                        "%s: node_id: a node has one, made by \"quctl init\"", path);
+                        *reterr_text = g_strdup_printf("%s: node_id: missing", path);
                 return -EBADMSG;
         }
 

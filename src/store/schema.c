@@ -6,6 +6,8 @@
 #include <glib.h>
 #include <string.h>
 
+#include "store/error.h"
+
 /* WITHOUT ROWID: a record is looked up by its key alone. digest is Record.digest, so that the sum over a
  * table can be kept without reading the rows. meta has one row and a checksum over it. */
 static const char tables[] =
@@ -89,12 +91,9 @@ int schema_damaged(const char *path, char *why_consumed, char **reterr_text) {
         g_autofree char *why = why_consumed;
 
         if (reterr_text)
-                *reterr_text = g_strdup_printf("%s is damaged (%s): a copy of it must not be put back; "
-                                               "\"quptimed --reset\" gives "
-                                               "this node a new identity, after which \"quctl node add\" "
-                                               "on a node of the cluster "
-                                               "takes it in again",
-                                path, why ?: "unreadable");
+                *reterr_text = g_strdup_printf(
+                                "%s is damaged (%s). Do not restore it from a backup. " RESET_ADVICE, path,
+                                why ?: "unreadable");
         return -EBADMSG;
 }
 
@@ -105,8 +104,8 @@ static int fail_connect(sqlite3 *db, const char *path, int code, char **reterr_t
         if (r == -EBADMSG || (code & 0xff) == SQLITE_ERROR)
                 return schema_damaged(path, g_strdup(db ? sqlite3_errmsg(db) : NULL), reterr_text);
         if (reterr_text)
-                *reterr_text = r == -EBUSY ? g_strdup_printf("%s is in use by another process", path)
-                                           : g_strdup_printf("cannot open %s: %s", path, g_strerror(-r));
+                *reterr_text = r == -EBUSY ? g_strdup_printf("%s is in use by another process.", path)
+                                           : g_strdup_printf("Cannot open %s: %s.", path, g_strerror(-r));
         return r;
 }
 
@@ -198,18 +197,17 @@ int schema_verify(sqlite3 *db, const char *path, char **reterr_text) {
         if (n_tables == 0 && application == 0)
                 return 1;
         if (application != SCHEMA_APPLICATION_ID)
-                return schema_damaged(
-                                path, g_strdup("it is a database, but no register of quptime"), reterr_text);
+                return schema_damaged(path, g_strdup("not a quptime database"), reterr_text);
         if (version > SCHEMA_VERSION) {
                 if (reterr_text)
                         *reterr_text = g_strdup_printf(
                                         "%s was written by a newer quptime (schema %" G_GINT64_FORMAT
-                                        ", this one knows %d): install that version again",
+                                        ", this version supports %d). Install the newer version again.",
                                         path, version, SCHEMA_VERSION);
                 return -ENOTSUP;
         }
         if (version < SCHEMA_VERSION)
-                return schema_damaged(path, g_strdup("it has no schema version"), reterr_text);
+                return schema_damaged(path, g_strdup("no schema version"), reterr_text);
         return 0;
 }
 

@@ -405,7 +405,7 @@ int store_open(sd_event *event, const char *path, const char *state_id, Store **
         if (r < 0) {
                 if (reterr_text)
                         *reterr_text = g_strdup_printf(
-                                        "cannot start the storage threads: %s", g_strerror(-r));
+                                        "Cannot start the storage threads: %s.", g_strerror(-r));
                 return r;
         }
         (void) sd_event_source_set_description(store->finished_source, "store-finished");

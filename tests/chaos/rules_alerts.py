@@ -25,7 +25,7 @@ CHECK_OF = {prefix(check): check for check in WATCHED}
 
 def notices(records):
     """Every notice id that a daemon ever named, by the Message-ID that belongs to it."""
-    ids = {line["QUPTIME_NOTICE"] for line in records.journal if line.get("QUPTIME_NOTICE")}
+    ids = {line["QUPTIME_NOTIFICATION"] for line in records.journal if line.get("QUPTIME_NOTIFICATION")}
     ids |= {"-".join(found.groups()) for found in (NOTICE.search(line["content"]) for line in records.hook) if found}
     return {hashlib.sha256(i.encode()).hexdigest()[:32]: i for i in ids}
 
@@ -74,7 +74,7 @@ def refused(records):
     said = set()
     for line in records.journal:
         if line.get("MESSAGE_ID") == REFUSED:
-            check, number = number_of(line["QUPTIME_NOTICE"])
+            check, number = number_of(line["QUPTIME_NOTIFICATION"])
             said.add((check, number, line["QUPTIME_RECIPIENT"]))
     return said
 
@@ -126,17 +126,17 @@ def refusals_are_the_relays(records, verdict):
     """What a daemon calls refused for good was refused so, by that relay, at that time."""
     for line in records.journal:
         if line.get("MESSAGE_ID") == GAVE_UP:
-            yield f"{line['node']} gave up {line['QUPTIME_NOTICE']}"
+            yield f"{line['node']} gave up {line['QUPTIME_NOTIFICATION']}"
         if line.get("MESSAGE_ID") != REFUSED:
             continue
         if line["QUPTIME_RECIPIENT"] == "webhook":
-            said = any(h["status"] == 400 and line["QUPTIME_NOTICE"] in h["content"] and h["begin"] < line["t"]
+            said = any(h["status"] == 400 and line["QUPTIME_NOTIFICATION"] in h["content"] and h["begin"] < line["t"]
                        for h in records.hook)
         else:
             said = any(m["how"] == "550" and m["recipient"] == line["QUPTIME_RECIPIENT"] and not m["taken"] and
                        m["begin"] < line["t"] for m in records.mail)
         if not said:
-            yield f"{line['node']} says that {line['QUPTIME_NOTICE']} to {line['QUPTIME_RECIPIENT']} was refused; the relay " \
+            yield f"{line['node']} says that {line['QUPTIME_NOTIFICATION']} to {line['QUPTIME_RECIPIENT']} was refused; the relay " \
                   f"did not"
 
 
@@ -195,7 +195,7 @@ def repeats_are_explained(records, verdict):
     known = {}
     for line in records.journal:
         if line.get("MESSAGE_ID") == DELIVERED:
-            key = line["QUPTIME_NOTICE"], line["QUPTIME_RECIPIENT"]
+            key = line["QUPTIME_NOTIFICATION"], line["QUPTIME_RECIPIENT"]
             known[key] = min(known.get(key, 1e12), line["t"])
     for key, lines in attempts(records).items():
         for a, b in zip(lines, lines[1:]):

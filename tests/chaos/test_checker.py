@@ -121,7 +121,7 @@ class Story:
         for number, at in ((1, 6.6), (2, 26.1), (3, 46.1)):
             for recipient in (RECIPIENT, "webhook"):
                 if (number, recipient) != (2, "webhook"):
-                    self.add("journal", t=at, node="B", pid=2, MESSAGE_ID=DELIVERED, QUPTIME_NOTICE=notice(number),
+                    self.add("journal", t=at, node="B", pid=2, MESSAGE_ID=DELIVERED, QUPTIME_NOTIFICATION=notice(number),
                              QUPTIME_RECIPIENT=recipient)
 
     def end(self):
@@ -238,7 +238,7 @@ def test_alerts():
     caught("repeats are explained", lambda s: s.mail(48, "B", 3, "RECOVERED"))
     caught("repeats are explained", lambda s: s.mail(45, "B", 2, "DOWN"))
     caught("refusals are the relays", lambda s: s.add(
-        "journal", t=50, node="B", pid=2, MESSAGE_ID=REFUSED, QUPTIME_NOTICE=notice(3), QUPTIME_RECIPIENT=RECIPIENT))
+        "journal", t=50, node="B", pid=2, MESSAGE_ID=REFUSED, QUPTIME_NOTIFICATION=notice(3), QUPTIME_RECIPIENT=RECIPIENT))
     caught("the outbox is empty", lambda s: s.lines["final"][2]["alerts"][0].update(owed=1))
 
 
@@ -248,7 +248,7 @@ def test_a_refusal_of_the_relay_is_no_fault():
         story.drop("mail", lambda m, n=number: m["bytes"] == f"mail {n}")
     story.drop("journal", lambda j: j.get("MESSAGE_ID") == DELIVERED and j["QUPTIME_RECIPIENT"] == RECIPIENT)
     story.add("mail", t=26, node="A", recipient=RECIPIENT, taken=False, how="550", begin=25.9, end=26, answered=True)
-    story.add("journal", t=26.1, node="A", pid=1, MESSAGE_ID=REFUSED, QUPTIME_NOTICE=notice(2), QUPTIME_RECIPIENT=RECIPIENT)
+    story.add("journal", t=26.1, node="A", pid=1, MESSAGE_ID=REFUSED, QUPTIME_NOTIFICATION=notice(2), QUPTIME_RECIPIENT=RECIPIENT)
     assert not broken_rules(story), checker.check(story.records()).broken
 
 

@@ -68,7 +68,7 @@ def test_the_one_holder_sends_whoever_leads():
             lacking = sorted(n.node_id for n in others_than(cluster, holder))
             wait_for(f"{node.name} says who lacks it",
                      lambda node=node, lacking=lacking: alert_row(node).get("lacking") == lacking)
-            assert "the credential hook is not on " + ", ".join(lacking) in said(node)
+            assert "the credential hook is missing on " + ", ".join(lacking) in said(node)
             assert alert_row(node)["discord_webhook"] == {"credential": "hook"}
         assert "{credential: hook}" in (asker.dir / "cluster.yaml").read_text()
 
@@ -82,7 +82,7 @@ def test_the_one_holder_sends_whoever_leads():
         holder.kill()
         cluster.settled()
         witness = cluster.settled()
-        wait_for("it is said that nobody has it", lambda: "so its messages stay owed" in said(witness))
+        wait_for("it is said that nobody has it", lambda: "so notifications remain pending" in said(witness))
         http.status = 200
         cluster.all_see("homepage", "up")
         wait_for("it is owed", lambda: alert_row(witness)["owed"] == 1)

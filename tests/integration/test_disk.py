@@ -23,9 +23,9 @@ from harness import Cluster, HttpTarget, wait_for
 FAST = ("--interval", "1s", "--timeout", "1s")
 SHIM = harness.BUILD / "tests" / "integration" / "libdisk-shim.so"
 CLONE_NEWNS = 0x20000
-SAID = "the register cannot be written"
-HINT = "the disk fails"
-WELL = "the register can be written again"
+SAID = "Cannot write the database"
+HINT = "cannot write to disk: this node"
+WELL = "The database is writable again"
 
 
 def own_mounts():
@@ -368,7 +368,7 @@ def test_an_older_register_is_refused():
         last.stop()
         shutil.rmtree(last.dir / "state")
         os.rename(last.dir / "copy", last.dir / "state")
-        refuses_to_start(last, "is older than this node was")
+        refuses_to_start(last, "is out of date")
         comes_back_with_a_new_identity(cluster, last, first)
 
 
@@ -403,7 +403,7 @@ def test_an_older_image_of_all_is_noticed_by_the_leader():
         shutil.rmtree(last.dir)
         shutil.copytree(image, last.dir)
         last.start()
-        wait_for("the leader says so", lambda: "has less on its disk than it once acknowledged" in leader.text())
+        wait_for("the leader says so", lambda: "lost data that it had acknowledged" in leader.text())
         assert last.node_id in leader.text()
         all_show(cluster, last, "its state is older than what it had confirmed", f"quctl node remove {last.node_id}")
 

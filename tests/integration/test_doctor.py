@@ -78,7 +78,7 @@ def test_peers():
         assert diagnose(a, 1)[names[0]]["verdict"] == "ok"
         b.kill(signal.SIGKILL)
         assert b.advertise in until(a, names[0], "fail")["detail"]
-        assert "are needed" in until(a, "cluster", "fail")["detail"]
+        assert "2 needed" in until(a, "cluster", "fail")["detail"]
         c.kill(signal.SIGCONT)
         until(a, names[1], "ok")
 

@@ -134,7 +134,7 @@ def test_what_is_no_file_of_ours():
         other.write_text(text_of(node).replace("name: db", "name: other"))
         put(lambda draft: os.symlink(other, draft), "a symbolic link")
         put(lambda draft: draft.write_text("#" * (20 << 20)), "File too large")
-        put(os.mkfifo, "no regular file")
+        put(os.mkfifo, "not a regular file")
         rejected.unlink()
         rejected.write_text("something\n")
         put(os.mkdir, "a directory")
@@ -174,7 +174,7 @@ def test_a_file_that_cannot_be_written():
         hindrance.mkdir()
         for name in ("two", "three"):
             node.quctl("check", "add", "tcp", name, "127.0.0.1:1", *FAST)
-        wait_for("it is said", lambda: "cannot write" in node.text())
+        wait_for("it is said", lambda: "Cannot write" in node.text())
         hindrance.rmdir()
         wait_for("the file shows all", lambda: "name: three" in text_of(node))
         node.quctl("check", "add", "tcp", "four", "127.0.0.1:1", *FAST)

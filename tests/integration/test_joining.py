@@ -193,7 +193,7 @@ def test_a_node_that_nobody_reaches_is_taken_out_again():
         # reached by the inviter through a door that shuts when it is a peer: here, a forwarder
         with Forwarder(c.port) as door:
             joining = begin(a, "node", "add", door.address, "--fingerprint", fingerprint(c))
-            wait_for("it is joining", lambda: "joining cluster" in c.text())
+            wait_for("it is joining", lambda: "Joining cluster" in c.text())
             c.kill(signal.SIGSTOP)
             done = end(joining, 100)
             assert done.returncode == 1 and "advertised addresses" in done.stderr, done
@@ -264,11 +264,11 @@ def test_a_journal_has_no_old_events_as_new_ones():
         cluster.all_see("homepage", "down", nodes=[away])
         check = next(c for c in json.loads(first.quctl("--json=short", "check", "list").stdout)
                      if c["name"] == "homepage")
-        since = f"check homepage: down since {check['since'][:19]}"
+        since = f"Check homepage: down since {check['since'][:19]}"
         wait_for("it says since when", lambda: since in away.text()[before:])
         text = away.text()[before:]
         assert f"{since}Z, changes missed: 1: " in text, text
-        assert "changes of state missed: 2. Checks up: 0, down: 2, unknown: 0" in text, text
+        assert "State changes missed: 2. Checks up: 0, down: 2, unknown: 0" in text, text
         assert " -> " not in text and "was changed" not in text and "delivered" not in text, text
 
         last.start()
@@ -276,14 +276,14 @@ def test_a_journal_has_no_old_events_as_new_ones():
         first.quctl("node", "add", last.advertise, "--yes")
         wait_for("it says so, too", lambda: f"{since}Z, changes missed: 0: " in last.text())
         text = last.text()
-        assert "joined at version" in text and " -> " not in text and "was added" not in text, text
+        assert "Joined the cluster at configuration version" in text and " -> " not in text and "was added" not in text, text
         cluster.nodes.append(last)
 
         # what happens from now on is news for both
         http.status = 200
         cluster.all_see("homepage", "up")
         for node in (away, last):
-            wait_for("it is told", lambda node=node: "check homepage: down -> up" in node.text())
+            wait_for("it is told", lambda node=node: "Check homepage: down -> up" in node.text())
 
         # however many there are, a hundred are named
         away.stop()

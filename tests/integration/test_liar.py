@@ -318,7 +318,7 @@ def test_a_member_speaks_for_itself_alone():
         for node in cluster.running():
             with Liar(liar, node, id_of(node)) as connection:
                 connection.send({"method": "register.removed", "params": {"version": 1}})
-                wait_for("it is told", lambda node=node: "says that this node was removed" in node.text())
+                wait_for("it is told", lambda node=node: "reports that this node was removed" in node.text())
         leader.quctl("node", "remove", ghost)
         leader.quctl("alert", "remove", "ops")
 
@@ -535,7 +535,7 @@ def test_a_flood_of_tests():
                 return len(answers) == 12
             wait_for("the refusals", refused)
             for answer in answers.values():
-                assert "wait until one has been answered" in json.dumps(answer), answer
+                assert "Wait for one to finish" in json.dumps(answer), answer
             for node in cluster.running():
                 assert "delivered" in node.quctl("alert", "test", "hook").stdout
         for name in ("slow", "hook"):

@@ -96,7 +96,7 @@ def test_every_verb_on_the_largest_node_id():
         wait_for("it is gone everywhere", lambda: all(
             len(n.status()["peers"]) == 2 for n in (cluster.nodes[0], last)))
         wait_for("it knows", lambda: "removed from its cluster" in middle.text())
-        assert "neither may die" in last.quctl("status", "--check=quorum").stdout
+        assert "tolerate no failure" in last.quctl("status", "--check=quorum").stdout
     for receiver in (smtp, hook, http):
         receiver.stop()
 

@@ -61,7 +61,7 @@ def test_a_link_cut_between_two_has_one_master_and_no_alert():
             seen = [n.status()["master"] for n in (a, b, c)]
             return seen[0] if len(set(seen)) == 1 and seen[0] else None
         # give the cut time to be noticed everywhere, whichever way the lead goes
-        wait_for("the cut is noticed", lambda: "lost the connection" in b.text())
+        wait_for("the cut is noticed", lambda: "Lost the connection" in b.text())
         master = wait_for("one master, shown by all three", one_master)
         steady("one master", one_master, 6)
         text = wait_for("one of them shows it via the third", lambda: next(
@@ -146,7 +146,7 @@ def test_a_copied_host_is_noticed():
         for node in nodes:
             wait_for(f"{node.name} names both", lambda node=node: original.address in problem(node)
                      and (copy.address in problem(node) or "this host" in problem(node)))
-            wait_for(f"{node.name} tells its journal", lambda node=node: "two hosts use the identity" in node.text())
+            wait_for(f"{node.name} tells its journal", lambda node=node: "Two hosts use the identity" in node.text())
             assert "two hosts use" in node.quctl("doctor", check=False).stdout
         assert cluster.nodes[0].status()["quorum"]
 

@@ -123,7 +123,7 @@ def test_why():
             assert [one["said"] for one in found["rounds"] if not one["open"]][:2] == ["down", "down"], found["rounds"]
             text = node.quctl("why", "db").stdout
             assert "2 of 2 other nodes answered" in text and "connection refused" in text and " 250 " in text, text
-        refused(other, 1, "no check named", "why", "nothing")
+        refused(other, 1, "No check named", "why", "nothing")
         refused(other, 2, "too few words", "why")
 
         # the master goes: what its relay said has been told to the others; one that is alone still answers
@@ -144,8 +144,8 @@ def test_check_test():
     with Cluster(3) as cluster:
         first, second, third = cluster.up().nodes
         first.quctl("check", "add", "tcp", "db", f"127.0.0.1:{tcp.port}", *FAST)
-        refused(second, 1, "no alert hears of db", "check", "test", "db")
-        refused(second, 1, "no check named", "check", "test", "nothing")
+        refused(second, 1, "No alert applies to check db", "check", "test", "db")
+        refused(second, 1, "No check named", "check", "test", "nothing")
         refused(second, 2, "down, recovered or up", "check", "test", "db", "--state=sideways")
         attach_mail(first, "ops", smtp.port)
         first.quctl("check", "edit", "db", "--alerts", "ops")

@@ -62,7 +62,7 @@ def test_a_master_whose_port_is_blocked_has_others_send():
             wait_for("doctor asks it alone",
                      lambda: "asked from 1 node" in findings(master)["alert ops"]["detail"])
             sender.stop()
-            wait_for("doctor says that nobody can send", lambda: "no node that may send it" in findings(master)[
+            wait_for("doctor says that nobody can send", lambda: "none of the nodes that may send" in findings(master)[
                 "alert ops"]["detail"])
         smtp.stop()
         http.stop()
@@ -77,7 +77,7 @@ def test_a_wrong_password_loses_nothing():
         add_smtp(node, smtp, "ops", "--user", "mailbot", "--password", "expired-password")
         flip(cluster, http, 1)
         wait_for("all nodes were refused", lambda: len(smtp.logins) >= 3)
-        wait_for("it is said", lambda: "the alert needs a change" in node.text())
+        wait_for("it is said", lambda: "because of the alert's settings" in node.text())
         tried = len(smtp.logins)
         for other in cluster.nodes:
             assert "ops fails since 2" in (text := other.quctl("status", "--check=quorum").stdout) and ": authentication failed: 535" in text
@@ -108,7 +108,7 @@ def test_another_node_sends_with_the_new_password():
         add_smtp(master, smtp, "ops", "--user", "mailbot", "--password", "expired-password", "--senders", sender.node_id)
         http.status = 500
         wait_for("it was refused", lambda: smtp.logins)
-        wait_for("it is said", lambda: "the alert needs a change" in master.text())
+        wait_for("it is said", lambda: "because of the alert's settings" in master.text())
         sender.kill(signal.SIGSTOP)
         master.quctl("alert", "edit", "ops", "--password", "right-password")
         sender.kill(signal.SIGCONT)
@@ -194,7 +194,7 @@ def test_a_webhook_that_answers_429_is_obeyed():
         hook.script = [(400, {})]
         http.status = 200
         cluster.all_see("homepage", "up")
-        wait_for("it is said", lambda: "refused for good" in node.text())
+        wait_for("it is said", lambda: "failed permanently" in node.text())
         assert len(hook.requests) == 3
     hook.stop()
     http.stop()

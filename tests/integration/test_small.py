@@ -39,7 +39,7 @@ def test_of_two_both_must_agree():
     with Cluster(2) as cluster:
         cluster.up()
         first, second = cluster.nodes
-        assert "neither may die" in first.quctl("status", "--check=quorum").stdout
+        assert "tolerate no failure" in first.quctl("status", "--check=quorum").stdout
         second.quctl("check", "add", "http", "homepage", http.url, *FAST)
         cluster.all_see("homepage", "up")
         second.kill(signal.SIGKILL)
@@ -81,7 +81,7 @@ def test_a_second_daemon_on_the_same_directory_is_refused():
         again = subprocess.run([str(harness.QUPTIMED), "--private-only"],
                                env={**node.env(), "QUPTIME_SOCKET": str(node.dir / "other.sock")},
                                capture_output=True, text=True, timeout=20)
-        assert again.returncode != 0 and "another quptimed" in again.stderr, again
+        assert again.returncode != 0 and "Another quptimed" in again.stderr, again
         assert node.status()["master"] == node.node_id
 
 
@@ -133,7 +133,7 @@ def test_another_id_than_the_clusters_refuses_to_start():
         written.write_text(text.replace(was, "11111111-2222-4333-8444-555555555555"))
         node.start(wait=False)
         assert wait_for("it ends", lambda: node.process.poll()) != 0
-        assert f"the cluster knows this node's key as {was}; put that back" in node.text(), node.text()
+        assert f"the cluster knows this node as {was}. Change node_id back" in node.text(), node.text()
         written.write_text(text)
         node.start()
 
@@ -200,7 +200,7 @@ def test_a_reset_node_can_be_invited_again():
         second.quctl("check", "add", "http", "homepage", http.url, "--interval", "1s", "--timeout", "1s")
         cluster.all_see("homepage", "up")
         for node in cluster.nodes:  # every journal names the node on which a change was made
-            assert re.search(rf"check homepage was added \(version \d+, by node {old}\)", node.text()), node.text()
+            assert re.search(rf"Check homepage was added \(version \d+, by node {old}\)", node.text()), node.text()
         first.quctl("node", "remove", old)
         wait_for("it knows", lambda: "removed from its cluster" in second.text())
         assert "quctl node reset" in second.quctl("status", check=False).stdout

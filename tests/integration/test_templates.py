@@ -88,7 +88,7 @@ def test_what_fails_falls_back():
         assert mail.text.startswith('HTTP endpoint "homepage" is now down.'), mail.text
         assert posts(hook)[-1]["content"] == "<@42> **homepage** down 2/2", posts(hook)
         wait_for("the journal says why", lambda: any(
-            "alert ops: body_template, line 1, column 19: can't evaluate field Nope" in n.text()
+            "Alert ops: body_template, line 1, column 19: can't evaluate field Nope" in n.text()
             for n in cluster.nodes))
     for server in http, smtp, hook:
         server.stop()

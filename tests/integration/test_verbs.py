@@ -277,7 +277,7 @@ ALERTS = [
     no(REFUSED, "alert enable nobody", 'no alert "nobody"'),
     ok("alert test oncall", r"test message for oncall sent: .*204.*\n", at="bravo"),
     no(REFUSED, "alert test ops", "refused"),
-    no(REFUSED, "alert test nobody", 'no alert named "nobody"'),
+    no(REFUSED, "alert test nobody", 'No alert named "nobody"'),
     ok("alert render oncall", r"(?s).*homepage.*"),
     ok("alert render --default http", r"(?s)As mail:.*On Discord:.*"),
     ok("alert render oncall --event recovered --body '{{.VerbLower}}'", "recovered\n"),

@@ -57,10 +57,10 @@ def main():
     complaints = [f"{os.path.join('dbus', path)}: {name} has no text" for (path, name), text in texts.items() if not text]
     methods = {name: text for (path, name), text in texts.items() if path == os.path.basename(XML)}
     for name, action in gates.items():
-        says = re.findall(r"Gated by (org\.quptime1\.[a-z-]+)", " ".join(methods.get(name, "").split()))
+        says = re.findall(r"Requires the polkit action (org\.quptime1\.[a-z-]+)", " ".join(methods.get(name, "").split()))
         if says != ([action] if action else []):
             complaints.append(f"{XML}: {name} says that it is gated by {says}, and {TABLE} by {action or 'nothing'}")
-    section = page.partition("## Every verb of quctl")[2].partition("\n## ")[0].partition("|---|")[2]
+    section = page.partition("## The calls behind quctl")[2].partition("\n## ")[0].partition("|---|")[2]
     rows = re.findall(r"(?m)^\| `([^`]+)` \| (.+) \|$", section)
     shown = {verb for verb in verbs for words, _ in rows if f"{words} ".startswith(f"{verb} ")}
     complaints += [f"{PAGE}: the verb '{verb}' has no row" for verb in sorted(verbs - shown)]

@@ -40,9 +40,9 @@ def main():
     fields = set(re.findall(r'#define JOURNAL_\w+ "(QUPTIME_\w+)"', read(root, NAMES)))
     entries = catalog_entries(read(root, CATALOG))
     manual = read(root, MANUAL).replace("\\-", "-")
-    prefix = (re.findall(r"(?m)^\.IR ([0-9a-f]+) ;$", manual) or [""])[0]
+    prefix = (re.findall(r"(?m)^\.IR ([0-9a-f]+) \.$", manual) or [""])[0]
     complaints = differ(CATALOG, "event", set(entries), ids)
-    complaints += differ(MANUAL, "event", {prefix + row for row in re.findall(r"(?m)^([0-9a-f]{3})\t", manual)}, ids)
+    complaints += differ(MANUAL, "event", {prefix + row for row in re.findall(r"(?m)^\.B ([0-9a-f]{3})$", manual)}, ids)
     complaints += differ(MANUAL, "field", set(re.findall(r"(?m)^\.I (QUPTIME_\w+)=$", manual)), fields)
     if len(ids) != len(events - {"EVENT_MAX"}):
         complaints.append(f"{TABLE}: {len(events)} events have {len(ids)} different ids")

@@ -5,7 +5,7 @@
     words.py ROOT [PREFIX…]     with prefixes, only the files whose paths start with one of them
 
 Texts for users are the files of TEXTS and, in src/, the string literals that contain a space. Names such as
-register.db or QUPTIME_NOTICE are not words. Exceptions are listed in tests/lint/words-exceptions.txt.
+register.db or QUPTIME_NOTIFICATION are not words. Exceptions are listed in tests/lint/words-exceptions.txt.
 """
 
 import fnmatch

@@ -37,7 +37,7 @@ def plain(value):
 
 def rows():
     """(what follows quctl, the calls) in the page's order."""
-    table = section("Every verb of quctl").partition("|---|")[2]
+    table = section("The calls behind quctl").partition("|---|")[2]
     for words, text in re.findall(r"(?m)^\| `([^`]+)` \| (.+) \|$", table):
         yield words, re.findall(r"`(busctl [^`]+)`", text)
 
@@ -76,7 +76,7 @@ def expectations(node, other):
         "node add": lambda a: a[0] == other.node_id and len(node.status()["peers"]) == 2,
         "node list": lambda a: same_as_quctl(node, ("node", "list"), a[0], ("node_id", "advertise", "self")) or True,
         "check add http": lambda a: row_of(node, "check", "homepage")["id"] == a[0],
-        "check add tcp": lambda a: row_of(node, "check", "relay")["id"] == a[0],
+        "check add tcp": lambda a: row_of(node, "check", "mail")["id"] == a[0],
         "check add icmp": lambda a: row_of(node, "check", "router")["id"] == a[0],
         "check list": lambda a: a[1] == 3 and (
             same_as_quctl(node, ("check", "list"), a[0], ("id", "name", "type", "target", "revision")) or True),
@@ -96,12 +96,12 @@ def expectations(node, other):
         "alert default": lambda a: row_of(node, "alert", "ops")["default"] is True,
         "alert remove": lambda a: names(node, "alert") == ["ops"] and a[1] == [],
         "check edit": lambda a: row_of(node, "check", "router")["interval"] == "1m0s",
-        "check remove": lambda a: names(node, "check") == ["homepage", "relay"],
+        "check remove": lambda a: names(node, "check") == ["homepage", "mail"],
         "doctor": lambda a: {"cluster", "icmp", "disk", "watchdog"} <= {row["name"] for row in a[0]},
         "config show": lambda a: a[1] == node.status()["version"] and "{kept: true}" in node.quctl("config", "show").stdout,
         "config diff": lambda a: [(row["kind"], row["field"], row["to"]) for row in a[0]]
         == [("changed", "interval", "45s")] and a[1] == [],
-        "config apply": lambda a: row_of(node, "check", "relay")["interval"] == "45s" and a[0] == node.status()["version"],
+        "config apply": lambda a: row_of(node, "check", "mail")["interval"] == "45s" and a[0] == node.status()["version"],
         "trust list": lambda a: [row["node_id"] for row in a[0]].count(other.node_id) == 1,
         "node edit": lambda a: "192.0.2.2:9901" in node.quctl("node", "list").stdout,
         "node remove": lambda a: wait_for("it is gone", lambda: len(node.status()["peers"]) == 1),
@@ -137,7 +137,7 @@ def test_every_verb_as_a_plain_call():
                                 command.replace("busctl ", "busctl --json=short ", 1)))
             print(f"# {words}: {command}", flush=True)
             ran = node.run("sh", "-c", script, check=False, timeout=150)
-            if ran.returncode != 0 and not (verb == "trust remove" and "no trust entry" in ran.stderr):
+            if ran.returncode != 0 and not (verb == "trust remove" and "No trust entry" in ran.stderr):
                 raise Failure(f"{words}: {ran.stdout}{ran.stderr}")  # a removed node's pin went with it
             answer = plain(json.loads(ran.stdout)["data"]) if ran.stdout.strip() else None
         if not expected[verb](answer):

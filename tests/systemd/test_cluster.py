@@ -83,15 +83,15 @@ class Story:
         return wait_for(f"the story of {node.name}", told)
 
 
-WORKS = "The uptime monitor works on this host"
-LOST = "A peer cannot be reached"
-FOUND = "Connected to a peer"
-LEADER = "Another node leads"
-MASTER = "This node is the master"
-CHANGED = "The configuration changed"
-FLIPPED = "A check changed its state"
-DELIVERED = "An alert was delivered"
-GO_ON = "While more than half of all nodes are connected, nothing is lost."
+WORKS = "The quptime daemon started"
+LOST = "A node is unreachable"
+FOUND = "Connected to a node"
+LEADER = "The master changed"
+MASTER = "This node became master"
+CHANGED = "The cluster configuration changed"
+FLIPPED = "A check changed state"
+DELIVERED = "A notification was delivered"
+GO_ON = "The cluster keeps working while a majority of its nodes is connected."
 
 
 def test_formed_over_the_system_bus():
@@ -123,7 +123,7 @@ def test_a_link_is_cut():
     before, story = len(ALL.told(" DOWN ")), Story(ALL.bed.nodes)
     ALL.bed.testbed("partition", master.name, other.name)
     try:
-        wait_for("the cut is noticed", lambda: "lost the connection" in other.log(50, "-u", "quptime"))
+        wait_for("the cut is noticed", lambda: "Lost the connection" in other.log(50, "-u", "quptime"))
 
         def one_master():
             masters = {node.status()["master"] for node in ALL.bed.nodes}

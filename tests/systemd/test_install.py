@@ -28,7 +28,7 @@ def test_everything_is_in_its_place():
         assert node.sh("systemd-tmpfiles --cat-config | grep -c '^d /etc/quptime '") == "1"
         assert "net.ipv4.ping_group_range = 0 2147483647" in node.sh("systemd-analyze cat-config sysctl.d")
         assert "org.quptime1" in node.sh("busctl --activatable list")
-        assert "The uptime monitor works" in node.sh("journalctl --list-catalog 2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a01")
+        assert "The quptime daemon started" in node.sh("journalctl --list-catalog 2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a01")
         for page in ("quptime-journal.7", "quctl.1", "quptimed.8", "quptime.service.8"):
             assert node.sh(f"man -w {page.rsplit('.', 1)[1]} {page.rsplit('.', 1)[0]}").endswith(page), page
 
@@ -41,7 +41,7 @@ def test_what_an_installation_does_on_a_running_system():
         out = node.run("sh", "-s", input=(bed.ROOT / "units" / "post-install").read_text()).stdout
         assert "systemctl enable --now quptime" in out, out
         assert node.sh("stat -c %U /etc/quptime") == "quptime"
-        assert "The uptime monitor works" in node.sh("journalctl --list-catalog 2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a01")
+        assert "The quptime daemon started" in node.sh("journalctl --list-catalog 2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a01")
         node.systemctl("start", "quptime")
         node.init()
 

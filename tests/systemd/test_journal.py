@@ -103,29 +103,29 @@ def answers(shared):
     first, second, last = shared.nodes
     return {
         "When was the check homepage down in the last month?": (
-            ["check homepage: up -> down"], ["-> up"]),
-        "What happened to any check today?": (
-            ["check homepage: up -> down", "check homepage: down -> up", "check router: unknown -> up"], ["was added"]),
-        "Who changed this check, and what?": (
-            ["check homepage was added", "check homepage was changed: body_match"], ["-> down", "router"]),
-        "Which alerts were not delivered?": (
-            ["alert ops: RECOVERED of homepage to ops@example.com", "550"], ["was delivered", "451"]),
-        "Which relay made us wait, and what did it say?": (
+            ["Check homepage: up -> down"], ["-> up"]),
+        "Which checks changed state today?": (
+            ["Check homepage: up -> down", "Check homepage: down -> up", "Check router: unknown -> up"], ["was added"]),
+        "How was the check homepage edited?": (
+            ["Check homepage was added", "Check homepage was changed: body_match"], ["-> down", "router"]),
+        "Which notifications were never delivered?": (
+            ["Alert ops: RECOVERED of homepage to ops@example.com", "550"], ["was delivered", "451"]),
+        "Which notifications were retried, and why?": (
             ["QUPTIME_ALERT_NAME=ops", "QUPTIME_RECIPIENT=ops@example.com", "QUPTIME_DETAIL=", "451", "550"], ["250"]),
-        "Was ops@example.com told that homepage was down?": (
-            ["alert ops: DOWN of homepage to ops@example.com was delivered"], ["RECOVERED", " UP "]),
-        "Who was the master, and when?": (
-            [f"{first.node_id} leads"], ["check homepage"]),
-        "Which peers were lost since yesterday?": (
-            [second.node_id], ["connected to"]),
-        "What can this node not probe, and why?": (
-            ["check router", "cannot probe", "again"], ["homepage: up"]),
-        "Who tried to join, from where, without success?": (
+        "Was ops@example.com notified that homepage was down?": (
+            ["Alert ops: DOWN of homepage to ops@example.com was delivered"], ["RECOVERED", " UP "]),
+        "Which node was master, and when?": (
+            [f"{first.node_id} was elected master"], ["Check homepage"]),
+        "Which nodes were unreachable since yesterday?": (
+            [second.node_id], ["Connected to"]),
+        "Which checks can this node not probe, and why?": (
+            ["Check router", "cannot probe", "again"], ["homepage: up"]),
+        "Which attempts to join failed?": (
             [f'"QUPTIME_ADDRESS":"{last.address}:9901"'], []),
-        "Which edits of cluster.yaml were not accepted?": (
-            ["cluster.yaml"], ["check homepage"]),
-        "What came with version 42 of the configuration?": (
-            ["check homepage was changed: body_match", "asked for EditCheck of homepage: done"], ["router"]),
+        "Which edits of cluster.yaml were rejected?": (
+            ["cluster.yaml"], ["Check homepage"]),
+        "What changed in version 42 of the configuration?": (
+            ["Check homepage was changed: body_match", "called EditCheck on homepage: done"], ["router"]),
     }
 
 
@@ -150,7 +150,7 @@ def test_each_question_has_its_answer():
         raise Failure("\n".join(wrong))
     # who it was, as the page says
     out = node.sh("journalctl QUPTIME_CHECK_NAME=homepage QUPTIME_MEMBER=EditCheck")
-    assert "uid 0" in out and f"version {edited}" in out, out
+    assert "User 0" in out and f"version {edited}" in out, out
 
 
 def test_every_node_tells_what_was_agreed():
@@ -160,7 +160,7 @@ def test_every_node_tells_what_was_agreed():
     shared.cluster()
     for node in shared.nodes:
         text = log(node)
-        for words in ("check homepage: up -> down", "RECOVERED of homepage to ops@example.com"):
+        for words in ("Check homepage: up -> down", "RECOVERED of homepage to ops@example.com"):
             assert words in text, (node.name, words, text[-3000:])
 
 

@@ -57,7 +57,7 @@ def is_lacking(b, *nodes):
 
     def said(node):
         found = row(node).get("lacking", [])
-        if found != wanted or (wanted and "the credential smtp-ops is not on " + ", ".join(wanted)
+        if found != wanted or (wanted and "the credential smtp-ops is missing on " + ", ".join(wanted)
                                not in node.quctl("status", "--check=quorum").stdout):
             raise Failure(f"{node.name} says {found}, not {wanted}: {node.quctl('status', '--check=quorum').stdout}")
         return True

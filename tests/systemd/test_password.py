@@ -120,7 +120,7 @@ def test_the_right_password():
         wait_for("it is there", lambda: "of-bob" in names(node))
         entry = wait_for("the journal has it", lambda: entries(
             node, MESSAGE_ID=CALLED, QUPTIME_CALLER_UID=uid(bob), QUPTIME_CHECK_NAME="of-bob")[-1:])[0]
-        assert entry["MESSAGE"].startswith(f"uid {uid(bob)} asked for AddCheck of of-bob: done"), entry
+        assert entry["MESSAGE"].startswith(f"User {uid(bob)} called AddCheck on of-bob: done"), entry
         # it was for that once: the next change is asked about again
         terminal = Terminal(node, "quctl check remove of-bob")
         terminal.shows(ASKED)
@@ -137,7 +137,7 @@ def test_without_an_agent_nobody_can_be_asked():
         before, n_refused = version(node), refusals(node, bob)
         terminal = Terminal(node, f"busctl call {' '.join(MANAGER)} RemoveCheck s homepage")
         assert terminal.ends() == 1, terminal.text
-        assert "no polkit agent runs that could ask the caller for it" in terminal.text, terminal.text
+        assert "no polkit agent is running" in terminal.text, terminal.text
         assert version(node) == before
         wait_for("the journal says so", lambda: refusals(node, bob) == n_refused + 1)
 
@@ -151,7 +151,7 @@ def test_the_wrong_password():
         terminal.shows(ASKED)
         terminal.types("a guess\n")
         assert terminal.ends() == 1, terminal.text
-        assert "polkit does not allow this (org.quptime1.configure); run quctl as root" in terminal.text, terminal.text
+        assert "Access denied by polkit (org.quptime1.configure); run quctl as root" in terminal.text, terminal.text
         assert version(node) == before and "homepage" in names(node)
         wait_for("the journal says so", lambda: refusals(node, bob) == n_refused + 1)
         assert changes(node, bob) == n_changed
@@ -195,7 +195,7 @@ def test_from_the_dashboard():
         terminal.shows(ASKED, times=2)
         terminal.types("a guess\n")
         terminal.shows(come, times=3)
-        terminal.shows("polkit does not allow this")
+        terminal.shows("Access denied by polkit")
         # Ctrl-C ends the question, not the dashboard
         terminal.types("\x1bx")
         terminal.shows(ASKED, times=3)

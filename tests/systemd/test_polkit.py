@@ -171,7 +171,7 @@ def test_without_polkit_root_alone():
         for user in (alice, bob):
             done = user.quctl("check", "add", "tcp", "not-now", f"{bed.WORLD}:25", check=False)
             refused(done)
-            assert "Without polkit only root" in done.stderr, done
+            assert "polkit is unavailable" in done.stderr, done
         assert version(node) == before
         node.quctl("--system", "check", "add", "tcp", "by-root", f"{bed.WORLD}:25")
         node.run("busctl", "call", *MANAGER, "RemoveCheck", "s", "by-root")
@@ -232,7 +232,7 @@ def test_the_journal_tells_who_asked():
     assert entry["QUPTIME_CALLER_UID"] == uid(alice) and entry["QUPTIME_MEMBER"] == "AddCheck", entry
     assert entry["QUPTIME_OUTCOME"] == "done" and entry["QUPTIME_CHECK_NAME"] == "audited", entry
     assert int(entry["QUPTIME_VERSION"]) == version(node) and int(entry["QUPTIME_CALLER_PID"]) > 1, entry
-    assert entry["MESSAGE"].startswith(f"uid {uid(alice)} asked for AddCheck of audited: done"), entry
+    assert entry["MESSAGE"].startswith(f"User {uid(alice)} called AddCheck on audited: done"), entry
     alice.quctl("check", "remove", "audited")
     # what was not done is told, too
     alice.busctl("RemoveCheck", "s", "never-was", check=False)

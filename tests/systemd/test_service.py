@@ -262,7 +262,7 @@ def test_reload_and_log_level():
     with running_node() as node:
         before = node.pid()
         node.systemctl("reload", "quptime")
-        wait_for("it says so", lambda: "read the files again" in node.log(20, "-u", "quptime"))
+        wait_for("it says so", lambda: "Reloaded the configuration" in node.log(20, "-u", "quptime"))
         wait_for("the reload is over", lambda: node.show("ActiveState") == "active")
         assert node.pid() == before
         node.sh("sed -i 's/^advertise: .*/advertise: elsewhere.example:9901/' /etc/quptime/node.yaml")

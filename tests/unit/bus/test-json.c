@@ -93,7 +93,7 @@ static void test_types(void) {
         g_assert_cmpint(message_read_json(m, "a{sv}", json, NULL), >=, 0);
         g_assert_cmpstr(json->str, ==, "{\"y\":1,\"i\":-2,\"u\":3,\"x\":-4}");
         g_assert_cmpint(message_read_json(m, "a{sv}", json, &text), ==, -EBADMSG);
-        g_assert_cmpstr(text, ==, "half: the type \"d\" is none of s, b, t, as, a{sv} and aa{sv}");
+        g_assert_cmpstr(text, ==, "half: unsupported type \"d\", expected s, b, t, as, a{sv} or aa{sv}");
 }
 
 /* An object that the daemon shows arrives as it was, with its empty fields in their types. */

@@ -274,7 +274,7 @@ static void test_add_refused(void) {
         assert_error(ADD("smtp_port", "s", "smtp"), BUS_ERROR_INVALID, "smtp_port: ");
         assert_error(ADD("smtp_port", "i", -1), BUS_ERROR_INVALID, "smtp_port: ");
         assert_error(ADD("smtp_port", "t", UINT64_MAX), BUS_ERROR_INVALID, "smtp_port: a number is larger");
-        assert_error(ADD("smtp_port", "d", 2.5), BUS_ERROR_INVALID, "smtp_port: the type \"d\"");
+        assert_error(ADD("smtp_port", "d", 2.5), BUS_ERROR_INVALID, "smtp_port: unsupported type \"d\"");
         assert_error(ADD("smtp_to", "s", "x"), BUS_ERROR_INVALID, "smtp_to: ");
         assert_error(ADD("type", "s", "pigeon"), BUS_ERROR_INVALID, "is not one of smtp");
         assert_error(ADD("smtp_password", "s", long_text), BUS_ERROR_INVALID,
@@ -418,7 +418,7 @@ static void test_init(void) {
         assert_error(manager_call(&w, client, "RemoveCheck", "s", "x"), BUS_ERROR_NOT_INITIALIZED,
                         "quctl init");
         assert_error(manager_call(&w, client, "Init", "a{sv}", 1, "port", "u", 70000), BUS_ERROR_INVALID,
-                        "port: wants a number");
+                        "Invalid port");
         assert_error(manager_call(&w, client, "Init", "a{sv}", 1, "prot", "u", 7), BUS_ERROR_INVALID,
                         "is \"port\" meant?");
 
@@ -461,7 +461,7 @@ static void test_errors(void) {
         }
         w.manager->text = "\"caf\xc3\" is none"; /* what the caller wrote, cut within a character */
         assert_error(manager_call(&w, client, "RemoveCheck", "s", "x"), BUS_ERROR_UNKNOWN_OUTCOME,
-                        "is none");
+                        "unsupported type");
 }
 
 /* ---- signals ---- */
@@ -746,7 +746,7 @@ static void test_log_control(void) {
         assert_done(SET("LogLevel", "debug"));
         assert_property(&w, client, BUS_PATH_LOG_CONTROL, BUS_INTERFACE_LOG_CONTROL, "LogLevel", "'debug'");
         assert_done(SET("LogLevel", "info"));
-        assert_error(SET("LogLevel", "loud"), SD_BUS_ERROR_INVALID_ARGS, "is no log level");
+        assert_error(SET("LogLevel", "loud"), SD_BUS_ERROR_INVALID_ARGS, "Invalid log level");
         assert_error(SET("SyslogIdentifier", "x"), SD_BUS_ERROR_PROPERTY_READ_ONLY, NULL);
         assert_property(&w, client, BUS_PATH_LOG_CONTROL, BUS_INTERFACE_LOG_CONTROL, "SyslogIdentifier",
                         "'quptimed'");

@@ -217,8 +217,8 @@ static void test_denied(Fixture *f, gconstpointer data) {
         f->authority.dismissed = true;
         ASSERT_SOMEBODY(f, true, SD_BUS_ERROR_ACCESS_DENIED);
         g_assert_null(f->world.manager->last); /* no change came as far as the manager */
-        g_assert_nonnull(strstr(
-                        journal_last_call, "uid 65534 may not RemoveCheck (" BUS_ACTION_CONFIGURE ")"));
+        g_assert_nonnull(strstr(journal_last_call,
+                        "User 65534 is not authorized to call RemoveCheck (" BUS_ACTION_CONFIGURE ")"));
 }
 
 static void test_no_authority(Fixture *f, gconstpointer data) {
@@ -490,7 +490,7 @@ static void test_audit(Fixture *f, gconstpointer data) {
         ASSERT_SOMEBODY(f, false, BUS_ERROR_NOT_FOUND);
         WORLD_UNTIL(&f->world, journal_last_call);
         g_test_message("%s", journal_last_call);
-        g_assert_true(g_str_has_prefix(journal_last_call, "uid 65534 asked for RemoveCheck of homepage: "
+        g_assert_true(g_str_has_prefix(journal_last_call, "User 65534 called RemoveCheck on homepage: "
                                                           "not-found"));
         g_assert_nonnull(strstr(journal_last_call, " QUPTIME_CALLER_UID=65534 QUPTIME_CALLER_PID="));
         g_assert_nonnull(strstr(journal_last_call, " QUPTIME_MEMBER=RemoveCheck QUPTIME_OUTCOME=not-found"));
@@ -515,7 +515,7 @@ static void test_invalid(Fixture *f, gconstpointer data) {
                 WORLD_UNTIL(&f->world, journal_last_call);
                 g_test_message("%s", journal_last_call);
                 g_assert_cmpint(journal_last_event, ==, EVENT_CHANGE_REFUSED);
-                g_assert_true(g_str_has_prefix(journal_last_call, "uid 65534 asked for EditAlert of pager: "
+                g_assert_true(g_str_has_prefix(journal_last_call, "User 65534 called EditAlert on pager: "
                                                                   "invalid"));
                 g_assert_nonnull(strstr(journal_last_call, " QUPTIME_CALLER_UID=65534 QUPTIME_CALLER_PID="));
                 g_assert_nonnull(strstr(

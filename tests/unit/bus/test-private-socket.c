@@ -83,7 +83,7 @@ static void test_second_daemon(void) {
         w.bus = first;
         g_assert_cmpint(r, ==, -EADDRINUSE);
         g_assert_null(second);
-        g_assert_nonnull(strstr(text, "Another daemon answers on"));
+        g_assert_nonnull(strstr(text, "Another daemon is listening on"));
         assert_works(&w, w.address); /* and the first one still has it */
 }
 
@@ -107,7 +107,7 @@ static void test_in_the_way(void) {
         w.bus = bus_free(w.bus);
         g_assert_true(g_file_set_contents(w.socket, "precious", -1, NULL));
         g_assert_cmpint(start_again(&w, -1, &text), ==, -EEXIST);
-        g_assert_nonnull(strstr(text, "no socket"));
+        g_assert_nonnull(strstr(text, "not a socket"));
         g_assert_true(g_file_test(w.socket, G_FILE_TEST_IS_REGULAR));
         (void) g_remove(w.socket);
 
@@ -416,7 +416,7 @@ static void test_document_not_told(void) {
 }
 
 static void assert_told(const char *words) {
-        g_autofree char *expected = g_strdup_printf("uid %u asked for %s ", (unsigned) geteuid(), words);
+        g_autofree char *expected = g_strdup_printf("User %u called %s ", (unsigned) geteuid(), words);
 
         g_assert_nonnull(journal_last_call);
         if (!g_str_has_prefix(journal_last_call, expected))
@@ -447,7 +447,7 @@ static void test_turned_down(void) {
         w.manager->initialized = false;
         assert_error(manager_call(&w, client, "RemoveCheck", "s", "homepage"), BUS_ERROR_NOT_INITIALIZED,
                         NULL);
-        assert_told("RemoveCheck of homepage: refused");
+        assert_told("RemoveCheck on homepage: refused");
         /* what is open to all is not */
         assert_error(manager_call(&w, client, "ExplainCheck", "s", "homepage"), BUS_ERROR_NOT_INITIALIZED,
                         NULL);
@@ -496,7 +496,7 @@ static void test_busctl(void) {
                         BUSCTL("call", BUS_NAME, BUS_PATH, BUS_INTERFACE_MANAGER, "RemoveCheck", "s", ""),
                         &status);
         g_assert_cmpint(status, !=, 0);
-        g_assert_nonnull(strstr(refusal, "there is no check"));
+        g_assert_nonnull(strstr(refusal, "No check named"));
 }
 
 static int on_poke(sd_event_source *source, uint64_t usec, void *userdata) {

@@ -241,7 +241,7 @@ static void test_calls_per_caller(void) {
                 WORLD_UNTIL(&w, w.manager->pending->len == i + 1);
         }
         refused = manager_call(&w, client, "TestAlert", "s", "pager");
-        assert_error(refused, SD_BUS_ERROR_LIMITS_EXCEEDED, "64 of your calls are waiting");
+        assert_error(refused, SD_BUS_ERROR_LIMITS_EXCEEDED, "64 of your calls are already in progress");
         g_assert_cmpuint(w.manager->pending->len, ==, BUS_CALLS_PER_CALLER);
         manager_begin(other, "TestAlert", "s", "pager");
         WORLD_UNTIL(&w, w.manager->pending->len == BUS_CALLS_PER_CALLER + 1);
@@ -265,7 +265,8 @@ static void test_refusals_per_user(void) {
         /* one that the bus daemon finds a user of */
         g_free(call_as(&w, 1, false, BUS_PATH, BUS_INTERFACE_MANAGER, "TestAlert", "s", "x"));
         g_assert_nonnull(journal_last_call);
-        g_assert_true(g_str_has_prefix(journal_last_call, "uid 1 may not TestAlert (" BUS_ACTION_TEST ")"));
+        g_assert_true(g_str_has_prefix(journal_last_call,
+                        "User 1 is not authorized to call TestAlert (" BUS_ACTION_TEST ")"));
 }
 
 static void test_caller_gone(void) {

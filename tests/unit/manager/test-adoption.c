@@ -64,7 +64,7 @@ static void test_what_a_liar_hands_over(void) {
         _cleanup_(join_offer_freep) JoinOffer *given = offer();
 
         member(given, 0)->joining = true;
-        refused(given, "a voter");
+        refused(given, "one voter");
         member(given, 0)->joining = false;
 
         g_free(member(given, 0)->node_id);
@@ -84,9 +84,9 @@ static void test_what_a_liar_hands_over(void) {
         member(given, 0)->cert_pem = g_strdup(identities[0].cert_pem);
 
         (void) peer_free(g_ptr_array_steal_index(given->peers, 1));
-        refused(given, "this node");
+        refused(given, "the new node");
         (void) peer_free(g_ptr_array_steal_index(given->peers, 0));
-        refused(given, "this node");
+        refused(given, "the new node");
         g_clear_pointer(&given->peers, g_ptr_array_unref);
         refused(given, "empty");
 }

@@ -202,7 +202,7 @@ static void test_files(void) {
                 { FILE_CERTIFICATE, damage_cut, -EINVAL },
                 /* what it says stands in the register too */
                 { FILE_TRUST, damage_remove, 0 },
-                { FILE_TRUST, damage_noise, -EBADMSG, "Delete it" },
+                { FILE_TRUST, damage_noise, -EBADMSG, "Delete the file" },
                 { FILE_PUBLIC_KEY, damage_remove, 0 },
         };
         WORLD(world);

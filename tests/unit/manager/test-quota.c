@@ -20,11 +20,11 @@ static void test_per_node(void) {
 
         for (unsigned i = 0; i < TESTS_PER_NODE; i++)
                 g_assert_true(quota_take(quota, "a", &error));
-        assert_refused(quota, "a", "wait until one has been answered");
+        assert_refused(quota, "a", "Wait for one to finish");
         g_assert_true(quota_take(quota, "b", &error));
         quota_return(quota, "a");
         g_assert_true(quota_take(quota, "a", &error));
-        assert_refused(quota, "a", "wait until one has been answered");
+        assert_refused(quota, "a", "Wait for one to finish");
         g_assert_null(error);
 }
 
@@ -37,7 +37,7 @@ static void test_in_all(void) {
 
                 g_assert_true(quota_take(quota, node_id, &error));
         }
-        assert_refused(quota, "another", "try again in a minute");
+        assert_refused(quota, "another", "Try again in a minute");
         quota_return(quota, "node-3");
         g_assert_true(quota_take(quota, "another", &error));
         g_assert_null(error);

@@ -42,21 +42,21 @@ static void test_line_end(void) {
         put("spaces", " hush ", -1);
         assert_read("spaces", " hush ");
         put("two", "hush\n\n", -1);
-        assert_refused("two", -EBADMSG, "the credential \"two\" is no line of UTF-8 text");
+        assert_refused("two", -EBADMSG, "the credential \"two\" is not a single line of UTF-8 text");
 }
 
 static void test_refused(void) {
         char *secret = NULL;
 
-        assert_refused("absent", -ENOENT, "the credential \"absent\" is not on this node");
+        assert_refused("absent", -ENOENT, "the credential \"absent\" is missing on this node");
         put("empty", "\n", -1);
         assert_refused("empty", -EBADMSG, "the credential \"empty\" is empty");
         put("zero", "hush\0x", 6);
-        assert_refused("zero", -EBADMSG, "the credential \"zero\" holds a zero byte");
+        assert_refused("zero", -EBADMSG, "the credential \"zero\" contains a zero byte");
         put("latin", "hush\xe4", -1);
-        assert_refused("latin", -EBADMSG, "the credential \"latin\" is no line of UTF-8 text");
-        assert_refused("../none", -EINVAL, "the credential \"?\" has a name that no credential has");
-        assert_refused("..", -EINVAL, "the credential \"?\" has a name that no credential has");
+        assert_refused("latin", -EBADMSG, "the credential \"latin\" is not a single line of UTF-8 text");
+        assert_refused("../none", -EINVAL, "the credential \"?\" has an invalid name");
+        assert_refused("..", -EINVAL, "the credential \"?\" has an invalid name");
         g_assert_cmpint(credential_read(NULL, "none", &secret, NULL), ==, -ENOENT);
 }
 

@@ -325,10 +325,10 @@ static void test_damaged_rows(void) {
         static const struct {
                 const char *sql, *words;
         } cases[] = {
-                { "UPDATE meta SET term = term + 1;", "do not have their checksum" },
-                { "UPDATE meta SET vote = 'node-c';", "do not have their checksum" },
-                { "UPDATE meta SET state_id = 'x';", "do not have their checksum" },
-                { "UPDATE meta SET accepted_hash = x'00';", "do not have their checksum" },
+                { "UPDATE meta SET term = term + 1;", "wrong checksum of" },
+                { "UPDATE meta SET vote = 'node-c';", "wrong checksum of" },
+                { "UPDATE meta SET state_id = 'x';", "wrong checksum of" },
+                { "UPDATE meta SET accepted_hash = x'00';", "wrong checksum of" },
                 { "DELETE FROM meta;", "are missing" },
                 { "DROP TABLE meta;", "damaged" },
                 { "DELETE FROM accepted WHERE id = (SELECT min(id) FROM accepted);",
@@ -336,12 +336,12 @@ static void test_damaged_rows(void) {
                 { "DELETE FROM committed WHERE id = (SELECT min(id) FROM committed);",
                                 "the committed records" },
                 { "UPDATE accepted SET body = replace(CAST(body AS TEXT), 'step', 'stop');",
-                                "does not have its checksum" },
-                { "UPDATE accepted SET digest = zeroblob(32);", "does not have its checksum" },
-                { "UPDATE accepted SET digest = x'';", "does not have its checksum" },
+                                "wrong checksum of" },
+                { "UPDATE accepted SET digest = zeroblob(32);", "wrong checksum of" },
+                { "UPDATE accepted SET digest = x'';", "wrong checksum of" },
                 { "UPDATE accepted SET body = CAST('{' AS BLOB);", "template k" },
-                { "UPDATE accepted SET kind = 'gossip';", "of a kind that does not exist" },
-                { "PRAGMA application_id = 5;", "no register of quptime" },
+                { "UPDATE accepted SET kind = 'gossip';", "unknown kind of record" },
+                { "PRAGMA application_id = 5;", "not a quptime database" },
                 { "PRAGMA user_version = 0;", "no schema version" },
         };
 

@@ -160,11 +160,11 @@ static void test_open_to_others(void) {
 
                 set_mode(&world, FILE_PRIVATE_KEY, modes[i]);
                 g_assert_cmpint(keys_load(world.paths, &a, &b, &text), ==, -EACCES);
-                assert_words(text, "private.pem can be read or changed by others");
+                assert_words(text, "private.pem is accessible to other users");
                 assert_words(text, "chmod 0600 ");
                 set_mode(&world, FILE_NODE, modes[i]);
                 g_assert_cmpint(node_load(world.paths, &loaded, &about_node), ==, -EACCES);
-                assert_words(about_node, "node.yaml can be read or changed by others");
+                assert_words(about_node, "node.yaml is accessible to other users");
         }
 }
 
