@@ -54,8 +54,8 @@
     <!-- Endpoint: The host and port of the mail server, or the host of the webhook. -->
     <property name="Endpoint" type="s" access="read"/>
 
-    <!-- Owed: The number of pending notifications. -->
-    <property name="Owed" type="t" access="read">
+    <!-- Pending: The number of pending notifications. -->
+    <property name="Pending" type="t" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 

@@ -420,7 +420,7 @@
       - answer: the last answer of the mail server or webhook, without secrets
     -->
     <signal name="AlertDelivered">
-      <arg type="s" name="notice_id"/>
+      <arg type="s" name="notification_id"/>
       <arg type="s" name="alert"/>
       <arg type="s" name="check"/>
       <arg type="s" name="event"/>

@@ -9,7 +9,7 @@
 #include "base/text.h"
 
 static const Field telling_fields[] = {
-        FIELD(Telling, notice, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD_AS("notification_id", Telling, notice, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Telling, event, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Telling, number, FIELD_UINT),
         FIELD(Telling, alert, FIELD_STRING, .max = NAME_MAX_BYTES),

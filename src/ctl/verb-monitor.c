@@ -118,9 +118,9 @@ static void on_delivery(void *userdata, const ClientDelivery *d) {
         if (!is_wanted(monitor, NULL, d->check))
                 return;
         if (monitor->context->json != JSON_OFF) {
-                g_autofree char *json = client_arguments("notice", d->notice, "check", d->check, "what",
-                                d->event, "alert", d->alert, "recipient", d->recipient, "result", d->result,
-                                "answer", d->answer, NULL);
+                g_autofree char *json = client_arguments("notification_id", d->notice, "check", d->check,
+                                "what", d->event, "alert", d->alert, "recipient", d->recipient, "result",
+                                d->result, "answer", d->answer, NULL);
                 g_autofree char *members = members_of(json);
 
                 print_json(time, "delivery", members);
@@ -128,7 +128,7 @@ static void on_delivery(void *userdata, const ClientDelivery *d) {
                 g_autofree char *words = g_strdup_printf(
                                 "%s of %s through %s to %s: ", d->event, d->check, d->alert, d->recipient);
                 Color color = g_str_equal(d->result, "delivered") ? COLOR_GOOD
-                              : g_str_equal(d->result, "owed")    ? COLOR_NOTICE
+                              : g_str_equal(d->result, "pending") ? COLOR_NOTICE
                                                                   : COLOR_BAD;
 
                 print_text(time, "delivery", words, color, d->result, d->answer);

@@ -105,7 +105,7 @@ static ExitStatus report_health(const Report *report, const Context *context) {
 static ExitStatus print_json(Report *report, Context *context) {
         static const char *const peer_keys[] = { "node_id", "advertise", "live", "last_seen", "problem",
                 NULL };
-        static const char *const alert_keys[] = { "id", "name", "owed", "failing_since", "answer", NULL };
+        static const char *const alert_keys[] = { "id", "name", "pending", "failing_since", "answer", NULL };
         static const char *const check_keys[] = { "id", "name", "type", "target", "state", "ok", "total",
                 "alerts", "detail", NULL };
         static const Field fields[] = {

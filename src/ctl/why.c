@@ -301,10 +301,10 @@ static char *result_text(const Page *page, const Telling *telling) {
         usec_t now = page->style->now_realtime;
         g_autofree char *pause = NULL;
 
-        if (g_strcmp0(telling->result, "owed") != 0)
+        if (g_strcmp0(telling->result, "pending") != 0)
                 return g_strdup(telling->result);
         if (telling->attempts == 0)
-                return g_strdup("owed");
+                return g_strdup("pending");
         if (telling->retry_at <= now)
                 return g_strdup("owed, again now");
         pause = text_age(telling->retry_at - now);
@@ -313,7 +313,7 @@ static char *result_text(const Page *page, const Telling *telling) {
 
 static Color result_color(const Telling *telling) {
         return g_strcmp0(telling->result, "delivered") == 0 ? COLOR_GOOD
-               : g_strcmp0(telling->result, "owed") == 0    ? COLOR_NOTICE
+               : g_strcmp0(telling->result, "pending") == 0 ? COLOR_NOTICE
                                                             : COLOR_BAD;
 }
 
@@ -327,7 +327,7 @@ static void add_telling(const Page *page, Table *table, const Telling *telling) 
         g_autofree char *when = when_text(page, telling), *result = result_text(page, telling);
         g_autofree char *node = node_text(page, telling->node_id);
         g_autofree char *tries = g_strdup_printf("%" G_GUINT64_FORMAT, telling->attempts);
-        bool is_known = telling->attempts > 0 || g_strcmp0(telling->result, "owed") == 0;
+        bool is_known = telling->attempts > 0 || g_strcmp0(telling->result, "pending") == 0;
 
         if (!is_narrow(page))
                 add_count(table, telling->number);

@@ -46,7 +46,7 @@ const Method methods[] = {
 
 const Signal signals[] = {
         { "CheckStateChanged", "s check_id, s name, s from, s to, s when, s detail" },
-        { "AlertDelivered", "s notice_id, s alert, s check, s event, s recipient, s result, s answer" },
+        { "AlertDelivered", "s notification_id, s alert, s check, s event, s recipient, s result, s answer" },
         {}
 };
 /* clang-format on */

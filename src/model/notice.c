@@ -6,7 +6,7 @@
 #include "base/limits.h"
 
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST");
-DEFINE_STRTAB(delivery_state, DeliveryState, "owed", "delivered", "refused", "gave-up");
+DEFINE_STRTAB(delivery_state, DeliveryState, "pending", "delivered", "refused", "expired");
 
 static const Field transition_fields[] = {
         FIELD(Transition, check, FIELD_OBJECT, .object = &check_type, .flags = FIELD_REQUIRED),

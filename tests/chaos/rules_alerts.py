@@ -214,7 +214,7 @@ def repeats_are_explained(records, verdict):
 def the_outbox_is_empty(records, verdict):
     for final in records.final:
         for alert in final["alerts"]:
-            if alert["owed"]:
+            if alert["pending"]:
                 yield f"{final['node']} still owes {alert['owed']} to {alert['name']}"
 
 

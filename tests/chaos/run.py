@@ -42,7 +42,7 @@ def peace(bed, client):
         checks = client.call(node, "ListChecks", timeout=5)
         if "done" not in (alerts["result"], checks["result"]):
             return f"{node.letter} does not answer"
-        owed = {a["name"]: a["owed"] for a in alerts["reply"][0] if a["owed"]}
+        owed = {a["name"]: a["pending"] for a in alerts["reply"][0] if a["pending"]}
         if owed:
             return f"{node.letter} still owes {owed}"
         for check in checks["reply"][0]:

@@ -127,7 +127,7 @@ class Story:
     def end(self):
         for i, node in IDS.items():
             self.add("final", t=98, node=node, id=i, term=3, master="id-b", version=14,
-                     alerts=[{"id": "x", "name": "ledger", "body_template": "begin\nu0.1\nu0.4", "revision": 14, "owed": 0}],
+                     alerts=[{"id": "x", "name": "ledger", "body_template": "begin\nu0.1\nu0.4", "revision": 14, "pending": 0}],
                      checks=[{"id": "web", "name": "web", "revision": 1, "state": "up", "since": 1},
                              {"id": "register-0", "name": "r0.u0.3", "revision": 13, "state": "down", "since": 1},
                              {"id": "id-a.u0.2", "name": "a.u0.2", "revision": 12, "state": "down", "since": 1}])

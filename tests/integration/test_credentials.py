@@ -85,14 +85,14 @@ def test_the_one_holder_sends_whoever_leads():
         wait_for("it is said that nobody has it", lambda: "so notifications remain pending" in said(witness))
         http.status = 200
         cluster.all_see("homepage", "up")
-        wait_for("it is owed", lambda: alert_row(witness)["owed"] == 1)
+        wait_for("it is owed", lambda: alert_row(witness)["pending"] == 1)
         wait_for("the journal says why", lambda: 'no live node has the credential "hook"' in witness.text())
         tested = witness.quctl("alert", "test", "oncall", check=False)
         assert tested.returncode != 0 and "no live node has the credential" in tested.stderr, tested
         assert len(hook.requests) == 2
         holder.start()
         wait_for("RECOVERED", lambda: len(hook.requests) >= 3, 60)
-        wait_for("nothing is owed", lambda: alert_row(witness)["owed"] == 0)
+        wait_for("nothing is owed", lambda: alert_row(witness)["pending"] == 0)
         leaves_no_trace(cluster, secrets)
         cluster.__exit__(None, None, None)
     except BaseException as error:
@@ -120,7 +120,7 @@ def test_the_master_s_own_comes_first_and_a_bad_one_is_passed_over():
         wait_for("it arrives through the good one", lambda: len(hook.requests) >= 1, 60)
         if master is first:
             assert broken.requests, "the master's own was not tried first"
-        wait_for("nothing is owed", lambda: alert_row(master)["owed"] == 0)
+        wait_for("nothing is owed", lambda: alert_row(master)["pending"] == 0)
         # a secret that is no webhook: said without repeating it
         third.set_credentials(hook="not-a-url-but-hush")
         secrets.append("not-a-url-but-hush")
@@ -157,7 +157,7 @@ def test_a_lost_answer_is_an_unknown_outcome():
         hook.delay = 0
         delegated, witness = master is not first, cluster.nodes[0]
         wait_for("the other one sends it again", lambda: len(hook.requests) >= 2, 60)
-        wait_for("nothing is owed", lambda: alert_row(witness)["owed"] == 0)
+        wait_for("nothing is owed", lambda: alert_row(witness)["pending"] == 0)
         assert {request[1].rsplit("/", 1)[1] for request in hook.requests} == set(secrets)
         assert hook.requests[0][2] == hook.requests[1][2], "a repeat has the same content and notice id"
         assert not delegated or "gave no answer" in master.text()

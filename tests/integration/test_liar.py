@@ -336,7 +336,7 @@ def lies(liar, other, check):
     """Answers to check.explain: a name, what it says, and whether it counts as an answer."""
     vote = {"node_id": liar, "advertise": EVIL, "result": EVIL, "counts": True, "detail": EVIL + "x" * 400,
             "address": EVIL, "round": FAR, "age": LONG, "total": LONG, "resolve": LONG}
-    telling = {"notice": "n", "event": "DOWN", "number": FAR, "alert": EVIL, "alert_id": EVIL, "recipient": EVIL,
+    telling = {"notification_id": "n", "event": "DOWN", "number": FAR, "alert": EVIL, "alert_id": EVIL, "recipient": EVIL,
                "result": "delivered", "attempts": FAR, "answer": EVIL, "node_id": EVIL, "kept": True,
                "created": "9999-12-31T23:59:59Z", "at": "9999-12-31T23:59:59Z", "retry_at": "9999-12-31T23:59:59Z"}
     true = {"id": check, "node_id": liar}
@@ -418,7 +418,7 @@ def test_answers_that_do_not_come_or_come_twice():
                 for number in late:
                     connection.send({"id": number, "result": lead})
                 # what nobody may tell but who leads
-                telling = {"notice": "n", "event": "DOWN", "alert": "party", "recipient": "x", "result": "delivered"}
+                telling = {"notification_id": "n", "event": "DOWN", "alert": "party", "recipient": "x", "result": "delivered"}
                 for params in ({"check": check, "telling": telling}, {"check": check, "telling": None},
                                {"check": check, "telling": {}}, {"check": "x" * 129, "telling": telling}, {}, None):
                     connection.send({"method": "check.told", "params": params})

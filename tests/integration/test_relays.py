@@ -20,7 +20,7 @@ def findings(node):
 
 
 def owed(node):
-    return sum(alert["owed"] for alert in json.loads(node.quctl("--json=short", "alert", "list").stdout))
+    return sum(alert["pending"] for alert in json.loads(node.quctl("--json=short", "alert", "list").stdout))
 
 
 def add_smtp(node, smtp, name="ops", *more):

@@ -37,7 +37,7 @@ STATUS_KEYS = ["node", "term", "master", "quorum", "quorum_live", "quorum_need",
 ALL_CHECK_KEYS = CHECK_KEYS + ["interval", "timeout", "expect_status", "body_match", "alert_ids", "suppress_alert_ids",
                                "disabled", "revision", "since", "stale_since"]
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
-              "smtp_from", "smtp_to", "smtp_starttls", "discord_webhook", "senders", "subject_template", "body_template", "owed",
+              "smtp_from", "smtp_to", "smtp_starttls", "discord_webhook", "senders", "subject_template", "body_template", "pending",
               "lacking", "failing_since", "answer", "endpoint", "revision"]
 
 

@@ -130,7 +130,7 @@ def a_wrong_one_is_passed_over(shared, relay, holder, third):
     is_lacking(shared.bed, *[node for node in shared.nodes if node not in (holder, third)])
     shared.goes("up")
     told(relay, " RECOVERED ", holder)
-    wait_for("nothing is owed", lambda: row(holder)["owed"] == 0)
+    wait_for("nothing is owed", lambda: row(holder)["pending"] == 0)
     assert {login for login in relay.logins if not login[2]} <= {(third.address, "mailbot", False)}, relay.logins
     give(third, None)
     shared.bed.settled()
@@ -159,11 +159,11 @@ def the_leader_is_lost_at_the_last_moment(shared, relay, holder):
     wait_for("the holder has lost it", lambda: losses(holder, master) > before)
     relay.mode = "accept"
     wait_for("it gets as far as that", lambda: relay.attempts > asked)
-    wait_for("it is owed still", lambda: row(master)["owed"] >= 1)
+    wait_for("it is owed still", lambda: row(master)["pending"] >= 1)
     assert len(relay.subjects(" DOWN ")) == downs, "sent for a leader that was not heard"
     shared.bed.testbed("heal")
     wait_for("it is told at last", lambda: len(relay.subjects(" DOWN ")) > downs, 90)
-    wait_for("nothing is owed", lambda: row(master)["owed"] == 0, 60)
+    wait_for("nothing is owed", lambda: row(master)["pending"] == 0, 60)
     assert len(relay.subjects(" DOWN ")) == downs + 1, relay.subjects()
 
 

@@ -71,7 +71,7 @@ static void test_told_gives_up_after_a_retry(void) {
         add(history, "n", DELIVERY_OWED, 9, "450 busy", "node-0"); /* the attempt */
         add(history, "n", DELIVERY_GAVE_UP, 9, "450 busy", NULL);  /* what the commit made of it */
         delivery_history_list(history, CHECK, tellings);
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(tellings, 0))->result, ==, "gave-up");
+        g_assert_cmpstr(((Telling *) g_ptr_array_index(tellings, 0))->result, ==, "expired");
         g_assert_cmpstr(((Telling *) g_ptr_array_index(tellings, 0))->node_id, ==, "node-0");
         tellings_free(tellings);
 }
@@ -98,7 +98,7 @@ static void test_told_by_another(void) {
         telling->recipient = g_strdup("b@x");
         delivery_history_hear(history, CHECK, telling_copy(telling));
         g_free(telling->result);
-        telling->result = g_strdup("owed");
+        telling->result = g_strdup("pending");
         g_free(telling->event);
         telling->event = g_strdup("PARTY");
         delivery_history_hear(history, CHECK, telling);
@@ -209,7 +209,7 @@ static void test_master(void) {
         g_assert_cmpuint(e->deliveries->len, ==, 4); /* UP and DOWN to two */
         g_assert_cmpstr(((Telling *) g_ptr_array_index(e->deliveries, 0))->event, ==, "DOWN");
         g_assert_cmpstr(((Telling *) g_ptr_array_index(e->deliveries, 0))->recipient, ==, "a@x");
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(e->deliveries, 0))->result, ==, "owed");
+        g_assert_cmpstr(((Telling *) g_ptr_array_index(e->deliveries, 0))->result, ==, "pending");
         g_assert_true(((Telling *) g_ptr_array_index(e->deliveries, 0))->kept);
 
         /* over the wire */
@@ -284,7 +284,7 @@ static void test_deliveries_are_merged(void) {
         g_assert_cmpstr(telling->node_id, ==, "node-0");
         g_assert_true(telling->kept);
         telling = g_ptr_array_index(e->deliveries, 1);
-        g_assert_cmpstr(telling->result, ==, "owed");
+        g_assert_cmpstr(telling->result, ==, "pending");
 }
 
 static void test_deliveries_are_cut(void) {

@@ -65,7 +65,7 @@ static void test_properties(void) {
         assert_property(&w, client, alert_path, BUS_INTERFACE_ALERT, "Endpoint", "'mail.example.test:587'");
         assert_property(&w, client, alert_path, BUS_INTERFACE_ALERT, "Default", " 1");
         assert_property(&w, client, alert_path, BUS_INTERFACE_ALERT, "SmtpHost", "'mail.example.test'");
-        assert_property(&w, client, alert_path, BUS_INTERFACE_ALERT, "Owed", " 0");
+        assert_property(&w, client, alert_path, BUS_INTERFACE_ALERT, "Pending", " 0");
 
         peer_path = bus_object_path(RECORD_PEER, FAKE_OTHER);
         assert_property(&w, client, peer_path, BUS_INTERFACE_PEER, "Self", " 0");
@@ -190,7 +190,7 @@ static void test_owed(void) {
         fake_manager_put_notice(w.manager, fake_notice("n-1", DELIVERY_OWED));
         fake_manager_put_notice(w.manager, fake_notice("n-2", DELIVERY_OWED));
         fake_manager_put_notice(w.manager, fake_notice("n-3", DELIVERY_DELIVERED));
-        assert_property(&w, client, path, BUS_INTERFACE_ALERT, "Owed", " 2");
+        assert_property(&w, client, path, BUS_INTERFACE_ALERT, "Pending", " 2");
 }
 
 static void test_secrets(void) {
@@ -461,7 +461,7 @@ static void test_errors(void) {
         }
         w.manager->text = "\"caf\xc3\" is none"; /* what the caller wrote, cut within a character */
         assert_error(manager_call(&w, client, "RemoveCheck", "s", "x"), BUS_ERROR_UNKNOWN_OUTCOME,
-                        "unsupported type");
+                        "is none");
 }
 
 /* ---- signals ---- */

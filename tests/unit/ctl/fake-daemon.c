@@ -220,7 +220,7 @@ static char *answer_list_alerts(void) {
                         "{\"alerts\":[{\"disabled\":%s,\"id\":\"aaaa\",\"name\":\"ops\",\"type\":\"smtp\","
                         "\"default\":true,\"smtp_to\":[\"a@example.com\",\"b@example.com\"],"
                         "\"smtp_password\":{\"kept\":true}},"
-                        "{\"id\":\"bbbb\",\"name\":\"oncall\",\"type\":\"discord\",\"owed\":3,"
+                        "{\"id\":\"bbbb\",\"name\":\"oncall\",\"type\":\"discord\",\"pending\":3,"
                         "\"endpoint\":\"discord.com\",\"failing_since\":\"" SEEN "\",\"answer\":\"%s\"}]}",
                         truth(opt_disabled), evil("status 404 Not Found", "\\u001b[2J"));
 }
@@ -394,7 +394,7 @@ static int chatter(sd_bus *bus) {
                         SEEN, evil("timeout", "\033[2J"));
         if (r >= 0)
                 r = sd_bus_emit_signal(bus, BUS_PATH, BUS_INTERFACE_MANAGER, "AlertDelivered", "sssssss",
-                                "n-1", "ops", "db1", "DOWN", "a@x", "owed", "450 busy");
+                                "n-1", "ops", "db1", "DOWN", "a@x", "pending", "450 busy");
         if (r >= 0)
                 r = sd_bus_emit_signal(bus, BUS_PATH, "org.freedesktop.DBus.Properties", "PropertiesChanged",
                                 "sa{sv}as", BUS_INTERFACE_MANAGER, 5, "Hint", "s", "two", "Master", "s",

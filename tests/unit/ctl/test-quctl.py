@@ -210,11 +210,11 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
                         },
                     ],
                     "alerts": [
-                        {"id": "aaaa", "name": "ops", "owed": 0, "failing_since": None, "answer": ""},
+                        {"id": "aaaa", "name": "ops", "pending": 0, "failing_since": None, "answer": ""},
                         {
                             "id": "bbbb",
                             "name": "oncall",
-                            "owed": 3,
+                            "pending": 3,
                             "failing_since": "2026-05-12T15:01:32Z",
                             "answer": "status 404 Not Found",
                         },
@@ -385,7 +385,7 @@ class Lists(Case):
         self.assertEqual(rows[0]["smtp_password"], {"kept": True})
         self.assertIsNone(rows[1]["smtp_password"])
         self.assertEqual(rows[0]["smtp_to"], ["a@example.com", "b@example.com"])
-        self.assertEqual(rows[1]["owed"], 3)
+        self.assertEqual(rows[1]["pending"], 3)
         self.assertEqual(rows[0]["default"], True)
         self.assertEqual(rows[0].keys(), rows[1].keys())
 
@@ -1346,7 +1346,7 @@ class Monitor(Case):
             connected, rf"\A{time}connected   to node {SELF}: master {SELF} in term 2, quorum met, config version 4\Z"
         )
         self.assertEqual(transition, "2026-05-12T15:01:32Z  transition  homepage: up -> down: timeout")
-        self.assertRegex(delivery, rf"\A{time}delivery    DOWN of db1 through ops to a@x: owed: 450 busy\Z")
+        self.assertRegex(delivery, rf"\A{time}delivery    DOWN of db1 through ops to a@x: pending: 450 busy\Z")
         self.assertRegex(master, rf"\A{time}master      {OTHER} in term 9\Z")
         self.assertRegex(quorum, rf"\A{time}quorum      lost\Z")
         self.assertRegex(config, rf"\A{time}config      version 5\Z")

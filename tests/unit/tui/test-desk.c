@@ -92,7 +92,7 @@ static void on_call(void *userdata, sd_bus_message *call, const char *method) {
                                     "\",\"advertise\":\"192.0.2.1:9901\"}]}");
         else if (strcmp(method, "ListAlerts") == 0)
                 server_answer(call, "{\"alerts\":[{\"id\":\"a-1\",\"name\":\"oncall\",\"type\":\"smtp\","
-                                    "\"owed\":2}]}");
+                                    "\"pending\":2}]}");
         else if (strcmp(method, "ListChecks") == 0) {
                 checks = checks_of(world);
                 server_answer(call, checks);
