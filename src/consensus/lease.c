@@ -170,24 +170,20 @@ void lease_ponged(Consensus *c, const char *from, const Pong *pong) {
 static usec_t majority_of(
                 const Consensus *c, usec_t (*instant)(const Consensus *c, const Peering *peering)) {
         const Value *value = c->memory.accepted.value;
-        size_t n = value_n_voters(value), n_at_least;
-        usec_t best = 0;
+        size_t n = value_n_voters(value);
+        g_autofree usec_t *latest = g_new0(usec_t, n + 1); /* descending */
 
         for (size_t i = 0; i < n; i++) {
-                usec_t candidate = strcmp(value_voter(value, i), c->node_id) == 0
-                                                   ? USEC_INFINITY
-                                                   : instant(c, peering_find(c, value_voter(value, i)));
+                const char *voter = value_voter(value, i);
+                usec_t at = strcmp(voter, c->node_id) == 0 ? USEC_INFINITY
+                                                           : instant(c, peering_find(c, voter));
+                size_t j;
 
-                if (candidate <= best)
-                        continue;
-                n_at_least = 0;
-                for (size_t j = 0; j < n; j++)
-                        n_at_least += strcmp(value_voter(value, j), c->node_id) == 0 ||
-                                      instant(c, peering_find(c, value_voter(value, j))) >= candidate;
-                if (n_at_least * 2 > n)
-                        best = candidate;
+                for (j = i; j > 0 && latest[j - 1] < at; j--)
+                        latest[j] = latest[j - 1];
+                latest[j] = at;
         }
-        return best;
+        return latest[n / 2];
 }
 
 static usec_t echo_at(const Consensus *c, const Peering *peering) {
