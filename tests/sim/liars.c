@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Members that lie about deliveries: they do not lead, and nobody asked them for anything. Each message is
- * well-formed and is about what is owed now. */
+/* Members that lie. Each message is well-formed and refers to the current state. */
 
 #include <string.h>
 
-#include "core/messages.h"
+#include "consensus/messages.h"
 #include "sim.h"
+#include "verdict/messages.h"
 #include "wire/codec.h"
 
 #define FLOOD 300 /* more than a node does for one member */
@@ -50,7 +50,7 @@ static void claim_outcome(Sim *sim, SimNode *from, const SimNode *to, const Noti
                         });
 }
 
-void liars_speak(Sim *sim) {
+static void lie_about_delivery(Sim *sim) {
         SimNode *from = &sim->nodes[sim_random(sim, sim->n_nodes)], *to = faults_leader(sim);
         const Notice *notice;
         size_t n;
@@ -70,4 +70,81 @@ void liars_speak(Sim *sim) {
         sim_say(sim, from, "lies to n%d about a message", to->index);
         (sim_chance(sim, 50) ? ask_to_deliver : claim_outcome)(sim, from, to, notice,
                         g_ptr_array_index(notice->recipients, sim_random(sim, notice->recipients->len)));
+}
+
+static void ask_for_round(
+                Sim *sim, const SimNode *from, const SimNode *to, uint64_t round, uint64_t revisions_ahead) {
+        size_t n;
+        Record *const *checks = value_slice(core_value(to->core), RECORD_CHECK, &n);
+        const Check *check = n > 0 ? checks[0]->object : NULL;
+
+        if (check)
+                net_inject(sim, from, to, METHOD_ROUND, &round_params_type,
+                                &(RoundParams){ .check_id = check->id,
+                                                .revision = check->revision + revisions_ahead,
+                                                .round = round });
+}
+
+/* A round is still queued when the node learns that it was removed. */
+void liars_before_removal(Sim *sim, SimNode *to) {
+        const SimNode *leader = sim_find(sim, consensus_leader(node_consensus(to)));
+
+        if (leader && leader != to)
+                ask_for_round(sim, leader, to, BAD_ROUND + 1, /* revisions_ahead= */ 0);
+}
+
+/* Only a handover of the term that the node promised silence for ends that silence. */
+static void claim_handover(Sim *sim, const SimNode *from, SimNode *to) {
+        if (sim_clock(sim, to) >= to->seen.silent_until)
+                return;
+        to->seen.false_vote_term = to->disk.term + 500;
+        net_inject(sim, from, to, CONSENSUS_METHOD_VOTE, &vote_request_type,
+                        &(VoteRequest){ .term = to->seen.false_vote_term,
+                                        .trial = true,
+                                        .handover = to->seen.false_vote_term - 1 });
+}
+
+/* The leader asks for a message that was delivered, and for one with an alert that the node does not have
+ * yet. */
+static void ask_out_of_step(Sim *sim, const SimNode *leader, const SimNode *to) {
+        size_t n;
+        Record *const *notices = value_slice(core_value(to->core), RECORD_NOTICE, &n);
+        const Notice *notice = n > 0 ? notices[sim_random(sim, n)]->object : NULL;
+        const Recipient *recipient;
+        DeliverParams params;
+
+        if (!notice || !notice->recipients || notice->recipients->len == 0)
+                return;
+        recipient = g_ptr_array_index(notice->recipients, 0);
+        params = (DeliverParams){
+                .term = consensus_term(node_consensus(to)),
+                .notice = notice->id,
+                .recipient = recipient->address,
+                .attempt = 1000,
+                .within = USEC_PER_MINUTE,
+                .alert = notice->alert_id,
+        };
+        if (recipient->state != DELIVERY_OWED)
+                net_inject(sim, leader, to, METHOD_DELIVER, &deliver_params_type, &params);
+        params.notice = (char *) BAD_NAME;
+        params.is_test = true;
+        params.revision = UINT32_MAX;
+        net_inject(sim, leader, to, METHOD_DELIVER, &deliver_params_type, &params);
+}
+
+void liars_speak(Sim *sim) {
+        SimNode *from = operators_someone(sim), *to = operators_someone(sim);
+
+        lie_about_delivery(sim);
+        if (from == to)
+                return;
+        sim_say(sim, from, "asks n%d for things that it must not do", to->index);
+        if (strcmp(consensus_leader(node_consensus(to)), from->id) == 0) {
+                ask_for_round(sim, from, to, BAD_ROUND, /* revisions_ahead= */ 1);
+                ask_out_of_step(sim, from, to);
+        } else {
+                ask_for_round(sim, from, to, BAD_ROUND, /* revisions_ahead= */ 0);
+                claim_handover(sim, from, to);
+        }
+        node_carry_out(sim, to);
 }

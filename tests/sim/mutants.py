@@ -1,13 +1,14 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Takes one rule of the pure rooms away at a time and looks for seeds that notice.
+"""Removes one rule of the pure folders at a time, and requires that a test fails.
 
-    mutants.py SOURCE_DIR WORK_DIR [FIRST..LAST] [NAME…]
-    mutants.py --check SOURCE_DIR    only whether every mutant's text still stands where it is to be replaced
+    mutants.py SOURCE_DIR WORK_DIR [NAME…]   run all mutants, or those named
+    mutants.py --check SOURCE_DIR            only check that the text of each mutant is still in the sources
 
-Each mutant is a copy of the sources with one text replaced. A mutant that no seed catches means either a rule that
-is not needed or a fault that the simulator does not play."""
+mutants.txt has the seed that noticed each mutant in the last run. That seed is played first, then the others up to
+SEEDS_MAX. The run updates the file. The exit status is 1 if a mutant is not noticed."""
 
+import os
 import re
 import shutil
 import subprocess
@@ -16,8 +17,10 @@ from pathlib import Path
 
 ROOMS = ("base", "model", "config", "wire", "cluster", "consensus", "schedule", "verdict", "template", "alerts", "core")
 
+SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
+
 MUTANTS = {
-    # name: (file, below src/cluster where no room is named, what stands there, what stands there instead)
+    # name: (file, text, replacement, …); a rule that is enforced twice is removed in both places
     "vote without looking at the value": (
         "consensus/election.c", "if (stamp_compare(candidate, c->memory.accepted.at) < 0)", "if (false)"),
     "two votes in a term": (
@@ -46,7 +49,7 @@ MUTANTS = {
     "acts before its own stamp is committed": (
         "consensus/lease.c", "|| c->shown.at.term != c->memory.term", ""),
     "acts on after handing over": (
-        "consensus/membership.c", "election_step_down(c); /* for good in this term: only then it is said */", ""),
+        "consensus/membership.c", "handover_failures++; election_step_down(c);", "handover_failures++;"),
     "no step down without a majority": (
         "consensus/lease.c",
         "if (c->now >= usec_add(lease_quorum_at(c), value_election_timeout(c, c->memory.accepted.value)))",
@@ -78,7 +81,7 @@ MUTANTS = {
     "two writes under way": (
         "consensus/storage.c", "bool flying = c->flight_write.number > 0;", "bool flying = false;"),
     "no memory of changes": (
-        "change.c", "if (remembered) {", "if (false) {"),
+        "cluster/change.c", "if (remembered) {", "if (false) {"),
     "two voters at a time": (
         "consensus/batch.c", "if (!same_voters(*value, next) && !same_voters(c->memory.accepted.value, *value))",
         "if (false)"),
@@ -92,7 +95,8 @@ MUTANTS = {
         "consensus/batch.c", "value_voter_rank(next, c->node_id) < 0", "false"),
     "a delta fits anything": (
         "consensus/replication.c",
-        "bool fits = base_at.seq == 0 || stamp_equal(base_at, c->memory.accepted.at);", "bool fits = true;"),
+        "bool fits = base_at.seq == 0 || stamp_equal(base_at, c->memory.accepted.at);", "bool fits = true;",
+        "consensus/replication.c", "g_strcmp0(offer->hash, record_digest_to_string(value_hash(value), hash)) != 0", "false"),
     "hands over to whoever is there": (
         "consensus/membership.c", "!is_current(c, node_id) || !said || !said->hears_majority ||", "!peering ||"),
     "no settling before the lead": (
@@ -117,7 +121,8 @@ MUTANTS = {
     "abstention counts as failure": (
         "verdict/ballot.c", "case OBSERVATION_ABSTAINED: tally->abstained++;", "case OBSERVATION_ABSTAINED: tally->not_ok++;"),
     "any answer counts for the open round": (
-        "verdict/verdict.c", "observation->round == votes->round)", "true)"),
+        "verdict/verdict.c", "observation->round == votes->round)", "true)",
+        "verdict/rounds.c", "|| answer->round != votes->round", ""),
     "rounds of the last lead count": (
         "verdict/rounds.c", "return (verdict->term & UINT64_C(0x7fffffff)) << 32 |", "return UINT64_C(1) << 32 |"),
     "a check's edit keeps its votes": (
@@ -204,7 +209,7 @@ MUTANTS = {
     "what another node does not answer was not sent": (
         "core/deliveries.c", "delivery->started ? ATTEMPT_UNKNOWN : ATTEMPT_UNREACHED", "ATTEMPT_UNREACHED"),
     "what another node was asked for can be recalled": (
-        "core/deliveries.c", "delivery->may_have_arrived = true; /* what was asked", "/* what was asked"),
+        "core/deliveries.c", "CORE_SEND) { delivery->may_have_arrived = true;", "CORE_SEND) {"),
     "a lost sender is waited for": (
         "core/core.c", "deliveries_lose(core, now, node_id);", ""),
     "a node sends for any master": (
@@ -243,9 +248,9 @@ MUTANTS = {
         "verdict/coordinator.c", "verdict_forget_views(coordinator->verdict, now->now_usec);", ""),
     # records
     "a notice is put without its text": (
-        "plan-records.c", "return have_texts(plan);", "return true;"),
+        "cluster/plan-records.c", "return have_texts(plan);", "return true;"),
     "records are put whatever stood there": (
-        "plan-records.c", "if (!is_expected(value_find(plan->value, (RecordKind) kind, id), op->expect))", "if (false)"),
+        "cluster/plan-records.c", "if (!is_expected(value_find(plan->value, (RecordKind) kind, id), op->expect))", "if (false)"),
     # hand edits
     "an edit goes over what the cluster changed meanwhile": (
         "core/edit.c", "step.change->base_version = version;",
@@ -262,66 +267,89 @@ MUTANTS = {
 
 
 def pattern(text):
-    return r"\s*".join(re.escape(word) for word in re.findall(r"\w+|[^\w\s]", text))
+    """Matches the text whatever white space and comments are between its tokens."""
+    return r"(?:\s|/\*(?:[^*]|\*(?!/))*\*/)*".join(re.escape(word) for word in re.findall(r"\w+|[^\w\s]", text))
 
 
-def folder_of(file):
-    return "" if "/" in file else "cluster/"
+def mutate(source, name):
+    """The changed files: path below src/ -> text."""
+    texts, steps = {}, MUTANTS[name]
+    for file, old, new in zip(steps[::3], steps[1::3], steps[2::3]):
+        texts[file], count = re.subn(pattern(old), lambda _: new, texts.get(file) or (source / "src" / file).read_text())
+        if count == 0:
+            raise SystemExit(f"{name}: its text is no longer in {file}")
+    return texts
 
 
-def mutated_text(source, name):
-    file, old, new = MUTANTS[name]
-    text = (source / "src" / (folder_of(file) + file)).read_text()
-    mutated, count = re.subn(pattern(old), lambda match: new, text)
-    if count == 0:
-        raise SystemExit(f"{name}: its text no longer stands in {file}")
-    return folder_of(file) + file, mutated
+class Build:
+    """The simulator, compiled once; a mutant replaces single objects."""
+
+    def __init__(self, source, work):
+        self.work = work
+        for part in ("src", "tests/sim"):
+            shutil.rmtree(work / part, ignore_errors=True)
+            shutil.copytree(source / part, work / part)
+        self.flags = subprocess.check_output(
+            ["pkg-config", "--cflags", "--libs", "glib-2.0", "json-glib-1.0", "yaml-0.1"], text=True).split()
+        folders = [work / "src" / room for room in ROOMS] + [work / "tests/sim"]
+        self.objects = {path: self.compile(path) for folder in folders for path in sorted(folder.glob("*.c"))
+                        if not path.name.startswith("truth")}
+
+    def cc(self, *arguments):
+        subprocess.run([*os.environ.get("CC", "cc").split(), "-O2", "-w", "-std=gnu17", "-D_GNU_SOURCE",
+                        f"-I{self.work}/src", *arguments, *self.flags, "-lm"], check=True)
+
+    def compile(self, path):
+        self.cc("-c", "-o", path.with_suffix(".o"), path)
+        return path.with_suffix(".o")
+
+    def link(self, program, texts):
+        objects = dict(self.objects)
+        for file, text in texts.items():
+            copy = self.work / file.replace("/", "-")
+            copy.write_text(text)
+            objects[self.work / "src" / file] = self.compile(copy)
+        self.cc("-o", self.work / program, *objects.values())
+        return self.work / program
 
 
-def check(source):
-    for name in MUTANTS:
-        mutated_text(source, name)
-    print(f"{len(MUTANTS)} mutants, each finds its place")
+def first_failure(program, seeds):
+    """(seed, reason), or None."""
+    run = subprocess.run([program, "--seeds", seeds, "--enough", "1"], capture_output=True, text=True)
+    failed = re.findall(r"^seed (\d+): FAILED: (?:at [\d.]+ s: )?(.*)", run.stdout, re.M)
+    return min(failed, key=lambda found: int(found[0]), default=None)
+
+
+def run(source, work, names):
+    record = source / "tests/sim/mutants.txt"
+    known = {name: rest for name, *rest in (line.split(" | ") for line in record.read_text().splitlines())}
+    build = Build(source, work)
+    original = build.link("original", {})
+    n_failed = 0
+    for name in names:
+        mutant = build.link("mutant", mutate(work, name))
+        found = (name in known and first_failure(mutant, known.pop(name)[0])) or first_failure(mutant, f"1..{SEEDS_MAX}")
+        if found and first_failure(original, found[0]):
+            raise SystemExit(f"seed {found[0]} fails without a mutant")
+        if found:
+            known[name] = found
+        n_failed += not found
+        print(name, *found or ["NOT NOTICED"], sep=" | ", flush=True)
+        record.write_text("".join(" | ".join([n, *known[n]]) + "\n" for n in MUTANTS if n in known))
+    print(f"{len(names) - n_failed} passed, {n_failed} failed")
+    return n_failed > 0
 
 
 def main():
-    if sys.argv[1] == "--check":
-        check(Path(sys.argv[2]))
-        return
-    source, work = Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve()
-    seeds = sys.argv[3] if len(sys.argv) > 3 else "1..500"
-    names = sys.argv[4:] or list(MUTANTS)
-    for part in ("src", "tests/sim"):
-        shutil.copytree(source / part, work / part, dirs_exist_ok=True)
-        shutil.copytree(source / part, work / "as-it-was" / part, dirs_exist_ok=True)
-    source = work / "as-it-was"
-    flags = subprocess.run(["pkg-config", "--cflags", "--libs", "glib-2.0", "json-glib-1.0", "yaml-0.1"],
-                           capture_output=True, text=True, check=True).stdout.split()
-    cc = ["cc", "-O1", "-w", "-std=gnu17", "-D_GNU_SOURCE", f"-I{work}/src"]
-    rooms = [work / "src" / room for room in ROOMS]
-    sources = [p for folder in [*rooms, work / "tests/sim"] for p in sorted(folder.glob("*.c"))
-               if not p.name.startswith("truth")]
-    objects = {p: work / "objects" / f"{p.parent.name}-{p.stem}.o" for p in sources}
-    (work / "objects").mkdir(exist_ok=True)
-
-    def build(path):
-        subprocess.run([*cc, "-c", "-o", objects[path], path, *flags], check=True)
-
-    for path in sources:
-        build(path)
-    for name in names:
-        file, text = mutated_text(source, name)
-        path = work / "src" / file
-        path.write_text(text)
-        build(path)
-        subprocess.run([*cc, "-o", work / "mutant", *objects.values(), *flags, "-lm"], check=True)
-        run = subprocess.run([work / "mutant", "--seeds", seeds, "--enough", "1"], capture_output=True, text=True)
-        failed = re.findall(r"^seed (\d+): FAILED: (?:at [\d.]+ s: )?(.*)", run.stdout, re.M)
-        first = min(failed, key=lambda found: int(found[0])) if failed else None
-        print(f"{name}: seed {first[0]}: {first[1]}" if first else f"{name}: NOT NOTICED", flush=True)
-        shutil.copy(source / "src" / file, path)
-        build(path)
+    if len(sys.argv) < 3:
+        return __doc__
+    if sys.argv[1] != "--check":
+        return run(Path(sys.argv[1]).resolve(), Path(sys.argv[2]).resolve(), sys.argv[3:] or list(MUTANTS))
+    for name in MUTANTS:
+        mutate(Path(sys.argv[2]), name)
+    print(f"{len(MUTANTS)} mutants, each finds its place")
+    return 0
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main())

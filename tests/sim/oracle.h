@@ -19,12 +19,17 @@ struct Oracle {
         GHashTable *rounds;  /* check id -> GPtrArray of Round, in order */
         GHashTable *decided; /* "check/number/state/node/term" -> Value that it was decided on */
 
+        /* oracle-work.c */
+        GHashTable *requests; /* "node notice recipient" that a master asked for */
+
         /* oracle-notices.c */
         GHashTable *taken; /* "notice recipient" -> Taken */
         GHashTable *downs; /* "check alert recipient" -> DeliveryState of this outage's DOWN */
         GHashTable *lanes; /* "check alert recipient" -> sequence of the last message */
 };
 
+/* whether the node has ever stored the accepted value of that disk */
+bool oracle_has_stored(const Sim *sim, const SimNode *node, const SimDisk *disk);
 void verdicts_init(Oracle *oracle);
 void verdicts_done(Oracle *oracle);
 void notices_init(Oracle *oracle);
