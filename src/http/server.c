@@ -165,28 +165,28 @@ static void on_request(SoupServer *soup, SoupServerMessage *message, const char 
 
 /* ---- connections ---- */
 
-typedef struct Visit {
+typedef struct Connection {
         Server *server;
         GSocket *socket;
         unsigned timer;
-} Visit;
+} Connection;
 
 static gboolean on_deadline(gpointer userdata) {
-        Visit *visit = userdata;
+        Connection *accepted = userdata;
 
-        visit->timer = 0;
-        (void) g_socket_shutdown(visit->socket, TRUE, TRUE, /* error= */ NULL);
+        accepted->timer = 0;
+        (void) g_socket_shutdown(accepted->socket, TRUE, TRUE, /* error= */ NULL);
         return G_SOURCE_REMOVE;
 }
 
 static void on_gone(gpointer userdata, GObject *connection) {
-        Visit *visit = userdata;
+        Connection *accepted = userdata;
 
-        visit->server->n_connections--;
-        if (visit->timer != 0)
-                (void) g_source_remove(visit->timer);
-        g_object_unref(visit->socket);
-        g_free(visit);
+        accepted->server->n_connections--;
+        if (accepted->timer != 0)
+                (void) g_source_remove(accepted->timer);
+        g_object_unref(accepted->socket);
+        g_free(accepted);
 }
 
 static gboolean on_connection(GSocketService *listener, GSocketConnection *connection, GObject *source,
@@ -196,17 +196,17 @@ static gboolean on_connection(GSocketService *listener, GSocketConnection *conne
         g_autoptr(GSocketAddress) remote =
                         g_socket_connection_get_remote_address(connection, /* error= */ NULL);
         Server *server = userdata;
-        Visit *visit;
+        Connection *accepted;
 
         /* what is not handed on is closed */
         if (server->n_connections >= HTTP_CONNECTIONS_MAX)
                 return TRUE;
-        visit = g_new0(Visit, 1);
-        visit->server = server;
-        visit->socket = g_object_ref(g_socket_connection_get_socket(connection));
-        visit->timer = g_timeout_add_seconds(HTTP_CONNECTION_SEC, on_deadline, visit);
+        accepted = g_new0(Connection, 1);
+        accepted->server = server;
+        accepted->socket = g_object_ref(g_socket_connection_get_socket(connection));
+        accepted->timer = g_timeout_add_seconds(HTTP_CONNECTION_SEC, on_deadline, accepted);
         server->n_connections++;
-        g_object_weak_ref(G_OBJECT(connection), on_gone, visit);
+        g_object_weak_ref(G_OBJECT(connection), on_gone, accepted);
 
         (void) soup_server_accept_iostream(
                         server->soup, G_IO_STREAM(connection), local, remote, /* error= */ NULL);

@@ -5,7 +5,7 @@
 #include <errno.h>
 
 #include "base/limits.h"
-#include "template/function.h"
+#include "template/functions.h"
 
 /* What an operand is called with: the operands behind it, and the value that the pipe brings. */
 typedef struct Call {

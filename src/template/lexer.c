@@ -386,7 +386,7 @@ static Token lex_action(Lexer *lexer) {
         if (is_friendly || has_right_marker(lexer, start) || has_at(lexer, start, "}}")) {
                 if (lexer->n_parens > 0)
                         return fail(lexer, start, g_strdup("unclosed left paren"));
-                lexer->friendly = lexer->friendly || is_friendly;
+                lexer->used_superset = lexer->used_superset || is_friendly;
                 return right_delimiter(lexer, is_friendly ? 1 : has_at(lexer, start, "}}") ? 0 : MARKER);
         }
         if (!next(lexer, &rune))

@@ -54,10 +54,10 @@ typedef struct Lexer {
         const char *text; /* borrowed */
         size_t n, position;
         bool in_action;
-        TokenKind before; /* the token before, of this action */
-        size_t n_parens;  /* open ones */
-        char *error;      /* owned, after a TOKEN_ERROR */
-        bool friendly;    /* `"…"-}}` was met, which Go refuses */
+        TokenKind before;   /* the token before, of this action */
+        size_t n_parens;    /* open ones */
+        char *error;        /* owned, after a TOKEN_ERROR */
+        bool used_superset; /* `"…"-}}` was met, which Go refuses */
 } Lexer;
 
 /* text: borrowed until lexer_done() */

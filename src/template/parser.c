@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "template/error.h"
-#include "template/function.h"
+#include "template/errors.h"
+#include "template/functions.h"
 #include "template/lexer.h"
 #include "template/quote.h"
 #include "template/rune.h"
@@ -863,7 +863,7 @@ int parser_parse(Template *template, TemplateError **reterr) {
         parser.invocations = g_ptr_array_new();
         lexer_init(&parser.lexer, template->text, template->n);
         r = parse_all(&parser);
-        template->used_superset = parser.lexer.friendly;
+        template->used_superset = parser.lexer.used_superset;
         lexer_done(&parser.lexer);
         g_array_unref(parser.variables);
         g_ptr_array_unref(parser.invocations);

@@ -5,9 +5,9 @@
 #include <errno.h>
 
 #include "base/limits.h"
-#include "template/error.h"
+#include "template/errors.h"
 #include "template/evaluate.h"
-#include "template/printer.h"
+#include "template/format.h"
 
 /* How a list ended; errors are negative. */
 typedef enum Walk { WALK_ON, WALK_BREAK, WALK_CONTINUE } Walk;

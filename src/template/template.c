@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "template/error.h"
+#include "template/errors.h"
 #include "template/parser.h"
 #include "template/tree.h"
 

@@ -17,64 +17,65 @@
 /* ---- an answer ---- */
 
 /* What is said when the daemon has done it. */
-typedef struct Errand {
-        Desk *desk;
+typedef struct Request {
+        ActionContext *context;
         char *done_text;
-} Errand;
+} Request;
 
 G_GNUC_PRINTF(2, 3)
-static Errand *errand_new(Desk *desk, const char *format, ...) {
-        Errand *errand = g_new0(Errand, 1);
+static Request *request_new(ActionContext *context, const char *format, ...) {
+        Request *request = g_new0(Request, 1);
         va_list ap;
 
-        errand->desk = desk;
+        request->context = context;
         va_start(ap, format);
-        errand->done_text = g_strdup_vprintf(format, ap);
+        request->done_text = g_strdup_vprintf(format, ap);
         va_end(ap);
-        return errand;
+        return request;
 }
 
-static Errand *errand_free(Errand *errand) {
-        g_free(errand->done_text);
-        g_free(errand);
+static Request *request_free(Request *request) {
+        g_free(request->done_text);
+        g_free(request);
         return NULL;
 }
 
 static void on_done(void *userdata, const ClientError *error, const Answer *answer) {
-        Errand *errand = userdata;
+        Request *request = userdata;
 
-        errand->desk->say(errand->desk->userdata, !error, error ? error->text : errand->done_text);
-        (void) errand_free(errand);
+        request->context->report(
+                        request->context->userdata, !error, error ? error->text : request->done_text);
+        (void) request_free(request);
 }
 
 /* ---- enable, disable ---- */
 
-static void switch_row(Desk *desk, Tab tab, const void *row) {
+static void switch_row(ActionContext *context, Tab tab, const void *row) {
         const bool is_check = tab == TAB_CHECKS;
         const bool disabled = is_check ? ((const Check *) row)->disabled : ((const Alert *) row)->disabled;
         const char *id = is_check ? ((const Check *) row)->id : ((const Alert *) row)->id;
         const char *name = is_check ? ((const Check *) row)->name : ((const Alert *) row)->name;
         g_autofree char *json = client_arguments("id_or_name", id, NULL);
 
-        client_ask(desk->client,
+        client_ask(context->client,
                         is_check ? (disabled ? "EnableCheck" : "DisableCheck")
                                  : (disabled ? "EnableAlert" : "DisableAlert"),
                         json, on_done,
-                        errand_new(desk, "%s %s is %s", is_check ? "check" : "alert", name,
+                        request_new(context, "%s %s is %s", is_check ? "check" : "alert", name,
                                         disabled ? "enabled" : "disabled"));
 }
 
 /* ---- the default flag ---- */
 
-static void toggle_default(Desk *desk, Tab tab, const void *row) {
+static void toggle_default(ActionContext *context, Tab tab, const void *row) {
         g_autoptr(GString) json = g_string_new("{\"id_or_name\":");
         const Alert *alert = row;
 
         codec_append_text(json, alert->id);
         g_string_append_printf(json, ",\"fields\":{\"default\":%s,\"revision\":%" G_GUINT64_FORMAT "}}",
                         alert->is_default ? "false" : "true", alert->revision);
-        client_ask(desk->client, "EditAlert", json->str, on_done,
-                        errand_new(desk,
+        client_ask(context->client, "EditAlert", json->str, on_done,
+                        request_new(context,
                                         alert->is_default ? "alert %s is no default any more"
                                                           : "alert %s is a default now",
                                         alert->name));
@@ -82,16 +83,17 @@ static void toggle_default(Desk *desk, Tab tab, const void *row) {
 
 /* ---- a test message ---- */
 
-static void tested(Errand *errand, const ClientError *error, const Answer *answer, bool is_check) {
-        g_autofree char *said = NULL, *text = NULL;
+static void tested(Request *request, const ClientError *error, const Answer *answer, bool is_check) {
+        g_autofree char *status = NULL, *text = NULL;
         bool delivered = false;
 
         if (answer)
-                said = test_results_text(answer->results, is_check, &delivered);
-        if (delivered && *said)
-                text = g_strdup_printf("%s:%s%s", errand->done_text, strchr(said, '\n') ? "\n" : " ", said);
-        errand->desk->say(errand->desk->userdata, delivered, error ? error->text : text ?: said);
-        (void) errand_free(errand);
+                status = test_results_text(answer->results, is_check, &delivered);
+        if (delivered && *status)
+                text = g_strdup_printf(
+                                "%s:%s%s", request->done_text, strchr(status, '\n') ? "\n" : " ", status);
+        request->context->report(request->context->userdata, delivered, error ? error->text : text ?: status);
+        (void) request_free(request);
 }
 
 static void on_alert_tested(void *userdata, const ClientError *error, const Answer *answer) {
@@ -102,14 +104,14 @@ static void on_check_tested(void *userdata, const ClientError *error, const Answ
         tested(userdata, error, answer, /* is_check= */ true);
 }
 
-static void test_alert(Desk *desk, Tab tab, const void *row) {
+static void test_alert(ActionContext *context, Tab tab, const void *row) {
         const Alert *alert = row;
         g_autofree char *json = client_arguments("id_or_name", alert->id, NULL);
         g_autofree char *begun = g_strdup_printf("sending a test message by %s …", alert->name);
 
-        desk->say(desk->userdata, /* is_good= */ true, begun);
-        client_ask(desk->client, "TestAlert", json, on_alert_tested,
-                        errand_new(desk, "test message sent by %s", alert->name));
+        context->report(context->userdata, /* is_good= */ true, begun);
+        client_ask(context->client, "TestAlert", json, on_alert_tested,
+                        request_new(context, "test message sent by %s", alert->name));
 }
 
 /* ---- an invented transition ---- */
@@ -117,7 +119,7 @@ static void test_alert(Desk *desk, Tab tab, const void *row) {
 static const char *const test_states[] = { "down", "recovered", "up", NULL };
 
 typedef struct CheckTest {
-        Desk *desk;
+        ActionContext *context;
         char *id;
         char *name;
 } CheckTest;
@@ -132,25 +134,25 @@ static void check_test_free(void *userdata) {
 
 static void on_state(unsigned i, void *userdata) {
         CheckTest *test = userdata;
-        Desk *desk = test->desk;
+        ActionContext *context = test->context;
         g_autofree char *json = client_arguments("id_or_name", test->id, "state", test_states[i], NULL);
         g_autofree char *begun = g_strdup_printf(
                         "telling the alerts of %s that it is %s …", test->name, test_states[i]);
 
-        desk->say(desk->userdata, /* is_good= */ true, begun);
-        client_ask(desk->client, "TestCheck", json, on_check_tested,
-                        errand_new(desk, "test of %s sent", test->name));
+        context->report(context->userdata, /* is_good= */ true, begun);
+        client_ask(context->client, "TestCheck", json, on_check_tested,
+                        request_new(context, "test of %s sent", test->name));
 }
 
-static void test_check(Desk *desk, Tab tab, const void *row) {
+static void test_check(ActionContext *context, Tab tab, const void *row) {
         const Check *check = row;
         CheckTest *test = g_new0(CheckTest, 1);
 
-        test->desk = desk;
+        test->context = context;
         test->id = g_strdup(check->id);
         test->name = g_strdup(check->name);
-        dialogs_push(desk->dialogs, picker_new("Tell its alerts, as a test, that it is", test_states,
-                                                    on_state, test, check_test_free));
+        dialogs_push(context->dialogs, picker_new("Tell its alerts, as a test, that it is", test_states,
+                                                       on_state, test, check_test_free));
 }
 
 /* ---- the table ---- */

@@ -6,19 +6,19 @@
  * it. */
 
 #include "client/client.h"
-#include "tui/dialog.h"
-#include "tui/tables.h"
+#include "tui/columns.h"
+#include "tui/dialogs.h"
 
 /* what an action has to work with; lives as long as the dashboard */
-typedef struct Desk {
+typedef struct ActionContext {
         Client *client;
         Dialogs *dialogs;
         /* A sentence for the person, copied: in the footer, or a dialog where it is long. */
-        void (*say)(void *userdata, bool is_good, const char *sentence);
+        void (*report)(void *userdata, bool is_good, const char *sentence);
         /* dialogs or what they show have changed outside of a key: draw */
         void (*redraw)(void *userdata);
         void *userdata;
-} Desk;
+} ActionContext;
 
 typedef struct Action {
         gunichar key;      /* TYPED_ENTER: '\r' */
@@ -28,7 +28,7 @@ typedef struct Action {
         const char *brief; /* where there is little room; NULL: the label */
         const char *help;  /* in the help, a sentence without its end */
         /* row: of the tab's type, or NULL; borrowed for this call alone */
-        void (*run)(Desk *desk, Tab tab, const void *row);
+        void (*run)(ActionContext *context, Tab tab, const void *row);
 } Action;
 
 extern const Action actions[]; /* ends with one without a key */

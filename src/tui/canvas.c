@@ -127,7 +127,7 @@ static void set_blank(Cell *cell, Style style) {
 }
 
 /* Half a wide character cannot be shown: what overwrites one half blanks the other one. */
-static void tear(Canvas *canvas, unsigned y, unsigned x) {
+static void blank_other_half(Canvas *canvas, unsigned y, unsigned x) {
         Cell *cell = cell_at(canvas, y, x);
 
         if (cell->width == 0 && canvas->left + x > 0)
@@ -139,12 +139,12 @@ static void tear(Canvas *canvas, unsigned y, unsigned x) {
 static void put(Canvas *canvas, unsigned y, unsigned x, Style style, gunichar c, unsigned width) {
         Cell *cell = cell_at(canvas, y, x);
 
-        tear(canvas, y, x);
+        blank_other_half(canvas, y, x);
         *cell = (Cell){
                 .characters = { c }, .width = (unsigned char) width, .style = (unsigned short) style
         };
         if (width == 2) {
-                tear(canvas, y, x + 1);
+                blank_other_half(canvas, y, x + 1);
                 cell[1] = (Cell){ .width = 0, .style = (unsigned short) style };
         }
 }

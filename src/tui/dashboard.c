@@ -18,34 +18,34 @@
 #include "ctl/call.h"
 #include "ctl/text.h"
 #include "tui/actions.h"
-#include "tui/face.h"
 #include "tui/help.h"
+#include "tui/layout.h"
 #include "tui/screen.h"
 #include "tui/view.h"
 
 #define DRAW_PAUSE_USEC (20 * USEC_PER_MSEC) /* between two pictures that nobody typed for */
 #define CLOCK_USEC USEC_PER_SEC              /* ages on the screen */
-#define SAID_USEC (10 * USEC_PER_SEC)        /* how long a sentence stays, if no key is typed */
+#define STATUS_LINE_USEC (10 * USEC_PER_SEC) /* how long a sentence stays, if no key is typed */
 /* part of a character wakes us without a key, but not that often */
-#define FRUITLESS_MAX 100
+#define EMPTY_READS_MAX 100
 
 typedef struct Dashboard {
         sd_event *event;
         Screen *screen;
         Client *client;
         Dialogs *dialogs;
-        Desk desk;
-        Face face;
+        ActionContext action_context;
+        Layout layout;
         sd_event_source *input;
         sd_event_source *draw_timer;
         sd_event_source *clock;
         bool asking;                  /* the terminal is pkttyagent's */
         usec_t drawn_usec;            /* when the last picture was done */
-        unsigned long news;           /* counts what the feed told */
+        unsigned long generation;     /* counts what the feed told */
         unsigned long seen[_TAB_MAX]; /* how much of that a list has taken */
-        unsigned n_fruitless;         /* how often in a row there was something to read, and no key */
+        unsigned n_empty_reads;       /* how often in a row there was something to read, and no key */
         int signal;                   /* that ends us; 0: none */
-        usec_t said_usec;
+        usec_t status_usec;
 } Dashboard;
 
 static usec_t now_usec(void) {
@@ -66,30 +66,30 @@ static GPtrArray *rows_of(const Dashboard *dashboard, Tab tab) {
 }
 
 /* Only the list that is looked at needs to know. */
-static void take_news(Dashboard *dashboard) {
-        Face *face = &dashboard->face;
-        const Tab tab = face->tab;
+static void update_layout(Dashboard *dashboard) {
+        Layout *layout = &dashboard->layout;
+        const Tab tab = layout->tab;
 
-        face->node = client_node(dashboard->client);
-        face->problem = client_problem(dashboard->client);
-        face->read_at = client_read_at(dashboard->client);
-        if (dashboard->seen[tab] == dashboard->news)
+        layout->node = client_node(dashboard->client);
+        layout->problem = client_problem(dashboard->client);
+        layout->read_at = client_read_at(dashboard->client);
+        if (dashboard->seen[tab] == dashboard->generation)
                 return;
-        dashboard->seen[tab] = dashboard->news;
-        face_count(face, client_peers(dashboard->client), client_checks(dashboard->client),
+        dashboard->seen[tab] = dashboard->generation;
+        layout_count(layout, client_peers(dashboard->client), client_checks(dashboard->client),
                         client_alerts(dashboard->client));
-        list_set_rows(face->lists[tab], rows_of(dashboard, tab), face->now_realtime);
+        list_set_rows(layout->lists[tab], rows_of(dashboard, tab), layout->now_realtime);
 }
 
 static void draw(Dashboard *dashboard) {
-        Face *face = &dashboard->face;
+        Layout *layout = &dashboard->layout;
         Canvas *canvas = screen_canvas(dashboard->screen);
 
-        face->now_realtime = (usec_t) g_get_real_time();
-        if (dashboard->said_usec > 0 && usec_sub(now_usec(), dashboard->said_usec) > SAID_USEC)
-                g_clear_pointer(&face->said, g_free);
-        take_news(dashboard);
-        face_draw(face, canvas, dashboard->dialogs);
+        layout->now_realtime = (usec_t) g_get_real_time();
+        if (dashboard->status_usec > 0 && usec_sub(now_usec(), dashboard->status_usec) > STATUS_LINE_USEC)
+                g_clear_pointer(&layout->status, g_free);
+        update_layout(dashboard);
+        layout_draw(layout, canvas, dashboard->dialogs);
         screen_show(dashboard->screen);
         dashboard->drawn_usec = now_usec();
 }
@@ -131,7 +131,7 @@ static int on_clock(sd_event_source *source, uint64_t usec, void *userdata) {
 static void on_changed(void *userdata) {
         Dashboard *dashboard = userdata;
 
-        dashboard->news++;
+        dashboard->generation++;
         draw_soon(dashboard);
 }
 
@@ -140,7 +140,7 @@ static void on_transition(void *userdata, const ClientTransition *t) {
                         t->detail, *t->detail ? ")" : "");
         Dashboard *dashboard = userdata;
 
-        face_set_event(&dashboard->face, g_str_equal(t->to, "up"), text, (usec_t) g_get_real_time());
+        layout_set_event(&dashboard->layout, g_str_equal(t->to, "up"), text, (usec_t) g_get_real_time());
         draw_soon(dashboard);
 }
 
@@ -148,7 +148,7 @@ static void on_delivery(void *userdata, const ClientDelivery *d) {
         g_autofree char *text = g_strdup_printf("%s %s for %s: %s", d->check, d->event, d->alert, d->result);
         Dashboard *dashboard = userdata;
 
-        face_set_event(&dashboard->face, g_str_equal(d->result, "delivered"), text,
+        layout_set_event(&dashboard->layout, g_str_equal(d->result, "delivered"), text,
                         (usec_t) g_get_real_time());
         draw_soon(dashboard);
 }
@@ -177,12 +177,12 @@ static const ClientObserver observer = {
 static void show_sentence(Dashboard *dashboard, bool is_good, const char *sentence) {
         char **lines = g_strsplit(sentence, "\n", -1);
 
-        g_clear_pointer(&dashboard->face.said, g_free);
+        g_clear_pointer(&dashboard->layout.status, g_free);
         dialogs_push(dashboard->dialogs, view_new(is_good ? "Done" : "Not done", lines));
         draw_soon(dashboard);
 }
 
-static void on_say(void *userdata, bool is_good, const char *sentence) {
+static void on_report(void *userdata, bool is_good, const char *sentence) {
         Dashboard *dashboard = userdata;
         bool is_long;
 
@@ -195,10 +195,10 @@ static void on_say(void *userdata, bool is_good, const char *sentence) {
                 show_sentence(dashboard, is_good, sentence);
                 return;
         }
-        g_free(dashboard->face.said);
-        dashboard->face.said = g_strndup(sentence, strcspn(sentence, "\n"));
-        dashboard->face.said_is_good = is_good;
-        dashboard->said_usec = now_usec();
+        g_free(dashboard->layout.status);
+        dashboard->layout.status = g_strndup(sentence, strcspn(sentence, "\n"));
+        dashboard->layout.status_is_good = is_good;
+        dashboard->status_usec = now_usec();
         draw_soon(dashboard);
 }
 
@@ -209,21 +209,21 @@ static void on_redraw(void *userdata) {
 /* ---- keys ---- */
 
 static void go_to_tab(Dashboard *dashboard, int tab) {
-        dashboard->face.tab = (Tab) ((tab + _TAB_MAX) % _TAB_MAX);
+        dashboard->layout.tab = (Tab) ((tab + _TAB_MAX) % _TAB_MAX);
 }
 
 static void run_action(Dashboard *dashboard, gunichar character) {
-        Face *face = &dashboard->face;
-        const Action *action = action_find(face->tab, character);
-        const void *row = list_selected(face->lists[face->tab]);
+        Layout *layout = &dashboard->layout;
+        const Action *action = action_find(layout->tab, character);
+        const void *row = list_selected(layout->lists[layout->tab]);
 
         if (action && (row || !action->needs_row))
-                action->run(&dashboard->desk, face->tab, row);
+                action->run(&dashboard->action_context, layout->tab, row);
 }
 
 static void on_character(Dashboard *dashboard, gunichar c) {
-        Face *face = &dashboard->face;
-        List *list = face->lists[face->tab];
+        Layout *layout = &dashboard->layout;
+        List *list = layout->lists[layout->tab];
 
         switch (c) {
         case '1':
@@ -244,7 +244,7 @@ static void on_character(Dashboard *dashboard, gunichar c) {
                 list_sort_reverse(list);
                 break;
         case '/':
-                face_begin_filter(face);
+                layout_begin_filter(layout);
                 break;
         case '?':
                 dialogs_push(dashboard->dialogs, help_new());
@@ -258,35 +258,35 @@ static void on_character(Dashboard *dashboard, gunichar c) {
 static void on_interrupt(Dashboard *dashboard) {
         const Key escape = { .kind = TYPED_ESCAPE };
 
-        if (!dialogs_key(dashboard->dialogs, &escape) && !face_filter_key(&dashboard->face, &escape))
+        if (!dialogs_key(dashboard->dialogs, &escape) && !layout_filter_key(&dashboard->layout, &escape))
                 (void) sd_event_exit(dashboard->event, 0);
 }
 
 static void on_key(Dashboard *dashboard, const Key *key) {
-        Face *face = &dashboard->face;
+        Layout *layout = &dashboard->layout;
 
-        g_clear_pointer(&face->said, g_free);
+        g_clear_pointer(&layout->status, g_free);
         if (key->kind == TYPED_CONTROL && key->character == 'c') {
                 on_interrupt(dashboard);
                 return;
         }
-        if (dialogs_key(dashboard->dialogs, key) || face_filter_key(face, key) ||
-                        list_key(face->lists[face->tab], key) || key->pasted)
+        if (dialogs_key(dashboard->dialogs, key) || layout_filter_key(layout, key) ||
+                        list_key(layout->lists[layout->tab], key) || key->pasted)
                 return;
         switch (key->kind) {
         case TYPED_TAB:
         case TYPED_RIGHT:
-                go_to_tab(dashboard, (int) face->tab + 1);
+                go_to_tab(dashboard, (int) layout->tab + 1);
                 break;
         case TYPED_BACKTAB:
         case TYPED_LEFT:
-                go_to_tab(dashboard, (int) face->tab - 1);
+                go_to_tab(dashboard, (int) layout->tab - 1);
                 break;
         case TYPED_ENTER:
                 run_action(dashboard, '\r');
                 break;
         case TYPED_ESCAPE:
-                list_set_filter(face->lists[face->tab], NULL);
+                list_set_filter(layout->lists[layout->tab], NULL);
                 break;
         case TYPED_CONTROL:
                 if (key->character == 'l')
@@ -306,14 +306,14 @@ static int on_input(sd_event_source *source, int fd, uint32_t events, void *user
         Key key;
 
         while (screen_read_key(dashboard->screen, &key)) {
-                take_news(dashboard); /* what is selected is what is there now */
+                update_layout(dashboard); /* what is selected is what is there now */
                 on_key(dashboard, &key);
                 any = true;
         }
         if (any) {
-                dashboard->n_fruitless = 0;
+                dashboard->n_empty_reads = 0;
                 draw(dashboard);
-        } else if (events & (EPOLLHUP | EPOLLERR) || dashboard->n_fruitless++ >= FRUITLESS_MAX)
+        } else if (events & (EPOLLHUP | EPOLLERR) || dashboard->n_empty_reads++ >= EMPTY_READS_MAX)
                 return terminal_gone(dashboard);
         return 0;
 }
@@ -330,7 +330,7 @@ static int on_end_signal(sd_event_source *source, const struct signalfd_siginfo 
         return sd_event_exit(dashboard->event, 0);
 }
 
-static void go_on(Dashboard *dashboard) {
+static void resume(Dashboard *dashboard) {
         if (dashboard->asking)
                 return;
         screen_resume(dashboard->screen, /* take_modes= */ true);
@@ -343,13 +343,13 @@ static int on_stop_signal(sd_event_source *source, const struct signalfd_siginfo
         screen_suspend(dashboard->screen);
         (void) kill(getpid(), SIGSTOP);
         /* and here we go on */
-        go_on(dashboard);
+        resume(dashboard);
         return 0;
 }
 
 /* somebody stopped us without asking: the shell may have used the terminal meanwhile */
 static int on_continue_signal(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
-        go_on(userdata);
+        resume(userdata);
         return 0;
 }
 
@@ -384,7 +384,7 @@ static Dashboard *dashboard_free(Dashboard *dashboard) {
         dashboard->dialogs = dialogs_free(dashboard->dialogs); /* they may ask the client to forget them */
         (void) client_free(dashboard->client);
         (void) screen_free(dashboard->screen);
-        face_done(&dashboard->face);
+        layout_done(&dashboard->layout);
         (void) sd_event_source_disable_unref(dashboard->input);
         (void) sd_event_source_disable_unref(dashboard->draw_timer);
         (void) sd_event_source_disable_unref(dashboard->clock);
@@ -449,15 +449,15 @@ static int begin(Dashboard *dashboard, char **reterr_text) {
         if (r < 0)
                 return r;
         dashboard->dialogs = dialogs_new();
-        face_init(&dashboard->face);
-        dashboard->news = 1;
+        layout_init(&dashboard->layout);
+        dashboard->generation = 1;
         r = watch(dashboard);
         if (r < 0)
                 return r;
-        dashboard->desk = (Desk){
+        dashboard->action_context = (ActionContext){
                 .client = dashboard->client,
                 .dialogs = dashboard->dialogs,
-                .say = on_say,
+                .report = on_report,
                 .redraw = on_redraw,
                 .userdata = dashboard,
         };

@@ -12,21 +12,22 @@
 /* ---- adding ---- */
 
 static void on_check_kind(unsigned i, void *userdata) {
-        Desk *desk = userdata;
+        ActionContext *context = userdata;
 
-        dialogs_push(desk->dialogs,
-                        object_dialog_new(desk, &check_type, check_kinds[i].name, /* row= */ NULL));
+        dialogs_push(context->dialogs,
+                        object_dialog_new(context, &check_type, check_kinds[i].name, /* row= */ NULL));
 }
 
 static void on_alert_kind(unsigned i, void *userdata) {
-        Desk *desk = userdata;
+        ActionContext *context = userdata;
 
-        dialogs_push(desk->dialogs,
-                        object_dialog_new(desk, &alert_type, alert_kinds[i].name, /* row= */ NULL));
+        dialogs_push(context->dialogs,
+                        object_dialog_new(context, &alert_type, alert_kinds[i].name, /* row= */ NULL));
 }
 
 /* Each choice begins with the kind: that is its key. */
-static Dialog *pick_kind(Desk *desk, const ObjectType *type, const char *title, PickerPicked picked) {
+static Dialog *pick_kind(
+                ActionContext *context, const ObjectType *type, const char *title, PickerPicked picked) {
         const StrTab *kinds = object_field(type, "type")->names;
         g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
         g_auto(GStrv) choices = NULL;
@@ -38,34 +39,35 @@ static Dialog *pick_kind(Desk *desk, const ObjectType *type, const char *title, 
                 g_strv_builder_add(builder, choice);
         }
         choices = g_strv_builder_end(builder);
-        return picker_new(title, (const char *const *) choices, picked, desk, /* free_userdata= */ NULL);
+        return picker_new(title, (const char *const *) choices, picked, context, /* free_userdata= */ NULL);
 }
 
-void edit_add(Desk *desk, Tab tab, const void *row) {
+void edit_add(ActionContext *context, Tab tab, const void *row) {
         (void) row;
 
-        dialogs_push(desk->dialogs,
-                        tab == TAB_PEERS    ? node_dialog_add(desk)
-                        : tab == TAB_CHECKS ? pick_kind(desk, &check_type, "Add a check", on_check_kind)
-                                            : pick_kind(desk, &alert_type, "Add an alert", on_alert_kind));
+        dialogs_push(context->dialogs,
+                        tab == TAB_PEERS ? node_dialog_add(context)
+                        : tab == TAB_CHECKS
+                                        ? pick_kind(context, &check_type, "Add a check", on_check_kind)
+                                        : pick_kind(context, &alert_type, "Add an alert", on_alert_kind));
 }
 
 /* ---- editing ---- */
 
-void edit_change(Desk *desk, Tab tab, const void *row) {
+void edit_change(ActionContext *context, Tab tab, const void *row) {
         const ObjectType *type = tab == TAB_CHECKS ? &check_type : &alert_type;
         const Field *kinds = object_field(type, "type");
         const char *kind;
 
         if (tab == TAB_PEERS) {
-                dialogs_push(desk->dialogs, node_dialog_edit(desk, row));
+                dialogs_push(context->dialogs, node_dialog_edit(context, row));
                 return;
         }
         kind = strtab_to_string(kinds->names, *FIELD_AT(const int, kinds, row));
         if (kind)
-                dialogs_push(desk->dialogs, object_dialog_new(desk, type, kind, row));
+                dialogs_push(context->dialogs, object_dialog_new(context, type, kind, row));
         else
-                desk->say(desk->userdata,
+                context->report(context->userdata,
                                 /* is_good= */ false,
                                 "its type is one that only a newer version knows: there is no form for it "
                                 "here");
@@ -75,7 +77,7 @@ void edit_change(Desk *desk, Tab tab, const void *row) {
 
 /* What is asked about, and then done. */
 typedef struct Removal {
-        Desk *desk;
+        ActionContext *context;
         const char *member;
         const char *id_name; /* of its argument */
         char *id;
@@ -97,44 +99,45 @@ static void on_removed(void *userdata, const ClientError *error, const Answer *a
         Removal *removal = userdata;
 
         text = g_strconcat(removal->done_text, names ? "; detached from: " : NULL, names, NULL);
-        removal->desk->say(removal->desk->userdata, !error, error ? error->text : text);
+        removal->context->report(removal->context->userdata, !error, error ? error->text : text);
         free_removal(removal);
 }
 
 static void on_answered(bool yes, void *userdata) {
-        Removal *removal = userdata, *errand;
+        Removal *removal = userdata, *request;
         g_autofree char *json = client_arguments(removal->id_name, removal->id, NULL);
 
         if (!yes)
                 return;
-        errand = g_new0(Removal, 1);
-        errand->desk = removal->desk;
-        errand->done_text = g_strdup(removal->done_text);
-        client_ask(removal->desk->client, removal->member, json, on_removed, errand);
+        request = g_new0(Removal, 1);
+        request->context = removal->context;
+        request->done_text = g_strdup(removal->done_text);
+        client_ask(removal->context->client, removal->member, json, on_removed, request);
 }
 
-static void ask(Desk *desk, const char *member, const char *noun, const char *id, const char *name,
-                const char *text) {
+static void ask(ActionContext *context, const char *member, const char *noun, const char *id,
+                const char *name, const char *text) {
         Removal *removal = g_new0(Removal, 1);
         g_autofree char *title = g_strdup_printf("Remove the %s", noun);
         g_autofree char *question = g_strdup_printf("Remove the %s %s?", noun, name);
 
-        removal->desk = desk;
+        removal->context = context;
         removal->member = member;
         removal->id_name = strcmp(member, "RemoveNode") == 0 ? "node_id" : "id_or_name";
         removal->id = g_strdup(id);
         removal->done_text = g_strdup_printf("%s %s is removed", noun, name);
-        dialogs_push(desk->dialogs, question_new(title, text, question, on_answered, removal, free_removal));
+        dialogs_push(context->dialogs,
+                        question_new(title, text, question, on_answered, removal, free_removal));
 }
 
-void edit_remove(Desk *desk, Tab tab, const void *row) {
+void edit_remove(ActionContext *context, Tab tab, const void *row) {
         const PeerInfo *peer = row;
         const Check *check = row;
         const AlertInfo *alert = row;
 
         switch (tab) {
         case TAB_PEERS:
-                ask(desk, "RemoveNode", "node", peer->peer.node_id, peer->peer.node_id,
+                ask(context, "RemoveNode", "node", peer->peer.node_id, peer->peer.node_id,
                                 peer->self ? "It is this node itself. Its key is barred for good: it can "
                                              "only come back "
                                              "with a new identity."
@@ -142,10 +145,10 @@ void edit_remove(Desk *desk, Tab tab, const void *row) {
                                              "identity.");
                 break;
         case TAB_CHECKS:
-                ask(desk, "RemoveCheck", "check", check->id, check->name, "Its state is forgotten, too.");
+                ask(context, "RemoveCheck", "check", check->id, check->name, "Its state is forgotten, too.");
                 break;
         case TAB_ALERTS:
-                ask(desk, "RemoveAlert", "alert", alert->alert.id, alert->alert.name,
+                ask(context, "RemoveAlert", "alert", alert->alert.id, alert->alert.name,
                                 alert->owed > 0 ? "It is detached from all checks, and what it has not "
                                                   "delivered is "
                                                   "dropped."

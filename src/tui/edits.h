@@ -5,6 +5,6 @@
 
 #include "tui/actions.h"
 
-void edit_add(Desk *desk, Tab tab, const void *row);
-void edit_change(Desk *desk, Tab tab, const void *row);
-void edit_remove(Desk *desk, Tab tab, const void *row);
+void edit_add(ActionContext *context, Tab tab, const void *row);
+void edit_change(ActionContext *context, Tab tab, const void *row);
+void edit_remove(ActionContext *context, Tab tab, const void *row);

@@ -6,58 +6,58 @@
 #include "tui/popup.h"
 
 /* A call on its way; it outlives the dialog that is closed meanwhile. */
-typedef struct Errand {
-        Desk *desk;
+typedef struct Request {
+        ActionContext *context;
         FormDialog *dialog; /* NULL: closed */
         char *done_text;
         FormAnswered answered;
-} Errand;
+} Request;
 
 /* ---- calls ---- */
 
-static void answered_plainly(const Errand *errand, FormDialog *dialog, const char *error) {
+static void answered_plainly(const Request *request, FormDialog *dialog, const char *error) {
         if (dialog && error)
-                form_complain(dialog->form, /* name= */ NULL, error);
+                form_set_error(dialog->form, /* name= */ NULL, error);
         else if (dialog)
                 dialog->dialog.done = true;
         if (!dialog || !error)
-                errand->desk->say(errand->desk->userdata, !error, error ?: errand->done_text);
+                request->context->report(request->context->userdata, !error, error ?: request->done_text);
 }
 
 static void on_answer(void *userdata, const ClientError *failure, const Answer *answer) {
         const char *error = failure ? failure->text : NULL;
-        Errand *errand = userdata;
-        FormDialog *dialog = errand->dialog;
-        Desk *desk = errand->desk;
+        Request *request = userdata;
+        FormDialog *dialog = request->dialog;
+        ActionContext *context = request->context;
 
         if (dialog) {
-                dialog->errand = NULL;
+                dialog->request = NULL;
                 form_set_busy(dialog->form, NULL);
         }
-        if (errand->answered)
-                errand->answered(desk, dialog, error, answer);
+        if (request->answered)
+                request->answered(context, dialog, error, answer);
         else
-                answered_plainly(errand, dialog, error);
-        g_free(errand->done_text);
-        g_free(errand);
-        desk->redraw(desk->userdata);
+                answered_plainly(request, dialog, error);
+        g_free(request->done_text);
+        g_free(request);
+        context->redraw(context->userdata);
 }
 
 void form_dialog_call(FormDialog *dialog, const char *method, const char *json, const char *busy,
                 const char *done_text, FormAnswered answered) {
-        Errand *errand = g_new0(Errand, 1);
+        Request *request = g_new0(Request, 1);
 
         assert(dialog);
-        assert(!dialog->errand);
+        assert(!dialog->request);
 
-        errand->desk = dialog->desk;
-        errand->dialog = dialog;
-        errand->done_text = g_strdup(done_text ?: "");
-        errand->answered = answered;
-        dialog->errand = errand;
-        form_complain(dialog->form, /* name= */ NULL, NULL);
+        request->context = dialog->context;
+        request->dialog = dialog;
+        request->done_text = g_strdup(done_text ?: "");
+        request->answered = answered;
+        dialog->request = request;
+        form_set_error(dialog->form, /* name= */ NULL, NULL);
         form_set_busy(dialog->form, busy);
-        client_ask(dialog->desk->client, method, json, on_answer, errand);
+        client_ask(dialog->context->client, method, json, on_answer, request);
 }
 
 /* ---- the dialog ---- */
@@ -65,8 +65,8 @@ void form_dialog_call(FormDialog *dialog, const char *method, const char *json, 
 static void draw(Dialog *base, Canvas *canvas) {
         FormDialog *dialog = (FormDialog *) base;
 
-        if (dialog->kind->look && !form_is_busy(dialog->form))
-                dialog->kind->look(dialog);
+        if (dialog->kind->refresh && !form_is_busy(dialog->form))
+                dialog->kind->refresh(dialog);
         form_draw(dialog->form, canvas);
 }
 
@@ -80,7 +80,7 @@ static void on_discard(bool yes, void *userdata) {
 static DialogResult cancel(FormDialog *dialog) {
         if (form_is_busy(dialog->form) || !form_is_changed(dialog->form))
                 return DIALOG_DONE;
-        dialogs_push(dialog->desk->dialogs,
+        dialogs_push(dialog->context->dialogs,
                         question_new("Leave the form", "", "Throw away what was typed?", on_discard, dialog,
                                         /* free_userdata= */ NULL));
         return DIALOG_STAYS;
@@ -97,7 +97,7 @@ static DialogResult key(Dialog *base, const Key *key) {
         case FORM_USED:
                 break;
         case FORM_LEFT:
-                form_complain(dialog->form, /* name= */ NULL, NULL);
+                form_set_error(dialog->form, /* name= */ NULL, NULL);
                 if (dialog->kind->left && form_left(dialog->form))
                         dialog->kind->left(dialog, form_left(dialog->form));
                 break;
@@ -112,10 +112,10 @@ static DialogResult key(Dialog *base, const Key *key) {
 
 static void dialog_done(Dialog *base) {
         FormDialog *dialog = (FormDialog *) base;
-        Errand *errand = dialog->errand;
+        Request *request = dialog->request;
 
-        if (errand)
-                errand->dialog = NULL;
+        if (request)
+                request->dialog = NULL;
         if (dialog->kind->done)
                 dialog->kind->done(dialog);
         (void) form_free(dialog->form);
@@ -134,17 +134,17 @@ static const DialogVTable vtable = {
         .footer_of = footer_of,
 };
 
-void *form_dialog_new(size_t size, const FormDialogKind *kind, Desk *desk, Form *form_consumed) {
+void *form_dialog_new(size_t size, const FormDialogKind *kind, ActionContext *context, Form *form_consumed) {
         FormDialog *dialog = g_malloc0(size);
 
         assert(size >= sizeof(FormDialog));
         assert(kind && kind->save);
-        assert(desk);
+        assert(context);
         assert(form_consumed);
 
         dialog->dialog.vtable = &vtable;
         dialog->kind = kind;
-        dialog->desk = desk;
+        dialog->context = context;
         dialog->form = form_consumed;
         return dialog;
 }

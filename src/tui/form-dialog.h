@@ -15,7 +15,7 @@ typedef struct FormDialogKind {
         void (*save)(FormDialog *dialog); /* Ctrl-S: judge it, and form_dialog_call() */
         /* all of the following may be NULL */
         void (*left)(FormDialog *dialog, Input *input);  /* the cursor went on from there: judge that */
-        void (*look)(FormDialog *dialog);                /* before it is drawn: has the world changed? */
+        void (*refresh)(FormDialog *dialog);             /* before it is drawn: has the world changed? */
         bool (*key)(FormDialog *dialog, const Key *key); /* one that is none of a form's */
         void (*done)(FormDialog *dialog);                /* what follows FormDialog, not it itself */
 } FormDialogKind;
@@ -24,16 +24,17 @@ typedef struct FormDialogKind {
 struct FormDialog {
         Dialog dialog;
         const FormDialogKind *kind;
-        Desk *desk; /* borrowed */
+        ActionContext *context; /* borrowed */
         Form *form;
-        void *errand; /* the call that it waits for */
+        void *request; /* the call that it waits for */
 };
 
 /* allocates size bytes, which begin with a FormDialog; form: consumed */
-void *form_dialog_new(size_t size, const FormDialogKind *kind, Desk *desk, Form *form_consumed);
+void *form_dialog_new(size_t size, const FormDialogKind *kind, ActionContext *context, Form *form_consumed);
 
 /* The daemon has done it, or has not: error is a sentence, or NULL. dialog: NULL when it is closed. */
-typedef void (*FormAnswered)(Desk *desk, FormDialog *dialog, const char *error, const Answer *answer);
+typedef void (*FormAnswered)(
+                ActionContext *context, FormDialog *dialog, const char *error, const Answer *answer);
 /* method, json: as for client_ask(). busy: what is shown meanwhile. answered is called once, later; NULL: an
  * error is shown in the form, and done_text (copied; NULL: none) is said when there is none and the form
  * closed. */

@@ -19,7 +19,7 @@ struct Form {
         unsigned focus; /* an input, or n + a button */
         unsigned top;   /* the first line that is seen */
         Input *left;    /* borrowed */
-        char *complaint;
+        char *error;
         char *busy;
 };
 
@@ -43,7 +43,7 @@ Form *form_free(Form *form) {
 
         g_free(form->title);
         g_ptr_array_unref(form->inputs);
-        g_free(form->complaint);
+        g_free(form->error);
         g_free(form->busy);
         g_free(form);
         return NULL;
@@ -92,17 +92,17 @@ static void set_text(char **to, const char *text) {
         *to = copy;
 }
 
-void form_complain(Form *form, const char *name, const char *text) {
+void form_set_error(Form *form, const char *name, const char *text) {
         assert(form);
 
         for (unsigned i = 0; name && i < form->inputs->len; i++)
                 if (strcmp(input_name(form_input_at(form, i)), name) == 0) {
-                        input_complain(form_input_at(form, i), text);
+                        input_set_error(form_input_at(form, i), text);
                         if (text)
                                 form->focus = i;
                         return;
                 }
-        set_text(&form->complaint, text);
+        set_text(&form->error, text);
 }
 
 void form_set_busy(Form *form, const char *text) {
@@ -175,13 +175,13 @@ static FormResult key_input(Form *form, Input *input, const Key *key) {
                 return key_between(form, key);
         case INPUT_FULL:
                 limit = input_limit(input);
-                input_complain(input, limit);
+                input_set_error(input, limit);
                 return FORM_USED;
         case INPUT_USED:
                 /* what was wrong is being mended */
                 if (key->kind == TYPED_CHARACTER || key->kind == TYPED_BACKSPACE ||
                                 key->kind == TYPED_DELETE)
-                        input_complain(input, NULL);
+                        input_set_error(input, NULL);
                 break;
         }
         return FORM_USED;
@@ -213,12 +213,12 @@ static unsigned label_width(const Form *form) {
 }
 
 /* A complaint has as many lines as it needs; the more than usual ones of a template are shown with it. */
-static char **complaint_lines(const Input *input, unsigned width) {
-        return input_complaint(input) ? wrap_text(input_complaint(input), width) : NULL;
+static char **error_lines(const Input *input, unsigned width) {
+        return input_error(input) ? wrap_text(input_error(input), width) : NULL;
 }
 
 static unsigned field_lines(const Input *input, unsigned width) {
-        g_auto(GStrv) lines = complaint_lines(input, width);
+        g_auto(GStrv) lines = error_lines(input, width);
 
         return input_height(input) + (lines ? g_strv_length(lines) : 0);
 }
@@ -227,7 +227,7 @@ static void draw_field(const Form *form, Canvas *canvas, int y, unsigned i, unsi
         const int x = (int) labels + 2 * FIELD_SPACE;
         const unsigned width = canvas_width(canvas) > (unsigned) x ? canvas_width(canvas) - (unsigned) x : 1;
         Input *input = form_input_at(form, i);
-        g_auto(GStrv) lines = complaint_lines(input, width);
+        g_auto(GStrv) lines = error_lines(input, width);
         const bool focus = form->focus == i;
         int from = 0;
 
@@ -312,9 +312,9 @@ static char **bottom_lines(const Form *form, unsigned width, Style *ret_style) {
                 *ret_style = STYLE_NOTICE;
                 return wrap_text(form->busy, width);
         }
-        if (form->complaint) {
+        if (form->error) {
                 *ret_style = STYLE_BAD;
-                return wrap_text(form->complaint, width);
+                return wrap_text(form->error, width);
         }
         if (!input)
                 return wrap_text("", width);

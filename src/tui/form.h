@@ -31,7 +31,7 @@ FormResult form_key(Form *form, const Key *key);
 void form_draw(Form *form, Canvas *canvas);
 /* Says what is wrong with a field (NULL, or one that there is not: with all of it) in place of what was said
  * there, and puts the cursor there; text NULL: nothing is. */
-void form_complain(Form *form, const char *name, const char *text);
+void form_set_error(Form *form, const char *name, const char *text);
 /* The bottom line, such as "saving…", in place of help; NULL: none. Keys but Escape have no effect while it
  * is there. Copied. */
 void form_set_busy(Form *form, const char *text);

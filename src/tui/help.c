@@ -91,7 +91,7 @@ Dialog *help_new(void) {
 #define ITEMS_MAX 32
 
 /* Who gets room first. */
-typedef enum Rank { RANK_LAST_KEY, RANK_ACTION, RANK_FIRST_KEY, RANK_LUXURY, _RANK_MAX } Rank;
+typedef enum Rank { RANK_LAST_KEY, RANK_ACTION, RANK_FIRST_KEY, RANK_OPTIONAL, _RANK_MAX } Rank;
 
 typedef struct Item {
         char *key;
@@ -115,7 +115,7 @@ static void footer_init(Footer *footer, Tab tab) {
         *footer = (Footer){};
         for (size_t i = 0; i < G_N_ELEMENTS(first_keys); i++)
                 footer_add(footer, first_keys[i].key, first_keys[i].label, first_keys[i].brief,
-                                first_keys[i].brief ? RANK_FIRST_KEY : RANK_LUXURY);
+                                first_keys[i].brief ? RANK_FIRST_KEY : RANK_OPTIONAL);
         for (const Action *action = actions; action->key; action++) {
                 g_autofree char *key = key_name(action->key);
 

@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "tui/editor.h"
+#include "tui/text-editor.h"
 
 #define SET_HEIGHT_MAX 5
 
@@ -26,7 +26,7 @@ struct Input {
         bool removed;   /* INPUT_SECRET: the one that is set shall go */
         GPtrArray *choices;
         unsigned at, top; /* of the choices */
-        char *complaint;
+        char *error;
 };
 
 /* ---- lifecycle ---- */
@@ -94,7 +94,7 @@ Input *input_free(Input *input) {
         g_free(input->value);
         (void) editor_free(input->editor);
         g_clear_pointer(&input->choices, g_ptr_array_unref);
-        g_free(input->complaint);
+        g_free(input->error);
         g_free(input);
         return NULL;
 }
@@ -186,8 +186,8 @@ const char *input_hint(const Input *input) {
         return input->hint;
 }
 
-const char *input_complaint(const Input *input) {
-        return input->complaint;
+const char *input_error(const Input *input) {
+        return input->error;
 }
 
 InputKind input_kind(const Input *input) {
@@ -292,11 +292,11 @@ char *input_limit(const Input *input) {
 
 /* ---- steps ---- */
 
-void input_complain(Input *input, const char *text) {
+void input_set_error(Input *input, const char *text) {
         char *copy = g_strdup(text);
 
-        g_free(input->complaint);
-        input->complaint = copy;
+        g_free(input->error);
+        input->error = copy;
 }
 
 void input_type(Input *input, const char *text) {

@@ -66,14 +66,14 @@ void input_type(Input *input, const char *text);
 bool input_rebase(Input *input, const char *value);
 bool input_rebase_set(Input *input, char *const *chosen);
 /* What is wrong with it, NULL: nothing. */
-void input_complain(Input *input, const char *text);
+void input_set_error(Input *input, const char *text);
 
 /* questions; texts are borrowed unless it says otherwise */
 
 const char *input_name(const Input *input);
 const char *input_label(const Input *input);
 const char *input_hint(const Input *input);
-const char *input_complaint(const Input *input);
+const char *input_error(const Input *input);
 InputKind input_kind(const Input *input);
 unsigned input_height(const Input *input);
 bool input_is_changed(const Input *input);

@@ -22,7 +22,7 @@ static const char *address_of(const FormDialog *dialog) {
 }
 
 /* The rules of a peer's address. */
-static char *judge(const FormDialog *dialog) {
+static char *validate(const FormDialog *dialog) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         Peer peer = { .node_id = (char *) "new", .advertise = (char *) address_of(dialog) };
 
@@ -32,16 +32,16 @@ static char *judge(const FormDialog *dialog) {
 }
 
 static void left(FormDialog *dialog, Input *input) {
-        g_autofree char *problem = judge(dialog);
+        g_autofree char *problem = validate(dialog);
 
-        input_complain(input, problem);
+        input_set_error(input, problem);
 }
 
-static bool is_right(FormDialog *dialog) {
-        g_autofree char *problem = judge(dialog);
+static bool is_valid(FormDialog *dialog) {
+        g_autofree char *problem = validate(dialog);
 
-        form_complain(dialog->form, /* name= */ NULL, NULL);
-        form_complain(dialog->form, "address", problem);
+        form_set_error(dialog->form, /* name= */ NULL, NULL);
+        form_set_error(dialog->form, "address", problem);
         return !problem;
 }
 
@@ -53,7 +53,8 @@ static void done(FormDialog *dialog) {
         g_free(self->address);
 }
 
-static NodeDialog *make(Desk *desk, const FormDialogKind *kind, const char *title, const char *address) {
+static NodeDialog *make(
+                ActionContext *context, const FormDialogKind *kind, const char *title, const char *address) {
         const Field *field = object_field(&peer_type, "advertise");
         Form *form = form_new(title);
 
@@ -62,22 +63,22 @@ static NodeDialog *make(Desk *desk, const FormDialogKind *kind, const char *titl
                                                  .standard = field->value,
                                                  .help = field->help },
                                        address));
-        return form_dialog_new(sizeof(NodeDialog), kind, desk, form);
+        return form_dialog_new(sizeof(NodeDialog), kind, context, form);
 }
 
 /* ---- adding one ---- */
 
-static void on_added(Desk *desk, FormDialog *dialog, const char *error, const Answer *answer) {
+static void on_added(ActionContext *context, FormDialog *dialog, const char *error, const Answer *answer) {
         g_autofree char *text = NULL;
 
         if (dialog && error) {
-                form_complain(dialog->form, /* name= */ NULL, error);
+                form_set_error(dialog->form, /* name= */ NULL, error);
                 return;
         }
         if (dialog)
                 dialog->dialog.done = true;
         text = error ? g_strdup(error) : g_strdup_printf("node %s is added", answer->node_id);
-        desk->say(desk->userdata, !error, text);
+        context->report(context->userdata, !error, text);
 }
 
 static void on_compared(bool yes, void *userdata) {
@@ -86,7 +87,7 @@ static void on_compared(bool yes, void *userdata) {
                         client_arguments("address", self->address, "fingerprint", self->fingerprint, NULL);
 
         if (!yes) {
-                form_complain(self->base.form, /* name= */ NULL, "aborted: nothing was changed");
+                form_set_error(self->base.form, /* name= */ NULL, "aborted: nothing was changed");
                 return;
         }
         form_dialog_call(&self->base, "AddNode", json,
@@ -104,21 +105,21 @@ static void ask(NodeDialog *self, const Answer *node) {
                 g_string_append_printf(text, "state        %s\n", node->state);
         g_string_append(text, "\nCompare it with what \"quctl fingerprint\" prints on that node.");
         question = g_strdup_printf("Trust this fingerprint and add %s to the cluster?", self->address);
-        dialogs_push(self->base.desk->dialogs,
+        dialogs_push(self->base.context->dialogs,
                         question_new("Add a node", text->str, question, on_compared, self,
                                         /* free_userdata= */ NULL));
 }
 
 /* One that nobody waits for any more was asked in vain: nothing was trusted. */
-static void on_probed(Desk *desk, FormDialog *dialog, const char *error, const Answer *node) {
+static void on_probed(ActionContext *context, FormDialog *dialog, const char *error, const Answer *node) {
         NodeDialog *self = (NodeDialog *) dialog;
 
-        (void) desk;
+        (void) context;
 
         if (!dialog)
                 return;
         if (error) {
-                form_complain(dialog->form, /* name= */ NULL, error);
+                form_set_error(dialog->form, /* name= */ NULL, error);
                 return;
         }
         g_free(self->fingerprint);
@@ -130,7 +131,7 @@ static void save_new(FormDialog *dialog) {
         NodeDialog *self = (NodeDialog *) dialog;
         g_autofree char *busy = NULL, *json = NULL;
 
-        if (!is_right(dialog))
+        if (!is_valid(dialog))
                 return;
         g_free(self->address);
         self->address = g_strdup(address_of(dialog));
@@ -140,7 +141,7 @@ static void save_new(FormDialog *dialog) {
                         /* done_text= */ NULL, on_probed);
 }
 
-Dialog *node_dialog_add(Desk *desk) {
+Dialog *node_dialog_add(ActionContext *context) {
         static const FormDialogKind kind = {
                 .footer = "Enter, Ctrl-S ask it who it is  Esc cancel",
                 .save = save_new,
@@ -148,7 +149,7 @@ Dialog *node_dialog_add(Desk *desk) {
                 .done = done,
         };
 
-        return &make(desk, &kind, "Add a node", /* address= */ NULL)->base.dialog;
+        return &make(context, &kind, "Add a node", /* address= */ NULL)->base.dialog;
 }
 
 /* ---- editing one ---- */
@@ -157,7 +158,7 @@ static void save_moved(FormDialog *dialog) {
         NodeDialog *self = (NodeDialog *) dialog;
         g_autofree char *text = NULL, *json = NULL;
 
-        if (!is_right(dialog))
+        if (!is_valid(dialog))
                 return;
         text = g_strdup_printf("the others reach node %s at %s", self->node_id, address_of(dialog));
         json = client_arguments("node_id", self->node_id, "address", address_of(dialog), NULL);
@@ -165,7 +166,7 @@ static void save_moved(FormDialog *dialog) {
                         /* answered= */ NULL);
 }
 
-Dialog *node_dialog_edit(Desk *desk, const PeerInfo *peer) {
+Dialog *node_dialog_edit(ActionContext *context, const PeerInfo *peer) {
         static const FormDialogKind kind = {
                 .footer = "Ctrl-S save  Esc cancel",
                 .save = save_moved,
@@ -176,7 +177,7 @@ Dialog *node_dialog_edit(Desk *desk, const PeerInfo *peer) {
 
         assert(peer);
 
-        self = make(desk, &kind, "Edit a node", peer->peer.advertise);
+        self = make(context, &kind, "Edit a node", peer->peer.advertise);
         self->node_id = g_strdup(peer->peer.node_id);
         return &self->base.dialog;
 }

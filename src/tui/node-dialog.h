@@ -6,5 +6,5 @@
 
 #include "tui/actions.h"
 
-Dialog *node_dialog_add(Desk *desk);
-Dialog *node_dialog_edit(Desk *desk, const PeerInfo *peer);
+Dialog *node_dialog_add(ActionContext *context);
+Dialog *node_dialog_edit(ActionContext *context, const PeerInfo *peer);

@@ -65,24 +65,25 @@ static void save(FormDialog *dialog) {
         const char *name = NULL;
 
         for (unsigned i = 0; form_input_at(dialog->form, i) && !self->collided; i++)
-                input_complain(form_input_at(dialog->form, i), NULL);
-        form_complain(dialog->form, /* name= */ NULL, NULL);
+                input_set_error(form_input_at(dialog->form, i), NULL);
+        form_set_error(dialog->form, /* name= */ NULL, NULL);
         if (self->collided) {
                 self->collided = false; /* once is enough: they know now */
-                form_complain(dialog->form,
+                form_set_error(dialog->form,
                                 /* name= */ NULL,
                                 "somebody else has changed the same meanwhile: save once more to overwrite "
                                 "it");
                 return;
         }
-        problem = object_form_judge(dialog->form, self->type, self->kind, self->row, &name);
+        problem = object_form_validate(dialog->form, self->type, self->kind, self->row, &name);
         if (problem) {
-                form_complain(dialog->form, name, problem);
+                form_set_error(dialog->form, name, problem);
                 return;
         }
         if (self->row && !form_is_changed(dialog->form)) {
                 dialog->dialog.done = true;
-                dialog->desk->say(dialog->desk->userdata, /* is_good= */ true, "nothing was changed");
+                dialog->context->report(
+                                dialog->context->userdata, /* is_good= */ true, "nothing was changed");
                 return;
         }
 
@@ -98,14 +99,14 @@ static void left(FormDialog *dialog, Input *input) {
         g_autofree char *problem = NULL;
         const char *name = NULL;
 
-        input_complain(input, NULL);
-        problem = object_form_judge(dialog->form, self->type, self->kind, self->row, &name);
+        input_set_error(input, NULL);
+        problem = object_form_validate(dialog->form, self->type, self->kind, self->row, &name);
         if (problem && g_strcmp0(name, input_name(input)) == 0)
-                input_complain(input, problem);
+                input_set_error(input, problem);
 }
 
 static const void *find_row(const ObjectDialog *self) {
-        const GPtrArray *rows = self->methods->rows(self->base.desk->client);
+        const GPtrArray *rows = self->methods->rows(self->base.context->client);
         const char *id = row_string(self, self->row, "id");
 
         for (unsigned i = 0; rows && i < rows->len; i++) {
@@ -117,16 +118,16 @@ static const void *find_row(const ObjectDialog *self) {
         return NULL;
 }
 
-static void look(FormDialog *dialog) {
+static void refresh(FormDialog *dialog) {
         ObjectDialog *self = (ObjectDialog *) dialog;
         const void *row;
 
-        if (!self->row || client_problem(dialog->desk->client))
+        if (!self->row || client_problem(dialog->context->client))
                 return;
         row = find_row(self);
         if (!row) {
                 if (!self->removed)
-                        form_complain(dialog->form,
+                        form_set_error(dialog->form,
                                         /* name= */ NULL,
                                         "somebody has removed it meanwhile: there is nothing to change any "
                                         "more");
@@ -136,7 +137,7 @@ static void look(FormDialog *dialog) {
         if (row_revision(self, row) == row_revision(self, self->row))
                 return;
         self->collided = object_form_rebase(dialog->form, self->type, row) || self->collided;
-        form_complain(dialog->form,
+        form_set_error(dialog->form,
                         /* name= */ NULL,
                         "somebody else has changed it meanwhile; what you have not touched shows it");
         (void) object_free(self->type, self->row);
@@ -145,7 +146,7 @@ static void look(FormDialog *dialog) {
 
 static bool other_key(FormDialog *dialog, const Key *key) {
         ObjectDialog *self = (ObjectDialog *) dialog;
-        const NodeInfo *node = client_node(dialog->desk->client);
+        const NodeInfo *node = client_node(dialog->context->client);
         char **lines;
 
         if (key->kind != TYPED_CONTROL || key->character != 'p')
@@ -153,7 +154,7 @@ static bool other_key(FormDialog *dialog, const Key *key) {
         lines = object_form_preview(dialog->form, self->kind, self->row,
                         node && node->master && *node->master ? node->master : NO_NODE,
                         (usec_t) g_get_real_time());
-        dialogs_push(dialog->desk->dialogs, view_new("What it would say", lines));
+        dialogs_push(dialog->context->dialogs, view_new("What it would say", lines));
         return true;
 }
 
@@ -163,31 +164,32 @@ static void done(FormDialog *dialog) {
         (void) object_free(self->type, self->row);
 }
 
-Dialog *object_dialog_new(Desk *desk, const ObjectType *type, const char *kind, const void *row) {
+Dialog *object_dialog_new(
+                ActionContext *context, const ObjectType *type, const char *kind, const void *row) {
         static const FormDialogKind plain = {
                 .footer = "Tab next  Ctrl-S save  Esc cancel",
                 .save = save,
                 .left = left,
-                .look = look,
+                .refresh = refresh,
                 .done = done,
         };
         static const FormDialogKind with_preview = {
                 .footer = "Tab next  Ctrl-S save  Ctrl-P preview  Esc cancel",
                 .save = save,
                 .left = left,
-                .look = look,
+                .refresh = refresh,
                 .key = other_key,
                 .done = done,
         };
         Form *form;
         ObjectDialog *self;
 
-        assert(desk);
+        assert(context);
         assert(type);
 
-        form = object_form_make(type, kind, row, client_alerts(desk->client));
+        form = object_form_make(type, kind, row, client_alerts(context->client));
         self = form_dialog_new(
-                        sizeof(ObjectDialog), type == &alert_type ? &with_preview : &plain, desk, form);
+                        sizeof(ObjectDialog), type == &alert_type ? &with_preview : &plain, context, form);
         self->type = type;
         self->methods = type == &check_type ? &methods[0] : &methods[1];
         self->kind = kind;

@@ -8,4 +8,4 @@
 #include "tui/object-form.h"
 
 /* kind: of the object, "http", which is static; row: what is edited, copied, NULL: a new one. */
-Dialog *object_dialog_new(Desk *desk, const ObjectType *type, const char *kind, const void *row);
+Dialog *object_dialog_new(ActionContext *context, const ObjectType *type, const char *kind, const void *row);

@@ -161,7 +161,7 @@ static Input *make_credential_input(const Field *field, const void *row) {
 }
 
 /* Discord's messages have no subject. The table allows one, as the original does. */
-static bool is_idle(const Field *field, const char *kind) {
+static bool is_unused(const Field *field, const char *kind) {
         return strcmp(kind, "discord") == 0 && strcmp(field->name, FIELD_SUBJECT_TEMPLATE) == 0;
 }
 
@@ -177,7 +177,7 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
-                if (!field->help || !field_is_of_kind(field, kind) || is_idle(field, kind))
+                if (!field->help || !field_is_of_kind(field, kind) || is_unused(field, kind))
                         continue;
                 form_add(form, make_input(field, row, alerts));
                 if (field->flags & FIELD_CREDENTIAL)
@@ -321,7 +321,7 @@ static const Input *secret_given_twice(const Form *form, const ObjectType *type)
         return NULL;
 }
 
-char *object_form_judge(const Form *form, const ObjectType *type, const char *kind, const void *row,
+char *object_form_validate(const Form *form, const ObjectType *type, const char *kind, const void *row,
                 const char **ret_name) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         const Input *twice = secret_given_twice(form, type);
@@ -367,7 +367,7 @@ static bool rebase_input(Input *input, const Field *field, const void *row) {
         text = is_shown ? g_strdup_printf("somebody else has made it \"%.200s\"; saving overwrites that",
                                           value)
                         : g_strdup("somebody else has changed it, too; saving overwrites that");
-        input_complain(input, text);
+        input_set_error(input, text);
         return false;
 }
 
@@ -382,7 +382,7 @@ bool object_form_rebase(Form *form, const ObjectType *type, const void *row) {
                 if (input && !rebase_input(input, field, row))
                         collided = true;
                 if (credential && !input_rebase(credential, credential_in(field, row) ?: "")) {
-                        input_complain(credential,
+                        input_set_error(credential,
                                         "somebody else has changed it, too; saving overwrites that");
                         collided = true;
                 }

@@ -15,7 +15,7 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
 void object_form_append(const Form *form, const ObjectType *type, bool is_new, GString *json);
 /* NULL, or what is wrong: the input's name (borrowed from the form; NULL: none) and a sentence that the
  * caller frees. */
-char *object_form_judge(const Form *form, const ObjectType *type, const char *kind, const void *row,
+char *object_form_validate(const Form *form, const ObjectType *type, const char *kind, const void *row,
                 const char **ret_name);
 /* The row is another one than the form began from. True: the person has changed what others changed. */
 bool object_form_rebase(Form *form, const ObjectType *type, const void *row);

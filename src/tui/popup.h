@@ -7,7 +7,7 @@
 
 #include <glib.h>
 
-#include "tui/dialog.h"
+#include "tui/dialogs.h"
 
 /* "… [y/N]": y is a yes, n, Escape and Enter are a no; other keys do nothing. text stands above the
  * question, "" for none. */

@@ -46,7 +46,7 @@ static struct {
         size_t n_restore;
         int stderr_saved; /* the real one, -1: not redirected */
         int stderr_kept;  /* what was written meanwhile */
-} last_will = { .stderr_saved = -1, .stderr_kept = -1 };
+} saved = { .stderr_saved = -1, .stderr_kept = -1 };
 
 /* ---- standard error ---- */
 
@@ -63,15 +63,15 @@ static struct {
 #endif
 
 static void stderr_divert(void) {
-        if (IS_SANITIZED || last_will.stderr_saved >= 0 || !isatty(STDERR_FILENO))
+        if (IS_SANITIZED || saved.stderr_saved >= 0 || !isatty(STDERR_FILENO))
                 return;
         (void) fflush(stderr);
-        last_will.stderr_kept = memfd_create("stderr", MFD_CLOEXEC);
-        if (last_will.stderr_kept < 0)
+        saved.stderr_kept = memfd_create("stderr", MFD_CLOEXEC);
+        if (saved.stderr_kept < 0)
                 return;
-        last_will.stderr_saved = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 3);
-        if (last_will.stderr_saved >= 0)
-                (void) dup2(last_will.stderr_kept, STDERR_FILENO);
+        saved.stderr_saved = fcntl(STDERR_FILENO, F_DUPFD_CLOEXEC, 3);
+        if (saved.stderr_saved >= 0)
+                (void) dup2(saved.stderr_kept, STDERR_FILENO);
 }
 
 /* safe in a signal handler */
@@ -79,16 +79,16 @@ static void stderr_back(void) {
         char buffer[512];
         ssize_t n;
 
-        if (last_will.stderr_saved < 0)
+        if (saved.stderr_saved < 0)
                 return;
-        (void) dup2(last_will.stderr_saved, STDERR_FILENO);
-        (void) lseek(last_will.stderr_kept, 0, SEEK_SET);
-        while ((n = read(last_will.stderr_kept, buffer, sizeof(buffer))) > 0)
+        (void) dup2(saved.stderr_saved, STDERR_FILENO);
+        (void) lseek(saved.stderr_kept, 0, SEEK_SET);
+        while ((n = read(saved.stderr_kept, buffer, sizeof(buffer))) > 0)
                 if (write(STDERR_FILENO, buffer, (size_t) n) != n)
                         break;
-        (void) close(last_will.stderr_saved);
-        (void) close(last_will.stderr_kept);
-        last_will.stderr_saved = last_will.stderr_kept = -1;
+        (void) close(saved.stderr_saved);
+        (void) close(saved.stderr_kept);
+        saved.stderr_saved = saved.stderr_kept = -1;
 }
 
 /* ---- capabilities ---- */
@@ -101,7 +101,7 @@ static const char *capability(const char *name) {
 }
 
 /* without ncurses, which does not know what this is about */
-static void tell_terminal(const char *name) {
+static void send_capability(const char *name) {
         const char *sequence = capability(name);
         ssize_t n;
 
@@ -118,11 +118,11 @@ static const int fatal_signals[] = { SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, S
 static void on_fatal_signal(int number) {
         ssize_t n;
 
-        if (last_will.armed) {
-                last_will.armed = 0;
-                n = write(STDOUT_FILENO, last_will.restore, last_will.n_restore);
+        if (saved.armed) {
+                saved.armed = 0;
+                n = write(STDOUT_FILENO, saved.restore, saved.n_restore);
                 (void) n; /* there is nobody to tell */
-                (void) tcsetattr(STDIN_FILENO, TCSANOW, &last_will.modes);
+                (void) tcsetattr(STDIN_FILENO, TCSANOW, &saved.modes);
                 stderr_back();
         }
         /* its default action, once this returns */
@@ -137,16 +137,16 @@ static void add_capability(const char *name) {
         if (!sequence)
                 return;
         n = strlen(sequence);
-        if (last_will.n_restore + n > sizeof(last_will.restore))
+        if (saved.n_restore + n > sizeof(saved.restore))
                 return;
-        memcpy(last_will.restore + last_will.n_restore, sequence, n);
-        last_will.n_restore += n;
+        memcpy(saved.restore + saved.n_restore, sequence, n);
+        saved.n_restore += n;
 }
 
-static void prepare_last_will(void) {
+static void install_fatal_handlers(void) {
         struct sigaction action = { .sa_handler = on_fatal_signal, .sa_flags = (int) SA_RESETHAND };
 
-        last_will.n_restore = 0;
+        saved.n_restore = 0;
         add_capability("BD");
         add_capability("sgr0");
         add_capability("cnorm");
@@ -160,8 +160,8 @@ static void prepare_last_will(void) {
                 (void) sigaction(fatal_signals[i], &action, NULL);
 }
 
-static void forget_last_will(void) {
-        last_will.armed = 0;
+static void remove_fatal_handlers(void) {
+        saved.armed = 0;
         for (size_t i = 0; !IS_SANITIZED && i < G_N_ELEMENTS(fatal_signals); i++)
                 (void) signal(fatal_signals[i], SIG_DFL);
 }
@@ -374,7 +374,7 @@ static void prepare_paste(void) {
                 return;
         (void) define_key(capability("PS"), CODE_PASTE_BEGIN);
         (void) define_key(capability("PE"), CODE_PASTE_END);
-        tell_terminal("BE");
+        send_capability("BE");
 }
 
 static Key key_of_pasted(gunichar c) {
@@ -393,7 +393,7 @@ static Key key_of_code(int code) {
 }
 
 static bool interrupts(gunichar c) {
-        return c != _POSIX_VDISABLE && c == last_will.modes.c_cc[VINTR];
+        return c != _POSIX_VDISABLE && c == saved.modes.c_cc[VINTR];
 }
 
 static Key key_of_character(gunichar c) {
@@ -582,14 +582,14 @@ int screen_new(Screen **ret, char **reterr_text) {
         screen->ahead = ERR;
         (void) setlocale(LC_CTYPE, "");
         screen->ascii = g_ascii_strcasecmp(nl_langinfo(CODESET), "UTF-8") != 0;
-        if (tcgetattr(STDIN_FILENO, &last_will.modes) < 0)
+        if (tcgetattr(STDIN_FILENO, &saved.modes) < 0)
                 return refuse(reterr_text, -errno, "the terminal does not tell its modes");
         screen->terminal = newterm(NULL, stdout, stdin);
         if (!screen->terminal)
                 return refuse(reterr_text, -EINVAL, "the terminal cannot be prepared");
 
-        prepare_last_will();
-        last_will.armed = 1;
+        install_fatal_handlers();
+        saved.armed = 1;
         stderr_divert();
         set_modes();
         prepare_keys();
@@ -607,12 +607,12 @@ void screen_suspend(Screen *screen) {
                 return;
         screen->suspended = true;
         screen->pasting = false;
-        tell_terminal("BD");
+        send_capability("BD");
         (void) curs_set(1);
         (void) endwin();
         /* what ncurses saved may be what we changed */
-        (void) tcsetattr(STDIN_FILENO, TCSADRAIN, &last_will.modes);
-        last_will.armed = 0;
+        (void) tcsetattr(STDIN_FILENO, TCSADRAIN, &saved.modes);
+        saved.armed = 0;
         stderr_back();
 }
 
@@ -621,10 +621,10 @@ void screen_resume(Screen *screen, bool take_modes) {
 
         if (screen->suspended) {
                 if (take_modes)
-                        (void) tcgetattr(STDIN_FILENO, &last_will.modes);
+                        (void) tcgetattr(STDIN_FILENO, &saved.modes);
                 stderr_divert();
-                last_will.armed = 1;
-                tell_terminal("BE");
+                saved.armed = 1;
+                send_capability("BE");
         }
         screen->suspended = false;
         (void) reset_prog_mode();
@@ -636,7 +636,7 @@ Screen *screen_free(Screen *screen) {
                 return NULL;
         if (screen->terminal) {
                 screen_suspend(screen);
-                forget_last_will();
+                remove_fatal_handlers();
                 delscreen(screen->terminal);
         }
         (void) canvas_free(screen->canvas);

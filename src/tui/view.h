@@ -4,7 +4,7 @@
 /* A dialog that shows lines and scrolls; Escape, Enter or q closes it. */
 
 #include "ctl/styled-text.h"
-#include "tui/dialog.h"
+#include "tui/dialogs.h"
 
 typedef struct ViewKind {
         /* The lines for a place of that width, of Line; the view's, which breaks those that are too long. */

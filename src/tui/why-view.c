@@ -7,7 +7,7 @@
 #include "tui/view.h"
 
 typedef struct Why {
-        Desk *desk;
+        ActionContext *context;
         char *id;
         Explanation *explanation; /* NULL: not answered yet */
         char *problem;            /* of the last question, NULL: none */
@@ -27,7 +27,7 @@ static void on_answer(void *userdata, const ClientError *error, const Answer *an
                 (void) explanation_free(why->explanation);
                 why->explanation = explanation_copy(answer->explanation);
         }
-        why->desk->redraw(why->desk->userdata);
+        why->context->redraw(why->context->userdata);
 }
 
 static void ask(Why *why) {
@@ -37,7 +37,7 @@ static void ask(Why *why) {
                 return;
         why->asking = true;
         json = client_arguments("id_or_name", why->id, NULL);
-        client_ask(why->desk->client, "ExplainCheck", json, on_answer, why);
+        client_ask(why->context->client, "ExplainCheck", json, on_answer, why);
 }
 
 /* ---- the answer ---- */
@@ -70,14 +70,14 @@ static bool on_key(void *userdata, gunichar character) {
 static void free_why(void *userdata) {
         Why *why = userdata;
 
-        client_forget(why->desk->client, why);
+        client_forget(why->context->client, why);
         (void) explanation_free(why->explanation);
         g_free(why->problem);
         g_free(why->id);
         g_free(why);
 }
 
-void why_open(Desk *desk, Tab tab, const void *row) {
+void why_open(ActionContext *context, Tab tab, const void *row) {
         static const ViewKind kind = {
                 .make = make,
                 .key = on_key,
@@ -88,13 +88,13 @@ void why_open(Desk *desk, Tab tab, const void *row) {
         g_autofree char *title = NULL;
         Why *why;
 
-        assert(desk);
+        assert(context);
         assert(check);
 
         why = g_new0(Why, 1);
-        why->desk = desk;
+        why->context = context;
         why->id = g_strdup(check->id);
         title = g_strdup_printf("why %s", check->name);
-        dialogs_push(desk->dialogs, view_new_made(title, &kind, why));
+        dialogs_push(context->dialogs, view_new_made(title, &kind, why));
         ask(why);
 }

@@ -5,4 +5,4 @@
 
 #include "tui/actions.h"
 
-void why_open(Desk *desk, Tab tab, const void *row);
+void why_open(ActionContext *context, Tab tab, const void *row);

@@ -146,7 +146,7 @@ static void test_set(void) {
         for (int i = 0; i < 4; i++)
                 (void) press(form, TYPED_TAB);
         type(form, " "); /* a second one */
-        g_assert_cmpstr(input_complaint(alerts), ==, "at most 1 may be chosen");
+        g_assert_cmpstr(input_error(alerts), ==, "at most 1 may be chosen");
         type(form, "c "); /* to "chat", and off */
         (void) press(form, TYPED_UP);
         type(form, " ");
@@ -177,16 +177,16 @@ static void test_words(void) {
 static void test_complain(void) {
         _cleanup_(form_freep) Form *form = sample();
 
-        form_complain(form, "interval", "not a duration; write it like 30s or 1m30s");
+        form_set_error(form, "interval", "not a duration; write it like 30s or 1m30s");
         assert_seen(form, 50, 16, "│  Interval       30s");
         assert_seen(form, 50, 16, "│                 not a duration; write it like");
         assert_seen(form, 50, 16, "│                 30s or 1m30s");
         type(form, "5s"); /* the cursor is there */
         g_assert_cmpstr(input_text(form_input(form, "interval")), ==, "5s");
-        form_complain(form, "interval", NULL);
-        g_assert_null(input_complaint(form_input(form, "interval")));
+        form_set_error(form, "interval", NULL);
+        g_assert_null(input_error(form_input(form, "interval")));
 
-        form_complain(form, NULL, "no quorum");
+        form_set_error(form, NULL, "no quorum");
         assert_seen(form, 50, 16, "│ no quorum");
 }
 

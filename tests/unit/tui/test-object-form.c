@@ -90,10 +90,10 @@ static void type_into(Form *form, const char *name, const char *text) {
         input_type(input, text);
 }
 
-static void assert_judged(const Form *form, const ObjectType *type, const char *kind, const void *row,
+static void assert_validated(const Form *form, const ObjectType *type, const char *kind, const void *row,
                 const char *name, const char *part) {
         const char *where = NULL;
-        g_autofree char *text = object_form_judge(form, type, kind, row, &where);
+        g_autofree char *text = object_form_validate(form, type, kind, row, &where);
 
         if (!part) {
                 g_assert_cmpstr(text, ==, NULL);
@@ -112,23 +112,23 @@ static void test_add_check(void) {
         _cleanup_(form_freep) Form *tcp = object_form_make(&check_type, "tcp", NULL, NULL);
 
         g_assert_false(form_is_changed(form));
-        assert_judged(form, &check_type, "http", NULL, "name", "missing");
+        assert_validated(form, &check_type, "http", NULL, "name", "missing");
         type_into(form, "name", "home");
-        assert_judged(form, &check_type, "http", NULL, "target", "missing");
+        assert_validated(form, &check_type, "http", NULL, "target", "missing");
         type_into(form, "target", "example.com");
-        assert_judged(form, &check_type, "http", NULL, "target", "http");
+        assert_validated(form, &check_type, "http", NULL, "target", "http");
         type_into(form, "target", "https://example.com/");
-        assert_judged(form, &check_type, "http", NULL, NULL, NULL);
+        assert_validated(form, &check_type, "http", NULL, NULL, NULL);
         type_into(form, "interval", "5");
-        assert_judged(form, &check_type, "http", NULL, "interval", "not a duration");
+        assert_validated(form, &check_type, "http", NULL, "interval", "not a duration");
         type_into(form, "interval", "5s");
         type_into(form, "timeout", "6s");
-        assert_judged(form, &check_type, "http", NULL, "timeout", "longer than the interval");
+        assert_validated(form, &check_type, "http", NULL, "timeout", "longer than the interval");
         type_into(form, "timeout", "");
         type_into(form, "expect_status", "42");
-        assert_judged(form, &check_type, "http", NULL, "expect_status", "no HTTP status");
+        assert_validated(form, &check_type, "http", NULL, "expect_status", "no HTTP status");
         type_into(form, "expect_status", "404");
-        assert_judged(form, &check_type, "http", NULL, NULL, NULL);
+        assert_validated(form, &check_type, "http", NULL, NULL, NULL);
         assert_sent(form, &check_type, true,
                         "name:home,target:https://example.com/,interval:5s,expect_status:404");
 
@@ -157,7 +157,7 @@ static void test_misread(void) {
         type_into(form, "target", "https://example.com/");
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
                 type_into(form, cases[i].name, cases[i].text);
-                assert_judged(form, &check_type, "http", NULL, cases[i].problem ? cases[i].name : NULL,
+                assert_validated(form, &check_type, "http", NULL, cases[i].problem ? cases[i].name : NULL,
                                 cases[i].problem);
         }
 }
@@ -173,12 +173,12 @@ static void test_edit_check(void) {
         g_assert_null(alerts[1]);
 
         g_assert_false(form_is_changed(form));
-        assert_judged(form, &check_type, "http", row, NULL, NULL);
+        assert_validated(form, &check_type, "http", row, NULL, NULL);
         assert_sent(form, &check_type, false, "");
 
         /* the standard time-out follows the interval, and is not sent */
         type_into(form, "interval", "5s");
-        assert_judged(form, &check_type, "http", row, NULL, NULL);
+        assert_validated(form, &check_type, "http", row, NULL, NULL);
         type_into(form, "body_match", "welcome");
         type_into(form, "expect_status", "");
         assert_sent(form, &check_type, false, "interval:5s,expect_status:,body_match:welcome");
@@ -201,7 +201,7 @@ static void test_rebase(void) {
         row->name = g_strdup("front");
         g_assert_true(object_form_rebase(form, &check_type, row));
         g_assert_cmpstr(input_text(form_input(form, "name")), ==, "start");
-        g_assert_nonnull(strstr(input_complaint(form_input(form, "name")), "\"front\""));
+        g_assert_nonnull(strstr(input_error(form_input(form, "name")), "\"front\""));
 }
 
 /* ---- alerts ---- */
@@ -212,14 +212,14 @@ static void test_add_alert(void) {
         g_assert_false(form_is_changed(form));
         g_assert_null(form_input(form, "discord_webhook"));
         type_into(form, "name", "oncall");
-        assert_judged(form, &alert_type, "smtp", NULL, "smtp_host", "missing");
+        assert_validated(form, &alert_type, "smtp", NULL, "smtp_host", "missing");
         type_into(form, "smtp_host", "mail.example.com");
         type_into(form, "smtp_from", "q@example.com");
         type_into(form, "smtp_to", "a@example.com, b@example.com");
         type_into(form, "body_template", "{{if .Check}}\nup");
-        assert_judged(form, &alert_type, "smtp", NULL, "body_template", "line ");
+        assert_validated(form, &alert_type, "smtp", NULL, "body_template", "line ");
         type_into(form, "body_template", "");
-        assert_judged(form, &alert_type, "smtp", NULL, NULL, NULL);
+        assert_validated(form, &alert_type, "smtp", NULL, NULL, NULL);
         assert_sent(form, &alert_type, true,
                         "name:oncall,default:false,smtp_host:mail.example.com,smtp_from:q@example.com,"
                         "smtp_to:[a@example.com,b@example.com],smtp_starttls:true");
@@ -234,17 +234,18 @@ static void test_secrets(void) {
 
         g_assert_cmpint(input_secret(password), ==, INPUT_SECRET_KEPT);
         g_assert_cmpstr(input_text(form_input(form, "smtp_password.credential")), ==, "");
-        assert_judged(form, &alert_type, "smtp", row, NULL, NULL);
+        assert_validated(form, &alert_type, "smtp", row, NULL, NULL);
         assert_sent(form, &alert_type, false, "");
 
         input_type(password, "hunter2");
         assert_sent(form, &alert_type, false, "smtp_password:hunter2");
         type_into(form, "smtp_password.credential", "mail.password");
-        assert_judged(form, &alert_type, "smtp", row, "smtp_password", "not both");
+        assert_validated(form, &alert_type, "smtp", row, "smtp_password", "not both");
         input_type(password, "");
         assert_sent(form, &alert_type, false, "smtp_password:{credential:mail.password}");
         type_into(form, "smtp_password.credential", "a/b");
-        assert_judged(form, &alert_type, "smtp", row, "smtp_password.credential", "no name of a credential");
+        assert_validated(form, &alert_type, "smtp", row, "smtp_password.credential",
+                        "no name of a credential");
         type_into(form, "smtp_password.credential", "");
         (void) input_key(password, &backspace);
         assert_sent(form, &alert_type, false, "smtp_password:");
@@ -260,19 +261,19 @@ static void test_credential(void) {
         webhook = form_input(form, "discord_webhook");
         g_assert_cmpint(input_secret(webhook), ==, INPUT_SECRET_NONE);
         g_assert_cmpstr(input_text(form_input(form, "discord_webhook.credential")), ==, "chat.webhook");
-        assert_judged(form, &alert_type, "discord", row, NULL, NULL);
+        assert_validated(form, &alert_type, "discord", row, NULL, NULL);
         assert_sent(form, &alert_type, false, "");
 
         /* what is typed takes the place of the one that was named */
         input_type(webhook, "not a URL");
-        assert_judged(form, &alert_type, "discord", row, "discord_webhook", "URL");
+        assert_validated(form, &alert_type, "discord", row, "discord_webhook", "URL");
         input_type(webhook, "https://discord.com/api/webhooks/1/x");
-        assert_judged(form, &alert_type, "discord", row, NULL, NULL);
+        assert_validated(form, &alert_type, "discord", row, NULL, NULL);
         assert_sent(form, &alert_type, false, "discord_webhook:https://discord.com/api/webhooks/1/x");
 
         input_type(webhook, "");
         type_into(form, "discord_webhook.credential", "");
-        assert_judged(form, &alert_type, "discord", row, "discord_webhook", "missing");
+        assert_validated(form, &alert_type, "discord", row, "discord_webhook", "missing");
         assert_sent(form, &alert_type, false, "discord_webhook:");
 }
 
@@ -285,12 +286,12 @@ static void test_broken_template(void) {
         row->body_template = g_strdup("{{.Check.");
         form = mail_form(row);
         type_into(form, "smtp_port", "25");
-        assert_judged(form, &alert_type, "smtp", row, NULL, NULL);
+        assert_validated(form, &alert_type, "smtp", row, NULL, NULL);
         type_into(form, "smtp_port", "99999");
-        assert_judged(form, &alert_type, "smtp", row, "smtp_port", "no port");
+        assert_validated(form, &alert_type, "smtp", row, "smtp_port", "no port");
         type_into(form, "smtp_port", "25");
         type_into(form, "body_template", "{{.Check.X.");
-        assert_judged(form, &alert_type, "smtp", row, "body_template", "line 1");
+        assert_validated(form, &alert_type, "smtp", row, "body_template", "line 1");
 }
 
 /* The list of variables is that of `alert add smtp --help`. */

@@ -21,7 +21,7 @@ typedef struct World {
         Server *server;
         Client *client;
         Dialogs *dialogs;
-        Desk desk;
+        ActionContext action_context;
 
         /* of the daemon */
         char *check_name, *check_target;
@@ -34,8 +34,8 @@ typedef struct World {
         unsigned n_called;
 
         /* of the person */
-        char *said;
-        bool said_is_good;
+        char *status;
+        bool status_is_good;
 } World;
 
 /* ---- the daemon ---- */
@@ -139,16 +139,16 @@ static void refresh(World *world) {
 static void on_said(void *userdata, bool is_good, const char *sentence) {
         World *world = userdata;
 
-        g_free(world->said);
-        world->said = g_strdup(sentence);
-        world->said_is_good = is_good;
+        g_free(world->status);
+        world->status = g_strdup(sentence);
+        world->status_is_good = is_good;
 }
 
 static void assert_said(World *world, bool is_good, const char *sentence) {
-        WAIT_FOR(world, world->said);
-        g_assert_cmpstr(world->said, ==, sentence);
-        g_assert_cmpint(world->said_is_good, ==, is_good);
-        g_clear_pointer(&world->said, g_free);
+        WAIT_FOR(world, world->status);
+        g_assert_cmpstr(world->status, ==, sentence);
+        g_assert_cmpint(world->status_is_good, ==, is_good);
+        g_clear_pointer(&world->status, g_free);
 }
 
 static void press(World *world, Key key) {
@@ -195,10 +195,10 @@ static void world_init(World *world) {
                         >=, 0);
         client_follow(world->client, &observer, world);
         world->dialogs = dialogs_new();
-        world->desk = (Desk){
+        world->action_context = (ActionContext){
                 .client = world->client,
                 .dialogs = world->dialogs,
-                .say = on_said,
+                .report = on_said,
                 .redraw = ignore,
                 .userdata = world,
         };
@@ -215,13 +215,13 @@ static void world_done(World *world) {
         g_free(world->check_target);
         g_free(world->refusal);
         g_free(world->called);
-        g_free(world->said);
+        g_free(world->status);
 }
 
 /* ---- adding ---- */
 
 static void open_tcp_form(World *world) {
-        edit_add(&world->desk, TAB_CHECKS, NULL);
+        edit_add(&world->action_context, TAB_CHECKS, NULL);
         g_assert_true(sees(world, "Add a check"));
         type(world, "t");
         g_assert_true(sees(world, "Add tcp check"));
@@ -266,7 +266,7 @@ static void test_kinds(void) {
 
         world_init(&world);
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                edit_add(&world.desk, cases[i].tab, NULL);
+                edit_add(&world.action_context, cases[i].tab, NULL);
                 g_assert_true(sees(&world, cases[i].line));
                 type(&world, cases[i].key);
                 g_assert_true(sees(&world, cases[i].title));
@@ -288,7 +288,7 @@ static void test_refused(void) {
         press(&world, control('s'));
         WAIT_FOR(&world, sees(&world, "there is already a check named"));
         g_assert_true(sees(&world, "192.0.2.7:25"));
-        g_assert_null(world.said);
+        g_assert_null(world.status);
 
         g_clear_pointer(&world.refusal, g_free);
         press(&world, special(TYPED_BACKTAB));
@@ -318,7 +318,7 @@ static void test_busy(void) {
                 g_assert_cmpstr(dialogs_footer(world.dialogs), ==, "Esc close, and do not wait");
                 press(&world, special(TYPED_ESCAPE));
                 g_assert_false(dialogs_are_open(world.dialogs));
-                g_assert_null(world.said);
+                g_assert_null(world.status);
                 let_go(&world);
                 assert_said(&world, !refused, refused ? "it is too late" : "check mail is added");
                 g_assert_cmpuint(world.n_called, ==, 1);
@@ -353,19 +353,19 @@ static void test_edit(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        edit_change(&world.desk, TAB_CHECKS, row(client_checks(world.client), 0));
+        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         g_assert_true(sees(&world, "Edit tcp check"));
         press(&world, control('s'));
         assert_said(&world, true, "nothing was changed");
         g_assert_false(dialogs_are_open(world.dialogs));
 
-        edit_change(&world.desk, TAB_CHECKS, row(client_checks(world.client), 0));
+        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         type(&world, "-1");
         press(&world, control('s'));
         assert_said(&world, true, "check db-1 is changed");
         g_assert_cmpstr(world.called, ==, "EditCheck c-1");
 
-        edit_change(&world.desk, TAB_CHECKS, row(client_checks(world.client), 1));
+        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 1));
         assert_said(&world, false,
                         "its type is one that only a newer version knows: there is no form for it here");
         g_assert_false(dialogs_are_open(world.dialogs));
@@ -376,7 +376,7 @@ static void test_edited_by_others(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        edit_change(&world.desk, TAB_CHECKS, row(client_checks(world.client), 0));
+        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         type(&world, "-1");
         g_free(world.check_target);
         world.check_target = g_strdup("127.0.0.1:3306");
@@ -397,7 +397,7 @@ static void test_edited_by_others(void) {
         press(&world, control('s'));
         assert_said(&world, true, "check db-1 is changed");
 
-        edit_change(&world.desk, TAB_CHECKS, row(client_checks(world.client), 0));
+        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         world.check_is_gone = true;
         refresh(&world);
         g_assert_true(sees(&world, "somebody has removed it meanwhile"));
@@ -412,26 +412,26 @@ static void test_remove(void) {
 
         world_init(&world);
         for (size_t i = 0; i < G_N_ELEMENTS(noes); i++) {
-                edit_remove(&world.desk, TAB_CHECKS, row(client_checks(world.client), 0));
+                edit_remove(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
                 g_assert_true(sees(&world, "Remove the check db? [y/N]"));
                 press(&world, noes[i]);
                 g_assert_false(dialogs_are_open(world.dialogs));
         }
         g_assert_cmpuint(world.n_called, ==, 0);
 
-        edit_remove(&world.desk, TAB_CHECKS, row(client_checks(world.client), 0));
+        edit_remove(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         type(&world, "y");
         assert_said(&world, true, "check db is removed");
         g_assert_cmpstr(world.called, ==, "RemoveCheck c-1");
 
-        edit_remove(&world.desk, TAB_ALERTS, row(client_alerts(world.client), 0));
+        edit_remove(&world.action_context, TAB_ALERTS, row(client_alerts(world.client), 0));
         g_assert_true(sees(&world, "what it has not delivered is"));
         type(&world, "y");
         assert_said(&world, true, "alert oncall is removed; detached from: db, web");
         g_assert_cmpstr(world.called, ==, "RemoveAlert a-1");
 
         world.refusal = g_strdup("the last voter cannot go");
-        edit_remove(&world.desk, TAB_PEERS, row(client_peers(world.client), 0));
+        edit_remove(&world.action_context, TAB_PEERS, row(client_peers(world.client), 0));
         g_assert_true(sees(&world, "barred for good"));
         type(&world, "y");
         assert_said(&world, false, "the last voter cannot go");
@@ -444,7 +444,7 @@ static void test_node(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        edit_add(&world.desk, TAB_PEERS, NULL);
+        edit_add(&world.action_context, TAB_PEERS, NULL);
         type(&world, "192.0.2.9");
         press(&world, control('s'));
         g_assert_true(sees(&world, "is not host:port"));
@@ -463,7 +463,7 @@ static void test_node(void) {
         g_assert_cmpstr(world.called, ==, "AddNode 192.0.2.9:9901 " FINGERPRINT);
         g_assert_false(dialogs_are_open(world.dialogs));
 
-        edit_change(&world.desk, TAB_PEERS, row(client_peers(world.client), 0));
+        edit_change(&world.action_context, TAB_PEERS, row(client_peers(world.client), 0));
         press(&world, control('u'));
         type(&world, "192.0.2.2:9901");
         press(&world, control('s'));
@@ -473,14 +473,14 @@ static void test_node(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
-        g_test_add_func("/tui/desk/add", test_add);
-        g_test_add_func("/tui/desk/kinds", test_kinds);
-        g_test_add_func("/tui/desk/refused", test_refused);
-        g_test_add_func("/tui/desk/busy", test_busy);
-        g_test_add_func("/tui/desk/leave", test_leave);
-        g_test_add_func("/tui/desk/edit", test_edit);
-        g_test_add_func("/tui/desk/edited-by-others", test_edited_by_others);
-        g_test_add_func("/tui/desk/remove", test_remove);
-        g_test_add_func("/tui/desk/node", test_node);
+        g_test_add_func("/tui/actions/add", test_add);
+        g_test_add_func("/tui/actions/kinds", test_kinds);
+        g_test_add_func("/tui/actions/refused", test_refused);
+        g_test_add_func("/tui/actions/busy", test_busy);
+        g_test_add_func("/tui/actions/leave", test_leave);
+        g_test_add_func("/tui/actions/edit", test_edit);
+        g_test_add_func("/tui/actions/edited-by-others", test_edited_by_others);
+        g_test_add_func("/tui/actions/remove", test_remove);
+        g_test_add_func("/tui/actions/node", test_node);
         return g_test_run();
 }

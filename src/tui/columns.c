@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "tui/tables.h"
+#include "tui/columns.h"
 
 #include <assert.h>
 #include <string.h>
@@ -230,7 +230,7 @@ enum {
         ALERT_DEFAULT,
         ALERT_ON,
         ALERT_CUSTOM,
-        ALERT_OWED,
+        ALERT_PENDING,
         ALERT_ENDPOINT,
         N_ALERT_COLUMNS
 };
@@ -242,7 +242,7 @@ static const ListColumn alert_columns[N_ALERT_COLUMNS] = {
         [ALERT_DEFAULT] = { "DEFAULT", 7, 3 },
         [ALERT_ON] = { "ON", 3, 3 },
         [ALERT_CUSTOM] = { "CUSTOM-MSG", 10, 3 },
-        [ALERT_OWED] = { "OWED", 4, 3 },
+        [ALERT_PENDING] = { "OWED", 4, 3 },
         [ALERT_ENDPOINT] = { "ENDPOINT", 0, 0 },
 };
 
@@ -287,7 +287,7 @@ static char *alert_cell(const void *row, size_t column, usec_t now_realtime, Sty
                 return g_strdup(alert->alert.disabled ? "off" : "on");
         case ALERT_CUSTOM:
                 return g_strdup(custom_text(&alert->alert));
-        case ALERT_OWED:
+        case ALERT_PENDING:
                 *ret_style = alert->owed > 0 ? STYLE_NOTICE : STYLE_PLAIN;
                 return g_strdup_printf("%" G_GUINT64_FORMAT, alert->owed);
         default:
@@ -311,7 +311,7 @@ static int alert_compare(const void *a, const void *b, size_t column) {
                 return compare_numbers(x->alert.disabled, y->alert.disabled);
         case ALERT_CUSTOM:
                 return compare_text(custom_text(&x->alert), custom_text(&y->alert));
-        case ALERT_OWED:
+        case ALERT_PENDING:
                 return compare_numbers(y->owed, x->owed);
         default:
                 return compare_text(x->endpoint, y->endpoint);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "template/function.h"
+#include "template/functions.h"
 
 #include <string.h>
 
 #include "base/limits.h"
 #include "template/compare.h"
 #include "template/escape.h"
-#include "template/printer.h"
+#include "template/format.h"
 #include "template/run.h"
 
 enum { ESCAPE_GROWTH = 6 /* times as long as it was a text may become */ };

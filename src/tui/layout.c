@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "tui/face.h"
+#include "tui/layout.h"
 
 #include <assert.h>
 #include <string.h>
@@ -17,73 +17,73 @@ static const char *const tab_titles[_TAB_MAX] = { "Peers", "Checks", "Alerts" };
 
 /* ---- lifecycle ---- */
 
-void face_init(Face *face) {
-        assert(face);
+void layout_init(Layout *layout) {
+        assert(layout);
 
-        *face = (Face){ .tab = TAB_CHECKS };
+        *layout = (Layout){ .tab = TAB_CHECKS };
         for (size_t i = 0; i < _TAB_MAX; i++)
-                face->lists[i] = list_new(tab_models[i]);
+                layout->lists[i] = list_new(tab_models[i]);
 }
 
-void face_done(Face *face) {
-        assert(face);
+void layout_done(Layout *layout) {
+        assert(layout);
 
         for (size_t i = 0; i < _TAB_MAX; i++)
-                face->lists[i] = list_free(face->lists[i]);
-        g_clear_pointer(&face->event, g_free);
-        g_clear_pointer(&face->said, g_free);
-        if (face->typing)
-                g_string_free(face->typing, /* free_segment= */ TRUE);
-        face->typing = NULL;
+                layout->lists[i] = list_free(layout->lists[i]);
+        g_clear_pointer(&layout->event, g_free);
+        g_clear_pointer(&layout->status, g_free);
+        if (layout->typing)
+                g_string_free(layout->typing, /* free_segment= */ TRUE);
+        layout->typing = NULL;
 }
 
 /* ---- what is new ---- */
 
-void face_count(Face *face, const GPtrArray *peers, const GPtrArray *checks, const GPtrArray *alerts) {
-        assert(face);
+void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *checks, const GPtrArray *alerts) {
+        assert(layout);
 
-        face->totals[TAB_PEERS] = peers->len;
-        face->totals[TAB_CHECKS] = checks->len;
-        face->totals[TAB_ALERTS] = alerts->len;
-        face->n_dead = face->n_down = face->n_unknown = face->n_owed = 0;
+        layout->totals[TAB_PEERS] = peers->len;
+        layout->totals[TAB_CHECKS] = checks->len;
+        layout->totals[TAB_ALERTS] = alerts->len;
+        layout->n_dead = layout->n_down = layout->n_unknown = layout->n_pending = 0;
         for (unsigned i = 0; i < peers->len; i++)
-                face->n_dead += !((const PeerInfo *) g_ptr_array_index(peers, i))->live;
+                layout->n_dead += !((const PeerInfo *) g_ptr_array_index(peers, i))->live;
         for (unsigned i = 0; i < checks->len; i++) {
                 const CheckInfo *check = g_ptr_array_index(checks, i);
 
-                face->n_down += check_is(check, CHECK_DOWN);
-                face->n_unknown += check_is(check, CHECK_UNKNOWN);
+                layout->n_down += check_is(check, CHECK_DOWN);
+                layout->n_unknown += check_is(check, CHECK_UNKNOWN);
         }
         for (unsigned i = 0; i < alerts->len; i++)
-                face->n_owed += ((const AlertInfo *) g_ptr_array_index(alerts, i))->owed;
+                layout->n_pending += ((const AlertInfo *) g_ptr_array_index(alerts, i))->owed;
 }
 
-void face_set_event(Face *face, bool is_good, const char *text, usec_t when) {
+void layout_set_event(Layout *layout, bool is_good, const char *text, usec_t when) {
         time_t seconds = (time_t) (when / USEC_PER_SEC);
         char clock[16] = "";
         struct tm tm;
 
-        assert(face);
+        assert(layout);
 
         if (localtime_r(&seconds, &tm))
                 (void) strftime(clock, sizeof(clock), "%H:%M:%S", &tm);
-        g_free(face->event);
-        face->event = g_strdup_printf("%s %s", clock, text);
-        face->event_is_good = is_good;
+        g_free(layout->event);
+        layout->event = g_strdup_printf("%s %s", clock, text);
+        layout->event_is_good = is_good;
 }
 
 /* ---- the filter ---- */
 
-void face_begin_filter(Face *face) {
-        assert(face);
+void layout_begin_filter(Layout *layout) {
+        assert(layout);
 
-        if (!face->typing)
-                face->typing = g_string_new(list_filter(face->lists[face->tab]));
+        if (!layout->typing)
+                layout->typing = g_string_new(list_filter(layout->lists[layout->tab]));
 }
 
-static void end_filter(Face *face) {
-        g_string_free(face->typing, /* free_segment= */ TRUE);
-        face->typing = NULL;
+static void end_filter(Layout *layout) {
+        g_string_free(layout->typing, /* free_segment= */ TRUE);
+        layout->typing = NULL;
 }
 
 static void type_character(GString *typing, gunichar c) {
@@ -98,43 +98,43 @@ static void untype_character(GString *typing) {
                 g_string_truncate(typing, (gsize) (last - typing->str));
 }
 
-bool face_filter_key(Face *face, const Key *key) {
+bool layout_filter_key(Layout *layout, const Key *key) {
         List *list;
 
-        assert(face);
+        assert(layout);
         assert(key);
 
-        if (!face->typing)
+        if (!layout->typing)
                 return false;
 
-        list = face->lists[face->tab];
+        list = layout->lists[layout->tab];
         switch (key->kind) {
         case TYPED_CHARACTER:
-                type_character(face->typing, key->character);
+                type_character(layout->typing, key->character);
                 break;
         case TYPED_BACKSPACE:
-                untype_character(face->typing);
+                untype_character(layout->typing);
                 break;
         case TYPED_CONTROL:
                 if (key->character == 'u')
-                        g_string_truncate(face->typing, 0);
+                        g_string_truncate(layout->typing, 0);
                 break;
         case TYPED_ENTER:
-                end_filter(face);
+                end_filter(layout);
                 return true;
         case TYPED_ESCAPE:
-                end_filter(face);
+                end_filter(layout);
                 list_set_filter(list, NULL);
                 return true;
         case TYPED_TAB:
         case TYPED_BACKTAB:
-                end_filter(face);
+                end_filter(layout);
                 return false;
         default:
                 (void) list_key(list, key);
                 return true;
         }
-        list_set_filter(list, face->typing->str);
+        list_set_filter(list, layout->typing->str);
         return true;
 }
 
@@ -143,20 +143,20 @@ bool face_filter_key(Face *face, const Key *key) {
 typedef struct Segment {
         char *text;
         Style style;
-        unsigned goes; /* where there is no room: 1 before 2 …; 0: never */
+        unsigned drop_order; /* where there is no room: 1 before 2 …; 0: never */
 } Segment;
 
 #define SEGMENTS_MAX 8
 #define SEGMENT_GAP 2
 
 G_GNUC_PRINTF(5, 6)
-static void add(Segment *segments, size_t *n, Style style, unsigned goes, const char *format, ...) {
+static void add(Segment *segments, size_t *n, Style style, unsigned drop_order, const char *format, ...) {
         va_list ap;
 
         assert(*n < SEGMENTS_MAX);
 
         va_start(ap, format);
-        segments[*n] = (Segment){ g_strdup_vprintf(format, ap), style, goes };
+        segments[*n] = (Segment){ g_strdup_vprintf(format, ap), style, drop_order };
         va_end(ap);
         (*n)++;
 }
@@ -179,8 +179,8 @@ static void add_master(const NodeInfo *node, Segment *segments, size_t *n) {
                 add(segments, n, STYLE_BAR, 2, "(follower)");
 }
 
-static size_t make_segments(const Face *face, Segment *segments) {
-        const NodeInfo *node = face->node;
+static size_t make_segments(const Layout *layout, Segment *segments) {
+        const NodeInfo *node = layout->node;
         size_t n = 0;
 
         add(segments, &n, STYLE_BAR, 1, "quptime");
@@ -211,13 +211,13 @@ static unsigned segments_width(const Segment *segments, size_t n) {
 static void drop_segments(Segment *segments, size_t n, unsigned width) {
         for (unsigned turn = 1; turn <= SEGMENTS_MAX && segments_width(segments, n) > width; turn++)
                 for (size_t i = 0; i < n; i++)
-                        if (segments[i].goes == turn)
+                        if (segments[i].drop_order == turn)
                                 g_clear_pointer(&segments[i].text, g_free);
 }
 
-static void draw_segments(const Face *face, Canvas *canvas, int x, unsigned width) {
+static void draw_segments(const Layout *layout, Canvas *canvas, int x, unsigned width) {
         Segment segments[SEGMENTS_MAX] = {};
-        const size_t n = make_segments(face, segments);
+        const size_t n = make_segments(layout, segments);
         const int end = x + (int) width;
 
         drop_segments(segments, n, width);
@@ -236,14 +236,14 @@ static void draw_segments(const Face *face, Canvas *canvas, int x, unsigned widt
 
 /* ---- tabs ---- */
 
-static char *trouble_of(const Face *face, Tab tab) {
+static char *trouble_of(const Layout *layout, Tab tab) {
         if (tab == TAB_PEERS)
-                return face->n_dead > 0 ? g_strdup_printf("%zu dead", face->n_dead) : NULL;
+                return layout->n_dead > 0 ? g_strdup_printf("%zu dead", layout->n_dead) : NULL;
         if (tab == TAB_ALERTS)
-                return face->n_owed > 0 ? g_strdup_printf("%zu owed", face->n_owed) : NULL;
-        if (face->n_down > 0)
-                return g_strdup_printf("%zu down", face->n_down);
-        return face->n_unknown > 0 ? g_strdup_printf("%zu unknown", face->n_unknown) : NULL;
+                return layout->n_pending > 0 ? g_strdup_printf("%zu owed", layout->n_pending) : NULL;
+        if (layout->n_down > 0)
+                return g_strdup_printf("%zu down", layout->n_down);
+        return layout->n_unknown > 0 ? g_strdup_printf("%zu unknown", layout->n_unknown) : NULL;
 }
 
 /* What a tab says of itself, the most first: where there is less room, trouble stays longer than numbers. */
@@ -265,9 +265,9 @@ typedef struct TabText {
         const char *end;
 } TabText;
 
-static void tab_text_init(TabText *text, const Face *face, Tab tab, const TabLook *look) {
-        g_autofree char *total = look->totals ? g_strdup_printf("%zu", face->totals[tab]) : NULL;
-        g_autofree char *trouble = look->troubles ? trouble_of(face, tab) : NULL;
+static void tab_text_init(TabText *text, const Layout *layout, Tab tab, const TabLook *look) {
+        g_autofree char *total = look->totals ? g_strdup_printf("%zu", layout->totals[tab]) : NULL;
+        g_autofree char *trouble = look->troubles ? trouble_of(layout, tab) : NULL;
         const bool opens = total || trouble;
 
         text->beginning = g_strdup_printf(look->brackets ? " [%d] %s%s%s" : " %d %s%s%s", (int) tab + 1,
@@ -281,13 +281,13 @@ static void tab_text_done(TabText *text) {
         g_free(text->trouble);
 }
 
-static unsigned tabs_width(const Face *face, const TabLook *look) {
+static unsigned tabs_width(const Layout *layout, const TabLook *look) {
         unsigned width = 0;
 
         for (Tab tab = 0; tab < _TAB_MAX; tab++) {
                 _cleanup_(tab_text_done) TabText text;
 
-                tab_text_init(&text, face, tab, look);
+                tab_text_init(&text, layout, tab, look);
                 width += canvas_text_width(text.beginning) + canvas_text_width(text.trouble) +
                          canvas_text_width(text.end);
         }
@@ -298,44 +298,44 @@ static int draw_part(Canvas *canvas, int x, Style style, const char *text) {
         return x + (int) canvas_text(canvas, 0, x, canvas_text_width(text), style, text);
 }
 
-static int draw_tab(const Face *face, Canvas *canvas, int x, Tab tab, const TabLook *look) {
-        const Style bit = tab == face->tab ? STYLE_SELECTED : 0;
-        const Style alarm = tab == TAB_CHECKS && face->n_down == 0 ? STYLE_BAR : STYLE_BAD;
-        g_autofree char *trouble = trouble_of(face, tab);
+static int draw_tab(const Layout *layout, Canvas *canvas, int x, Tab tab, const TabLook *look) {
+        const Style bit = tab == layout->tab ? STYLE_SELECTED : 0;
+        const Style alarm = tab == TAB_CHECKS && layout->n_down == 0 ? STYLE_BAR : STYLE_BAD;
+        g_autofree char *trouble = trouble_of(layout, tab);
         _cleanup_(tab_text_done) TabText text;
 
-        tab_text_init(&text, face, tab, look);
+        tab_text_init(&text, layout, tab, look);
         /* where there is no room to say it, it is marked */
         x = draw_part(canvas, x, (trouble && !look->troubles ? alarm : STYLE_BAR) | bit, text.beginning);
         x = draw_part(canvas, x, alarm | bit, text.trouble);
         return draw_part(canvas, x, STYLE_BAR | bit, text.end);
 }
 
-static void draw_tabs(const Face *face, Canvas *canvas) {
+static void draw_tabs(const Layout *layout, Canvas *canvas) {
         const TabLook *look = tab_looks;
         int x = 0;
 
         while (look < tab_looks + G_N_ELEMENTS(tab_looks) - 1 &&
-                        tabs_width(face, look) > canvas_width(canvas))
+                        tabs_width(layout, look) > canvas_width(canvas))
                 look++;
         for (Tab tab = 0; tab < _TAB_MAX; tab++)
-                x = draw_tab(face, canvas, x, tab, look);
+                x = draw_tab(layout, canvas, x, tab, look);
 }
 
 /* ---- what is wrong ---- */
 
-static char *problem_text(const Face *face, Style *ret_style) {
+static char *problem_text(const Layout *layout, Style *ret_style) {
         g_autofree char *age = NULL;
 
         *ret_style = STYLE_ALARM;
-        if (face->problem && face->read_at == 0)
-                return g_strdup(face->problem);
-        if (face->problem) {
-                age = text_age(usec_sub(face->now_realtime, face->read_at));
-                return g_strdup_printf("as it was %s ago: %s", age, face->problem);
+        if (layout->problem && layout->read_at == 0)
+                return g_strdup(layout->problem);
+        if (layout->problem) {
+                age = text_age(usec_sub(layout->now_realtime, layout->read_at));
+                return g_strdup_printf("as it was %s ago: %s", age, layout->problem);
         }
         *ret_style = STYLE_NOTICE;
-        return face->node && has_text(face->node->hint) ? g_strdup(face->node->hint) : NULL;
+        return layout->node && has_text(layout->node->hint) ? g_strdup(layout->node->hint) : NULL;
 }
 
 static void draw_line(Canvas *canvas, int y, const char *left, const char *right) {
@@ -358,7 +358,7 @@ static void draw_on_line(Canvas *canvas, int y, int x, unsigned width, Style sty
 /* ---- rows ---- */
 
 /* in place of rows; NULL: nothing is to be said */
-static const char *no_rows_text(const Face *face, const List *list) {
+static const char *no_rows_text(const Layout *layout, const List *list) {
         static const char *const texts[_TAB_MAX] = {
                 [TAB_PEERS] = "no peers yet",
                 [TAB_CHECKS] = "no checks yet: a adds one",
@@ -369,15 +369,15 @@ static const char *no_rows_text(const Face *face, const List *list) {
                 return NULL;
         if (list_n_rows(list) > 0)
                 return "nothing matches the filter: Esc clears it";
-        return face->read_at > 0 && !face->problem ? texts[face->tab] : NULL;
+        return layout->read_at > 0 && !layout->problem ? texts[layout->tab] : NULL;
 }
 
-static void draw_rows(Face *face, Canvas *canvas, int y, int x, unsigned width, unsigned height) {
+static void draw_rows(Layout *layout, Canvas *canvas, int y, int x, unsigned width, unsigned height) {
         _cleanup_(canvas_freep) Canvas *part = canvas_new_view(canvas, y, x, width, height);
-        List *list = face->lists[face->tab];
-        const char *text = no_rows_text(face, list);
+        List *list = layout->lists[layout->tab];
+        const char *text = no_rows_text(layout, list);
 
-        list_draw(list, part, face->now_realtime);
+        list_draw(list, part, layout->now_realtime);
         if (text)
                 (void) canvas_text(part, 2, 0, width, STYLE_DIM, text);
 }
@@ -396,8 +396,8 @@ static char *where_text(const List *list) {
         return range ? g_strdup_printf("%s%zu", range, shown) : NULL;
 }
 
-static void draw_bottom(const Face *face, Canvas *canvas, int y) {
-        const List *list = face->lists[face->tab];
+static void draw_bottom(const Layout *layout, Canvas *canvas, int y) {
+        const List *list = layout->lists[layout->tab];
         g_autofree char *where = where_text(list);
         int room = (int) canvas_width(canvas) - 4;
 
@@ -409,27 +409,27 @@ static void draw_bottom(const Face *face, Canvas *canvas, int y) {
                                 *list_filter(list) ? STYLE_NOTICE : STYLE_FRAME, where);
                 room -= needed + 1;
         }
-        if (face->event && room > 4)
-                draw_on_line(canvas, y, 2, (unsigned) room, face->event_is_good ? STYLE_GOOD : STYLE_BAD,
-                                face->event);
+        if (layout->event && room > 4)
+                draw_on_line(canvas, y, 2, (unsigned) room, layout->event_is_good ? STYLE_GOOD : STYLE_BAD,
+                                layout->event);
 }
 
-static void draw_footer(const Face *face, Canvas *canvas, int y, Dialogs *dialogs) {
+static void draw_footer(const Layout *layout, Canvas *canvas, int y, Dialogs *dialogs) {
         const unsigned width = canvas_width(canvas);
         const char *footer = dialogs_footer(dialogs);
 
-        if (face->typing) {
+        if (layout->typing) {
                 int x = (int) canvas_printf(
-                                canvas, y, 0, width, STYLE_PLAIN, "filter: %s", face->typing->str);
+                                canvas, y, 0, width, STYLE_PLAIN, "filter: %s", layout->typing->str);
 
                 canvas_cursor(canvas, y, MIN(x, (int) width - 1));
-        } else if (face->said)
-                (void) canvas_text(canvas, y, 0, width, face->said_is_good ? STYLE_GOOD : STYLE_BAD,
-                                face->said);
+        } else if (layout->status)
+                (void) canvas_text(canvas, y, 0, width, layout->status_is_good ? STYLE_GOOD : STYLE_BAD,
+                                layout->status);
         else if (footer)
                 (void) canvas_text(canvas, y, 0, width, STYLE_PLAIN, footer);
         else
-                help_draw_footer(canvas, y, face->tab);
+                help_draw_footer(canvas, y, layout->tab);
 }
 
 /* ---- all of it ---- */
@@ -443,7 +443,7 @@ static void draw_dialogs(Canvas *canvas, Dialogs *dialogs, int y, unsigned heigh
         dialogs_draw(dialogs, part);
 }
 
-static void draw_framed(Face *face, Canvas *canvas, Dialogs *dialogs) {
+static void draw_framed(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
         const unsigned width = canvas_width(canvas), height = canvas_height(canvas);
         _cleanup_(canvas_freep) Canvas *inner = NULL;
         g_autofree char *problem = NULL;
@@ -451,48 +451,48 @@ static void draw_framed(Face *face, Canvas *canvas, Dialogs *dialogs) {
 
         draw_line(canvas, 0, "┌", "┐");
         canvas_fill(canvas, 0, 2, 1, 1, STYLE_PLAIN);
-        draw_segments(face, canvas, 3, width - 6);
+        draw_segments(layout, canvas, 3, width - 6);
         for (int y = 1; y < (int) height - 2; y++) {
                 (void) canvas_text(canvas, y, 0, 1, STYLE_FRAME, "│");
                 (void) canvas_text(canvas, y, (int) width - 1, 1, STYLE_FRAME, "│");
         }
         inner = canvas_new_view(canvas, 1, 1, width - 2, 1);
-        draw_tabs(face, inner);
+        draw_tabs(layout, inner);
         draw_line(canvas, 2, "├", "┤");
-        problem = problem_text(face, &style);
+        problem = problem_text(layout, &style);
         if (problem)
                 draw_on_line(canvas, 2, 2, width - 4, style, problem);
-        draw_rows(face, canvas, 3, 2, width - 4, height - 5);
-        draw_bottom(face, canvas, (int) height - 2);
+        draw_rows(layout, canvas, 3, 2, width - 4, height - 5);
+        draw_bottom(layout, canvas, (int) height - 2);
         draw_dialogs(canvas, dialogs, 1, height - 2);
-        draw_footer(face, canvas, (int) height - 1, dialogs);
+        draw_footer(layout, canvas, (int) height - 1, dialogs);
 }
 
-static void draw_bare(Face *face, Canvas *canvas, Dialogs *dialogs) {
+static void draw_bare(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
         const unsigned width = canvas_width(canvas), height = canvas_height(canvas);
         g_autofree char *problem = NULL;
         unsigned used = 1;
         Style style;
 
-        draw_segments(face, canvas, 0, width);
-        problem = problem_text(face, &style);
+        draw_segments(layout, canvas, 0, width);
+        problem = problem_text(layout, &style);
         if (problem && style == STYLE_ALARM && used < height)
                 (void) canvas_text(canvas, (int) used++, 0, width, style, problem);
         if (used < height)
-                draw_rows(face, canvas, (int) used, 0, width, height - used);
+                draw_rows(layout, canvas, (int) used, 0, width, height - used);
         draw_dialogs(canvas, dialogs, 0, height);
-        if ((face->typing || face->said) && height > 1)
-                draw_footer(face, canvas, (int) height - 1, dialogs);
+        if ((layout->typing || layout->status) && height > 1)
+                draw_footer(layout, canvas, (int) height - 1, dialogs);
 }
 
-void face_draw(Face *face, Canvas *canvas, Dialogs *dialogs) {
-        assert(face);
+void layout_draw(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
+        assert(layout);
         assert(canvas);
         assert(dialogs);
 
         canvas_clear(canvas);
         if (canvas_height(canvas) >= FRAMED_LEAST_HEIGHT && canvas_width(canvas) >= FRAMED_LEAST_WIDTH)
-                draw_framed(face, canvas, dialogs);
+                draw_framed(layout, canvas, dialogs);
         else
-                draw_bare(face, canvas, dialogs);
+                draw_bare(layout, canvas, dialogs);
 }

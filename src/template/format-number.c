@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "template/float.h"
-#include "template/printing.h"
+#include "template/format-directive.h"
 #include "template/quote.h"
 #include "template/rune.h"
 

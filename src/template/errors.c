@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "template/error.h"
+#include "template/errors.h"
 
 #include <assert.h>
 #include <string.h>

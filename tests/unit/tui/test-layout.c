@@ -2,12 +2,12 @@
 #include <glib.h>
 #include <string.h>
 
-#include "tui/face.h"
+#include "tui/layout.h"
 
 #define NOW (UINT64_C(1700000000) * USEC_PER_SEC)
 
 typedef struct World {
-        Face face;
+        Layout layout;
         Dialogs *dialogs;
         NodeInfo *node;
         GPtrArray *peers, *checks, *alerts;
@@ -53,10 +53,10 @@ static void add_alert(World *world) {
 static void publish(World *world) {
         GPtrArray *rows[] = { world->peers, world->checks, world->alerts };
 
-        world->face.now_realtime = NOW;
-        face_count(&world->face, world->peers, world->checks, world->alerts);
+        world->layout.now_realtime = NOW;
+        layout_count(&world->layout, world->peers, world->checks, world->alerts);
         for (Tab tab = 0; tab < _TAB_MAX; tab++)
-                list_set_rows(world->face.lists[tab], rows[tab], NOW);
+                list_set_rows(world->layout.lists[tab], rows[tab], NOW);
 }
 
 static void world_init(World *world) {
@@ -64,7 +64,7 @@ static void world_init(World *world) {
         CheckInfo *stale;
 
         *world = (World){ .dialogs = dialogs_new() };
-        face_init(&world->face);
+        layout_init(&world->layout);
         node->initialized = true;
         node->node_id = g_strdup("88a00af9-0000-4000-8000-000000000000");
         node->master = g_strdup("3438fd6f-0000-4000-8000-000000000000");
@@ -73,8 +73,8 @@ static void world_init(World *world) {
         node->quorum_live = 3;
         node->quorum_need = 2;
         node->config_version = 10;
-        world->face.node = world->node = node;
-        world->face.read_at = NOW - 5 * USEC_PER_SEC;
+        world->layout.node = world->node = node;
+        world->layout.read_at = NOW - 5 * USEC_PER_SEC;
         world->peers = g_ptr_array_new_with_free_func(peer_info_free_item);
         world->checks = g_ptr_array_new_with_free_func(check_info_free_item);
         world->alerts = g_ptr_array_new_with_free_func(alert_info_free_item);
@@ -90,7 +90,7 @@ static void world_init(World *world) {
 }
 
 static void world_done(World *world) {
-        face_done(&world->face);
+        layout_done(&world->layout);
         (void) dialogs_free(world->dialogs);
         (void) node_info_free(world->node);
         g_ptr_array_unref(world->peers);
@@ -102,7 +102,7 @@ static void assert_picture(World *world, unsigned width, unsigned height, const 
         _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(width, height);
         g_autofree char *dump = NULL;
 
-        face_draw(&world->face, canvas, world->dialogs);
+        layout_draw(&world->layout, canvas, world->dialogs);
         dump = canvas_dump(canvas);
         /* the keys are another test's */
         if (g_str_has_suffix(dump, " q quit\n")) {
@@ -129,7 +129,7 @@ static void test_tabs(void) {
                         "│                                                                              │\n"
                         "└──────────────────────────────────────────────────────────────────────────────┘"
                         "\n");
-        world.face.tab = TAB_PEERS;
+        world.layout.tab = TAB_PEERS;
         assert_picture(&world, 80, 12,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
@@ -143,7 +143,7 @@ static void test_tabs(void) {
                         "│                                                                              │\n"
                         "└──────────────────────────────────────────────────────────────────────────────┘"
                         "\n");
-        world.face.tab = TAB_ALERTS;
+        world.layout.tab = TAB_ALERTS;
         assert_picture(&world, 80, 12,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
@@ -165,7 +165,7 @@ static void assert_tab_line(World *world, unsigned width, const char *expected) 
         g_auto(GStrv) lines = NULL;
 
         publish(world);
-        face_draw(&world->face, canvas, world->dialogs);
+        layout_draw(&world->layout, canvas, world->dialogs);
         dump = canvas_dump(canvas);
         lines = g_strsplit(dump, "\n", -1);
         g_assert_cmpstr(lines[1], ==, expected);
@@ -192,8 +192,8 @@ static void assert_footer(World *world, Tab tab, unsigned width, const char *exp
         _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(width, 8);
         g_autofree char *dump = NULL;
 
-        world->face.tab = tab;
-        face_draw(&world->face, canvas, world->dialogs);
+        world->layout.tab = tab;
+        layout_draw(&world->layout, canvas, world->dialogs);
         dump = canvas_dump(canvas);
         g_strchomp(dump);
         g_assert_cmpstr(strrchr(dump, '\n') + 1, ==, expected);
@@ -260,7 +260,7 @@ static void test_wide(void) {
         g_autofree char *dump = NULL;
 
         world_init(&world);
-        face_draw(&world.face, canvas, world.dialogs);
+        layout_draw(&world.layout, canvas, world.dialogs);
         dump = canvas_dump(canvas);
         g_assert_nonnull(strstr(dump, "┌─ quptime  node 88a00af9"));
         g_assert_nonnull(strstr(dump, "│ 1111aaaa-0000-4000-8000-000000000001  db        ● down    "));
@@ -271,7 +271,7 @@ static void test_troubles(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        world.face.problem = "the daemon is gone";
+        world.layout.problem = "the daemon is gone";
         assert_picture(&world, 80, 9,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
@@ -282,14 +282,14 @@ static void test_troubles(void) {
                         "│ 1111aaaa…  gateway   ○ unknown (stale 4m)  1/3       -       no route\\nto h… │\n"
                         "└──────────────────────────────────────────────────────────────────────────────┘"
                         "\n");
-        world.face.problem = NULL;
+        world.layout.problem = NULL;
         world.node->quorum = false;
         world.node->quorum_live = 1;
         g_clear_pointer(&world.node->master, g_free);
         world.node->hint = g_strdup("two nodes are not reached");
-        face_set_event(&world.face, false, "db is down (dial\033 timeout)", 0);
+        layout_set_event(&world.layout, false, "db is down (dial\033 timeout)", 0);
         /* the clock's zone is the machine's */
-        memcpy(world.face.event, "22:31:05", 8);
+        memcpy(world.layout.event, "22:31:05", 8);
         assert_picture(&world, 80, 9,
                         "┌─ quptime  node 88a00af9  no master  ○ NO QUORUM 1/2  term 4  ver 10  ────────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
@@ -310,8 +310,8 @@ static void test_troubles(void) {
                         "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-2 of 3 "
                         "─┘\n");
-        world.face.node = NULL;
-        world.face.read_at = 0;
+        world.layout.node = NULL;
+        world.layout.read_at = 0;
         assert_picture(&world, 80, 8,
                         "┌─ quptime  ───────────────────────────────────────────────────────────────────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
@@ -325,7 +325,7 @@ static void test_troubles(void) {
 
 static void type(World *world, const char *text) {
         for (const char *p = text; *p; p = g_utf8_next_char(p))
-                g_assert_true(face_filter_key(&world->face,
+                g_assert_true(layout_filter_key(&world->layout,
                                 &(Key){ .kind = TYPED_CHARACTER, .character = g_utf8_get_char(p) }));
 }
 
@@ -333,10 +333,10 @@ static void test_filter(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        g_assert_false(face_filter_key(&world.face, &(Key){ .kind = TYPED_ESCAPE }));
-        face_begin_filter(&world.face);
+        g_assert_false(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_ESCAPE }));
+        layout_begin_filter(&world.layout);
         type(&world, "DOWNé");
-        g_assert_true(face_filter_key(&world.face, &(Key){ .kind = TYPED_BACKSPACE }));
+        g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_BACKSPACE }));
         assert_picture(&world, 80, 9,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
@@ -347,10 +347,10 @@ static void test_filter(void) {
                         "│                                                                              │\n"
                         "└────────────────────────────────────────────────────────────── /DOWN: 1 of 3 ─┘\n"
                         "filter: DOWN\n");
-        g_assert_true(face_filter_key(&world.face, &(Key){ .kind = TYPED_ENTER }));
-        g_assert_null(world.face.typing);
-        g_assert_cmpuint(list_n_shown(world.face.lists[TAB_CHECKS]), ==, 1);
-        face_begin_filter(&world.face);
+        g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_ENTER }));
+        g_assert_null(world.layout.typing);
+        g_assert_cmpuint(list_n_shown(world.layout.lists[TAB_CHECKS]), ==, 1);
+        layout_begin_filter(&world.layout);
         type(&world, " nowhere");
         assert_picture(&world, 80, 9,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
@@ -362,21 +362,21 @@ static void test_filter(void) {
                         "│                                                                              │\n"
                         "└────────────────────────────────────────────────────── /DOWN nowhere: 0 of 3 ─┘\n"
                         "filter: DOWN nowhere\n");
-        g_assert_true(face_filter_key(&world.face, &(Key){ .kind = TYPED_CONTROL, .character = 'u' }));
-        g_assert_cmpuint(list_n_shown(world.face.lists[TAB_CHECKS]), ==, 3);
+        g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_CONTROL, .character = 'u' }));
+        g_assert_cmpuint(list_n_shown(world.layout.lists[TAB_CHECKS]), ==, 3);
         type(&world, "db");
-        g_assert_true(face_filter_key(&world.face, &(Key){ .kind = TYPED_ESCAPE }));
-        g_assert_null(world.face.typing);
-        g_assert_cmpuint(list_n_shown(world.face.lists[TAB_CHECKS]), ==, 3);
+        g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_ESCAPE }));
+        g_assert_null(world.layout.typing);
+        g_assert_cmpuint(list_n_shown(world.layout.lists[TAB_CHECKS]), ==, 3);
         /* another tab is another list: the filter ends, the key is somebody else's */
-        face_begin_filter(&world.face);
-        g_assert_false(face_filter_key(&world.face, &(Key){ .kind = TYPED_TAB }));
-        g_assert_null(world.face.typing);
+        layout_begin_filter(&world.layout);
+        g_assert_false(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_TAB }));
+        g_assert_null(world.layout.typing);
         /* there is a limit */
-        face_begin_filter(&world.face);
+        layout_begin_filter(&world.layout);
         for (size_t i = 0; i < 300; i++)
                 type(&world, "é");
-        g_assert_cmpuint(strlen(list_filter(world.face.lists[TAB_CHECKS])), <=, LIST_FILTER_MAX_BYTES);
+        g_assert_cmpuint(strlen(list_filter(world.layout.lists[TAB_CHECKS])), <=, LIST_FILTER_MAX_BYTES);
 }
 
 static void test_sorted_by_state(void) {
@@ -387,7 +387,7 @@ static void test_sorted_by_state(void) {
         (void) add_check(&world, "off", "down", "");
         ((CheckInfo *) g_ptr_array_index(world.checks, 3))->check.disabled = true;
         publish(&world);
-        list = world.face.lists[TAB_CHECKS];
+        list = world.layout.lists[TAB_CHECKS];
         for (size_t i = 0; i < 3; i++)
                 list_sort_next(list);
         assert_picture(&world, 80, 12,
@@ -407,13 +407,13 @@ static void test_sorted_by_state(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
-        g_test_add_func("/face/tabs", test_tabs);
-        g_test_add_func("/face/tab-line", test_tab_line);
-        g_test_add_func("/face/footer", test_footer);
-        g_test_add_func("/face/small", test_small);
-        g_test_add_func("/face/wide", test_wide);
-        g_test_add_func("/face/troubles", test_troubles);
-        g_test_add_func("/face/filter", test_filter);
-        g_test_add_func("/face/sorted-by-state", test_sorted_by_state);
+        g_test_add_func("/layout/tabs", test_tabs);
+        g_test_add_func("/layout/tab-line", test_tab_line);
+        g_test_add_func("/layout/footer", test_footer);
+        g_test_add_func("/layout/small", test_small);
+        g_test_add_func("/layout/wide", test_wide);
+        g_test_add_func("/layout/troubles", test_troubles);
+        g_test_add_func("/layout/filter", test_filter);
+        g_test_add_func("/layout/sorted-by-state", test_sorted_by_state);
         return g_test_run();
 }

@@ -12,11 +12,11 @@
  *   keys, a sentence, or the filter being typed */
 
 #include "model/info.h"
-#include "tui/dialog.h"
+#include "tui/columns.h"
+#include "tui/dialogs.h"
 #include "tui/list.h"
-#include "tui/tables.h"
 
-typedef struct Face {
+typedef struct Layout {
         Tab tab;
         List *lists[_TAB_MAX];
         usec_t now_realtime;
@@ -25,20 +25,20 @@ typedef struct Face {
         const char *problem;  /* borrowed; NULL: none */
         usec_t read_at;       /* when what is shown was read; 0: never */
         size_t totals[_TAB_MAX];
-        size_t n_dead, n_down, n_unknown, n_owed;
+        size_t n_dead, n_down, n_unknown, n_pending;
 
         char *event; /* the last one */
         bool event_is_good;
-        char *said; /* an answer to what the person did; NULL: none */
-        bool said_is_good;
+        char *status; /* an answer to what the person did; NULL: none */
+        bool status_is_good;
         GString *typing; /* the filter while it is typed; NULL: it is not */
-} Face;
+} Layout;
 
-void face_init(Face *face);
-void face_done(Face *face);
+void layout_init(Layout *layout);
+void layout_done(Layout *layout);
 
-void face_count(Face *face, const GPtrArray *peers, const GPtrArray *checks, const GPtrArray *alerts);
-void face_set_event(Face *face, bool is_good, const char *text, usec_t when);
-void face_begin_filter(Face *face);
-bool face_filter_key(Face *face, const Key *key); /* false: no filter is being typed */
-void face_draw(Face *face, Canvas *canvas, Dialogs *dialogs);
+void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *checks, const GPtrArray *alerts);
+void layout_set_event(Layout *layout, bool is_good, const char *text, usec_t when);
+void layout_begin_filter(Layout *layout);
+bool layout_filter_key(Layout *layout, const Key *key); /* false: no filter is being typed */
+void layout_draw(Layout *layout, Canvas *canvas, Dialogs *dialogs);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "tui/editor.h"
+#include "tui/text-editor.h"
 
 #include <assert.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "template/layout.h"
+#include "template/format-time.h"
 
 #include <assert.h>
 #include <stdbool.h>
@@ -274,11 +274,11 @@ static void append_element(const Calendar *c, Element element, const char *text,
                 break;
         case ELEMENT_NONE:
         case ELEMENT_FRACTION:
-                break; /* by layout_format() */
+                break; /* by calendar_format() */
         }
 }
 
-void layout_format(const Calendar *calendar, const char *layout, size_t n, GString *to) {
+void calendar_format(const Calendar *calendar, const char *layout, size_t n, GString *to) {
         size_t length;
 
         assert(calendar);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "template/printer.h"
+#include "template/format.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <string.h>
 
 #include "base/limits.h"
-#include "template/printing.h"
+#include "template/format-directive.h"
 #include "template/quote.h"
 #include "template/run.h"
 #include "template/rune.h"

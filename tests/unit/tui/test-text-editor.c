@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "tui/editor.h"
+#include "tui/text-editor.h"
 
 #include <string.h>
 
@@ -235,15 +235,15 @@ static void test_hidden(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
-        g_test_add_func("/tui/editor/line", test_line);
-        g_test_add_func("/tui/editor/unused", test_unused);
-        g_test_add_func("/tui/editor/lines", test_lines);
-        g_test_add_func("/tui/editor/clusters", test_clusters);
-        g_test_add_func("/tui/editor/wide", test_wide);
-        g_test_add_func("/tui/editor/scroll", test_scroll);
-        g_test_add_func("/tui/editor/limit", test_limit);
-        g_test_add_func("/tui/editor/paste", test_paste);
-        g_test_add_func("/tui/editor/escape", test_escape);
-        g_test_add_func("/tui/editor/hidden", test_hidden);
+        g_test_add_func("/tui/text-editor/line", test_line);
+        g_test_add_func("/tui/text-editor/unused", test_unused);
+        g_test_add_func("/tui/text-editor/lines", test_lines);
+        g_test_add_func("/tui/text-editor/clusters", test_clusters);
+        g_test_add_func("/tui/text-editor/wide", test_wide);
+        g_test_add_func("/tui/text-editor/scroll", test_scroll);
+        g_test_add_func("/tui/text-editor/limit", test_limit);
+        g_test_add_func("/tui/text-editor/paste", test_paste);
+        g_test_add_func("/tui/text-editor/escape", test_escape);
+        g_test_add_func("/tui/text-editor/hidden", test_hidden);
         return g_test_run();
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "tui/dialog.h"
+#include "tui/dialogs.h"
 
 #include <assert.h>
 #include <glib.h>
