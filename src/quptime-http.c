@@ -48,7 +48,8 @@ int main(int argc, char *argv[]) {
         server = server_new();
         r = listen_to_sockets(server);
         if (r <= 0) {
-                (void) fprintf(stderr, "error: %s\n" USAGE, r < 0 ? g_strerror(-r) : "there is no socket");
+                (void) fprintf(stderr, "error: Cannot listen: %s.\n" USAGE,
+                                r < 0 ? g_strerror(-r) : "no socket was passed");
                 return 1;
         }
         loop = g_main_loop_new(/* context= */ NULL, /* is_running= */ FALSE);

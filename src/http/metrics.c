@@ -93,9 +93,9 @@ static void peer_last_seen(GString *text, const char *name, const char *labelled
 }
 
 static const ObjectMetric peer_metrics[] = {
-        { "peer_live", "Whether the node was heard of within the last seconds.", peer_live },
-        { "peer_counted", "Whether the node counts for the quorum.", peer_counted },
-        { "peer_last_seen_timestamp_seconds", "When the node was last heard of.", peer_last_seen },
+        { "peer_live", "Whether the node was seen in the last few seconds.", peer_live },
+        { "peer_counted", "Whether the node counts towards the quorum.", peer_counted },
+        { "peer_last_seen_timestamp_seconds", "When the node was last seen.", peer_last_seen },
 };
 
 static char *label_check(const void *object) {
@@ -124,7 +124,7 @@ static void check_since(GString *text, const char *name, const char *labelled, c
 
 static const ObjectMetric check_metrics[] = {
         { "check_up", "Whether the check is up (1) or down (0). No sample: unknown or disabled.", check_up },
-        { "check_stale", "Whether too few nodes have a fresh result.", check_stale },
+        { "check_stale", "Whether too few nodes have a recent result.", check_stale },
         { "check_last_change_timestamp_seconds", "When the state of the check last changed.", check_since },
 };
 
@@ -143,8 +143,8 @@ static void alert_failing(GString *text, const char *name, const char *labelled,
 }
 
 static const ObjectMetric alert_metrics[] = {
-        { "alert_pending_notifications", "Notifications that are not delivered yet.", alert_pending },
-        { "alert_failing", "Whether the mail server or webhook refuses messages or does not answer.",
+        { "alert_pending_notifications", "Number of pending notifications.", alert_pending },
+        { "alert_failing", "Whether the mail server or webhook rejects notifications or does not respond.",
                         alert_failing },
 };
 
@@ -153,9 +153,9 @@ static const ObjectMetric alert_metrics[] = {
 static void append_node(GString *text, const NodeInfo *node) {
         g_autofree char *info = labels("version", node->version, "node_id", node->node_id, NULL);
 
-        append_head(text, "info", "The daemon that was asked.");
+        append_head(text, "info", "Version and node ID of the daemon.");
         append_sample(text, "info", info, 1);
-        append_single(text, "initialized", "Whether the node has an identity.", node->initialized);
+        append_single(text, "initialized", "Whether the node is initialized.", node->initialized);
         append_single(text, "master", "Whether the node is the master.",
                         node->master && *node->master && g_strcmp0(node->master, node->node_id) == 0);
         append_single(text, "quorum", "Whether enough nodes are live and one of them is the master.",

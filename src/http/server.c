@@ -151,14 +151,14 @@ static void on_request(SoupServer *soup, SoupServerMessage *message, const char 
                 soup_message_headers_replace(
                                 soup_server_message_get_response_headers(message), "Connection", "close");
                 answer(message, SOUP_STATUS_REQUEST_ENTITY_TOO_LARGE, "text/plain",
-                                "a body is not accepted\n");
+                                "Requests must not have a body.\n");
         } else if (strcmp(path, "/metrics") != 0)
-                answer(message, SOUP_STATUS_NOT_FOUND, "text/plain", "not found: only /metrics is served\n");
+                answer(message, SOUP_STATUS_NOT_FOUND, "text/plain", "Not found. Use /metrics.\n");
         else if (strcmp(method, "GET") != 0 && strcmp(method, "HEAD") != 0) {
                 soup_message_headers_replace(
                                 soup_server_message_get_response_headers(message), "Allow", "GET, HEAD");
                 answer(message, SOUP_STATUS_METHOD_NOT_ALLOWED, "text/plain",
-                                "only GET and HEAD are accepted\n");
+                                "Method not allowed. Use GET or HEAD.\n");
         } else
                 serve_metrics(userdata, message);
 }

@@ -48,7 +48,7 @@ static Token peek(Parser *parser) {
         parser->n_ahead = 1;
         if (++parser->n_tokens > TEMPLATE_TOKENS_MAX) {
                 (void) fail_limit(parser, parser->ahead[0],
-                                g_strdup_printf("has more than %d words and signs", TEMPLATE_TOKENS_MAX));
+                                g_strdup_printf("has more than %d tokens", TEMPLATE_TOKENS_MAX));
                 parser->ahead[0].kind = TOKEN_ERROR;
         }
         return parser->ahead[0];
@@ -116,7 +116,8 @@ static int fail_at(Parser *parser, Token token, const char *format, ...) {
 }
 
 static int fail_deep(Parser *parser, Token token) {
-        return fail_limit(parser, token, g_strdup_printf("nested more than %d deep", TEMPLATE_DEPTH_MAX));
+        return fail_limit(parser, token,
+                        g_strdup_printf("nested more than %d levels deep", TEMPLATE_DEPTH_MAX));
 }
 
 static char *describe(const Parser *parser, Token token) {

@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "ctl/show.h"
-#include "tui/edits.h"
+#include "model/kinds.h"
+#include "tui/node-dialog.h"
+#include "tui/object-dialog.h"
 #include "tui/popup.h"
 #include "tui/why-view.h"
 #include "wire/codec.h"
@@ -14,163 +16,243 @@
 #define ON_CHECKS (1u << TAB_CHECKS)
 #define ON_ALERTS (1u << TAB_ALERTS)
 
-/* ---- an answer ---- */
+static const char *const nouns[_TAB_MAX] = { "node", "check", "alert" };
 
-/* What is said when the daemon has done it. */
+/* ---- requests ---- */
+
+/* What a dialog or a call remembers of the selected row, which may be gone when the answer arrives. */
 typedef struct Request {
         ActionContext *context;
-        char *done_text;
+        Tab tab;
+        char *id;
+        char *name;
+        char *done_text; /* reported if the call succeeds */
 } Request;
 
-G_GNUC_PRINTF(2, 3)
-static Request *request_new(ActionContext *context, const char *format, ...) {
-        Request *request = g_new0(Request, 1);
-        va_list ap;
+static void request_clear(void *data) {
+        Request *request = data;
+
+        g_free(request->id);
+        g_free(request->name);
+        g_free(request->done_text);
+}
+
+static void request_unref(void *request) {
+        g_rc_box_release_full(request, request_clear);
+}
+
+static Request *request_for(ActionContext *context, Tab tab, const void *row) {
+        Request *request = g_rc_box_new0(Request);
+        const Check *check = row;
+        const Alert *alert = row;
 
         request->context = context;
-        va_start(ap, format);
-        request->done_text = g_strdup_vprintf(format, ap);
-        va_end(ap);
+        request->tab = tab;
+        request->id = g_strdup(tab_models[tab]->id(row));
+        request->name = g_strdup(tab == TAB_PEERS    ? request->id
+                                 : tab == TAB_CHECKS ? check->name
+                                                     : alert->name);
         return request;
 }
 
-static Request *request_free(Request *request) {
-        g_free(request->done_text);
-        g_free(request);
-        return NULL;
+static void report(const Request *request, bool is_good, const char *text) {
+        request->context->report(request->context->userdata, is_good, text);
 }
 
 static void on_done(void *userdata, const ClientError *error, const Answer *answer) {
+        char **checks = answer ? answer->detached_from : NULL; /* only RemoveAlert returns them */
+        g_autofree char *names = checks ? g_strjoinv(", ", checks) : NULL, *text = NULL;
         Request *request = userdata;
 
-        request->context->report(
-                        request->context->userdata, !error, error ? error->text : request->done_text);
-        (void) request_free(request);
+        text = names ? g_strdup_printf("%s Detached from: %s.", request->done_text, names) : NULL;
+        report(request, !error, error ? error->text : text ?: request->done_text);
+        request_unref(request);
 }
 
-/* ---- enable, disable ---- */
+/* ---- adding ---- */
 
-static void switch_row(ActionContext *context, Tab tab, const void *row) {
+static void on_check_kind(unsigned i, void *userdata) {
+        ActionContext *context = userdata;
+
+        dialogs_push(context->dialogs,
+                        object_dialog_new(context, &check_type, check_kinds[i].name, /* row= */ NULL));
+}
+
+static void on_alert_kind(unsigned i, void *userdata) {
+        ActionContext *context = userdata;
+
+        dialogs_push(context->dialogs,
+                        object_dialog_new(context, &alert_type, alert_kinds[i].name, /* row= */ NULL));
+}
+
+/* Each choice begins with the kind: that is its key. */
+static Dialog *pick_kind(
+                ActionContext *context, const ObjectType *type, const char *title, PickerPicked picked) {
+        const StrTab *kinds = object_field(type, "type")->names;
+        g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+        g_auto(GStrv) choices = NULL;
+
+        for (int i = 0; (size_t) i < kinds->n; i++) {
+                g_autofree char *choice =
+                                g_strdup_printf("%-7s  %s", strtab_to_string(kinds, i), kind_help(type, i));
+
+                g_strv_builder_add(builder, choice);
+        }
+        choices = g_strv_builder_end(builder);
+        return picker_new(title, (const char *const *) choices, picked, context, /* free_userdata= */ NULL);
+}
+
+static void add_row(ActionContext *context, Tab tab, const void *row) {
+
+        dialogs_push(context->dialogs,
+                        tab == TAB_PEERS ? node_dialog_add(context)
+                        : tab == TAB_CHECKS
+                                        ? pick_kind(context, &check_type, "Add a check", on_check_kind)
+                                        : pick_kind(context, &alert_type, "Add an alert", on_alert_kind));
+}
+
+/* ---- editing ---- */
+
+static void edit_row(ActionContext *context, Tab tab, const void *row) {
+        const ObjectType *type = tab == TAB_CHECKS ? &check_type : &alert_type;
+        const Field *kinds = object_field(type, "type");
+        const char *kind;
+
+        if (tab == TAB_PEERS) {
+                dialogs_push(context->dialogs, node_dialog_edit(context, row));
+                return;
+        }
+        kind = strtab_to_string(kinds->names, *FIELD_AT(const int, kinds, row));
+        if (kind)
+                dialogs_push(context->dialogs, object_dialog_new(context, type, kind, row));
+        else
+                context->report(context->userdata,
+                                /* is_good= */ false,
+                                "Cannot edit: this version of quctl does not know the type. Upgrade quctl.");
+}
+
+static void toggle_enabled(ActionContext *context, Tab tab, const void *row) {
         const bool is_check = tab == TAB_CHECKS;
-        const bool disabled = is_check ? ((const Check *) row)->disabled : ((const Alert *) row)->disabled;
-        const char *id = is_check ? ((const Check *) row)->id : ((const Alert *) row)->id;
-        const char *name = is_check ? ((const Check *) row)->name : ((const Alert *) row)->name;
-        g_autofree char *json = client_arguments("id_or_name", id, NULL);
+        const bool enable = is_check ? ((const Check *) row)->disabled : ((const Alert *) row)->disabled;
+        Request *request = request_for(context, tab, row);
+        g_autofree char *json = client_arguments("id_or_name", request->id, NULL);
 
+        request->done_text = g_strdup_printf(
+                        "%s %s %s.", enable ? "Enabled" : "Disabled", nouns[tab], request->name);
         client_ask(context->client,
-                        is_check ? (disabled ? "EnableCheck" : "DisableCheck")
-                                 : (disabled ? "EnableAlert" : "DisableAlert"),
-                        json, on_done,
-                        request_new(context, "%s %s is %s", is_check ? "check" : "alert", name,
-                                        disabled ? "enabled" : "disabled"));
+                        is_check ? (enable ? "EnableCheck" : "DisableCheck")
+                                 : (enable ? "EnableAlert" : "DisableAlert"),
+                        json, on_done, request);
 }
-
-/* ---- the default flag ---- */
 
 static void toggle_default(ActionContext *context, Tab tab, const void *row) {
         g_autoptr(GString) json = g_string_new("{\"id_or_name\":");
+        Request *request = request_for(context, tab, row);
         const Alert *alert = row;
 
         codec_append_text(json, alert->id);
         g_string_append_printf(json, ",\"fields\":{\"default\":%s,\"revision\":%" G_GUINT64_FORMAT "}}",
                         alert->is_default ? "false" : "true", alert->revision);
-        client_ask(context->client, "EditAlert", json->str, on_done,
-                        request_new(context,
-                                        alert->is_default ? "alert %s is no default any more"
-                                                          : "alert %s is a default now",
-                                        alert->name));
+        request->done_text = g_strdup_printf("Alert %s is %s a default alert.", alert->name,
+                        alert->is_default ? "no longer" : "now");
+        client_ask(context->client, "EditAlert", json->str, on_done, request);
 }
 
-/* ---- a test message ---- */
+/* ---- removing ---- */
 
-static void tested(Request *request, const ClientError *error, const Answer *answer, bool is_check) {
-        g_autofree char *status = NULL, *text = NULL;
-        bool delivered = false;
+static void on_confirmed(bool yes, void *userdata) {
+        static const char *const removers[_TAB_MAX] = { "RemoveNode", "RemoveCheck", "RemoveAlert" };
+        Request *request = userdata;
+        g_autofree char *json = client_arguments(
+                        request->tab == TAB_PEERS ? "node_id" : "id_or_name", request->id, NULL);
 
-        if (answer)
-                status = test_results_text(answer->results, is_check, &delivered);
-        if (delivered && *status)
-                text = g_strdup_printf(
-                                "%s:%s%s", request->done_text, strchr(status, '\n') ? "\n" : " ", status);
-        request->context->report(request->context->userdata, delivered, error ? error->text : text ?: status);
-        (void) request_free(request);
+        if (yes)
+                client_ask(request->context->client, removers[request->tab], json, on_done,
+                                g_rc_box_acquire(request));
 }
 
-static void on_alert_tested(void *userdata, const ClientError *error, const Answer *answer) {
-        tested(userdata, error, answer, /* is_check= */ false);
+#define NODE_WARNING                                                                                        \
+        "The node's key is banned permanently. The node must be reset before you can add it again."
+#define ALERT_WARNING "The alert is detached from all checks."
+
+static const char *removal_warning(Tab tab, const void *row) {
+        const PeerInfo *peer = row;
+        const AlertInfo *alert = row;
+
+        if (tab == TAB_PEERS)
+                return peer->self ? "You are connected to this node.\n" NODE_WARNING : NODE_WARNING;
+        if (tab == TAB_ALERTS)
+                return alert->owed > 0 ? ALERT_WARNING "\nIts pending notifications are discarded."
+                                       : ALERT_WARNING;
+        return "The state of the check is deleted too.";
 }
 
-static void on_check_tested(void *userdata, const ClientError *error, const Answer *answer) {
-        tested(userdata, error, answer, /* is_check= */ true);
+static void remove_row(ActionContext *context, Tab tab, const void *row) {
+        Request *request = request_for(context, tab, row);
+        g_autofree char *title = g_strdup_printf("Remove the %s", nouns[tab]);
+        g_autofree char *question = g_strdup_printf("%s %s?", title, request->name);
+
+        request->done_text = g_strdup_printf("Removed %s %s.", nouns[tab], request->name);
+        dialogs_push(context->dialogs, question_new(title, removal_warning(tab, row), question, on_confirmed,
+                                                       request, request_unref));
 }
 
-static void test_alert(ActionContext *context, Tab tab, const void *row) {
-        const Alert *alert = row;
-        g_autofree char *json = client_arguments("id_or_name", alert->id, NULL);
-        g_autofree char *begun = g_strdup_printf("sending a test message by %s …", alert->name);
-
-        context->report(context->userdata, /* is_good= */ true, begun);
-        client_ask(context->client, "TestAlert", json, on_alert_tested,
-                        request_new(context, "test message sent by %s", alert->name));
-}
-
-/* ---- an invented transition ---- */
+/* ---- test notifications ---- */
 
 static const char *const test_states[] = { "down", "recovered", "up", NULL };
 
-typedef struct CheckTest {
-        ActionContext *context;
-        char *id;
-        char *name;
-} CheckTest;
+static void on_tested(void *userdata, const ClientError *error, const Answer *answer) {
+        g_autofree char *results = NULL, *text = NULL;
+        Request *request = userdata;
+        bool delivered = false;
 
-static void check_test_free(void *userdata) {
-        CheckTest *test = userdata;
-
-        g_free(test->id);
-        g_free(test->name);
-        g_free(test);
+        if (answer)
+                results = test_results_text(answer->results, request->tab == TAB_CHECKS, &delivered);
+        if (delivered && *results)
+                text = g_strdup_printf("Sent a test for %s %s:%s%s", nouns[request->tab], request->name,
+                                strchr(results, '\n') ? "\n" : " ", results);
+        report(request, delivered, error ? error->text : text ?: results);
+        request_unref(request);
 }
 
-static void on_state(unsigned i, void *userdata) {
-        CheckTest *test = userdata;
-        ActionContext *context = test->context;
-        g_autofree char *json = client_arguments("id_or_name", test->id, "state", test_states[i], NULL);
-        g_autofree char *begun = g_strdup_printf(
-                        "telling the alerts of %s that it is %s …", test->name, test_states[i]);
+/* state: NULL for an alert */
+static void send_test(Request *request_consumed, const char *method, const char *state) {
+        Request *request = request_consumed;
+        g_autofree char *json = client_arguments("id_or_name", request->id, "state", state, NULL);
+        g_autofree char *text =
+                        g_strdup_printf("Sending a test for %s %s …", nouns[request->tab], request->name);
 
-        context->report(context->userdata, /* is_good= */ true, begun);
-        client_ask(context->client, "TestCheck", json, on_check_tested,
-                        request_new(context, "test of %s sent", test->name));
+        report(request, /* is_good= */ true, text);
+        client_ask(request->context->client, method, json, on_tested, request);
+}
+
+static void test_alert(ActionContext *context, Tab tab, const void *row) {
+        send_test(request_for(context, tab, row), "TestAlert", /* state= */ NULL);
+}
+
+static void on_test_state(unsigned i, void *request) {
+        send_test(g_rc_box_acquire(request), "TestCheck", test_states[i]);
 }
 
 static void test_check(ActionContext *context, Tab tab, const void *row) {
-        const Check *check = row;
-        CheckTest *test = g_new0(CheckTest, 1);
-
-        test->context = context;
-        test->id = g_strdup(check->id);
-        test->name = g_strdup(check->name);
-        dialogs_push(context->dialogs, picker_new("Tell its alerts, as a test, that it is", test_states,
-                                                       on_state, test, check_test_free));
+        dialogs_push(context->dialogs, picker_new("Send a test notification", test_states, on_test_state,
+                                                       request_for(context, tab, row), request_unref));
 }
 
 /* ---- the table ---- */
 
 const Action actions[] = {
-        { '\r', ON_CHECKS, true, "why", NULL, "checks: why it is as it is", why_open },
-        { 'a', ON_PEERS | ON_CHECKS | ON_ALERTS, false, "add", NULL, "add a node, check or alert",
-                        edit_add },
-        { 'e', ON_PEERS | ON_CHECKS | ON_ALERTS, true, "edit", NULL, "edit what is selected", edit_change },
+        { '\r', ON_CHECKS, true, "why", NULL, "Explain the state of a check", why_open },
+        { 'a', ON_PEERS | ON_CHECKS | ON_ALERTS, false, "add", NULL, "Add a node, check or alert", add_row },
+        { 'e', ON_PEERS | ON_CHECKS | ON_ALERTS, true, "edit", NULL, "Edit the selected row", edit_row },
         { 'd', ON_PEERS | ON_CHECKS | ON_ALERTS, true, "remove", "del",
-                        "remove what is selected, after a question", edit_remove },
-        { 't', ON_CHECKS, true, "test", NULL, "checks: tell its alerts, as a test, that it is down or up",
-                        test_check },
-        { 't', ON_ALERTS, true, "test", NULL, "alerts: send a test message", test_alert },
-        { 'D', ON_ALERTS, true, "default", NULL, "alerts: make it a default one, or no more",
+                        "Remove the selected row, after confirmation", remove_row },
+        { 't', ON_CHECKS, true, "test", NULL, "Test all alerts of a check", test_check },
+        { 't', ON_ALERTS, true, "test", NULL, "Test an alert", test_alert },
+        { 'D', ON_ALERTS, true, "default", NULL, "Toggle whether an alert applies to all checks",
                         toggle_default },
-        { 'x', ON_CHECKS | ON_ALERTS, true, "on/off", NULL, "checks, alerts: disable, or enable",
-                        switch_row },
+        { 'x', ON_CHECKS | ON_ALERTS, true, "on/off", NULL, "Enable or disable a check or alert",
+                        toggle_enabled },
         {},
 };
 

@@ -241,8 +241,8 @@ static const ListColumn alert_columns[N_ALERT_COLUMNS] = {
         [ALERT_TYPE] = { "TYPE", 7, 3 },
         [ALERT_DEFAULT] = { "DEFAULT", 7, 3 },
         [ALERT_ON] = { "ON", 3, 3 },
-        [ALERT_CUSTOM] = { "CUSTOM-MSG", 10, 3 },
-        [ALERT_PENDING] = { "OWED", 4, 3 },
+        [ALERT_CUSTOM] = { "CUSTOM", 7, 3 },
+        [ALERT_PENDING] = { "PENDING", 7, 3 },
         [ALERT_ENDPOINT] = { "ENDPOINT", 0, 0 },
 };
 

@@ -160,7 +160,7 @@ static void on_asking(void *userdata, bool begins) {
         (void) sd_event_source_set_enabled(dashboard->input, begins ? SD_EVENT_OFF : SD_EVENT_ON);
         if (begins) {
                 screen_suspend(dashboard->screen);
-                (void) printf("The dashboard comes back when polkit has asked.\n");
+                (void) printf("Authentication is required. The dashboard resumes afterwards.\n");
                 (void) fflush(stdout);
                 return;
         }
@@ -178,7 +178,7 @@ static void show_sentence(Dashboard *dashboard, bool is_good, const char *senten
         char **lines = g_strsplit(sentence, "\n", -1);
 
         g_clear_pointer(&dashboard->layout.status, g_free);
-        dialogs_push(dashboard->dialogs, view_new(is_good ? "Done" : "Not done", lines));
+        dialogs_push(dashboard->dialogs, view_new(is_good ? "Done" : "Failed", lines));
         draw_soon(dashboard);
 }
 
@@ -435,7 +435,7 @@ static int open_client(Dashboard *dashboard, const Context *context, ClientError
                 options.asking = on_asking;
         options.userdata = dashboard;
         r = sd_event_new(&dashboard->event);
-        return r < 0 ? client_error_set(reterr, r, "cannot wait for events: %s", g_strerror(-r))
+        return r < 0 ? client_error_set(reterr, r, "Failed to create the event loop: %s.", g_strerror(-r))
                      : client_new(&options, dashboard->event, &dashboard->client, reterr);
 }
 

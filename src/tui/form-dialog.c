@@ -81,7 +81,7 @@ static DialogResult cancel(FormDialog *dialog) {
         if (form_is_busy(dialog->form) || !form_is_changed(dialog->form))
                 return DIALOG_DONE;
         dialogs_push(dialog->context->dialogs,
-                        question_new("Leave the form", "", "Throw away what was typed?", on_discard, dialog,
+                        question_new("Close the form", "", "Discard your changes?", on_discard, dialog,
                                         /* free_userdata= */ NULL));
         return DIALOG_STAYS;
 }
@@ -123,7 +123,7 @@ static void dialog_done(Dialog *base) {
 }
 
 static const char *footer_of(Dialog *base) {
-        return form_is_busy(((FormDialog *) base)->form) ? "Esc close, and do not wait"
+        return form_is_busy(((FormDialog *) base)->form) ? "Esc close without waiting"
                                                          : ((FormDialog *) base)->kind->footer;
 }
 

@@ -16,16 +16,16 @@ typedef struct HelpKey {
 
 /* before and after those of the actions */
 static const HelpKey first_keys[] = {
-        { "/", "filter", "find", "show only rows with the words typed; Enter keeps, Esc clears it" },
-        { "s", "sort", "sort", "sort by the next column; S the other way round" },
-        { "r", "refresh", "read", "read everything again, now" },
-        { "Tab", "next", NULL, "the next tab, as →; Shift-Tab or ← the one before" },
-        { "1 2 3", NULL, NULL, "Peers, Checks, Alerts" },
-        { "↑↓", "move", NULL, "move the cursor; PgUp, PgDn, Home and End, too" },
+        { "/", "filter", "find", "Filter the rows (Enter keeps the filter, Esc clears it)" },
+        { "s", "sort", "sort", "Sort by the next column (S reverses the order)" },
+        { "r", "refresh", "read", "Refresh now" },
+        { "Tab", "next", NULL, "Show the next tab (also →; Shift-Tab or ← goes back)" },
+        { "1 2 3", NULL, NULL, "Show Peers, Checks or Alerts" },
+        { "↑↓", "move", NULL, "Move the cursor (also PgUp, PgDn, Home, End)" },
 };
 static const HelpKey last_keys[] = {
-        { "?", "help", "help", "this list" },
-        { "q", "quit", "quit", "quit, as Ctrl-C, which also leaves a form" },
+        { "?", "help", "help", "Show this help" },
+        { "q", "quit", "quit", "Quit (also Ctrl-C, which first closes an open form)" },
 };
 
 static char *key_name(gunichar key) {
@@ -72,14 +72,10 @@ static GPtrArray *make_list(void *userdata, unsigned width) {
         return lines;
 }
 
-static void free_nothing(void *userdata) {
-        (void) userdata;
-}
-
 Dialog *help_new(void) {
         static const ViewKind kind = {
                 .make = make_list,
-                .free = free_nothing,
+                .free = g_free,
                 .footer = "↑↓ PgUp PgDn scroll  Esc close",
         };
 

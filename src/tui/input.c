@@ -272,11 +272,12 @@ char *input_help(const Input *input) {
         if (input->kind == INPUT_SECRET)
                 switch (input_secret(input)) {
                 case INPUT_SECRET_KEPT:
-                        return g_strdup_printf(
-                                        "%s; one is set and stays: type another, or Backspace removes it",
+                        return g_strdup_printf("%s. Type to replace the stored value, or press Backspace to "
+                                               "remove it.",
                                         input->help);
                 case INPUT_SECRET_REMOVED:
-                        return g_strdup_printf("%s; the one that is set will be removed: Backspace keeps it",
+                        return g_strdup_printf(
+                                        "%s. Saving removes the stored value. Press Backspace to keep it.",
                                         input->help);
                 default:
                         break;
@@ -286,8 +287,8 @@ char *input_help(const Input *input) {
 
 char *input_limit(const Input *input) {
         if (input->kind == INPUT_SET)
-                return g_strdup_printf("at most %zu may be chosen", input->max);
-        return g_strdup_printf("at most %zu bytes; what is longer was left out", input->max);
+                return g_strdup_printf("select at most %zu", input->max);
+        return g_strdup_printf("cut off at the limit of %zu bytes", input->max);
 }
 
 /* ---- steps ---- */

@@ -240,7 +240,7 @@ static char *trouble_of(const Layout *layout, Tab tab) {
         if (tab == TAB_PEERS)
                 return layout->n_dead > 0 ? g_strdup_printf("%zu dead", layout->n_dead) : NULL;
         if (tab == TAB_ALERTS)
-                return layout->n_pending > 0 ? g_strdup_printf("%zu owed", layout->n_pending) : NULL;
+                return layout->n_pending > 0 ? g_strdup_printf("%zu pending", layout->n_pending) : NULL;
         if (layout->n_down > 0)
                 return g_strdup_printf("%zu down", layout->n_down);
         return layout->n_unknown > 0 ? g_strdup_printf("%zu unknown", layout->n_unknown) : NULL;
@@ -332,7 +332,7 @@ static char *problem_text(const Layout *layout, Style *ret_style) {
                 return g_strdup(layout->problem);
         if (layout->problem) {
                 age = text_age(usec_sub(layout->now_realtime, layout->read_at));
-                return g_strdup_printf("as it was %s ago: %s", age, layout->problem);
+                return g_strdup_printf("Last updated %s ago. %s", age, layout->problem);
         }
         *ret_style = STYLE_NOTICE;
         return layout->node && has_text(layout->node->hint) ? g_strdup(layout->node->hint) : NULL;
@@ -360,15 +360,15 @@ static void draw_on_line(Canvas *canvas, int y, int x, unsigned width, Style sty
 /* in place of rows; NULL: nothing is to be said */
 static const char *no_rows_text(const Layout *layout, const List *list) {
         static const char *const texts[_TAB_MAX] = {
-                [TAB_PEERS] = "no peers yet",
-                [TAB_CHECKS] = "no checks yet: a adds one",
-                [TAB_ALERTS] = "no alerts yet: a adds one",
+                [TAB_PEERS] = "No nodes yet.",
+                [TAB_CHECKS] = "No checks yet. Press \"a\" to add one.",
+                [TAB_ALERTS] = "No alerts yet. Press \"a\" to add one.",
         };
 
         if (list_n_shown(list) > 0)
                 return NULL;
         if (list_n_rows(list) > 0)
-                return "nothing matches the filter: Esc clears it";
+                return "No row matches the filter. Esc clears it.";
         return layout->read_at > 0 && !layout->problem ? texts[layout->tab] : NULL;
 }
 

@@ -5,7 +5,6 @@ room_sources = files(
         'columns.c',
         'dashboard.c',
         'dialogs.c',
-        'edits.c',
         'form-dialog.c',
         'form.c',
         'help.c',

@@ -27,7 +27,7 @@ static char *validate(const FormDialog *dialog) {
         Peer peer = { .node_id = (char *) "new", .advertise = (char *) address_of(dialog) };
 
         if (!*address_of(dialog))
-                return g_strdup("missing; host:port, for example alpha.example.com:9901");
+                return g_strdup("enter host:port, for example alpha.example.com:9901");
         return peer_validate(&peer, &diagnostic) < 0 ? g_strdup(diagnostic->text) : NULL;
 }
 
@@ -77,7 +77,7 @@ static void on_added(ActionContext *context, FormDialog *dialog, const char *err
         }
         if (dialog)
                 dialog->dialog.done = true;
-        text = error ? g_strdup(error) : g_strdup_printf("node %s is added", answer->node_id);
+        text = error ? g_strdup(error) : g_strdup_printf("Added node %s.", answer->node_id);
         context->report(context->userdata, !error, text);
 }
 
@@ -87,11 +87,10 @@ static void on_compared(bool yes, void *userdata) {
                         client_arguments("address", self->address, "fingerprint", self->fingerprint, NULL);
 
         if (!yes) {
-                form_set_error(self->base.form, /* name= */ NULL, "aborted: nothing was changed");
+                form_set_error(self->base.form, /* name= */ NULL, "Cancelled. Nothing was changed.");
                 return;
         }
-        form_dialog_call(&self->base, "AddNode", json,
-                        "adding it: this ends when it is a live member, which may take a minute …",
+        form_dialog_call(&self->base, "AddNode", json, "Adding the node. This can take a minute …",
                         /* done_text= */ NULL, on_added);
 }
 
@@ -103,7 +102,7 @@ static void ask(NodeDialog *self, const Answer *node) {
                         node->fingerprint ?: "-");
         if (node->state && *node->state)
                 g_string_append_printf(text, "state        %s\n", node->state);
-        g_string_append(text, "\nCompare it with what \"quctl fingerprint\" prints on that node.");
+        g_string_append(text, "\nRun \"quctl fingerprint\" on the new node and compare the fingerprints.");
         question = g_strdup_printf("Trust this fingerprint and add %s to the cluster?", self->address);
         dialogs_push(self->base.context->dialogs,
                         question_new("Add a node", text->str, question, on_compared, self,
@@ -135,7 +134,7 @@ static void save_new(FormDialog *dialog) {
                 return;
         g_free(self->address);
         self->address = g_strdup(address_of(dialog));
-        busy = g_strdup_printf("asking %s who it is …", self->address);
+        busy = g_strdup_printf("Fetching the fingerprint of %s …", self->address);
         json = client_arguments("address", self->address, NULL);
         form_dialog_call(dialog, "ProbeNode", json, busy,
                         /* done_text= */ NULL, on_probed);
@@ -143,7 +142,7 @@ static void save_new(FormDialog *dialog) {
 
 Dialog *node_dialog_add(ActionContext *context) {
         static const FormDialogKind kind = {
-                .footer = "Enter, Ctrl-S ask it who it is  Esc cancel",
+                .footer = "Ctrl-S fetch fingerprint  Esc cancel",
                 .save = save_new,
                 .left = left,
                 .done = done,
@@ -160,9 +159,9 @@ static void save_moved(FormDialog *dialog) {
 
         if (!is_valid(dialog))
                 return;
-        text = g_strdup_printf("the others reach node %s at %s", self->node_id, address_of(dialog));
+        text = g_strdup_printf("Node %s is now at %s.", self->node_id, address_of(dialog));
         json = client_arguments("node_id", self->node_id, "address", address_of(dialog), NULL);
-        form_dialog_call(dialog, "EditNode", json, "saving …", text,
+        form_dialog_call(dialog, "EditNode", json, "Saving …", text,
                         /* answered= */ NULL);
 }
 

@@ -71,8 +71,7 @@ static void save(FormDialog *dialog) {
                 self->collided = false; /* once is enough: they know now */
                 form_set_error(dialog->form,
                                 /* name= */ NULL,
-                                "somebody else has changed the same meanwhile: save once more to overwrite "
-                                "it");
+                                "Another user changed the same field. Save again to overwrite that change.");
                 return;
         }
         problem = object_form_validate(dialog->form, self->type, self->kind, self->row, &name);
@@ -83,14 +82,14 @@ static void save(FormDialog *dialog) {
         if (self->row && !form_is_changed(dialog->form)) {
                 dialog->dialog.done = true;
                 dialog->context->report(
-                                dialog->context->userdata, /* is_good= */ true, "nothing was changed");
+                                dialog->context->userdata, /* is_good= */ true, "Nothing was changed.");
                 return;
         }
 
-        done = g_strdup_printf("%s %s %s", self->type->name, input_text(form_input(dialog->form, "name")),
-                        self->row ? "is changed" : "is added");
+        done = g_strdup_printf("%s %s %s.", self->row ? "Updated" : "Added", self->type->name,
+                        input_text(form_input(dialog->form, "name")));
         json = arguments(self);
-        form_dialog_call(dialog, self->row ? self->methods->edit : self->methods->add, json, "saving …",
+        form_dialog_call(dialog, self->row ? self->methods->edit : self->methods->add, json, "Saving …",
                         done, /* answered= */ NULL);
 }
 
@@ -129,8 +128,7 @@ static void refresh(FormDialog *dialog) {
                 if (!self->removed)
                         form_set_error(dialog->form,
                                         /* name= */ NULL,
-                                        "somebody has removed it meanwhile: there is nothing to change any "
-                                        "more");
+                                        "Another user removed this entry. Press Esc to close the form.");
                 self->removed = true;
                 return;
         }
@@ -139,7 +137,7 @@ static void refresh(FormDialog *dialog) {
         self->collided = object_form_rebase(dialog->form, self->type, row) || self->collided;
         form_set_error(dialog->form,
                         /* name= */ NULL,
-                        "somebody else has changed it meanwhile; what you have not touched shows it");
+                        "Another user changed this entry. Fields that you did not edit were updated.");
         (void) object_free(self->type, self->row);
         self->row = object_copy(self->type, row);
 }
@@ -154,7 +152,7 @@ static bool other_key(FormDialog *dialog, const Key *key) {
         lines = object_form_preview(dialog->form, self->kind, self->row,
                         node && node->master && *node->master ? node->master : NO_NODE,
                         (usec_t) g_get_real_time());
-        dialogs_push(dialog->context->dialogs, view_new("What it would say", lines));
+        dialogs_push(dialog->context->dialogs, view_new("Preview", lines));
         return true;
 }
 

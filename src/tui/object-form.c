@@ -81,7 +81,7 @@ static const char *credential_in(const Field *field, const void *row) {
 /* ".Check.Name .Check.Type …", from the lines of the verb's help that have them; caller frees. */
 static char *hint_of(const char *text) {
         g_auto(GStrv) lines = g_strsplit(text ?: "", "\n", -1);
-        GString *hint = g_string_new("Variables, each as {{.When}}:");
+        GString *hint = g_string_new("Variables, used like {{.When}}:");
 
         for (char **line = lines; *line; line++) {
                 const char *end = strstr(*line, "}}");
@@ -96,7 +96,7 @@ static char *hint_of(const char *text) {
 static char *help_of(const Field *field) {
         switch (kind_of(field)) {
         case INPUT_SET:
-                return g_strdup_printf("%s: Space takes one or leaves it", field->help);
+                return g_strdup_printf("%s (Space selects)", field->help);
         case INPUT_WORDS:
                 return g_strdup_printf(
                                 "%.*s, separated by commas", (int) strcspn(field->help, ";"), field->help);
@@ -141,7 +141,7 @@ static Input *make_input(const Field *field, const void *row, const GPtrArray *a
 
         if (spec.kind == INPUT_SET) {
                 choices = choices_of(field, alerts);
-                spec.standard = "(there are none to choose from)";
+                spec.standard = "(none available)";
                 return input_new_set(&spec, choices, row ? *FIELD_AT(char **const, field, row) : NULL);
         }
         /* a box has no room to show what holds if nothing is chosen */
@@ -155,8 +155,8 @@ static Input *make_credential_input(const Field *field, const void *row) {
         return input_new(&(InputSpec){ .name = name,
                                          .label = label,
                                          .max = CREDENTIAL_NAME_MAX_BYTES,
-                                         .help = "the systemd credential that holds it, on each node that "
-                                                 "sends" },
+                                         .help = "Name of the systemd credential that contains the secret "
+                                                 "on each node" },
                         credential_in(field, row));
 }
 
@@ -332,7 +332,7 @@ char *object_form_validate(const Form *form, const ObjectType *type, const char 
 
         if (twice) {
                 *ret_name = input_name(twice);
-                return g_strdup("type it, or name the credential that holds it, not both");
+                return g_strdup("enter the secret or a credential name, not both");
         }
         r = read_object(form, type, kind, row, &object, &error);
         if (r < 0) { /* "interval: …" */
@@ -364,9 +364,8 @@ static bool rebase_input(Input *input, const Field *field, const void *row) {
         if (input_kind(input) == INPUT_SET ? input_rebase_set(input, *FIELD_AT(char **const, field, row))
                                            : input_rebase(input, value))
                 return true;
-        text = is_shown ? g_strdup_printf("somebody else has made it \"%.200s\"; saving overwrites that",
-                                          value)
-                        : g_strdup("somebody else has changed it, too; saving overwrites that");
+        text = is_shown ? g_strdup_printf("another user set \"%.200s\"; saving overwrites that value", value)
+                        : g_strdup("another user changed this field; saving overwrites that change");
         input_set_error(input, text);
         return false;
 }
@@ -383,7 +382,7 @@ bool object_form_rebase(Form *form, const ObjectType *type, const void *row) {
                         collided = true;
                 if (credential && !input_rebase(credential, credential_in(field, row) ?: "")) {
                         input_set_error(credential,
-                                        "somebody else has changed it, too; saving overwrites that");
+                                        "another user changed this field; saving overwrites that change");
                         collided = true;
                 }
         }
@@ -414,7 +413,7 @@ char **object_form_preview(const Form *form, const char *kind, const void *row, 
                 const Diagnostic *fault = g_ptr_array_index(faults, i);
 
                 g_string_append_printf(text,
-                                "\n%s, line %u, column %u: %s\nthe default text is sent instead\n",
+                                "\n%s, line %u, column %u: %s\nThe default text is sent instead.\n",
                                 fault->field, fault->line, fault->column, fault->text);
         }
         forget_object(&alert_type, alert);

@@ -184,7 +184,7 @@ static const DialogVTable picker_vtable = {
         .draw = picker_draw,
         .key = picker_key,
         .free = popup_free,
-        .footer = "↑↓ choose  Enter take it  Esc cancel",
+        .footer = "↑↓ move  Enter select  Esc cancel",
 };
 
 Dialog *picker_new(const char *title, const char *const *choices, PickerPicked picked, void *userdata,

@@ -498,14 +498,15 @@ static int check_terminal(char **reterr_text) {
 
         if (!isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO))
                 return refuse(reterr_text, -ENOTTY,
-                                "the dashboard needs a terminal, for reading and for writing: \"quctl "
-                                "status\" prints the same once");
+                                "The dashboard needs a terminal for input and output. Use \"quctl status\" "
+                                "instead.");
         if (!name || !*name)
-                return refuse(reterr_text, -EINVAL, "$TERM is not set: it says what the terminal can do");
+                return refuse(reterr_text, -EINVAL,
+                                "Cannot start the dashboard: $TERM is not set. Set it, for example with "
+                                "\"export TERM=xterm\".");
         if (setupterm(NULL, STDOUT_FILENO, &error) == ERR) {
-                *reterr_text = g_strdup_printf(
-                                "nothing is known about terminals of the kind \"%s\" ($TERM); its "
-                                "description may be in the package ncurses-term",
+                *reterr_text = g_strdup_printf("Unknown terminal type \"%s\". Correct $TERM, or install the "
+                                               "package ncurses-term.",
                                 name);
                 return -EINVAL;
         }
@@ -513,8 +514,8 @@ static int check_terminal(char **reterr_text) {
         can_move = place && place != (const char *) -1;
         (void) del_curterm(cur_term); /* newterm() reads it again */
         if (!can_move) {
-                *reterr_text = g_strdup_printf("a terminal of the kind \"%s\" ($TERM) has no cursor that "
-                                               "could be moved: \"quctl status\" prints the same once",
+                *reterr_text = g_strdup_printf("Terminal type \"%s\" has no cursor addressing. Correct "
+                                               "$TERM, or use \"quctl status\" instead.",
                                 name);
                 return -EINVAL;
         }
@@ -583,10 +584,12 @@ int screen_new(Screen **ret, char **reterr_text) {
         (void) setlocale(LC_CTYPE, "");
         screen->ascii = g_ascii_strcasecmp(nl_langinfo(CODESET), "UTF-8") != 0;
         if (tcgetattr(STDIN_FILENO, &saved.modes) < 0)
-                return refuse(reterr_text, -errno, "the terminal does not tell its modes");
+                return refuse(reterr_text, -errno,
+                                "Failed to read the terminal settings. Use \"quctl status\" instead.");
         screen->terminal = newterm(NULL, stdout, stdin);
         if (!screen->terminal)
-                return refuse(reterr_text, -EINVAL, "the terminal cannot be prepared");
+                return refuse(reterr_text, -EINVAL,
+                                "Failed to initialize the terminal. Use \"quctl status\" instead.");
 
         install_fatal_handlers();
         saved.armed = 1;

@@ -56,7 +56,7 @@ static GPtrArray *make(void *userdata, unsigned width) {
         if (why->problem)
                 line_add(lines_add(lines), COLOR_BAD, why->problem);
         else if (!why->explanation)
-                line_add(lines_add(lines), COLOR_DIM, "asking all nodes …");
+                line_add(lines_add(lines), COLOR_DIM, "Querying all nodes …");
         return g_steal_pointer(&lines);
 }
 
@@ -82,7 +82,7 @@ void why_open(ActionContext *context, Tab tab, const void *row) {
                 .make = make,
                 .key = on_key,
                 .free = free_why,
-                .footer = "↑↓ PgUp PgDn scroll  r ask again  Esc close",
+                .footer = "↑↓ PgUp PgDn scroll  r refresh  Esc close",
         };
         const Check *check = row;
         g_autofree char *title = NULL;

@@ -188,7 +188,7 @@ def test_from_the_dashboard():
         assert terminal.text.count(leave) == 1, terminal.text
         terminal.types(PASSWORD + "\n")
         terminal.shows(come, times=2)
-        terminal.shows("is disabled")
+        terminal.shows("Disabled")
         wait_for("it is done", lambda: changes(node, bob) == n_changed + 1)
         # a wrong one
         terminal.types("x")

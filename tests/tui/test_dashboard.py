@@ -117,9 +117,9 @@ PEERS = TOP + """\
 └───┘
 """
 ALERTS = TOP + """\
-│ ID              NAME    TYPE     DEFAULT  ON   CUSTOM-MSG  OWED  ENDPOINT    │
-│ IIIIIIIIIIIIII  oncall  discord  yes      off  -           0     127.0.0.1:9 │
-│ IIIIIIIIIIIIII  ops     smtp     -        on   body        0     127.0.0.1:9 │
+│ ID               NAME    TYPE     DEFAULT  ON   CUSTOM  PENDING  ENDPOINT    │
+│ IIIIIIIIIIIIIII  oncall  discord  yes      off  -       0        127.0.0.1:9 │
+│ IIIIIIIIIIIIIII  ops     smtp     -        on   body    0        127.0.0.1:9 │
 └───┘
 """
 
@@ -171,7 +171,7 @@ def test_screens_and_keys():
         assert "homepage" not in terminal.screen()
         terminal.keys("Enter").gone("filter: ")
         terminal.wait("/DO: 1 of 4")
-        terminal.keys("/").type(" nothing").wait("nothing matches the filter: Esc clears it")
+        terminal.keys("/").type(" nothing").wait("No row matches the filter. Esc clears it.")
         terminal.keys("Escape").gone("/DO")
         terminal.wait("homepage", "日本語")
         # of an id its beginning: else a short word stood in too many
@@ -182,13 +182,13 @@ def test_screens_and_keys():
         terminal.type("db").keys("C-u").wait("homepage").keys("Enter")
 
         # help
-        terminal.keys("?").wait("Keys", "this list", "quit, as Ctrl-C").keys("Escape").gone("this list")
-        terminal.keys("?").wait("this list").keys("q").gone("this list")
+        terminal.keys("?").wait("Keys", "Show this help", "Quit (also Ctrl-C").keys("Escape").gone("Show this help")
+        terminal.keys("?").wait("Show this help").keys("q").gone("Show this help")
         shows(terminal, CHECKS)
 
         # Ctrl-C leaves what is open, one by one, and in the end the dashboard
         terminal.keys("/").type("homep").wait("/homep: 1 of 4").keys("C-c").gone("/homep")
-        terminal.keys("?").wait("this list").keys("C-c").gone("this list")
+        terminal.keys("?").wait("Show this help").keys("C-c").gone("Show this help")
         shows(terminal, CHECKS)
         terminal.keys("C-c").wait("ended with 0")
 
@@ -200,9 +200,9 @@ def test_switches_and_what_others_do():
             terminal.wait("3/3")
             terminal.keys("Down")
             on_row(terminal, "db")
-            terminal.keys("x").wait("check db is disabled", "○ disabled")
+            terminal.keys("x").wait("Disabled check db.", "○ disabled")
             wait_for("the first node sees it", lambda: "disabled" in first.quctl("check", "list").stdout)
-            terminal.keys("x").wait("check db is enabled").gone("○ disabled")
+            terminal.keys("x").wait("Enabled check db.").gone("○ disabled")
 
             # what is done elsewhere shows, and the cursor stays with its row
             first.quctl("check", "disable", "homepage")
@@ -212,10 +212,10 @@ def test_switches_and_what_others_do():
             on_row(terminal, "db")
             terminal.wait("Checks (3")
 
-            terminal.keys("3").wait("oncall").keys("D").wait("alert oncall is no default any more")
+            terminal.keys("3").wait("oncall").keys("D").wait("Alert oncall is no longer a default alert.")
             assert '"default":true' not in first.quctl("--json=short", "alert", "list").stdout
-            terminal.keys("D").wait("alert oncall is a default now")
-            terminal.keys("x").wait("alert oncall is enabled").keys("x").wait("alert oncall is disabled")
+            terminal.keys("D").wait("Alert oncall is now a default alert.")
+            terminal.keys("x").wait("Enabled alert oncall.").keys("x").wait("Disabled alert oncall.")
             # what the relay said, however long that is
             terminal.keys("Down")
             on_row(terminal, "ops")
@@ -228,7 +228,7 @@ def test_why_and_tests():
         cluster.nodes[0].quctl("alert", "enable", "oncall")
         terminal.wait("3/3", "oncall*").keys("Down")
         on_row(terminal, "db")
-        terminal.keys("Enter").wait("─ why db ─", "VOTES", "connection refused", "r ask again")
+        terminal.keys("Enter").wait("─ why db ─", "VOTES", "connection refused", "r refresh  Esc close")
         terminal.keys("End").wait("TOLD").keys("Home").wait("target    127.0.0.1:9")
         terminal.keys("r").wait("RULE").resize(140, 40).wait("ADVERTISE", "TOLD").resize(80, 24)
         # narrow: what does not fit goes on below, and nothing is cut; once for each vote, once for the flip
@@ -238,8 +238,8 @@ def test_why_and_tests():
 
         # a test of the check by what hears of it, and a refusal of more than a line
         terminal.keys("t").wait("recovered", "Esc cancel").keys("Escape").gone("recovered")
-        terminal.keys("t", "Down", "Enter").wait("Not done", "1/1 alerts failed", "webhook: not delivered")
-        terminal.keys("Enter").gone("Not done").keys("q").wait("ended with 0")
+        terminal.keys("t", "Down", "Enter").wait("─ Failed ─", "1/1 alerts failed", "webhook: not delivered")
+        terminal.keys("Enter").gone("─ Failed ─").keys("q").wait("ended with 0")
 
 
 def test_transitions_show_at_once():
@@ -264,7 +264,7 @@ def test_a_daemon_that_goes_away():
             terminal.wait("● down")
             for stop in (node.stop, node.kill):
                 stop()
-                terminal.wait("as it was", "the daemon is gone", "● down")
+                terminal.wait("Last updated", "the daemon is gone", "● down")
                 terminal.keys("x").wait("the daemon is gone: nothing was asked of it")
                 terminal.keys("3").wait("ENDPOINT").keys("2").wait("db")
                 node.start()

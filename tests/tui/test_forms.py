@@ -83,7 +83,7 @@ def test_check_forms():
             terminal.keys("Tab").wait("default alerts that are not notified")
             terminal.keys(" ").wait("[x] night")
             terminal.keys("Tab").wait("[ Save ]")
-            terminal.keys("Enter").wait("check データ base is added", "Checks (1")
+            terminal.keys("Enter").wait("Added check データ base.", "Checks (1")
             added = seen(third, "check", "データ base", target=f"127.0.0.1:{tcp.port}", interval="1s")
             assert [alert["name"] for alert in added["alerts"]] == ["oncall"], added
 
@@ -91,32 +91,32 @@ def test_check_forms():
             terminal.keys("a", "i").wait("Add icmp check")
             terminal.type("データ base").keys("Tab").type("127.0.0.1").keys("C-s")
             terminal.wait("there is already a check named", "127.0.0.1")
-            terminal.keys("Escape").wait("Throw away what was typed? [y/N]")
-            terminal.keys("n").gone("Throw away")
+            terminal.keys("Escape").wait("Discard your changes? [y/N]")
+            terminal.keys("n").gone("Discard your")
             # so does Ctrl-C, which leaves the question as well
-            terminal.keys("C-c").wait("Throw away what was typed? [y/N]")
-            terminal.keys("C-c").gone("Throw away")
+            terminal.keys("C-c").wait("Discard your changes? [y/N]")
+            terminal.keys("C-c").gone("Discard your")
             terminal.keys("BTab").wait("Add icmp check")
-            terminal.keys("C-u").type("ping").keys("C-s").wait("check ping is added")
+            terminal.keys("C-u").type("ping").keys("C-s").wait("Added check ping.")
             seen(first, "check", "ping", type="icmp")
 
             # an edit sends what was changed, and somebody else's edit meanwhile stays
             terminal.keys("Home", "e").wait("Edit tcp check", "データ base")
             third.quctl("check", "edit", "データ base", "--interval", "3s")
-            terminal.wait("somebody else has changed it meanwhile", "3s")
-            terminal.keys("C-u").type("db").keys("C-s").wait("check db is changed")
+            terminal.wait("Another user changed this entry", "3s")
+            terminal.keys("C-u").type("db").keys("C-s").wait("Updated check db.")
             seen(third, "check", "db", interval="3s")
 
             # both change the same: it is said, and only saved when it is meant
             terminal.keys("e").wait("Edit tcp check")
             third.quctl("check", "edit", "db", "--name", "theirs")
-            terminal.wait("somebody else has changed it meanwhile")
+            terminal.wait("Another user changed this entry")
             terminal.keys("C-u").type("mine")
             third.quctl("check", "edit", "theirs", "--name", "theirs again")
-            terminal.wait("somebody else has made it \"theirs again\"")
-            terminal.keys("C-s").wait("save once more to overwrite it")
+            terminal.wait("another user set \"theirs again\"")
+            terminal.keys("C-s").wait("Save again to overwrite")
             assert row(third, "check", "theirs again")
-            terminal.keys("C-s").wait("check mine is changed")
+            terminal.keys("C-s").wait("Updated check mine.")
             seen(third, "check", "mine", interval="3s")
 
             # removing: only y is a yes
@@ -125,14 +125,14 @@ def test_check_forms():
                 terminal.keys("x", key).gone("[y/N]")
             assert row(third, "check", "mine")
             terminal.keys("d").wait("Remove the check mine? [y/N]")
-            terminal.keys("y").wait("check mine is removed")
+            terminal.keys("y").wait("Removed check mine.")
             wait_for("the third knows", lambda: not row(third, "check", "mine"))
 
             # one that is removed while it is edited
             terminal.wait("Checks (1")
             terminal.keys("e").wait("Edit icmp check", "ping")
             first.quctl("check", "remove", "ping")
-            terminal.wait("somebody has removed it meanwhile")
+            terminal.wait("Another user removed this entry")
             terminal.type("x").keys("C-s").wait("no check")
             terminal.keys("Escape", "y").gone("Edit icmp check")
             terminal.quit()
@@ -155,9 +155,9 @@ def test_alert_forms():
             terminal.type("{{if eq .To \"down\"}}").keys("Enter").type("it is down").keys("Enter")
             terminal.keys("C-s").wait("line 3, column 1: unexpected EOF")
             terminal.type("{{end}}").wait("{{end}}")
-            terminal.keys("C-p").wait("What it would say", "Subject: homepage: DOWN", "it is down")
-            terminal.keys("Escape").gone("What it would say")
-            terminal.keys("C-s").wait("alert oncall is added", "Alerts (1)")
+            terminal.keys("C-p").wait("─ Preview ─", "Subject: homepage: DOWN", "it is down")
+            terminal.keys("Escape").gone("─ Preview ─")
+            terminal.keys("C-s").wait("Added alert oncall.", "Alerts (1)")
             added = seen(third, "alert", "oncall", smtp_to=["ops@example.org", "boss@example"], smtp_port=587,
                          smtp_starttls=True, subject_template="{{.Check.Name}}: {{.Verb}}",
                          body_template="{{if eq .To \"down\"}}\nit is down\n{{end}}")
@@ -168,15 +168,15 @@ def test_alert_forms():
             terminal.keys("Tab", "Tab").type(".net").keys("C-s").wait("there is no password to keep")
             terminal.keys("Escape", "y").gone("Edit smtp alert")
             terminal.keys("e").wait("Edit smtp alert", "Password             set")
-            terminal.keys("Tab", "Tab", "Tab", "Tab").type(".net").keys("C-s").wait("alert oncall is changed")
+            terminal.keys("Tab", "Tab", "Tab", "Tab").type(".net").keys("C-s").wait("Updated alert oncall.")
             assert seen(third, "alert", "oncall", smtp_user="quptime.net")["smtp_password"] == {"kept": True}
             # named instead of typed
             terminal.keys("e").wait("Edit smtp alert")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab", "Tab").type("mail.password").keys("C-s").wait("is changed")
+            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab", "Tab").type("mail.password").keys("C-s").wait("Updated alert")
             seen(third, "alert", "oncall", smtp_password={"credential": "mail.password"})
             # removed
             terminal.keys("e").wait("mail.password")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab", "Tab", "C-u", "C-s").wait("is changed")
+            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab", "Tab", "C-u", "C-s").wait("Updated alert")
             seen(third, "alert", "oncall", smtp_password=None)
 
             # a Discord one; its webhook is a secret, too
@@ -185,7 +185,7 @@ def test_alert_forms():
             assert "Subject" not in terminal.screen(), terminal.screen()
             terminal.type("chat").keys("Tab", "Tab").type("http://example.org/x").keys("Tab").wait("https")
             terminal.keys("BTab", "C-u").type(f"https://discord.com/api/webhooks/1/{PASSWORD}")
-            terminal.keys("C-s").wait("alert chat is added", "Alerts (2)")
+            terminal.keys("C-s").wait("Added alert chat.", "Alerts (2)")
             assert seen(third, "alert", "chat", type="discord")["discord_webhook"] == {"kept": True}
 
             # pasted: lines and tabs stay where there may be some, and become blanks where not
@@ -196,17 +196,17 @@ def test_alert_forms():
             terminal.paste("{{if .Check}}\n\tyes\n{{end}}").wait("→ yes")
             # a terminal that does not mark what is pasted
             terminal.paste("\nas\ntyped", bracketed=False).wait("typed")
-            terminal.keys("C-s").wait("alert chat two lines is changed")
+            terminal.keys("C-s").wait("Updated alert chat two lines.")
             seen(third, "alert", "chat two lines", body_template="{{if .Check}}\n\tyes\n{{end}}\nas\ntyped")
 
             # more than there may be is left out, and that is said
             terminal.keys("e").wait("Edit discord alert")
             terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("the body's template", ".Snapshot.OKCount")
-            terminal.paste("x" * 70000).wait("at most 65536 bytes; what is longer was left out", seconds=60)
+            terminal.paste("x" * 70000).wait("cut off at the limit of 65536 bytes", seconds=60)
             terminal.keys("Escape", "y").gone("Edit discord alert")
 
             terminal.keys("Home", "d").wait("Remove the alert oncall? [y/N]", "detached from all checks")
-            terminal.keys("y").wait("alert oncall is removed", "Alerts (1)")
+            terminal.keys("y").wait("Removed alert oncall.", "Alerts (1)")
             wait_for("the third knows", lambda: not row(third, "alert", "oncall"))
             terminal.quit()
             assert PASSWORD not in terminal.everything
@@ -226,16 +226,16 @@ def test_node_forms():
         with Terminal(second) as terminal:
             terminal.wait("Peers (2)")
             terminal.keys("1", "a").wait("Add a node", "HOST:PORT")
-            terminal.keys("C-s").wait("missing; host:port, for example alpha")
+            terminal.keys("C-s").wait("enter host:port, for example alpha")
             terminal.type("localhost").keys("Tab").wait("is not host:port")
             # nobody is there
             terminal.keys("BTab").type(f":{harness.free_port()}").keys("C-s").wait("Connection refused")
             terminal.keys("C-u").type(third.advertise).keys("C-s")
             terminal.wait(third.node_id, fingerprint, "quctl fingerprint", "[y/N]")
-            terminal.keys("n").wait("aborted: nothing was changed")
+            terminal.keys("n").wait("Cancelled. Nothing was changed.")
             assert len(first.status()["peers"]) == 2
             terminal.keys("C-s").wait(fingerprint, "[y/N]")
-            terminal.keys("y").wait("is added", "Peers (3)", seconds=60)
+            terminal.keys("y").wait("Added node", "Peers (3)", seconds=60)
             wait_for("the first sees it", lambda: len(first.status()["peers"]) == 3)
             assert third.node_id in {peer["node_id"] for peer in first.status()["peers"]}
 
@@ -247,10 +247,10 @@ def test_node_forms():
             wait_for("the first sees it", lambda: any(peer["advertise"] == f"localhost:{port}"
                                                       for peer in first.status()["peers"]))
             # and out again
-            terminal.keys("d").wait(f"Remove the node {third.node_id}? [y/N]", "barred for good")
+            terminal.keys("d").wait(f"Remove the node {third.node_id}? [y/N]", "banned permanently")
             terminal.keys("n").gone("[y/N]")
             terminal.keys("d").wait("[y/N]")
-            terminal.keys("y").wait("is removed")
+            terminal.keys("y").wait("Removed node")
             wait_for("the first sees it", lambda: len(first.status()["peers"]) == 2)
             terminal.quit()
 
@@ -278,11 +278,11 @@ def test_refusals_and_waiting():
             terminal.keys("a", "t").wait("Add tcp check")
             terminal.type("slow").keys("Tab").type("127.0.0.1:1").wait("127.0.0.1:1")
             second.kill(signal.SIGSTOP)
-            terminal.keys("C-s").wait("saving …", "Esc close, and do not wait")
-            terminal.resize(100, 30).wait("saving …")
+            terminal.keys("C-s").wait("Saving …", "Esc close without waiting")
+            terminal.resize(100, 30).wait("Saving …")
             terminal.keys("Escape").gone("Add tcp check")
             second.kill(signal.SIGCONT)
-            terminal.wait("check slow is added", "Checks (2")
+            terminal.wait("Added check slow.", "Checks (2")
 
             # a daemon that is gone is said in the form
             terminal.keys("a", "t").wait("Add tcp check")
@@ -307,20 +307,20 @@ def test_messages():
         seen(second, "check", "silent")
         with Terminal(second) as terminal:
             terminal.wait("Checks (2", "Alerts (1)")
-            terminal.keys("2", "Home", "t").wait("Tell its alerts, as a test, that it is", "> down", "recovered")
-            terminal.keys("Down", "Enter").wait("test of db sent")
+            terminal.keys("2", "Home", "t").wait("Send a test notification", "> down", "recovered")
+            terminal.keys("Down", "Enter").wait("Sent a test for check db")
             wait_for("the mail", lambda: [s for s in relay.subjects("db") if "RECOVERED" in s])
-            terminal.keys("Escape", "t").wait("Tell its alerts, as a test, that it is")
-            terminal.keys("Escape").gone("Tell its alerts")
-            terminal.keys("End", "t").wait("Tell its alerts, as a test, that it is")
+            terminal.keys("Escape", "t").wait("Send a test notification")
+            terminal.keys("Escape").gone("Send a test notification")
+            terminal.keys("End", "t").wait("Send a test notification")
             terminal.keys("u").wait("no alert")
-            terminal.keys("Escape", "3", "t").wait("test message sent by oncall")
+            terminal.keys("Escape", "3", "t").wait("Sent a test for alert oncall")
             wait_for("the mail", lambda: len(relay.mails) >= 2)
             relay.mode = "refuse"
             terminal.keys("Escape", "t").wait("550")
             # nobody waits for an answer to leave
             relay.mode = "silent"
-            terminal.keys("Escape", "t").wait("sending a test message by oncall")
+            terminal.keys("Escape", "t").wait("Sending a test for alert oncall")
             terminal.quit()
     relay.stop()
 
@@ -341,7 +341,7 @@ def test_small_and_large():
             terminal.type("web").keys("Tab").type("http://127.0.0.1/").keys("Tab", "Tab", "Tab", "Tab", "Tab")
             terminal.keys("End").wait("alert 11")
             terminal.keys(" ").wait("[x] alert 11")
-            terminal.keys("Home", " ", "C-s").wait("check web is added")
+            terminal.keys("Home", " ", "C-s").wait("Added check web.")
             assert {alert["name"] for alert in seen(node, "check", "web")["alerts"]} == {"alert 00", "alert 11"}
             terminal.quit()
         # a terminal with neither colour nor anything but ASCII

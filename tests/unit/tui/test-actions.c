@@ -9,8 +9,8 @@
 
 #include "../client/server.h"
 #include "keys.h"
+#include "tui/actions.h"
 #include "tui/canvas.h"
-#include "tui/edits.h"
 
 #define PATIENCE_USEC (20 * USEC_PER_SEC)
 #define OTHER "22222222-2222-4222-8222-222222222222"
@@ -221,7 +221,7 @@ static void world_done(World *world) {
 /* ---- adding ---- */
 
 static void open_tcp_form(World *world) {
-        edit_add(&world->action_context, TAB_CHECKS, NULL);
+        action_find(TAB_CHECKS, 'a')->run(&world->action_context, TAB_CHECKS, NULL);
         g_assert_true(sees(world, "Add a check"));
         type(world, "t");
         g_assert_true(sees(world, "Add tcp check"));
@@ -244,8 +244,8 @@ static void test_add(void) {
 
         type(&world, ":25");
         press(&world, control('s'));
-        g_assert_true(sees(&world, "saving …"));
-        assert_said(&world, true, "check mail is added");
+        g_assert_true(sees(&world, "Saving …"));
+        assert_said(&world, true, "Added check mail.");
         g_assert_cmpstr(world.called, ==, "AddCheck");
         g_assert_false(dialogs_are_open(world.dialogs));
 }
@@ -266,7 +266,7 @@ static void test_kinds(void) {
 
         world_init(&world);
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                edit_add(&world.action_context, cases[i].tab, NULL);
+                action_find(cases[i].tab, 'a')->run(&world.action_context, cases[i].tab, NULL);
                 g_assert_true(sees(&world, cases[i].line));
                 type(&world, cases[i].key);
                 g_assert_true(sees(&world, cases[i].title));
@@ -294,7 +294,7 @@ static void test_refused(void) {
         press(&world, special(TYPED_BACKTAB));
         type(&world, "2");
         press(&world, control('s'));
-        assert_said(&world, true, "check db2 is added");
+        assert_said(&world, true, "Added check db2.");
 }
 
 /* While the daemon thinks keys do nothing but Escape, and who leaves then is told later. */
@@ -314,13 +314,13 @@ static void test_busy(void) {
                 type(&world, "xyz");
                 press(&world, control('s'));
                 g_assert_false(sees(&world, "xyz"));
-                g_assert_true(sees(&world, "saving …"));
-                g_assert_cmpstr(dialogs_footer(world.dialogs), ==, "Esc close, and do not wait");
+                g_assert_true(sees(&world, "Saving …"));
+                g_assert_cmpstr(dialogs_footer(world.dialogs), ==, "Esc close without waiting");
                 press(&world, special(TYPED_ESCAPE));
                 g_assert_false(dialogs_are_open(world.dialogs));
                 g_assert_null(world.status);
                 let_go(&world);
-                assert_said(&world, !refused, refused ? "it is too late" : "check mail is added");
+                assert_said(&world, !refused, refused ? "it is too late" : "Added check mail.");
                 g_assert_cmpuint(world.n_called, ==, 1);
         }
 }
@@ -337,9 +337,9 @@ static void test_leave(void) {
         open_tcp_form(&world);
         type(&world, "typed");
         press(&world, special(TYPED_ESCAPE));
-        g_assert_true(sees(&world, "Throw away what was typed? [y/N]"));
+        g_assert_true(sees(&world, "Discard your changes? [y/N]"));
         press(&world, special(TYPED_ESCAPE));
-        g_assert_false(sees(&world, "Throw away"));
+        g_assert_false(sees(&world, "Discard your"));
         g_assert_true(sees(&world, " typed "));
         press(&world, special(TYPED_ESCAPE));
         type(&world, "y");
@@ -353,21 +353,24 @@ static void test_edit(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
+        action_find(TAB_CHECKS, 'e')
+                        ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         g_assert_true(sees(&world, "Edit tcp check"));
         press(&world, control('s'));
-        assert_said(&world, true, "nothing was changed");
+        assert_said(&world, true, "Nothing was changed.");
         g_assert_false(dialogs_are_open(world.dialogs));
 
-        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
+        action_find(TAB_CHECKS, 'e')
+                        ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         type(&world, "-1");
         press(&world, control('s'));
-        assert_said(&world, true, "check db-1 is changed");
+        assert_said(&world, true, "Updated check db-1.");
         g_assert_cmpstr(world.called, ==, "EditCheck c-1");
 
-        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 1));
+        action_find(TAB_CHECKS, 'e')
+                        ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 1));
         assert_said(&world, false,
-                        "its type is one that only a newer version knows: there is no form for it here");
+                        "Cannot edit: this version of quctl does not know the type. Upgrade quctl.");
         g_assert_false(dialogs_are_open(world.dialogs));
 }
 
@@ -376,31 +379,33 @@ static void test_edited_by_others(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
+        action_find(TAB_CHECKS, 'e')
+                        ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         type(&world, "-1");
         g_free(world.check_target);
         world.check_target = g_strdup("127.0.0.1:3306");
         world.revision = 2;
         refresh(&world);
-        g_assert_true(sees(&world, "somebody else has changed it meanwhile"));
+        g_assert_true(sees(&world, "Another user changed this entry"));
         g_assert_true(sees(&world, "127.0.0.1:3306"));
 
         g_free(world.check_name);
         world.check_name = g_strdup("theirs");
         world.revision = 3;
         refresh(&world);
-        g_assert_true(sees(&world, "somebody else has made it \"theirs\""));
+        g_assert_true(sees(&world, "another user set \"theirs\""));
         g_assert_true(sees(&world, " db-1 "));
         press(&world, control('s'));
-        g_assert_true(sees(&world, "save once more to overwrite"));
+        g_assert_true(sees(&world, "Save again to overwrite"));
         g_assert_cmpuint(world.n_called, ==, 0);
         press(&world, control('s'));
-        assert_said(&world, true, "check db-1 is changed");
+        assert_said(&world, true, "Updated check db-1.");
 
-        edit_change(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
+        action_find(TAB_CHECKS, 'e')
+                        ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         world.check_is_gone = true;
         refresh(&world);
-        g_assert_true(sees(&world, "somebody has removed it meanwhile"));
+        g_assert_true(sees(&world, "Another user removed this entry"));
 }
 
 /* ---- removing ---- */
@@ -412,27 +417,32 @@ static void test_remove(void) {
 
         world_init(&world);
         for (size_t i = 0; i < G_N_ELEMENTS(noes); i++) {
-                edit_remove(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
+                action_find(TAB_CHECKS, 'd')
+                                ->run(&world.action_context, TAB_CHECKS,
+                                                row(client_checks(world.client), 0));
                 g_assert_true(sees(&world, "Remove the check db? [y/N]"));
                 press(&world, noes[i]);
                 g_assert_false(dialogs_are_open(world.dialogs));
         }
         g_assert_cmpuint(world.n_called, ==, 0);
 
-        edit_remove(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
+        action_find(TAB_CHECKS, 'd')
+                        ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 0));
         type(&world, "y");
-        assert_said(&world, true, "check db is removed");
+        assert_said(&world, true, "Removed check db.");
         g_assert_cmpstr(world.called, ==, "RemoveCheck c-1");
 
-        edit_remove(&world.action_context, TAB_ALERTS, row(client_alerts(world.client), 0));
-        g_assert_true(sees(&world, "what it has not delivered is"));
+        action_find(TAB_ALERTS, 'd')
+                        ->run(&world.action_context, TAB_ALERTS, row(client_alerts(world.client), 0));
+        g_assert_true(sees(&world, "pending notifications are discarded"));
         type(&world, "y");
-        assert_said(&world, true, "alert oncall is removed; detached from: db, web");
+        assert_said(&world, true, "Removed alert oncall. Detached from: db, web.");
         g_assert_cmpstr(world.called, ==, "RemoveAlert a-1");
 
         world.refusal = g_strdup("the last voter cannot go");
-        edit_remove(&world.action_context, TAB_PEERS, row(client_peers(world.client), 0));
-        g_assert_true(sees(&world, "barred for good"));
+        action_find(TAB_PEERS, 'd')
+                        ->run(&world.action_context, TAB_PEERS, row(client_peers(world.client), 0));
+        g_assert_true(sees(&world, "banned permanently"));
         type(&world, "y");
         assert_said(&world, false, "the last voter cannot go");
         g_assert_cmpstr(world.called, ==, "RemoveNode " OTHER);
@@ -444,7 +454,7 @@ static void test_node(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        edit_add(&world.action_context, TAB_PEERS, NULL);
+        action_find(TAB_PEERS, 'a')->run(&world.action_context, TAB_PEERS, NULL);
         type(&world, "192.0.2.9");
         press(&world, control('s'));
         g_assert_true(sees(&world, "is not host:port"));
@@ -453,21 +463,22 @@ static void test_node(void) {
         WAIT_FOR(&world, sees(&world, FINGERPRINT));
         g_assert_cmpstr(world.called, ==, "ProbeNode 192.0.2.9:9901");
         type(&world, "n");
-        g_assert_true(sees(&world, "aborted: nothing was changed"));
+        g_assert_true(sees(&world, "Cancelled. Nothing was changed."));
         g_assert_cmpuint(world.n_called, ==, 1);
 
         press(&world, control('s'));
         WAIT_FOR(&world, sees(&world, FINGERPRINT));
         type(&world, "y");
-        assert_said(&world, true, "node " OTHER " is added");
+        assert_said(&world, true, "Added node " OTHER ".");
         g_assert_cmpstr(world.called, ==, "AddNode 192.0.2.9:9901 " FINGERPRINT);
         g_assert_false(dialogs_are_open(world.dialogs));
 
-        edit_change(&world.action_context, TAB_PEERS, row(client_peers(world.client), 0));
+        action_find(TAB_PEERS, 'e')
+                        ->run(&world.action_context, TAB_PEERS, row(client_peers(world.client), 0));
         press(&world, control('u'));
         type(&world, "192.0.2.2:9901");
         press(&world, control('s'));
-        assert_said(&world, true, "the others reach node " OTHER " at 192.0.2.2:9901");
+        assert_said(&world, true, "Node " OTHER " is now at 192.0.2.2:9901.");
         g_assert_cmpstr(world.called, ==, "EditNode " OTHER " 192.0.2.2:9901");
 }
 

@@ -146,7 +146,7 @@ static void test_set(void) {
         for (int i = 0; i < 4; i++)
                 (void) press(form, TYPED_TAB);
         type(form, " "); /* a second one */
-        g_assert_cmpstr(input_error(alerts), ==, "at most 1 may be chosen");
+        g_assert_cmpstr(input_error(alerts), ==, "select at most 1");
         type(form, "c "); /* to "chat", and off */
         (void) press(form, TYPED_UP);
         type(form, " ");

@@ -118,7 +118,7 @@ static void test_tabs(void) {
         world_init(&world);
         assert_picture(&world, 80, 12,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
@@ -132,7 +132,7 @@ static void test_tabs(void) {
         world.layout.tab = TAB_PEERS;
         assert_picture(&world, 80, 12,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ NODE_ID                               ADVERTISE       LIVE    LAST SEEN      │\n"
                         "│ 88a00af9-0000-4000-8000-000000000000  192.0.2.1:9901  ● live  this node      │\n"
@@ -146,10 +146,10 @@ static void test_tabs(void) {
         world.layout.tab = TAB_ALERTS;
         assert_picture(&world, 80, 12,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ ID               NAME    TYPE     DEFAULT  ON  CUSTOM-MSG  OWED  ENDPOINT    │\n"
-                        "│ 2222bbbb-0000-…  oncall  discord  yes      on  body        2     discord.com │\n"
+                        "│ ID                NAME    TYPE     DEFAULT  ON  CUSTOM  PENDING  ENDPOINT    │\n"
+                        "│ 2222bbbb-0000-4…  oncall  discord  yes      on  body    2        discord.com │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
@@ -176,11 +176,11 @@ static void test_tab_line(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        assert_tab_line(&world, 73,
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed) │");
-        assert_tab_line(&world, 72,
-                        "│ 1 Peers (3, 1 dead)  2 Checks (3, 1 down)  3 Alerts (1, 2 owed)      │");
-        assert_tab_line(&world, 60, "│ 1 Peers (1 dead)  2 Checks (1 down)  3 Alerts (2 owed)   │");
+        assert_tab_line(&world, 76,
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending) │");
+        assert_tab_line(&world, 75,
+                        "│ 1 Peers (3, 1 dead)  2 Checks (3, 1 down)  3 Alerts (1, 2 pending)      │");
+        assert_tab_line(&world, 63, "│ 1 Peers (1 dead)  2 Checks (1 down)  3 Alerts (2 pending)   │");
         assert_tab_line(&world, 50, "│ 1 Peers (3)  2 Checks (3)  3 Alerts (1)        │");
         assert_tab_line(&world, 42, "│ 1 Peers  2 Checks  3 Alerts            │");
         ((PeerInfo *) g_ptr_array_index(world.peers, 2))->live = true;
@@ -274,8 +274,8 @@ static void test_troubles(void) {
         world.layout.problem = "the daemon is gone";
         assert_picture(&world, 80, 9,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
-                        "├─ as it was 5s ago: the daemon is gone ───────────────────────────────────────┤\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
+                        "├─ Last updated 5s ago. the daemon is gone ────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
                         "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
@@ -292,7 +292,7 @@ static void test_troubles(void) {
         memcpy(world.layout.event, "22:31:05", 8);
         assert_picture(&world, 80, 9,
                         "┌─ quptime  node 88a00af9  no master  ○ NO QUORUM 1/2  term 4  ver 10  ────────┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
@@ -303,7 +303,7 @@ static void test_troubles(void) {
         world.node->initialized = false;
         assert_picture(&world, 80, 8,
                         "┌─ quptime  node 88a00af9  ────────────────────────────────────────────────────┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
@@ -314,7 +314,7 @@ static void test_troubles(void) {
         world.layout.read_at = 0;
         assert_picture(&world, 80, 8,
                         "┌─ quptime  ───────────────────────────────────────────────────────────────────┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
@@ -339,7 +339,7 @@ static void test_filter(void) {
         g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_BACKSPACE }));
         assert_picture(&world, 80, 9,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
@@ -354,11 +354,11 @@ static void test_filter(void) {
         type(&world, " nowhere");
         assert_picture(&world, 80, 9,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│                                                                              │\n"
-                        "│ nothing matches the filter: Esc clears it                                    │\n"
+                        "│ No row matches the filter. Esc clears it.                                    │\n"
                         "│                                                                              │\n"
                         "└────────────────────────────────────────────────────── /DOWN nowhere: 0 of 3 ─┘\n"
                         "filter: DOWN nowhere\n");
@@ -392,7 +392,7 @@ static void test_sorted_by_state(void) {
                 list_sort_next(list);
         assert_picture(&world, 80, 12,
                         "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
-                        "│ [1] Peers (3, 1 dead)  [2] Checks (4, 1 down)  [3] Alerts (1, 2 owed)        │\n"
+                        "│ [1] Peers (3, 1 dead)  [2] Checks (4, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE ▲               OK/TOTAL  ALERTS  DETAIL          │\n"
                         "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"

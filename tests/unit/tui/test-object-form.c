@@ -326,7 +326,7 @@ static void test_preview(void) {
         text = g_strjoinv("\n", lines);
         g_assert_nonnull(strstr(text, "Subject: homepage DOWN"));
         g_assert_nonnull(strstr(text, "body_template, line 1"));
-        g_assert_nonnull(strstr(text, "the default text is sent instead"));
+        g_assert_nonnull(strstr(text, "The default text is sent instead"));
 }
 
 /* Discord has no subject: what is set all the same stays as it is, and no field promises that it matters. */

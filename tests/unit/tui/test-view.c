@@ -105,13 +105,13 @@ static void test_help(void) {
         }
         assert_picture(dialogs, 40, 8,
                         "┌─ Keys ───────────────────────────────┐\n"
-                        "│ /         show only rows with the    │\n"
-                        "│           words typed; Enter keeps,  │\n"
-                        "│           Esc clears it              │\n"
-                        "│ s         sort by the next column; S │\n"
-                        "│           the other way round        │\n"
-                        "│ r         read everything again, now │\n"
-                        "└── 1-6 of 29 ─────────────────────────┘\n");
+                        "│ /         Filter the rows (Enter     │\n"
+                        "│           keeps the filter, Esc      │\n"
+                        "│           clears it)                 │\n"
+                        "│ s         Sort by the next column (S │\n"
+                        "│           reverses the order)        │\n"
+                        "│ r         Refresh now                │\n"
+                        "└── 1-6 of 27 ─────────────────────────┘\n");
 }
 
 int main(int argc, char *argv[]) {
