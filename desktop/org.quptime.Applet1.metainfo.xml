@@ -8,10 +8,10 @@
   <summary>Checks of a quptime cluster on the desktop</summary>
   <description>
     <p>
-      Shows what a quptime cluster watches: every check with its state, its votes and what a failing node said, and the
-      cluster's master, quorum and nodes. A check that goes down or comes back is notified.
+      Shows the checks, nodes and quorum of a quptime cluster.
+      If a check goes down or recovers, you get a desktop notification.
     </p>
-    <p>It only looks, over the public D-Bus interface of the daemon on this machine.</p>
+    <p>The applet needs a quptime daemon on the same machine. It cannot change the cluster.</p>
   </description>
   <launchable type="desktop-id">org.quptime.Applet1.desktop</launchable>
   <provides>

@@ -6,7 +6,7 @@
 #include "applet/appearance.h"
 #include "applet/board.h"
 #include "applet/feed.h"
-#include "applet/notices.h"
+#include "applet/notifications.h"
 #include "applet/window.h"
 #include "base/cleanup.h"
 #include "base/names.h"
@@ -15,11 +15,11 @@ typedef struct Applet {
         GtkApplication *application;
         Board *board;
         Feed *feed;
-        Notices *notices;
+        Notifications *notifications;
         Window *window; /* NULL: not asked for yet */
         GCancellable *cancellable;
-        unsigned together; /* the timer of the notice for many */
-        FeedWay way;
+        unsigned summary_timer; /* the timer of the notice for many */
+        ClientWay way;
         char *address;
         bool held;
 
@@ -30,28 +30,28 @@ typedef struct Applet {
 
 /* ---- notifications ---- */
 
-static void send_notice(Applet *applet, Notice *notice) {
-        g_autoptr(GNotification) notification = g_notification_new(notice->title);
+static void send_notification(Applet *applet, Notification *notification) {
+        g_autoptr(GNotification) popup = g_notification_new(notification->title);
         g_autoptr(GIcon) icon = g_themed_icon_new(APPLET_ID);
 
-        if (*notice->body)
-                g_notification_set_body(notification, notice->body);
-        g_notification_set_icon(notification, icon);
-        g_notification_set_priority(notification,
-                        notice->urgent ? G_NOTIFICATION_PRIORITY_URGENT : G_NOTIFICATION_PRIORITY_NORMAL);
-        g_notification_set_default_action(notification, "app.show");
-        g_application_send_notification(G_APPLICATION(applet->application), notice->id, notification);
-        notice_done(notice);
+        if (*notification->body)
+                g_notification_set_body(popup, notification->body);
+        g_notification_set_icon(popup, icon);
+        g_notification_set_priority(popup, notification->urgent ? G_NOTIFICATION_PRIORITY_URGENT
+                                                                : G_NOTIFICATION_PRIORITY_NORMAL);
+        g_notification_set_default_action(popup, "app.show");
+        g_application_send_notification(G_APPLICATION(applet->application), notification->id, popup);
+        notification_done(notification);
 }
 
-static gboolean on_together(void *userdata) {
+static gboolean on_summary_timer(void *userdata) {
         Applet *applet = userdata;
-        Notice notice;
+        Notification notification;
 
-        if (!notices_due(applet->notices, (usec_t) g_get_monotonic_time(), &notice))
+        if (!notifications_due(applet->notifications, (usec_t) g_get_monotonic_time(), &notification))
                 return G_SOURCE_CONTINUE;
-        applet->together = 0;
-        send_notice(applet, &notice);
+        applet->summary_timer = 0;
+        send_notification(applet, &notification);
         return G_SOURCE_REMOVE;
 }
 
@@ -59,13 +59,15 @@ static void on_transition(void *userdata, const char *check_id, const char *name
                 const char *detail) {
         Applet *applet = userdata;
         usec_t now_usec = (usec_t) g_get_monotonic_time();
-        Notice notice;
+        Notification notification;
 
-        if (notices_take(applet->notices, check_id, name, from, to, detail, now_usec, &notice))
-                send_notice(applet, &notice);
-        else if (applet->together == 0 && notices_deadline(applet->notices) != USEC_INFINITY)
-                applet->together = g_timeout_add(
-                                NOTICES_TOGETHER_USEC / USEC_PER_MSEC / 4, on_together, applet);
+        if (notifications_take(applet->notifications, check_id, name, from, to, detail, now_usec,
+                            &notification))
+                send_notification(applet, &notification);
+        else if (applet->summary_timer == 0 &&
+                        notifications_deadline(applet->notifications) != USEC_INFINITY)
+                applet->summary_timer = g_timeout_add(
+                                NOTIFICATIONS_SUMMARY_USEC / USEC_PER_MSEC / 4, on_summary_timer, applet);
 }
 
 /* ---- who tells whom ---- */
@@ -136,19 +138,19 @@ static bool choose_way(Applet *applet) {
         const char *socket = g_getenv(ENV_SOCKET);
 
         if (applet->opt_session + applet->opt_system + (applet->opt_address != NULL) > 1) {
-                g_printerr("quptime-applet: --system, --session and --address exclude each other\n");
+                g_printerr("quptime-applet: Use only one of --system, --session and --address.\n");
                 return false;
         }
         if (applet->opt_address) {
-                applet->way = *applet->opt_address == '/' ? FEED_SOCKET : FEED_ADDRESS;
+                applet->way = CLIENT_ADDRESS;
                 applet->address = g_strdup(applet->opt_address);
         } else if (applet->opt_session)
-                applet->way = FEED_SESSION;
+                applet->way = CLIENT_USER;
         else if (socket && *socket && !applet->opt_system) {
-                applet->way = FEED_SOCKET;
+                applet->way = CLIENT_ADDRESS;
                 applet->address = g_strdup(socket);
         } else
-                applet->way = FEED_SYSTEM;
+                applet->way = CLIENT_SYSTEM;
         return true;
 }
 
@@ -168,8 +170,8 @@ static int choose_instance(Applet *applet) {
         if (applet->opt_quit || applet->opt_background)
                 return 0;
         if (applet->opt_session || applet->opt_system || applet->opt_address) {
-                g_printerr("quptime-applet: it runs already; --quit ends it, so that it can watch another "
-                           "daemon\n");
+                g_printerr("quptime-applet: Cannot connect to another daemon: the applet is already "
+                           "running. Run \"quptime-applet --quit\" first.\n");
                 return 1;
         }
         return -1; /* activates the other */
@@ -188,15 +190,14 @@ static int on_options(GApplication *application, GVariantDict *options, Applet *
 static void add_options(Applet *applet) {
         const GOptionEntry entries[] = {
                 { "system", 0, 0, G_OPTION_ARG_NONE, &applet->opt_system,
-                                "Watch the daemon on the system bus", NULL },
+                                "Connect to the daemon on the system bus", NULL },
                 { "session", 0, 0, G_OPTION_ARG_NONE, &applet->opt_session,
-                                "Watch the daemon on the session bus", NULL },
+                                "Connect to the daemon on the session bus", NULL },
                 { "address", 0, 0, G_OPTION_ARG_STRING, &applet->opt_address,
-                                "Watch the daemon at the path of a socket, or on the bus at a D-Bus address",
-                                "ADDRESS" },
+                                "Connect to a socket path or a D-Bus address", "ADDRESS" },
                 { "background", 0, 0, G_OPTION_ARG_NONE, &applet->opt_background,
-                                "Start without a window, and notify also when there is none", NULL },
-                { "quit", 0, 0, G_OPTION_ARG_NONE, &applet->opt_quit, "End the instance that runs", NULL },
+                                "Start without a window and keep running when it is closed", NULL },
+                { "quit", 0, 0, G_OPTION_ARG_NONE, &applet->opt_quit, "Stop the running instance", NULL },
                 { "version", 0, 0, G_OPTION_ARG_NONE, &applet->opt_version, "Show the version", NULL },
                 { "dump", 0, G_OPTION_FLAG_HIDDEN, G_OPTION_ARG_FILENAME, &applet->opt_dump, "", "FILE" },
                 {},
@@ -204,8 +205,7 @@ static void add_options(Applet *applet) {
 
         g_application_add_main_option_entries(G_APPLICATION(applet->application), entries);
         g_application_set_option_context_summary(G_APPLICATION(applet->application),
-                        "Shows the checks of a quptime cluster, and notifies when one goes down or comes "
-                        "back.");
+                        "Show the checks of a quptime cluster and send desktop notifications.");
 }
 
 /* ---- actions ---- */
@@ -253,12 +253,11 @@ static void on_startup(GApplication *application, Applet *applet) {
         applet->cancellable = g_cancellable_new();
         applet->board = board_new(&board_observer, applet);
         applet->feed = feed_new(applet->board, applet->way, applet->address, &feed_observer, applet);
-        applet->notices = notices_new();
+        applet->notifications = notifications_new();
         add_actions(applet);
         if (bus)
                 appearance_follow(bus, applet->cancellable);
         gtk_window_set_default_icon_name(APPLET_ID);
-        feed_start(applet->feed);
 }
 
 static void on_activate(GApplication *application, Applet *applet) {
@@ -275,15 +274,15 @@ static void on_activate(GApplication *application, Applet *applet) {
 }
 
 static void on_shutdown(GApplication *application, Applet *applet) {
-        if (applet->together != 0)
-                g_source_remove(applet->together);
+        if (applet->summary_timer != 0)
+                g_source_remove(applet->summary_timer);
         if (applet->cancellable)
                 g_cancellable_cancel(applet->cancellable);
         g_clear_object(&applet->cancellable);
         applet->feed = feed_free(applet->feed);
         applet->window = window_free(applet->window);
         applet->board = board_free(applet->board);
-        applet->notices = notices_free(applet->notices);
+        applet->notifications = notifications_free(applet->notifications);
 }
 
 int applet_run(int argc, char *argv[]) {

@@ -12,20 +12,16 @@ struct Board {
         void *userdata;
         GListStore *rows;
         GHashTable *by_id; /* id -> Row, both the row's */
-        GPtrArray *peers;
         Summary summary;
         unsigned pass;
-        bool after_gap;
 };
 
 /* ---- lifecycle ---- */
 
-static void peer_free(void *data) {
-        Peer *peer = data;
-
-        g_free(peer->id);
-        g_free(peer->name);
-        g_free(peer);
+static void summary_done(Summary *summary) {
+        g_free(summary->cluster);
+        g_free(summary->peers);
+        g_free(summary->hint);
 }
 
 Board *board_new(const BoardObserver *observer, void *userdata) {
@@ -35,11 +31,7 @@ Board *board_new(const BoardObserver *observer, void *userdata) {
         board->userdata = userdata;
         board->rows = g_list_store_new(APPLET_TYPE_ROW);
         board->by_id = g_hash_table_new(g_str_hash, g_str_equal);
-        board->peers = g_ptr_array_new_with_free_func(peer_free);
-        board->summary = (Summary){ .node_id = g_strdup(""),
-                .master = g_strdup(""),
-                .hint = g_strdup(""),
-                .version = g_strdup("") };
+        board->summary = (Summary){ g_strdup("not connected"), g_strdup(""), g_strdup("") };
         return board;
 }
 
@@ -48,11 +40,7 @@ Board *board_free(Board *board) {
                 return NULL;
         g_hash_table_unref(board->by_id);
         g_object_unref(board->rows);
-        g_ptr_array_unref(board->peers);
-        g_free(board->summary.node_id);
-        g_free(board->summary.master);
-        g_free(board->summary.hint);
-        g_free(board->summary.version);
+        summary_done(&board->summary);
         g_free(board);
         return NULL;
 }
@@ -82,96 +70,7 @@ const Summary *board_summary(const Board *board) {
         return &board->summary;
 }
 
-const GPtrArray *board_peers(const Board *board) {
-        return board->peers;
-}
-
-/* its address says more than its id */
-static const char *name_of(const Board *board, const char *node_id) {
-        for (unsigned i = 0; i < board->peers->len; i++) {
-                const Peer *peer = g_ptr_array_index(board->peers, i);
-
-                if (strcmp(peer->id, node_id) == 0)
-                        return peer->name;
-        }
-        return node_id;
-}
-
-char *board_line(const Board *board) {
-        const Summary *s = &board->summary;
-
-        if (!s->initialized)
-                return g_strdup("this node has no identity yet: quctl init gives it one");
-        return g_strdup_printf("master %s · quorum %s (%u of %u live, need %u) · term %" G_GUINT64_FORMAT,
-                        *s->master ? name_of(board, s->master) : "none", s->quorum ? "yes" : "NO", s->live,
-                        board->peers->len, s->need, s->term);
-}
-
 /* ---- rows ---- */
-
-static void reordered(Board *board, RowChange change) {
-        if (change & ROW_REORDERED)
-                board->observer->reordered(board->userdata);
-}
-
-static RowChange take_listed(Board *board, Row *row, GVariant *fields) {
-        RowState from = row->state;
-        RowChange change = row_take(row, fields);
-
-        row->pass = board->pass;
-        if (board->after_gap && row->state != from)
-                board->observer->missed(board->userdata, row, from);
-        return change;
-}
-
-/* NULL: there are too many */
-static Row *make(Board *board, const char *id, GVariant *fields) {
-        Row *row;
-
-        if (g_hash_table_size(board->by_id) >= CHECKS_MAX)
-                return NULL;
-        row = row_new(id);
-        (void) row_take(row, fields);
-        row->pass = board->pass;
-        g_hash_table_insert(board->by_id, row->id, row);
-        return row;
-}
-
-static const char *id_of(GVariant *fields) {
-        const char *id = NULL;
-
-        return g_variant_lookup(fields, "id", "&s", &id) && *id ? id : NULL;
-}
-
-void board_begin(Board *board, bool after_gap) {
-        board->pass++;
-        board->after_gap = after_gap;
-}
-
-void board_page(Board *board, GVariant *checks) {
-        g_autoptr(GPtrArray) added = g_ptr_array_new_with_free_func(g_object_unref);
-        RowChange change = ROW_SAME;
-        GVariantIter iter;
-        GVariant *fields;
-
-        g_variant_iter_init(&iter, checks);
-        while (g_variant_iter_loop(&iter, "@a{sv}", &fields)) {
-                const char *id = id_of(fields);
-                Row *row = id ? board_find(board, id) : NULL;
-
-                if (row)
-                        change |= take_listed(board, row, fields);
-                else if (id && (row = make(board, id, fields)))
-                        g_ptr_array_add(added, row);
-        }
-        /* all at once: a list of thousands is sorted in again for each announcement */
-        if (added->len > 0) {
-                change |= ROW_REORDERED;
-                g_list_store_splice(board->rows, g_list_model_get_n_items(G_LIST_MODEL(board->rows)), 0,
-                                added->pdata, added->len);
-        }
-        reordered(board, change);
-}
 
 static bool is_gone(Board *board, unsigned i) {
         g_autoptr(Row) row = g_list_model_get_item(G_LIST_MODEL(board->rows), i);
@@ -182,7 +81,8 @@ static bool is_gone(Board *board, unsigned i) {
         return true;
 }
 
-void board_end(Board *board) {
+/* Removes the rows that the current pass did not see. Returns whether there were any. */
+static bool remove_gone(Board *board) {
         bool some = false;
 
         for (unsigned end = g_list_model_get_n_items(G_LIST_MODEL(board->rows)); end > 0;) {
@@ -196,119 +96,95 @@ void board_end(Board *board) {
                 }
                 end = begin > 0 ? begin - 1 : 0; /* the one before stays */
         }
-        board->after_gap = false;
-        reordered(board, some ? ROW_REORDERED : ROW_SAME);
+        return some;
 }
 
-void board_update(Board *board, const char *id, GVariant *fields) {
-        Row *row = board_find(board, id);
+static bool update_row(Board *board, Row *row, const CheckInfo *check, bool after_gap) {
+        const RowState from = row->state;
+        const bool reordered = row_update(row, check);
 
-        if (row) /* a state that comes this way has a CheckStateChanged of its own */
-                reordered(board, row_take(row, fields));
+        row->pass = board->pass;
+        if (after_gap && row->state != from)
+                board->observer->missed(board->userdata, row, from);
+        return reordered;
 }
 
-void board_add(Board *board, const char *id, GVariant *fields) {
-        g_autoptr(Row) row = NULL;
+void board_set_checks(Board *board, const GPtrArray *checks, bool after_gap) {
+        g_autoptr(GPtrArray) added = g_ptr_array_new_with_free_func(g_object_unref);
+        bool reordered = false;
 
-        row = board_find(board, id);
-        if (row) {
-                g_object_ref(row)->pass = board->pass;
-                board_update(board, id, fields);
-                return;
+        board->pass++;
+        for (unsigned i = 0; i < MIN(checks->len, CHECKS_MAX); i++) {
+                const CheckInfo *check = g_ptr_array_index(checks, i);
+                const char *id = check->check.id ?: "";
+                Row *row = board_find(board, id);
+
+                if (row)
+                        reordered |= update_row(board, row, check, after_gap);
+                else if (*id) {
+                        row = row_new(id);
+                        (void) update_row(board, row, check, /* after_gap= */ false);
+                        g_hash_table_insert(board->by_id, row->id, row);
+                        g_ptr_array_add(added, row);
+                }
         }
-        row = make(board, id, fields);
-        if (!row)
-                return;
-        g_list_store_append(board->rows, row);
-        reordered(board, ROW_REORDERED);
-}
+        reordered |= remove_gone(board);
 
-void board_remove(Board *board, const char *id) {
-        Row *row = board_find(board, id);
-        unsigned position;
-
-        if (!row || !g_list_store_find(board->rows, row, &position))
-                return;
-        g_hash_table_remove(board->by_id, id);
-        g_list_store_remove(board->rows, position);
-        reordered(board, ROW_REORDERED);
+        /* One splice for all rows, because GTK sorts the list again after each splice. */
+        if (added->len > 0)
+                g_list_store_splice(board->rows, g_list_model_get_n_items(G_LIST_MODEL(board->rows)), 0,
+                                added->pdata, added->len);
+        if (reordered || added->len > 0)
+                board->observer->reordered(board->userdata);
 }
 
 /* ---- the summary ---- */
 
-static void set_text(char **text, const char *value) {
-        g_free(*text);
-        *text = shown_text(value);
+/* Users recognize an address more easily than a node ID. */
+static const char *name_of(const Peer *peer) {
+        return peer->advertise && *peer->advertise ? peer->advertise : peer->node_id;
 }
 
-static void summarize_text(Summary *s, const char *key, const char *value) {
-        if (strcmp(key, "NodeId") == 0)
-                set_text(&s->node_id, value);
-        else if (strcmp(key, "Master") == 0)
-                set_text(&s->master, value);
-        else if (strcmp(key, "Hint") == 0)
-                set_text(&s->hint, value);
-        else if (strcmp(key, "Version") == 0)
-                set_text(&s->version, value);
-}
+static const char *master_name(const NodeInfo *node, const GPtrArray *peers) {
+        if (!node->master || !*node->master)
+                return "none";
 
-static void summarize_one(Summary *s, const char *key, GVariant *value) {
-        if (g_variant_is_of_type(value, G_VARIANT_TYPE_STRING))
-                summarize_text(s, key, g_variant_get_string(value, NULL));
-        else if (g_variant_is_of_type(value, G_VARIANT_TYPE_BOOLEAN)) {
-                if (strcmp(key, "Initialized") == 0)
-                        s->initialized = g_variant_get_boolean(value);
-                else if (strcmp(key, "Quorum") == 0)
-                        s->quorum = g_variant_get_boolean(value);
-        } else if (g_variant_is_of_type(value, G_VARIANT_TYPE_UINT64)) {
-                if (strcmp(key, "QuorumLive") == 0)
-                        s->live = (uint32_t) g_variant_get_uint64(value);
-                else if (strcmp(key, "QuorumNeed") == 0)
-                        s->need = (uint32_t) g_variant_get_uint64(value);
-                else if (strcmp(key, "Term") == 0)
-                        s->term = g_variant_get_uint64(value);
+        for (unsigned i = 0; i < peers->len; i++) {
+                const PeerInfo *peer = g_ptr_array_index(peers, i);
+
+                if (g_strcmp0(peer->peer.node_id, node->master) == 0)
+                        return name_of(&peer->peer);
         }
+        return node->master;
 }
 
-void board_summarize(Board *board, GVariant *properties) {
-        GVariantIter iter;
-        const char *key;
-        GVariant *value;
+static char *cluster_text(const NodeInfo *node, const GPtrArray *peers) {
+        g_autofree char *master = shown_text(master_name(node, peers));
 
-        g_variant_iter_init(&iter, properties);
-        while (g_variant_iter_loop(&iter, "{&sv}", &key, &value))
-                summarize_one(&board->summary, key, value);
-        board->observer->summarized(board->userdata);
+        if (!node->initialized)
+                return g_strdup("not initialized: run \"quctl init\"");
+        return g_strdup_printf("master %s · quorum %s (%" G_GUINT64_FORMAT
+                               " of %u live, need %" G_GUINT64_FORMAT ") · term %" G_GUINT64_FORMAT,
+                        master, node->quorum ? "yes" : "NO", node->quorum_live, peers->len,
+                        node->quorum_need, node->term);
 }
 
-static Peer *read_peer(GVariant *fields) {
-        Peer *peer = g_new0(Peer, 1);
-        const char *id = "", *name = NULL;
-        gboolean live = FALSE, self = FALSE, joining = FALSE;
+static char *peers_text(const GPtrArray *peers) {
+        GString *text = g_string_new(NULL);
 
-        (void) g_variant_lookup(fields, "node_id", "&s", &id);
-        if (!g_variant_lookup(fields, "advertise", "&s", &name) || !*name)
-                name = id;
-        (void) g_variant_lookup(fields, "live", "b", &live);
-        (void) g_variant_lookup(fields, "self", "b", &self);
-        (void) g_variant_lookup(fields, "joining", "b", &joining);
-        *peer = (Peer){ .id = shown_text(id),
-                .name = shown_text(name),
-                .live = live,
-                .self = self,
-                .joining = joining };
-        return peer;
-}
+        for (unsigned i = 0; i < MIN(peers->len, PEERS_MAX); i++) {
+                const PeerInfo *peer = g_ptr_array_index(peers, i);
+                const char *state = peer->peer.joining ? " (joining)" : peer->live ? "" : " (dead)";
+                g_autofree char *name = shown_text(name_of(&peer->peer));
 
-void board_set_peers(Board *board, GVariant *peers) {
-        GVariantIter iter;
-        GVariant *fields;
-
-        g_ptr_array_set_size(board->peers, 0);
-        g_variant_iter_init(&iter, peers);
-        while (board->peers->len < PEERS_MAX && (fields = g_variant_iter_next_value(&iter))) {
-                g_ptr_array_add(board->peers, read_peer(fields));
-                g_variant_unref(fields);
+                g_string_append_printf(text, "%s%s %s%s%s", i > 0 ? "    " : "", peer->live ? "●" : "○",
+                                name, peer->self ? " (this node)" : "", state);
         }
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+void board_set_cluster(Board *board, const NodeInfo *node, const GPtrArray *peers) {
+        summary_done(&board->summary);
+        board->summary = (Summary){ cluster_text(node, peers), peers_text(peers), shown_text(node->hint) };
         board->observer->summarized(board->userdata);
 }

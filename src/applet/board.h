@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the daemon has said, as the window shows it: the rows of the checks, and a summary of the cluster.
- * Without widgets and without a bus: fed with the values of answers and signals. */
+/* The data of the window: a row for each check, and a summary of the cluster. No widgets and no bus. */
 
 #include <stdbool.h>
 
@@ -10,24 +9,11 @@
 
 #include "applet/row.h"
 
-typedef struct Peer {
-        char *id;   /* the NodeID */
-        char *name; /* its advertised address, or the id; ready to be shown */
-        bool live;
-        bool self;
-        bool joining;
-} Peer;
-
+/* Each text is one line, safe to display, and never NULL. */
 typedef struct Summary {
-        bool initialized;
-        char *node_id;
-        char *master; /* "" for none */
+        char *cluster; /* master, quorum and term */
+        char *peers;
         char *hint;
-        char *version;
-        bool quorum;
-        uint64_t term;
-        uint32_t live;
-        uint32_t need;
 } Summary;
 
 typedef struct BoardObserver {
@@ -48,20 +34,8 @@ GListModel *board_rows(Board *board); /* of Row, in no order; borrowed */
 Row *board_find(const Board *board, const char *id);
 unsigned board_count(Board *board, RowState state);
 const Summary *board_summary(const Board *board);
-const GPtrArray *board_peers(const Board *board); /* of Peer */
-char *board_line(const Board *board); /* the summary in a line: master, quorum, term, peers; caller frees */
 
-/* A pass over all checks: begin, pages of Manager.ListChecks() (aa{sv}), end, which drops what no page and
- * no signal has named meanwhile. after_gap: the first pass after a loss of contact, which tells of
- * missed(). */
-void board_begin(Board *board, bool after_gap);
-void board_page(Board *board, GVariant *checks);
-void board_end(Board *board);
-
-/* signals; fields: a{sv}. A row past CHECKS_MAX is not taken. */
-void board_update(Board *board, const char *id, GVariant *fields);
-void board_add(Board *board, const char *id, GVariant *fields);
-void board_remove(Board *board, const char *id);
-
-void board_summarize(Board *board, GVariant *properties); /* a{sv}: all or some of org.quptime1.Manager */
-void board_set_peers(Board *board, GVariant *peers);      /* aa{sv}: Manager.ListPeers() */
+/* checks: all checks, of CheckInfo. A check keeps its Row, so it stays selected. Checks beyond CHECKS_MAX
+ * are ignored. after_gap: call missed() for each changed state. */
+void board_set_checks(Board *board, const GPtrArray *checks, bool after_gap);
+void board_set_cluster(Board *board, const NodeInfo *node, const GPtrArray *peers); /* of PeerInfo */

@@ -1,19 +1,19 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# What needs no display is a library of its own, for its tests; of the other rooms it knows base/ alone.
+# The parts that need no display are a library, so that unit tests can use them.
 libquptime_applet = static_library(
         'quptime-applet-model',
         'board.c',
         'feed.c',
-        'notices.c',
+        'notifications.c',
         'row.c',
         'text.c',
         include_directories: src_inc,
-        dependencies: [glib, gio],
+        dependencies: [ctl_dep, gio],
 )
 applet_dep = declare_dependency(
-        link_with: [libquptime_applet, libquptime_pure],
+        link_with: libquptime_applet,
         include_directories: src_inc,
-        dependencies: [glib, gio],
+        dependencies: [ctl_dep, gio],
 )
 
 gtk4 = dependency('gtk4', version: '>=4.8', required: get_option('applet'))
@@ -26,7 +26,7 @@ if gtk4.found()
                 'window.c',
                 '../quptime-applet.c',
                 dependencies: [applet_dep, gtk4],
-                # what is newer is not there, what a newer one deprecates is used all the same
+                # Use exactly the API of GTK 4.8, without deprecation warnings from newer versions.
                 c_args: ['-DGDK_VERSION_MIN_REQUIRED=GDK_VERSION_4_8', '-DGDK_VERSION_MAX_ALLOWED=GDK_VERSION_4_8'],
                 install: true,
         )

@@ -26,92 +26,38 @@ RowState row_state_from_string(const char *text) {
         return ROW_UNKNOWN;
 }
 
-/* ---- fields, by both their names ---- */
+/* ---- updating ---- */
 
-typedef RowChange (*take_t)(Row *row, size_t offset, GVariant *value);
+static bool update_text(char **member, const char *value) {
+        g_autofree char *old = NULL;
 
-typedef struct Field {
-        const char *in_list;
-        const char *in_object;
-        const char *type;
-        take_t take;
-        size_t offset;
-} Field;
-
-static RowChange take_text(Row *row, size_t offset, GVariant *value) {
-        char **member = G_STRUCT_MEMBER_P(row, offset);
-        g_autofree char *text = shown_text(g_variant_get_string(value, NULL));
-
-        if (strcmp(*member, text) == 0)
-                return ROW_SAME;
-        g_free(*member);
-        *member = TAKE_PTR(text);
-        return ROW_CHANGED | ROW_REORDERED;
+        if (strcmp(*member, value ?: "") == 0) /* the usual case needs no copy */
+                return false;
+        old = *member;
+        *member = shown_text(value);
+        return strcmp(*member, old) != 0;
 }
 
-static RowChange take_state(Row *row, size_t offset, GVariant *value) {
-        RowState state = row_state_from_string(g_variant_get_string(value, NULL));
+bool row_update(Row *row, const CheckInfo *check) {
+        const RowState state = row_state_from_string(check_state_to_string(check->state));
+        const bool changed = row->since_usec != check->since ||
+                             row->stale_since_usec != check->stale_since || row->ok != check->ok ||
+                             row->total != check->total;
+        bool reordered = row->state != state;
 
-        if (row->state == state)
-                return ROW_SAME;
+        reordered |= update_text(&row->name, check->check.name);
+        reordered |= update_text(&row->type, check_kind_to_string(check->check.type));
+        reordered |= update_text(&row->target, check->check.target);
+        reordered |= update_text(&row->detail, check->detail);
         row->state = state;
-        return ROW_CHANGED | ROW_REORDERED;
-}
+        row->since_usec = check->since;
+        row->stale_since_usec = check->stale_since;
+        row->ok = (uint32_t) check->ok;
+        row->total = (uint32_t) check->total;
 
-static RowChange take_time(Row *row, size_t offset, GVariant *value) {
-        usec_t *member = G_STRUCT_MEMBER_P(row, offset), usec = 0;
-
-        (void) usec_from_rfc3339(g_variant_get_string(value, NULL), &usec); /* empty: never */
-        if (*member == usec)
-                return ROW_SAME;
-        *member = usec;
-        return ROW_CHANGED;
-}
-
-static RowChange take_count(Row *row, size_t offset, GVariant *value) {
-        uint32_t *member = G_STRUCT_MEMBER_P(row, offset), count = (uint32_t) g_variant_get_uint64(value);
-
-        if (*member == count)
-                return ROW_SAME;
-        *member = count;
-        return ROW_CHANGED;
-}
-
-static const Field fields[] = {
-        { "name", "Name", "s", take_text, offsetof(Row, name) },
-        { "type", "Type", "s", take_text, offsetof(Row, type) },
-        { "target", "Target", "s", take_text, offsetof(Row, target) },
-        { "detail", "Detail", "s", take_text, offsetof(Row, detail) },
-        { "state", "State", "s", take_state, offsetof(Row, state) },
-        { "since", "Since", "s", take_time, offsetof(Row, since_usec) },
-        { "stale_since", "StaleSince", "s", take_time, offsetof(Row, stale_since_usec) },
-        { "ok", "Ok", "t", take_count, offsetof(Row, ok) },
-        { "total", "Total", "t", take_count, offsetof(Row, total) },
-};
-
-static RowChange take_one(Row *row, const char *key, GVariant *value) {
-        for (unsigned i = 0; i < G_N_ELEMENTS(fields); i++)
-                if (strcmp(key, fields[i].in_list) == 0 || strcmp(key, fields[i].in_object) == 0)
-                        return g_variant_is_of_type(value, G_VARIANT_TYPE(fields[i].type))
-                                               ? fields[i].take(row, fields[i].offset, value)
-                                               : ROW_SAME;
-        return ROW_SAME;
-}
-
-RowChange row_take(Row *row, GVariant *dictionary) {
-        RowChange change = ROW_SAME;
-        GVariantIter iter;
-        const char *key;
-        GVariant *value;
-
-        assert(g_variant_is_of_type(dictionary, G_VARIANT_TYPE_VARDICT));
-
-        g_variant_iter_init(&iter, dictionary);
-        while (g_variant_iter_loop(&iter, "{&sv}", &key, &value))
-                change |= take_one(row, key, value);
-        if (change != ROW_SAME)
+        if (changed || reordered)
                 g_signal_emit(row, changed_signal, 0);
-        return change;
+        return reordered;
 }
 
 /* ---- search and order ---- */

@@ -8,19 +8,13 @@
 
 #include <gio/gio.h>
 
-#include "base/usec.h"
+#include "model/info.h"
 
 /* in the order in which they matter */
 typedef enum RowState { ROW_DOWN, ROW_UNKNOWN, ROW_UP } RowState;
 
 const char *row_state_to_string(RowState state);
 RowState row_state_from_string(const char *text); /* what is not known is ROW_UNKNOWN */
-
-typedef enum RowChange {
-        ROW_SAME = 0,
-        ROW_CHANGED = 1 << 0,
-        ROW_REORDERED = 1 << 1, /* by which rows are sorted or found: name, state … */
-} RowChange;
 
 #define APPLET_TYPE_ROW (row_get_type())
 G_DECLARE_FINAL_TYPE(Row, row, APPLET, ROW, GObject)
@@ -44,9 +38,8 @@ struct _Row {
 
 Row *row_new(const char *id);
 
-/* Takes what it knows from an a{sv}, with the names of Manager.ListChecks() or with those of the properties
- * of org.quptime1.Check; values of another type are passed over. Emits "changed" unless ROW_SAME. */
-RowChange row_take(Row *row, GVariant *fields);
+/* Emits "changed" if a value differs. Returns true if the row must be sorted and filtered again. */
+bool row_update(Row *row, const CheckInfo *check);
 
 /* whether all words, folded by row_fold(), stand somewhere in the row; NULL or none: yes */
 bool row_matches(const Row *row, char *const *words);

@@ -65,7 +65,7 @@ char *shown_text(const char *text) {
         return shown(text, /* markup_possible= */ false);
 }
 
-char *shown_notice(const char *text) {
+char *shown_notification(const char *text) {
         return shown(text, /* markup_possible= */ true);
 }
 

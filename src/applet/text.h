@@ -16,7 +16,7 @@
 char *shown_text(const char *text);
 
 /* The same for a notification: its servers may read markup, so that no <, > or & is left. Caller frees. */
-char *shown_notice(const char *text);
+char *shown_notification(const char *text);
 
 /* "2026-05-12 15:01", local time; "" for never (0). Caller frees. */
 char *shown_time(usec_t realtime_usec);

@@ -34,24 +34,6 @@ struct Window {
 
 /* ---- texts ---- */
 
-static void show_peers(Window *window) {
-        const GPtrArray *peers = board_peers(window->board);
-        GString *text = g_string_new(NULL);
-
-        for (unsigned i = 0; i < peers->len; i++) {
-                const Peer *peer = g_ptr_array_index(peers, i);
-
-                g_string_append_printf(text, "%s%s %s%s%s", i > 0 ? "    " : "", peer->live ? "●" : "○",
-                                peer->name, peer->self ? " (this node)" : "",
-                                peer->joining ? " (joining)"
-                                : peer->live  ? ""
-                                              : " (silent)");
-        }
-        gtk_label_set_text(GTK_LABEL(window->peers), text->str);
-        gtk_widget_set_visible(window->peers, peers->len > 0);
-        g_string_free(text, TRUE);
-}
-
 static char *counts_of(Window *window) {
         unsigned n = g_list_model_get_n_items(board_rows(window->board));
         unsigned down = board_count(window->board, ROW_DOWN),
@@ -61,21 +43,23 @@ static char *counts_of(Window *window) {
 }
 
 static void show_summary(Window *window) {
-        g_autofree char *line = board_line(window->board), *counts = counts_of(window);
-        g_autofree char *text = g_strdup_printf("%s · %s", counts, line);
         const Summary *summary = board_summary(window->board);
+        g_autofree char *counts = counts_of(window);
+        g_autofree char *text = g_strdup_printf("%s · %s", counts, summary->cluster);
 
         gtk_label_set_text(GTK_LABEL(window->summary), text);
         gtk_label_set_text(GTK_LABEL(window->hint), summary->hint);
         gtk_widget_set_visible(window->hint, *summary->hint != '\0');
-        show_peers(window);
+        gtk_label_set_text(GTK_LABEL(window->peers), summary->peers);
+        gtk_widget_set_visible(window->peers, *summary->peers != '\0');
 }
 
 static void show_emptiness(Window *window) {
         bool some = g_list_model_get_n_items(G_LIST_MODEL(window->selection)) > 0;
         bool searching = window->words && *window->words;
 
-        gtk_label_set_text(GTK_LABEL(window->empty), searching ? "No check has these words" : "No checks");
+        gtk_label_set_text(
+                        GTK_LABEL(window->empty), searching ? "No check matches the search" : "No checks");
         gtk_stack_set_visible_child_name(GTK_STACK(window->stack), some ? "table" : "empty");
 }
 
@@ -83,11 +67,11 @@ static void show_detail(Window *window) {
         const Row *row = window->detailed;
         g_autofree char *since = row ? shown_time(row->since_usec) : NULL;
         g_autofree char *state = row ? row_state_text(row) : NULL;
-        g_autofree char *text =
-                        row ? g_strdup_printf("%s · %s %s · %s since %s · %u of %u say up%s%s", row->name,
-                                              row->type, row->target, state, *since ? since : "ever",
-                                              row->ok, row->total, *row->detail ? "\n" : "", row->detail)
-                            : NULL;
+        g_autofree char *text = row ? g_strdup_printf("%s · %s %s · %s%s%s · %u of %u nodes report up%s%s",
+                                                      row->name, row->type, row->target, state,
+                                                      *since ? " since " : "", since, row->ok, row->total,
+                                                      *row->detail ? "\n" : "", row->detail)
+                                    : NULL;
 
         gtk_label_set_text(GTK_LABEL(window->detail), text ?: "");
         gtk_widget_set_visible(window->detail_bar, row != NULL);
@@ -159,7 +143,7 @@ static void on_detail_changed(Row *row, Window *window) {
         show_detail(window);
 }
 
-static void let_go_of_detailed(Window *window) {
+static void release_detailed(Window *window) {
         if (window->detailed)
                 g_signal_handler_disconnect(window->detailed, window->detailed_handler);
         g_clear_object(&window->detailed);
@@ -168,7 +152,7 @@ static void let_go_of_detailed(Window *window) {
 static void on_selected(GtkSingleSelection *selection, GParamSpec *spec, Window *window) {
         Row *row = gtk_single_selection_get_selected_item(selection);
 
-        let_go_of_detailed(window);
+        release_detailed(window);
         if (row) {
                 window->detailed = g_object_ref(row);
                 window->detailed_handler =
@@ -196,7 +180,7 @@ static void on_search_mode(GtkSearchBar *bar, GParamSpec *spec, Window *window) 
 
 /* ---- whether somebody looks ---- */
 
-static void look(Window *window) {
+static void update_visible(Window *window) {
         GdkSurface *surface = gtk_native_get_surface(GTK_NATIVE(window->window));
         bool visible = gtk_widget_get_mapped(window->window) && GDK_IS_TOPLEVEL(surface) &&
                        !(gdk_toplevel_get_state(GDK_TOPLEVEL(surface)) & GDK_TOPLEVEL_STATE_MINIMIZED);
@@ -208,11 +192,11 @@ static void look(Window *window) {
 }
 
 static void on_mapped(GtkWidget *widget, Window *window) {
-        look(window);
+        update_visible(window);
 }
 
 static void on_surface_state(GdkSurface *surface, GParamSpec *spec, Window *window) {
-        look(window);
+        update_visible(window);
 }
 
 static void on_unrealized(GtkWidget *widget, Window *window) {
@@ -403,7 +387,7 @@ Window *window_free(Window *window) {
                 return NULL;
         if (window->settling != 0)
                 g_source_remove(window->settling);
-        let_go_of_detailed(window);
+        release_detailed(window);
         g_signal_handlers_disconnect_by_data(window->selection, window);
         g_signal_handlers_disconnect_by_data(window->search_entry, window);
         g_signal_handlers_disconnect_by_data(window->search_bar, window);

@@ -48,7 +48,8 @@ struct Live {
         usec_t read_at;
         char *problem;
 
-        bool lost; /* the connection: the timer makes another one */
+        bool lost;   /* the connection: the timer makes another one */
+        bool paused; /* no periodic reads */
         bool reading;
         bool again; /* another reading is wanted after this one */
         Step step;
@@ -228,7 +229,7 @@ static void finish(Live *live) {
         pause = live->took_usec * (COST_FACTOR - 1);
         if (live->again)
                 set_timer(live, pause);
-        else if (!live->observer->node_only)
+        else if (!live->observer->node_only && !live->paused)
                 set_timer(live, MAX(usec_sub(LIVE_USEC, live->took_usec), pause));
         tell(live);
         calls_settle(live->client);
@@ -553,6 +554,12 @@ const char *client_problem(const Client *client) {
 
 usec_t client_read_at(const Client *client) {
         return client->live->read_at;
+}
+
+void client_set_polling(Client *client, bool polling) {
+        if (polling && client->live->paused)
+                want_reading(client->live);
+        client->live->paused = !polling;
 }
 
 void client_refresh(Client *client) {

@@ -36,7 +36,7 @@ def main():
         d.start(f"--address={first.socket}")
         wait_for("two are down", lambda: d.names("down") == ["backup", "status page"], 40)
         cluster.nodes[2].stop()  # one node of three may be silent
-        wait_for("it is silent", lambda: "(silent)" in d.line("peers"), 60)
+        wait_for("it is silent", lambda: "(dead)" in d.line("peers"), 60)
         wait_for("the others do", lambda: {row[5] for row in d.rows() if row[0] == "up"} == {"2/3"}, 60)
         wait_for("no problem", lambda: d.line("problem") == "")
         wait_for("one is chosen", lambda: d.keys("Down") or d.line("detail"))

@@ -10,6 +10,7 @@ from harness import Cluster, HttpTarget, free_port
 
 FAST = ("--interval", "1s", "--timeout", "500ms")
 TIMING = "confirm-delay=200ms,round-slack=200ms"
+GONE = "the daemon is gone"
 
 
 def on_a_desktop(test):
@@ -64,7 +65,7 @@ def test_shows_checks_notifies_and_finds_the_daemon_again(d):
         # without the daemon, and what flips meanwhile
         before = len(d.told())
         node.stop()
-        wait_for("it says so", lambda: "No connection to the daemon" in d.line("problem"))
+        wait_for("it says so", lambda: d.line("problem") == GONE)
         assert len(d.names()) == 2, "what was known stays"
         web.status = 500
         node.start()
@@ -78,7 +79,7 @@ def test_shows_checks_notifies_and_finds_the_daemon_again(d):
 def test_on_the_system_bus(d):
     d.system.start()
     d.start()
-    wait_for("no daemon", lambda: d.line("problem") == "The daemon does not run")
+    wait_for("no daemon", lambda: d.line("problem") == GONE)
     with Cluster(1, timing=TIMING) as cluster:
         node = cluster.nodes[0]
         command = [str(harness.QUPTIMED)]
@@ -91,16 +92,17 @@ def test_on_the_system_bus(d):
 
         start()
         wait_for("it waits for init", lambda: "quctl init" in d.line("summary"))
-        wait_for("no problem", lambda: d.line("problem") == "")
+        wait_for("the banner has the command", lambda: "quctl init" in d.line("problem"))
         node.init(cluster.secret)
+        wait_for("no problem", lambda: d.line("problem") == "")
         node.quctl("check", "add", "tcp", "absent", f"127.0.0.1:{free_port()}", *FAST)
         wait_for("down", lambda: d.names("down") == ["absent"], 40)
         node.stop()
-        wait_for("no daemon", lambda: d.line("problem") == "The daemon does not run")
+        wait_for("no daemon", lambda: d.line("problem") == GONE)
         start()
         wait_for("again", lambda: d.line("problem") == "", 40)
         d.system.stop()
-        wait_for("no bus", lambda: "No connection to the system bus" in d.line("problem"))
+        wait_for("no bus", lambda: d.line("problem") == GONE)
         d.system.start()
         wait_for("both again", lambda: d.line("problem") == "" and d.names() == ["absent"], 90)
 
@@ -116,7 +118,7 @@ def test_keys_alone_are_enough(d):
         wait_for("arrows choose at once", lambda: d.keys("Down") or d.line("detail"))
         d.keys("End")
         wait_for("the last", lambda: d.line("detail").startswith("gamma · tcp "))
-        assert "0 of 1 say up" in d.line("detail"), d.shown()
+        assert "0 of 1 nodes report up" in d.line("detail"), d.shown()
         d.keys("ctrl+f")
         d.keys("b", "e", "t")
         wait_for("those that were searched for", lambda: d.names() == ["beta"])
@@ -153,11 +155,11 @@ def test_options_and_one_instance(d):
     d.start("--background", "--address=/nowhere/at/all", wait=False)
     d.wait_for_name()
     refused = d.run("--session")
-    assert refused.returncode == 1 and "runs already" in refused.stderr, refused
+    assert refused.returncode == 1 and "already running" in refused.stderr, refused
     assert d.window() is None
     assert d.run().returncode == 0
     wait_for("the first one shows its window", d.window)
-    assert "No connection" in wait_for("it says so", lambda: d.line("problem"))
+    wait_for("it says so", lambda: "/nowhere/at/all" in d.line("problem"))
     d.keys("ctrl+w")
     wait_for("it hides", lambda: d.window() is None)
     d.alive()

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The order of the rooms: no file of src/ includes a header of a later room, headers include each other in no
-circle, the clients (ctl/, tui/, applet/) reach the daemon over the bus only, and the applet, which anybody could have
-written, takes nothing but base/.
+circle, the clients (ctl/, tui/, applet/) reach the daemon over the bus only, and the applet uses no code for
+terminals (ctl/, tui/).
 
     includes.py ROOT [ORDER]    ORDER: the src/meson.build that lists the rooms, default ROOT's own
 """
@@ -18,7 +18,7 @@ INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 # what the client may not touch, and what it may all the same
 DAEMON_ROOMS = ["store", "net", "transport", "probes", "senders", "manager", "bus"]
 CLIENT_MAY = ["store/paths.h", "bus/answer.h", "bus/json.h"]
-ONLY = {"applet": ["applet", "base"]}
+ONLY = {"applet": ["applet", "base", "model", "client"]}
 
 
 def read_includes(source, path):

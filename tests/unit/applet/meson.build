@@ -7,5 +7,5 @@ applet_test_dep = declare_dependency(
 unit_tests += [
         ['applet-board', files('test-board.c'), applet_test_dep],
         ['applet-feed', files('test-feed.c'), applet_test_dep],
-        ['applet-notices', files('test-notices.c'), applet_test_dep],
+        ['applet-notifications', files('test-notifications.c'), applet_test_dep],
 ]

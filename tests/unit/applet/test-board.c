@@ -40,37 +40,28 @@ static void world_down(World *w) {
 }
 #define _world_ _cleanup_(world_down) World
 
-/* text: of GVariant; floating values are sunk */
-static GVariant *value(const char *text) {
-        GVariant *made = g_variant_parse(NULL, text, NULL, NULL, NULL);
+static void pass(World *w, bool after_gap, CheckInfo *checks, size_t n) {
+        g_autoptr(GPtrArray) list = g_ptr_array_new();
 
-        g_assert_nonnull(made);
-        return made;
+        for (size_t i = 0; i < n; i++)
+                g_ptr_array_add(list, &checks[i]);
+        board_set_checks(w->board, list, after_gap);
 }
-
-static void page(World *w, const char *text) {
-        g_autoptr(GVariant) checks = value(text);
-
-        board_page(w->board, checks);
-}
-
-static void pass(World *w, bool after_gap, const char *text) {
-        board_begin(w->board, after_gap);
-        page(w, text);
-        board_end(w->board);
-}
+#define PASS(w, after_gap, ...)                                                                             \
+        pass(w, after_gap, (CheckInfo[]){ __VA_ARGS__ }, G_N_ELEMENTS(((CheckInfo[]){ __VA_ARGS__ })))
 
 static unsigned n_rows(World *w) {
         return g_list_model_get_n_items(board_rows(w->board));
 }
 
-#define ROW(id, name, state) "{'id': <'" id "'>, 'name': <'" name "'>, 'state': <'" state "'>}"
+#define ROW(id_, name_, state_)                                                                             \
+        ((CheckInfo){ .check = { .id = (char *) id_, .name = (char *) name_ }, .state = state_ })
 
 static void test_passes(void) {
         _world_ w;
 
         world_up(&w);
-        pass(&w, false, "[" ROW("1", "a", "up") "," ROW("2", "b", "down") "," ROW("3", "c", "unknown") "]");
+        PASS(&w, false, ROW("1", "a", CHECK_UP), ROW("2", "b", CHECK_DOWN), ROW("3", "c", CHECK_UNKNOWN));
         g_assert_cmpuint(n_rows(&w), ==, 3);
         g_assert_cmpuint(w.reordered, >, 0);
         g_assert_cmpuint(board_count(w.board, ROW_DOWN), ==, 1);
@@ -78,15 +69,15 @@ static void test_passes(void) {
 
         /* the same again is no news */
         w.reordered = 0;
-        pass(&w, false, "[" ROW("1", "a", "up") "," ROW("2", "b", "down") "," ROW("3", "c", "unknown") "]");
+        PASS(&w, false, ROW("1", "a", CHECK_UP), ROW("2", "b", CHECK_DOWN), ROW("3", "c", CHECK_UNKNOWN));
         g_assert_cmpuint(w.reordered, ==, 0);
 
         /* what is not named any more goes, in the middle and at the ends */
-        pass(&w, false, "[" ROW("2", "b", "down") "]");
+        PASS(&w, false, ROW("2", "b", CHECK_DOWN));
         g_assert_cmpuint(n_rows(&w), ==, 1);
         g_assert_nonnull(board_find(w.board, "2"));
         g_assert_null(board_find(w.board, "1"));
-        pass(&w, false, "@aa{sv} []");
+        pass(&w, false, NULL, 0);
         g_assert_cmpuint(n_rows(&w), ==, 0);
 }
 
@@ -95,58 +86,55 @@ static void test_rows_outlive_the_document(void) {
         g_autoptr(Row) row = NULL;
 
         world_up(&w);
-        pass(&w, false, "[" ROW("1", "a", "up") "]");
+        PASS(&w, false, ROW("1", "a", CHECK_UP));
         row = g_object_ref(board_find(w.board, "1"));
-        pass(&w, false, "[" ROW("0", "z", "up") "," ROW("1", "b", "up") "]");
+        PASS(&w, false, ROW("0", "z", CHECK_UP), ROW("1", "b", CHECK_UP));
         g_assert_true(row == board_find(w.board, "1")); /* selected, it stays so */
         g_assert_cmpstr(row->name, ==, "b");
 }
 
+static void count(Row *row, unsigned *n) {
+        (*n)++;
+}
+
 static void test_signals(void) {
         _world_ w;
-        g_autoptr(GVariant) down = value(
-                        "{'State': <'down'>, 'Since': <'1970-01-01T00:00:00.000007Z'>, 'Else': <(1, 2)>}");
-        g_autoptr(GVariant) wrong = value("{'State': <uint32 1>, 'Since': <5>, 'Name': <5>}");
+        CheckInfo check = ROW("1", "a\033", CHECK_UP);
+        unsigned n_changed = 0;
 
         world_up(&w);
-        pass(&w, false, "[" ROW("1", "a", "up") "]");
-        board_update(w.board, "1", down);
-        g_assert_cmpint(board_find(w.board, "1")->state, ==, ROW_DOWN);
-        g_assert_cmpuint(board_find(w.board, "1")->since_usec, ==, 7);
-        board_update(w.board, "1", wrong);
-        g_assert_cmpint(board_find(w.board, "1")->state, ==, ROW_DOWN);
-        board_update(w.board, "stranger", down);
-        g_assert_cmpuint(n_rows(&w), ==, 1);
+        PASS(&w, false, check);
+        g_signal_connect(board_find(w.board, "1"), "changed", G_CALLBACK(count), &n_changed);
+        PASS(&w, false, check);
+        g_assert_cmpuint(n_changed, ==, 0);
 
-        /* one that comes between the pages of a pass is not swept away by its end */
-        board_begin(w.board, false);
-        page(&w, "[" ROW("1", "a", "up") "]");
-        board_add(w.board, "2", down);
-        board_add(w.board, "2", down);
-        board_end(w.board);
-        g_assert_cmpuint(n_rows(&w), ==, 2);
-        board_remove(w.board, "1");
-        board_remove(w.board, "1");
-        g_assert_cmpuint(n_rows(&w), ==, 1);
+        check.since = 7;
+        PASS(&w, false, check);
+        g_assert_cmpuint(board_find(w.board, "1")->since_usec, ==, 7);
+        g_assert_cmpuint(n_changed, ==, 1);
+        g_assert_cmpuint(w.reordered, ==, 1);
+
+        check.state = CHECK_DOWN;
+        PASS(&w, false, check);
+        g_assert_cmpint(board_find(w.board, "1")->state, ==, ROW_DOWN);
+        g_assert_cmpuint(n_changed, ==, 2);
+        g_assert_cmpuint(w.reordered, ==, 2);
 }
 
 static void test_gap(void) {
         _world_ w;
-        g_autoptr(GVariant) up = value("{'State': <'up'>}");
 
         world_up(&w);
-        pass(&w, false, "[" ROW("1", "a", "up") "]");
-        pass(&w, false, "[" ROW("1", "a", "down") "]");
+        PASS(&w, false, ROW("1", "a", CHECK_UP));
+        PASS(&w, false, ROW("1", "a", CHECK_DOWN));
         g_assert_cmpuint(w.missed, ==, 0);
-        pass(&w, true, "[" ROW("1", "a", "up") "," ROW("2", "new", "down") "]");
+        PASS(&w, true, ROW("1", "a", CHECK_UP), ROW("2", "new", CHECK_DOWN));
         g_assert_cmpuint(w.missed, ==, 1);
         g_assert_cmpint(w.missed_from, ==, ROW_DOWN);
         g_assert_cmpint(w.missed_to, ==, ROW_UP);
-        /* a signal tells of itself */
-        board_begin(w.board, true);
-        board_update(w.board, "2", up);
-        page(&w, "[" ROW("1", "a", "up") "," ROW("2", "new", "up") "]");
-        board_end(w.board);
+        /* a change that a signal has reported is not missed */
+        PASS(&w, false, ROW("1", "a", CHECK_UP), ROW("2", "new", CHECK_UP));
+        PASS(&w, true, ROW("1", "a", CHECK_UP), ROW("2", "new", CHECK_UP));
         g_assert_cmpuint(w.missed, ==, 1);
 }
 
@@ -154,60 +142,61 @@ static void test_garbage(void) {
         _world_ w;
 
         world_up(&w);
-        pass(&w, false,
-                        "[{'name': <'nameless'>}, {'id': <5>}, {'id': <''>}, {'id': <'1'>, 'ok': "
-                        "<'many'>}]");
+        PASS(&w, false, ROW(NULL, "no ID", CHECK_UP), ROW("", "empty ID", CHECK_UP),
+                        ROW("1", NULL, CHECK_UP), ROW("1", NULL, (CheckState) -1));
         g_assert_cmpuint(n_rows(&w), ==, 1);
         g_assert_cmpuint(board_find(w.board, "1")->ok, ==, 0);
         g_assert_cmpint(board_find(w.board, "1")->state, ==, ROW_UNKNOWN);
 }
 
 static void test_limit(void) {
+        g_autoptr(GPtrArray) checks = g_ptr_array_new_with_free_func(check_info_free_item);
         _world_ w;
 
         world_up(&w);
-        board_begin(w.board, false);
-        for (unsigned i = 0; i < CHECKS_MAX + 1; i += 1000) {
-                GVariantBuilder builder = G_VARIANT_BUILDER_INIT(G_VARIANT_TYPE("aa{sv}"));
-                g_autoptr(GVariant) checks = NULL;
+        for (unsigned i = 0; i < CHECKS_MAX + 1; i++) {
+                CheckInfo *check = check_info_new();
 
-                for (unsigned j = i; j < i + 1000 && j < CHECKS_MAX + 1; j++) {
-                        g_autofree char *id = g_strdup_printf("%u", j);
-
-                        g_variant_builder_open(&builder, G_VARIANT_TYPE_VARDICT);
-                        g_variant_builder_add(&builder, "{sv}", "id", g_variant_new_string(id));
-                        g_variant_builder_close(&builder);
-                }
-                checks = g_variant_ref_sink(g_variant_builder_end(&builder));
-                board_page(w.board, checks);
+                check->check.id = g_strdup_printf("%u", i);
+                g_ptr_array_add(checks, check);
         }
-        board_end(w.board);
+        board_set_checks(w.board, checks, false);
         g_assert_cmpuint(n_rows(&w), ==, CHECKS_MAX);
 }
 
 static void test_summary(void) {
+        NodeInfo node = { .master = (char *) "m",
+                .quorum = true,
+                .term = 7,
+                .quorum_live = 2,
+                .quorum_need = 2,
+                .hint = (char *) "h\ni" };
+        PeerInfo m = { .peer = { .node_id = (char *) "m", .advertise = (char *) "alpha:9901" },
+                .live = true };
+        PeerInfo n = { .peer.node_id = (char *) "n" };
+        g_autoptr(GPtrArray) peers = g_ptr_array_new();
+        const Summary *summary;
         _world_ w;
-        g_autoptr(GVariant) all = value(
-                        "{'Initialized': <true>, 'Master': <'m'>, 'Quorum': <true>, 'Term': <uint64 7>,"
-                        " 'QuorumLive': <uint64 2>, 'QuorumNeed': <uint64 2>, 'Hint': <'h\\ni'>}");
-        g_autoptr(GVariant) some = value("{'Quorum': <false>, 'Master': <''>, 'Term': <'wrong'>}");
-        g_autoptr(GVariant) peers = value("[{'node_id': <'m'>, 'advertise': <'alpha:9901'>, 'live': <true>},"
-                                          " {'node_id': <'n'>, 'live': <false>}]");
-        g_autofree char *before = NULL, *good = NULL, *bad = NULL;
 
         world_up(&w);
-        before = board_line(w.board);
-        g_assert_nonnull(strstr(before, "quctl init"));
-        board_summarize(w.board, all);
-        board_set_peers(w.board, peers);
+        summary = board_summary(w.board);
+        board_set_cluster(w.board, &node, peers);
+        g_assert_nonnull(strstr(summary->cluster, "quctl init"));
+
+        node.initialized = true;
+        g_ptr_array_add(peers, &m);
+        g_ptr_array_add(peers, &n);
+        board_set_cluster(w.board, &node, peers);
         g_assert_cmpuint(w.summarized, ==, 2);
-        good = board_line(w.board);
-        g_assert_cmpstr(good, ==, "master alpha:9901 · quorum yes (2 of 2 live, need 2) · term 7");
-        g_assert_cmpstr(board_summary(w.board)->hint, ==, "h i");
-        board_summarize(w.board, some);
-        bad = board_line(w.board);
-        g_assert_cmpstr(bad, ==, "master none · quorum NO (2 of 2 live, need 2) · term 7");
-        g_assert_cmpstr(((Peer *) g_ptr_array_index(board_peers(w.board), 1))->name, ==, "n");
+        g_assert_cmpstr(summary->cluster, ==,
+                        "master alpha:9901 · quorum yes (2 of 2 live, need 2) · term 7");
+        g_assert_cmpstr(summary->peers, ==, "● alpha:9901    ○ n (dead)");
+        g_assert_cmpstr(summary->hint, ==, "h i");
+
+        node.quorum = false;
+        node.master = NULL;
+        board_set_cluster(w.board, &node, peers);
+        g_assert_cmpstr(summary->cluster, ==, "master none · quorum NO (2 of 2 live, need 2) · term 7");
 }
 
 static void test_order(void) {
@@ -215,7 +204,7 @@ static void test_order(void) {
         const Row *a, *b, *c;
 
         world_up(&w);
-        pass(&w, false, "[" ROW("1", "a", "up") "," ROW("2", "b", "down") "," ROW("3", "c", "down") "]");
+        PASS(&w, false, ROW("1", "a", CHECK_UP), ROW("2", "b", CHECK_DOWN), ROW("3", "c", CHECK_DOWN));
         a = board_find(w.board, "1");
         b = board_find(w.board, "2");
         c = board_find(w.board, "3");
@@ -236,7 +225,7 @@ static void test_search(void) {
         const Row *row;
 
         world_up(&w);
-        pass(&w, false, "[" ROW("1", "Straße 7", "down") "]");
+        PASS(&w, false, ROW("1", "Straße 7", CHECK_DOWN));
         row = board_find(w.board, "1");
         g_assert_true(finds(row, ""));
         g_assert_true(finds(row, "  "));
@@ -250,7 +239,7 @@ static void test_texts(void) {
         g_autofree char *harm = shown_text("a\033[2J\r\nb\xe2\x80\xae"
                                            "c\xe2\x80\xa8"
                                            "d\xff");
-        g_autofree char *markup = shown_notice("<b>&amp;</b>"), *plain = shown_text("<b>&amp;</b>"),
+        g_autofree char *markup = shown_notification("<b>&amp;</b>"), *plain = shown_text("<b>&amp;</b>"),
                         *none = shown_text(NULL);
         g_autofree char *edge = g_strnfill(SHOWN_MAX_CHARS, 'x'),
                         *past = g_strnfill(SHOWN_MAX_CHARS + 1, 'x');

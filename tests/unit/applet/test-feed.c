@@ -20,8 +20,9 @@ typedef struct World {
         GDBusConnection *connection; /* of the one client */
         GDBusNodeInfo *manager;
         unsigned n_checks;
-        unsigned calls; /* of ListChecks() */
+        unsigned readings; /* calls for the first page of ListChecks() */
         bool refuses;
+        bool no_quorum;
         bool shrinks; /* one less after the first page */
         const char *state;
         /* the feed */
@@ -32,6 +33,23 @@ typedef struct World {
 } World;
 
 /* ---- the daemon ---- */
+
+static void emit(World *w, const char *path, const char *interface, const char *member,
+                const char *arguments) {
+        GVariant *parsed = g_variant_parse(NULL, arguments, NULL, NULL, NULL);
+
+        g_assert_nonnull(parsed);
+        g_assert_true(g_dbus_connection_emit_signal(
+                        w->connection, NULL, path, interface, member, parsed, NULL));
+}
+
+static void remove_last_check(World *w) {
+        g_autofree char *arguments = g_strdup_printf("(objectpath '" BUS_PATH_CHECK
+                                                     "/_3%u_2did', ['" BUS_INTERFACE_CHECK "'])",
+                        --w->n_checks);
+
+        emit(w, BUS_PATH, "org.freedesktop.DBus.ObjectManager", "InterfacesRemoved", arguments);
+}
 
 static GVariant *list_checks(World *w, guint64 offset, guint64 limit) {
         GVariantBuilder builder = G_VARIANT_BUILDER_INIT(G_VARIANT_TYPE("aa{sv}"));
@@ -44,6 +62,7 @@ static GVariant *list_checks(World *w, guint64 offset, guint64 limit) {
                 g_variant_builder_open(&builder, G_VARIANT_TYPE_VARDICT);
                 g_variant_builder_add(&builder, "{sv}", "id", g_variant_new_string(id));
                 g_variant_builder_add(&builder, "{sv}", "name", g_variant_new_string(name));
+                g_variant_builder_add(&builder, "{sv}", "type", g_variant_new_string("tcp"));
                 g_variant_builder_add(&builder, "{sv}", "state", g_variant_new_string(w->state));
                 g_variant_builder_close(&builder);
         }
@@ -61,12 +80,14 @@ static void on_call(GDBusConnection *connection, const char *sender, const char 
         else if (strcmp(member, "ListPeers") == 0)
                 g_dbus_method_invocation_return_value(
                                 invocation, g_variant_new_parsed("([{'node_id': <'n'>, 'live': <true>}],)"));
+        else if (strcmp(member, "ListAlerts") == 0)
+                g_dbus_method_invocation_return_value(invocation, g_variant_new_parsed("(@aa{sv} [],)"));
         else if (strcmp(member, "ListChecks") == 0) {
-                w->calls++;
                 g_variant_get(arguments, "(tt)", &offset, &limit);
+                w->readings += offset == 0;
                 g_dbus_method_invocation_return_value(invocation, list_checks(w, offset, limit));
                 if (w->shrinks)
-                        w->n_checks--;
+                        remove_last_check(w);
                 w->shrinks = false;
         } else
                 g_assert_not_reached(); /* the feed only looks */
@@ -82,7 +103,7 @@ static GVariant *on_get(GDBusConnection *connection, const char *sender, const c
         case 's':
                 return g_variant_new_string("n");
         case 'b':
-                return g_variant_new_boolean(TRUE);
+                return g_variant_new_boolean(!w->no_quorum || strcmp(property, "Quorum") != 0);
         default:
                 return g_variant_new_uint64(g_str_has_prefix(property, "Quorum") ? 1 : 7);
         }
@@ -119,15 +140,6 @@ static void daemon_stop(World *w) {
         (void) g_unlink(w->socket);
 }
 
-static void emit(World *w, const char *path, const char *interface, const char *member,
-                const char *arguments) {
-        GVariant *parsed = g_variant_parse(NULL, arguments, NULL, NULL, NULL);
-
-        g_assert_nonnull(parsed);
-        g_assert_true(g_dbus_connection_emit_signal(
-                        w->connection, NULL, path, interface, member, parsed, NULL));
-}
-
 /* ---- the feed ---- */
 
 static void ignore(void *userdata) {
@@ -159,9 +171,8 @@ static void world_up(World *w, unsigned n_checks) {
         w->folder = g_dir_make_tmp("quptime-feed-XXXXXX", NULL);
         w->socket = g_build_filename(w->folder, "socket", NULL);
         w->board = board_new(&board_observer, w);
-        w->feed = feed_new(w->board, FEED_SOCKET, w->socket, &feed_observer, w);
+        w->feed = feed_new(w->board, CLIENT_ADDRESS, w->socket, &feed_observer, w);
         daemon_start(w);
-        feed_start(w->feed);
 }
 
 static void world_down(World *w) {
@@ -207,20 +218,29 @@ static Row *find(World *w, const char *id) {
 
 static void test_pages(void) {
         _world_ w;
-        g_autofree char *line = NULL;
 
         world_up(&w, 2 * BUS_LIST_MAX + 1);
         g_assert_nonnull(feed_problem(w.feed));
         wait_until(is_well(&w));
         g_assert_cmpuint(n_rows(&w), ==, 2 * BUS_LIST_MAX + 1);
-        g_assert_cmpuint(w.calls, ==, 3);
-        line = board_line(w.board);
-        g_assert_cmpstr(line, ==, "master n · quorum yes (1 of 1 live, need 1) · term 7");
+        g_assert_cmpuint(w.readings, ==, 1);
+        g_assert_cmpstr(board_summary(w.board)->cluster, ==,
+                        "master n · quorum yes (1 of 1 live, need 1) · term 7");
 
         /* nobody looks: nothing is asked; then it is, at once */
         feed_set_live(w.feed, true);
-        wait_until(w.calls == 6);
+        wait_until(w.readings == 2);
         wait_until(is_well(&w));
+}
+
+static void test_polls_only_if_live(void) {
+        _world_ hidden, visible;
+
+        world_up(&hidden, 1);
+        world_up(&visible, 1);
+        feed_set_live(visible.feed, true);
+        wait_until(is_well(&hidden) && visible.readings >= 3);
+        g_assert_cmpuint(hidden.readings, ==, 1);
 }
 
 static void test_document_changes_between_pages(void) {
@@ -228,29 +248,33 @@ static void test_document_changes_between_pages(void) {
 
         world_up(&w, BUS_LIST_MAX + 5);
         w.shrinks = true;
-        wait_until(w.calls == 4);
+        wait_until(w.readings == 2);
         wait_until(n_rows(&w) == BUS_LIST_MAX + 4);
 }
 
 static void test_signals(void) {
         _world_ w;
 
-        world_up(&w, 2);
+        world_up(&w, 1);
         wait_until(is_well(&w));
+        w.refuses = true; /* only the signal can change the row */
         emit(&w, BUS_PATH_CHECK "/_30_2did", "org.freedesktop.DBus.Properties", "PropertiesChanged",
                         "('" BUS_INTERFACE_CHECK "', {'State': <'down'>}, @as [])");
         wait_until(find(&w, "0-id")->state == ROW_DOWN);
+        w.state = "down";
+        w.refuses = false;
+        w.no_quorum = true;
         emit(&w, BUS_PATH, "org.freedesktop.DBus.Properties", "PropertiesChanged",
                         "('" BUS_INTERFACE_MANAGER "', {'Quorum': <false>}, @as [])");
-        wait_until(!board_summary(w.board)->quorum);
+        wait_until(strstr(board_summary(w.board)->cluster, "quorum NO"));
+        w.n_checks++;
         emit(&w, BUS_PATH, "org.freedesktop.DBus.ObjectManager", "InterfacesAdded",
-                        "(objectpath '" BUS_PATH_CHECK "/x', {'" BUS_INTERFACE_CHECK
-                        "': {'Name': <'new'>}})");
-        wait_until(find(&w, "x"));
-        g_assert_cmpstr(find(&w, "x")->name, ==, "new");
-        emit(&w, BUS_PATH, "org.freedesktop.DBus.ObjectManager", "InterfacesRemoved",
-                        "(objectpath '" BUS_PATH_CHECK "/x', ['" BUS_INTERFACE_CHECK "'])");
-        wait_until(!find(&w, "x"));
+                        "(objectpath '" BUS_PATH_CHECK "/_31_2did', {'" BUS_INTERFACE_CHECK
+                        "': {'Name': <'check 1'>}})");
+        wait_until(find(&w, "1-id"));
+        g_assert_cmpstr(find(&w, "1-id")->name, ==, "check 1");
+        remove_last_check(&w);
+        wait_until(!find(&w, "1-id"));
         emit(&w, BUS_PATH, BUS_INTERFACE_MANAGER, "CheckStateChanged",
                         "('0-id', 'check 0', 'up', 'down', '2026-05-12T15:01:32Z', 'refused')");
         wait_until(w.transitions == 1);
@@ -267,6 +291,9 @@ static void test_strange_signals(void) {
         emit(&w, BUS_PATH, "org.freedesktop.DBus.ObjectManager", "InterfacesAdded", "(5,)");
         emit(&w, BUS_PATH, "org.freedesktop.DBus.ObjectManager", "InterfacesRemoved", "('x', 'y')");
         emit(&w, BUS_PATH_CHECK "/0", "org.freedesktop.DBus.Properties", "PropertiesChanged", "('x',)");
+        emit(&w, BUS_PATH_CHECK "/_30_2did", "org.freedesktop.DBus.Properties", "PropertiesChanged",
+                        "('" BUS_INTERFACE_CHECK
+                        "', {'State': <uint32 1>, 'Since': <5>, 'Name': <5>}, @as [])");
         emit(&w, BUS_PATH_CHECK "/_zz", "org.freedesktop.DBus.Properties", "PropertiesChanged",
                         "('" BUS_INTERFACE_CHECK "', {'State': <'down'>}, @as [])");
         emit(&w, BUS_PATH, BUS_INTERFACE_MANAGER, "CheckStateChanged",
@@ -317,6 +344,7 @@ static void test_freed_at_any_time(void) {
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/feed/pages", test_pages);
+        g_test_add_func("/feed/polls-only-if-live", test_polls_only_if_live);
         g_test_add_func("/feed/document-changes-between-pages", test_document_changes_between_pages);
         g_test_add_func("/feed/signals", test_signals);
         g_test_add_func("/feed/strange-signals", test_strange_signals);
