@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quptime-http: what a daemon knows, for programs that speak HTTP. It is a client like quctl and has no
- * privileges. */
+/* quptime-http serves the state of a daemon over HTTP. It is an unprivileged client, like quctl. */
 
 #include <glib-unix.h>
 #include <glib.h>

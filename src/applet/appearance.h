@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Follows the desktop's wish for dark windows (the settings portal's org.freedesktop.appearance
- * color-scheme), which GTK before 4.20 does not do by itself. Where no portal answers, GTK's own settings
- * stand. */
+/* Follows the dark mode setting of the desktop (org.freedesktop.appearance color-scheme of the settings
+ * portal). GTK does this itself only from version 4.20. Without a portal, GTK's settings apply. */
 
 #include <gio/gio.h>
 
-/* Until cancelled. bus: the session bus, referenced as long. */
+/* Runs until cancelled, and holds a reference to the session bus until then. */
 void appearance_follow(GDBusConnection *bus, GCancellable *cancellable);

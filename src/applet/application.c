@@ -16,16 +16,16 @@ typedef struct Applet {
         Board *board;
         Feed *feed;
         Notifications *notifications;
-        Window *window; /* NULL: not asked for yet */
+        Window *window; /* NULL: not opened yet */
         GCancellable *cancellable;
-        unsigned summary_timer; /* the timer of the notice for many */
+        unsigned summary_timer;
         ClientWay way;
         char *address;
         bool held;
 
         gboolean opt_session, opt_system, opt_background, opt_quit, opt_version;
         char *opt_address;
-        char *opt_dump; /* for tests: what the window shows is written there */
+        char *opt_dump; /* for tests: file that receives the content of the window */
 } Applet;
 
 /* ---- notifications ---- */
@@ -70,7 +70,7 @@ static void on_transition(void *userdata, const char *check_id, const char *name
                                 NOTIFICATIONS_SUMMARY_USEC / USEC_PER_MSEC / 4, on_summary_timer, applet);
 }
 
-/* ---- who tells whom ---- */
+/* ---- observers ---- */
 
 static void on_missed(void *userdata, const Row *row, RowState from) {
         on_transition(userdata, row->id, row->name, from, row->state, row->detail);
@@ -154,7 +154,7 @@ static bool choose_way(Applet *applet) {
         return true;
 }
 
-/* An instance that runs already has chosen its daemon: to watch another in silence would be a lie. */
+/* A running instance cannot switch daemons, so connection options are rejected instead of ignored. */
 static int choose_instance(Applet *applet) {
         GApplication *application = G_APPLICATION(applet->application);
         g_autoptr(GError) error = NULL;
@@ -174,7 +174,7 @@ static int choose_instance(Applet *applet) {
                            "running. Run \"quptime-applet --quit\" first.\n");
                 return 1;
         }
-        return -1; /* activates the other */
+        return -1; /* activates the running instance */
 }
 
 static int on_options(GApplication *application, GVariantDict *options, Applet *applet) {
@@ -245,7 +245,7 @@ static void add_actions(Applet *applet) {
                         applet->application, "window.close", (const char *[]){ "<Control>w", NULL });
 }
 
-/* ---- the application's life ---- */
+/* ---- lifecycle ---- */
 
 static void on_startup(GApplication *application, Applet *applet) {
         GDBusConnection *bus = g_application_get_dbus_connection(application);
@@ -292,7 +292,7 @@ int applet_run(int argc, char *argv[]) {
         applet.application = gtk_application_new(APPLET_ID, G_APPLICATION_DEFAULT_FLAGS);
         add_options(&applet);
         g_signal_connect(applet.application, "handle-local-options", G_CALLBACK(on_options), &applet);
-        /* after GTK's own, and before it for the end: widgets go while there is a display */
+        /* Widgets need a display, so start after GTK and shut down before GTK. */
         g_signal_connect_after(applet.application, "startup", G_CALLBACK(on_startup), &applet);
         g_signal_connect(applet.application, "activate", G_CALLBACK(on_activate), &applet);
         g_signal_connect(applet.application, "shutdown", G_CALLBACK(on_shutdown), &applet);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The application: one instance per session, its options, and who tells whom: feed -> board -> window, feed
- * -> notices -> desktop. */
+/* The application: one instance per session. It parses the options and connects the parts: feed -> board ->
+ * window, and feed -> notifications -> desktop. */
 
 int applet_run(int argc, char *argv[]); /* the exit status */

@@ -11,7 +11,7 @@ struct Board {
         const BoardObserver *observer;
         void *userdata;
         GListStore *rows;
-        GHashTable *by_id; /* id -> Row, both the row's */
+        GHashTable *by_id; /* ID -> Row, both borrowed */
         Summary summary;
         unsigned pass;
 };
@@ -94,7 +94,7 @@ static bool remove_gone(Board *board) {
                         g_list_store_splice(board->rows, begin, end - begin, NULL, 0);
                         some = true;
                 }
-                end = begin > 0 ? begin - 1 : 0; /* the one before stays */
+                end = begin > 0 ? begin - 1 : 0; /* the row before `begin` was already tested */
         }
         return some;
 }

@@ -17,10 +17,10 @@ typedef struct Summary {
 } Summary;
 
 typedef struct BoardObserver {
-        /* rows may stand in the wrong place now, or the counts be others */
+        /* the order or the counts of the rows may have changed */
         void (*reordered)(void *userdata);
         void (*summarized)(void *userdata);
-        /* a state that is another after a time without contact: nobody has signalled it */
+        /* a state changed while there was no connection, so no signal reported it */
         void (*missed)(void *userdata, const Row *row, RowState from);
 } BoardObserver;
 

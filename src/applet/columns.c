@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A cell is a label that is bound to a row for as long as the row is in sight, so that thousands of rows
- * cost a screenful of widgets. Texts go in as texts: nothing that comes from outside is ever read as
- * markup. */
+/* Only visible rows have labels, so thousands of rows need few widgets. Labels never interpret markup,
+ * because their texts are untrusted. */
 
 #include "applet/columns.h"
 
@@ -14,10 +13,10 @@ typedef struct Column {
         const char *title;
         char *(*text)(const Row *row); /* caller frees */
         int (*compare)(const Row *a, const Row *b);
-        int chars; /* width that is asked for */
+        int chars; /* requested width */
         bool expand;
         bool number;
-        bool state; /* coloured by it */
+        bool state; /* coloured by state */
 } Column;
 
 /* ---- texts and orders ---- */

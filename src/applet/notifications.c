@@ -6,10 +6,10 @@
 #include "applet/text.h"
 
 struct Notifications {
-        usec_t shown[NOTIFICATIONS_AT_ONCE]; /* when the last single ones were, a ring; 0: never */
+        usec_t shown[NOTIFICATIONS_AT_ONCE]; /* ring of the last single notifications; 0: unused */
         unsigned next;
         usec_t last_change_usec;
-        unsigned down, up; /* of this burst, in the one for all; both 0: no burst */
+        unsigned down, up; /* counts for the summary; both 0: no burst */
         usec_t deadline_usec;
 };
 
@@ -60,7 +60,7 @@ bool notifications_take(Notifications *notifications, const char *check_id, cons
 
         if (to == from || to == ROW_UNKNOWN || (to == ROW_UP && from != ROW_DOWN))
                 return false;
-        if (notifications->deadline_usec == USEC_INFINITY && /* what is counted has been told */
+        if (notifications->deadline_usec == USEC_INFINITY && /* no summary is pending */
                         now_usec >= usec_add(notifications->last_change_usec, NOTIFICATIONS_WINDOW_USEC))
                 notifications->down = notifications->up = 0;
         notifications->last_change_usec = now_usec;

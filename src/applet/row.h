@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A check as the applet knows it: one row of the table. An object, because lists of GTK hold objects; it
- * emits "changed" when something of it has changed. Its texts are ready to be shown (applet/text.h). */
+/* One check in the table. It is a GObject because GTK's lists require that. Its texts are safe to display
+ * (applet/text.h). */
 
 #include <stdbool.h>
 
@@ -10,11 +10,11 @@
 
 #include "model/info.h"
 
-/* in the order in which they matter */
+/* in sort order */
 typedef enum RowState { ROW_DOWN, ROW_UNKNOWN, ROW_UP } RowState;
 
 const char *row_state_to_string(RowState state);
-RowState row_state_from_string(const char *text); /* what is not known is ROW_UNKNOWN */
+RowState row_state_from_string(const char *text); /* ROW_UNKNOWN for other texts */
 
 #define APPLET_TYPE_ROW (row_get_type())
 G_DECLARE_FINAL_TYPE(Row, row, APPLET, ROW, GObject)
@@ -22,8 +22,8 @@ G_DECLARE_FINAL_TYPE(Row, row, APPLET, ROW, GObject)
 struct _Row {
         GObject parent;
 
-        char *id;   /* as the daemon names it, never shown */
-        char *name; /* never NULL, nor the others */
+        char *id;   /* not sanitized, never shown */
+        char *name; /* no text is NULL */
         char *type;
         char *target;
         char *detail;
@@ -33,7 +33,7 @@ struct _Row {
         uint32_t ok;
         uint32_t total;
 
-        unsigned pass; /* of the board: the last one that has seen it */
+        unsigned pass; /* the last update of the board that contained this check */
 };
 
 Row *row_new(const char *id);
@@ -41,13 +41,13 @@ Row *row_new(const char *id);
 /* Emits "changed" if a value differs. Returns true if the row must be sorted and filtered again. */
 bool row_update(Row *row, const CheckInfo *check);
 
-/* whether all words, folded by row_fold(), stand somewhere in the row; NULL or none: yes */
+/* Whether the row contains all search terms from row_fold(). NULL matches every row. */
 bool row_matches(const Row *row, char *const *words);
 char **row_fold(const char *search); /* caller frees with g_strfreev() */
 
 /* for sorting: by name, ties by id */
 int row_compare_name(const Row *a, const Row *b);
-int row_compare_state(const Row *a, const Row *b); /* down first; of the same state by name */
+int row_compare_state(const Row *a, const Row *b); /* down first, then by name */
 
 /* "up", "down (stale)"; caller frees */
 char *row_state_text(const Row *row);

@@ -28,7 +28,7 @@ static gunichar shown_char(gunichar c) {
         }
 }
 
-/* markup's three letters, as others that look alike */
+/* Replaces the three markup characters with similar ones. */
 static gunichar without_markup(gunichar c) {
         switch (c) {
         case '<':
@@ -43,7 +43,7 @@ static gunichar without_markup(gunichar c) {
 }
 
 static char *shown(const char *text, bool markup_possible) {
-        /* of long text only as much is looked at as can be shown: six bytes at most make a character */
+        /* Read only as much as can be shown. A character has at most six bytes. */
         g_autofree char *valid =
                         g_utf8_make_valid(text ?: "", (gssize) strnlen(text ?: "", SHOWN_MAX_CHARS * 6));
         GString *line = g_string_new(NULL);

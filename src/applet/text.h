@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Words of others (names, targets, what a failing server said) on their way to a window or a
- * notification. */
+/* Makes untrusted texts, such as names and server responses, safe for a window or a notification. */
 
 #include <stddef.h>
 
@@ -10,12 +9,11 @@
 
 #define SHOWN_MAX_CHARS 300 /* of one text; the rest becomes "…" */
 
-/* A copy on one line, of at most SHOWN_MAX_CHARS characters: line ends and tabs become spaces, whatever else
- * is no letter for a reader (controls, bidirectional overrides; the joiners of emoji stay) becomes U+FFFD.
- * NULL becomes "". Caller frees. */
+/* Returns one line of at most SHOWN_MAX_CHARS characters. Line breaks and tabs become spaces. Control and
+ * format characters, except emoji joiners, become U+FFFD. NULL becomes "". Caller frees. */
 char *shown_text(const char *text);
 
-/* The same for a notification: its servers may read markup, so that no <, > or & is left. Caller frees. */
+/* Like shown_text(), but also replaces <, > and &, because notification servers may interpret markup. */
 char *shown_notification(const char *text);
 
 /* "2026-05-12 15:01", local time; "" for never (0). Caller frees. */

@@ -6,7 +6,7 @@
 #include "base/cleanup.h"
 
 #define DESCRIBED_ROWS 200
-#define SETTLE_MSEC 50 /* in which many changes become one sorting */
+#define SETTLE_MSEC 50 /* changes within this time cause only one sort */
 
 struct Window {
         Board *board;
@@ -23,13 +23,13 @@ struct Window {
         GtkFilter *filter;
         GtkSingleSelection *selection;
 
-        char **words; /* searched for, folded */
+        char **words; /* search terms, case-folded */
         Row *detailed;
         gulong detailed_handler;
         unsigned settling;
         bool visible;
         bool out_of_order;
-        bool focused; /* the table was, once; then it is the user's to choose */
+        bool focused; /* the table gets the focus automatically only once */
 };
 
 /* ---- texts ---- */
@@ -86,8 +86,7 @@ static bool table_is_focused(Window *window) {
         return focus && gtk_widget_is_ancestor(focus, window->view);
 }
 
-/* An empty table takes no focus, and what scrolls it may have got it instead: when the table is no longer
- * empty, or has been searched, arrows shall work at once. */
+/* An empty table cannot take the focus. Focus it when it has rows again, so that the arrow keys work. */
 static void focus_table(Window *window) {
         if (gtk_search_bar_get_search_mode(GTK_SEARCH_BAR(window->search_bar)))
                 return;
@@ -132,7 +131,7 @@ void window_summarized(Window *window) {
 void window_set_problem(Window *window, const char *problem) {
         gtk_label_set_text(GTK_LABEL(window->problem), problem ?: "");
         gtk_widget_set_visible(window->banner, problem != NULL);
-        /* what is shown is old then */
+        /* dim outdated rows */
         gtk_widget_set_opacity(window->stack, problem ? 0.5 : 1);
         settle(window);
 }
@@ -178,7 +177,7 @@ static void on_search_mode(GtkSearchBar *bar, GParamSpec *spec, Window *window) 
         focus_table(window);
 }
 
-/* ---- whether somebody looks ---- */
+/* ---- visibility ---- */
 
 static void update_visible(Window *window) {
         GdkSurface *surface = gtk_native_get_surface(GTK_NATIVE(window->window));
@@ -255,7 +254,7 @@ static void build_search(Window *window) {
                         window);
 }
 
-/* board's list -> those searched for -> in the order of the columns -> one selected */
+/* rows of the board -> filter -> sort -> selection */
 static GtkWidget *build_table(Window *window) {
         GtkWidget *scrolled = gtk_scrolled_window_new();
         GtkSortListModel *sorted;
@@ -342,7 +341,7 @@ static void add_shortcuts(Window *window) {
         gtk_widget_add_controller(window->window, controller);
 }
 
-/* colours that can be read on the light and on the dark variant; the words say the same */
+/* These colours are readable in light and dark themes. */
 static const char style[] =
                 ".quptime-down { color: mix(@error_color, @theme_fg_color, 0.1); font-weight: bold; }\n"
                 ".quptime-up { color: mix(@success_color, @theme_fg_color, 0.5); }\n"

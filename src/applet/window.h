@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The window: a board and the health of its feed, shown. It asks nothing and changes nothing. */
+/* The window. It shows a board and connection errors, and never calls the daemon. */
 
 #include <gtk/gtk.h>
 
@@ -10,21 +10,20 @@
 typedef struct Window Window;
 
 typedef struct WindowObserver {
-        void (*visible)(void *userdata, bool visible); /* somebody can see it, or no more */
-        void (*shown)(void *userdata);                 /* window_describe() may be another */
-        void (*closed)(void *userdata);                /* the user did; the window hides and lives on */
+        void (*visible)(void *userdata, bool visible);
+        void (*shown)(void *userdata);  /* window_describe() may have changed */
+        void (*closed)(void *userdata); /* by the user; the window is only hidden */
 } WindowObserver;
 
-/* application, board: borrowed, must live as long */
+/* application, board: borrowed for the life of the window */
 Window *window_new(
                 GtkApplication *application, Board *board, const WindowObserver *observer, void *userdata);
 Window *window_free(Window *window);
 
 void window_present(Window *window);
-void window_set_problem(Window *window, const char *problem); /* copied; NULL: all is well */
-void window_reordered(Window *window);                        /* as BoardObserver has it */
+void window_set_problem(Window *window, const char *problem); /* copied; NULL: none */
+void window_reordered(Window *window);                        /* see BoardObserver */
 void window_summarized(Window *window);
 
-/* What is shown, as text: problem, summary, then a line for each of the first rows in their order. Caller
- * frees. */
+/* The content of the window as text, for tests: problem, summary and the first rows. Caller frees. */
 char *window_describe(Window *window);

@@ -10,7 +10,7 @@ static void append_head(GString *text, const char *name, const char *help) {
         g_string_append_printf(text, "# HELP quptime_%s %s\n# TYPE quptime_%s gauge\n", name, help, name);
 }
 
-/* `{NAME="VALUE",…}` of pairs of texts that end with NULL; caller frees */
+/* Builds `{NAME="VALUE",…}` from NULL-terminated pairs. Caller frees. */
 static char *labels(const char *name, ...) G_GNUC_NULL_TERMINATED;
 static char *labels(const char *name, ...) {
         GString *text = g_string_new("{");
@@ -38,7 +38,7 @@ static void append_sample(GString *text, const char *name, const char *labelled,
         g_string_append_printf(text, "quptime_%s%s %" G_GUINT64_FORMAT "\n", name, labelled, value);
 }
 
-/* An instant that never was has no sample. */
+/* A time of 0 means "never" and has no sample. */
 static void append_instant(GString *text, const char *name, const char *labelled, usec_t instant) {
         if (instant > 0)
                 g_string_append_printf(text, "quptime_%s%s %" G_GUINT64_FORMAT ".%03" G_GUINT64_FORMAT "\n",
@@ -104,7 +104,7 @@ static char *label_check(const void *object) {
         return labels("id", check->id, "name", check->name, "type", check_kind_to_string(check->type), NULL);
 }
 
-/* Without a state there is no sample, so that an alerting rule cannot take it for one. */
+/* An unknown state has no sample, so that alerting rules cannot mistake it for up or down. */
 static void check_up(GString *text, const char *name, const char *labelled, const void *object) {
         const CheckInfo *check = object;
 

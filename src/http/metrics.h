@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What a daemon shows, as Prometheus reads it: the text format 0.0.4. The names are a promise to users:
- * quptime-http(8) lists them. */
+/* The state of a daemon in the Prometheus text format 0.0.4. Users rely on the names in quptime-http(8). */
 
 #include "model/info.h"
 

@@ -18,11 +18,11 @@ struct Server {
         SoupServer *soup;
         GSocketService *listener;
         unsigned n_connections;
-        GPtrArray *waiting; /* of SoupServerMessage: they get the answer of the thread */
+        GPtrArray *waiting; /* of SoupServerMessage, waiting for the thread */
         bool asking;        /* the thread runs */
 };
 
-/* ---- the daemon, asked in a thread ---- */
+/* ---- querying the daemon in a thread ---- */
 
 typedef struct Page {
         SoupStatus status;
@@ -90,7 +90,7 @@ static void answer(SoupServerMessage *message, SoupStatus status, const char *ty
         soup_server_message_set_response(message, type, SOUP_MEMORY_STATIC, text, strlen(text));
 }
 
-/* All who get the page share its text: it can have 10 MB, and they may read slowly. */
+/* All responses share one buffer, because a page can have 10 MB and clients may read slowly. */
 static void answer_page(SoupServerMessage *message, const Page *page) {
         answer(message, page->status,
                         page->status == SOUP_STATUS_OK ? METRICS_CONTENT_TYPE : "text/plain; charset=utf-8",
@@ -114,7 +114,7 @@ static void on_page(GObject *source, GAsyncResult *result, gpointer userdata) {
         page_free(page);
 }
 
-/* The client has left before its answer. */
+/* The client may disconnect before its response is ready. */
 static void on_finished(SoupServerMessage *message, gpointer userdata) {
         Server *server = userdata;
 
@@ -141,7 +141,7 @@ static bool has_body(SoupServerMessage *message) {
                soup_message_headers_get_content_length(headers) > 0;
 }
 
-/* Before a body is read: nothing here needs one. */
+/* An early handler, so that a request body is rejected before it is read. */
 static void on_request(SoupServer *soup, SoupServerMessage *message, const char *path, GHashTable *query,
                 gpointer userdata) {
         const char *method = soup_server_message_get_method(message);
@@ -198,7 +198,7 @@ static gboolean on_connection(GSocketService *listener, GSocketConnection *conne
         Server *server = userdata;
         Connection *accepted;
 
-        /* what is not handed on is closed */
+        /* GLib closes a connection that gets no reference. */
         if (server->n_connections >= HTTP_CONNECTIONS_MAX)
                 return TRUE;
         accepted = g_new0(Connection, 1);

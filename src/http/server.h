@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The HTTP side of quptime-http, on GLib's default main loop. It serves /metrics; for each request the
- * daemon is asked in a thread, and requests that arrive meanwhile get the same answer. */
+/* Serves /metrics in GLib's default main loop. A thread queries the daemon. Requests that arrive during a
+ * query share its result. */
 
 #include <glib.h>
 
@@ -17,4 +17,4 @@ Server *server_new(void);
 Server *server_free(Server *server);
 DEFINE_CLEANUP(Server, server_free);
 
-int server_listen(Server *server, int fd); /* a socket that listens; consumed */
+int server_listen(Server *server, int fd); /* a listening socket; consumed */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Memory that is let go of all at once, or back to a mark: a tree's nodes, and the values that come and go
- * while a template runs. Nothing in it has a destructor. */
+/* Memory that is freed all at once, or back to a mark. It holds syntax trees and the values of a run. There
+ * are no destructors. */
 
 #include <stddef.h>
 
@@ -10,7 +10,7 @@
 
 typedef struct Arena Arena;
 
-/* Where an arena stood: all that was taken since is let go of by arena_release(). */
+/* arena_release() frees everything that was allocated after the mark. */
 typedef struct ArenaMark {
         void *chunk;
         size_t used;
@@ -22,7 +22,7 @@ DEFINE_CLEANUP(Arena, arena_free);
 
 void *arena_take(Arena *arena, size_t size); /* zeroed, aligned for anything */
 char *arena_copy(Arena *arena, const char *bytes, size_t n);
-size_t arena_size(const Arena *arena); /* bytes it holds */
+size_t arena_size(const Arena *arena); /* in bytes */
 
 ArenaMark arena_mark(const Arena *arena);
 void arena_release(Arena *arena, ArenaMark mark);

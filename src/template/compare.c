@@ -84,7 +84,7 @@ static bool basics_equal(const Datum *a, const Datum *b, Family family) {
         return objects_equal(a, b);
 }
 
-/* Go's == of two values of kinds that are no basic ones. */
+/* Go's == for lists, structs and pointers. */
 static bool objects_equal(const Datum *a, const Datum *b) {
         if (a->type != b->type)
                 return false;

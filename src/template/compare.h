@@ -6,7 +6,8 @@
 
 #include "template/run.h"
 
-int compare_equal(Run *run, const Datum *operands, size_t n, Datum *ret); /* the first with any other */
+int compare_equal(Run *run, const Datum *operands, size_t n,
+                Datum *ret); /* true if the first equals any other */
 int compare_not_equal(Run *run, const Datum *operands, size_t n, Datum *ret);
 int compare_less(Run *run, const Datum *operands, size_t n, Datum *ret);
 int compare_less_or_equal(Run *run, const Datum *operands, size_t n, Datum *ret);

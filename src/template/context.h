@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What a template sees: `{{.Check.Name}}` and so on, with the names and Go types of the original's
- * TemplateContext, so that printing a whole struct or a type gives the same text. */
+/* The data of a template, such as `{{.Check.Name}}`. Names and Go types match TemplateContext in qu, so
+ * printing a struct or a type gives the same text. */
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-/* Any bytes, n of them; NULL for none. */
+/* n arbitrary bytes; may be NULL if n is 0. */
 typedef struct TemplateString {
         const char *bytes;
         size_t n;
@@ -35,7 +35,7 @@ typedef struct TemplateCheck {
         TemplateString body_match;
         TemplateList alert_ids, suppress_alert_ids;
 
-        /* Fields of later versions of the original: they can be named, and are empty here. */
+        /* Fields of later versions of qu. They are always empty. */
         int64_t tls_warn_days;
         TemplateString tls_server_name, dns_record, dns_resolver, dns_expect;
         bool disabled;

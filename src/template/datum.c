@@ -226,7 +226,7 @@ Datum datum_field(const Datum *object, const DatumField *field) {
                 break;
         case KIND_FLOAT:
         case KIND_COMPLEX:
-                break; /* no field is one */
+                break; /* no field has such a type */
         }
         return value;
 }

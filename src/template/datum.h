@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A value while a template runs, with its Go type, and the types there are. */
+/* Run-time values and their Go types. */
 
 #include <glib.h>
 
@@ -23,7 +23,7 @@ typedef enum DatumKind {
         KIND_POINTER
 } DatumKind;
 
-/* type NULL is no value at all, and nil. Borrowed from the context, the tree, or the run's arena. */
+/* A NULL type means "no value" or nil. Data is borrowed from the context, the tree or the run's arena. */
 typedef struct Datum {
         const DatumType *type;
         union {
@@ -51,8 +51,8 @@ typedef struct DatumField {
         const char *name;
         const DatumType *type;
         size_t offset;
-        bool is_private; /* printed, and nothing else */
-        bool is_silent;  /* can be named, and is not printed */
+        bool is_private; /* printed with its struct, but not accessible */
+        bool is_silent;  /* accessible, but not printed with its struct */
 } DatumField;
 
 struct DatumType {
@@ -63,7 +63,7 @@ struct DatumType {
         size_t n_fields;
         const DatumMethod *methods;
         size_t n_methods;
-        void (*to_string)(const Datum *datum, GString *to);    /* Stringer; NULL: it is none */
+        void (*to_string)(const Datum *datum, GString *to);    /* Stringer, or NULL */
         void (*to_go_string)(const Datum *datum, GString *to); /* GoStringer */
 };
 
@@ -81,11 +81,11 @@ Datum datum_string(const char *bytes, size_t n); /* borrowed */
 Datum datum_struct(const DatumType *type, const void *object);
 
 /* questions */
-bool datum_is(const Datum *datum, DatumKind kind); /* no value is of no kind */
+bool datum_is(const Datum *datum, DatumKind kind); /* false for "no value" */
 bool datum_is_nil(const Datum *datum);             /* no value, nil pointer, nil slice */
 bool datum_is_true(const Datum *datum);            /* not the zero value, as `if` sees it */
 const char *datum_type_name(const Datum *datum);
-/* what a pointer points to, the pointer itself where it is nil; else the datum */
+/* Dereferences a non-nil pointer. Other values are returned unchanged. */
 Datum datum_follow(const Datum *datum);
 Datum datum_field(const Datum *object, const DatumField *field);
 const DatumField *datum_find_field(const DatumType *type, Bytes name);

@@ -7,7 +7,7 @@
 #include "template/rune.h"
 
 enum {
-        TEXT_CHARS = 300,  /* of a sentence */
+        TEXT_CHARS = 300,  /* of the message */
         TOKEN_CHARS = 40,  /* of the token that an error repeats */
         BEFORE_CHARS = 40, /* of the line, before the token */
         EXCERPT_CHARS = 72
@@ -29,7 +29,7 @@ char *template_error_to_string(const TemplateError *error) {
         return g_strdup_printf("%u:%u: %s", error->line, error->column, error->text);
 }
 
-/* At most n_chars of s[0..n), one column each: what does not print becomes a blank or U+FFFD. */
+/* Copies at most n_chars of s[0..n). Unprintable characters become a space or U+FFFD. */
 static char *make_printable(const char *s, size_t n, size_t n_chars) {
         g_autoptr(GString) to = g_string_new(NULL);
         size_t width;
@@ -46,7 +46,7 @@ static char *make_printable(const char *s, size_t n, size_t n_chars) {
         return g_string_free(g_steal_pointer(&to), /* free_segment= */ FALSE);
 }
 
-/* where the code point before `from` begins; a stray byte is one */
+/* Start of the code point before `from`. An invalid byte counts as one code point. */
 static size_t step_back(const char *text, size_t from) {
         for (size_t width = MIN(from, 4); width > 1; width--) {
                 gunichar rune;

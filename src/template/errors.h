@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Errors with their place, found from where something stands in the text. */
+/* Creates errors with line, column and excerpt from a byte offset. */
 
 #include "template/template.h"
 #include "template/tree.h"
 
-/* The n bytes at start are what it stumbled over. text: consumed. */
+/* The n bytes at start are the offending token. */
 TemplateError *error_new(
                 const Template *template, TemplateFault fault, size_t start, size_t n, char *text_consumed);

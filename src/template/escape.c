@@ -43,7 +43,7 @@ void escape_js(Bytes text, GString *to) {
                 else if (rune < ' ' || rune == '<' || rune == '>' || rune == '&' || rune == '=' ||
                                 (rune >= 0x80 && !rune_is_printable(rune)))
                         g_string_append_printf(to, "\\u%04X", rune);
-                else /* also a byte that is no UTF-8 */
+                else /* including invalid UTF-8 */
                         g_string_append_len(to, text.bytes + i, (gssize) width);
         }
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* html, js and urlquery: text made fit for another language, as Go's functions of these names do it. */
+/* Go's escaping functions html, js and urlquery. */
 
 #include <glib.h>
 

@@ -7,7 +7,7 @@
 #include "base/limits.h"
 #include "template/functions.h"
 
-/* What an operand is called with: the operands behind it, and the value that the pipe brings. */
+/* The arguments of a call: the following operands, and the value from the pipe. */
 typedef struct Call {
         const Node *arguments;
         size_t n_arguments;
@@ -63,7 +63,6 @@ static Datum constant(const Node *node) {
         return number->kind == NUMBER_FLOAT ? datum_float(number->real) : datum_int(number->integer);
 }
 
-/* A value for a parameter of a type. */
 static int check_type(Run *run, const DatumType *wanted, const Datum *value) {
         if (value->type == wanted)
                 return 0;
@@ -72,7 +71,7 @@ static int check_type(Run *run, const DatumType *wanted, const Datum *value) {
         return run_fail(run, "wrong type for value; expected %s; got %s", wanted->name, value->type->name);
 }
 
-/* A constant for a parameter of a type: 1e3 will do for an integer. */
+/* Converts a constant to the type of a parameter. 1e3 is a valid integer. */
 static int convert_constant(Run *run, const Node *node, const DatumType *wanted, Datum *ret) {
         if (wanted->kind == KIND_STRING && node->kind == NODE_STRING)
                 *ret = constant(node);
@@ -96,7 +95,7 @@ static int no_function(Run *run, const Call *call, const Node *node) {
                         run->template->text + node->start);
 }
 
-/* They return the argument that decides, and look at none behind it. */
+/* Returns the deciding argument without evaluating the rest. */
 static int call_and_or(Run *run, const Datum *dot, const Function *function, const Call *call, Datum *ret) {
         const Node *node = call->arguments;
         int r;
@@ -213,7 +212,7 @@ static int evaluate_field(Run *run, const Datum *dot, const Node *at, Bytes name
                         receiver->type->name);
 }
 
-/* A chain of fields; what the last one is called with. */
+/* Evaluates a chain of fields. Only the last field gets the arguments. */
 static int evaluate_fields(Run *run, const Datum *dot, const Node *at, const Bytes *names, size_t n,
                 const Datum *receiver, const Call *call, Datum *ret) {
         Datum value = *receiver;
@@ -242,7 +241,7 @@ static int evaluate_variable(Run *run, const Datum *dot, const Node *node, const
         r = variable_find(run, node->path.names[0], &found);
         if (r < 0)
                 return r;
-        value = *found; /* what comes may move the variables */
+        value = *found; /* copied, because the array may be reallocated */
         if (node->path.n_names > 1)
                 return evaluate_fields(run, dot, node, node->path.names + 1, node->path.n_names - 1, &value,
                                 call, ret);
@@ -271,8 +270,8 @@ static int evaluate_constant(Run *run, const Node *node, Datum *ret) {
         return 0;
 }
 
-/* The first word of a command, or an argument without any of its own. function_at: where a function's
- * errors belong. */
+/* Evaluates the first operand of a command, or an argument. function_at: the position for a function's
+ * errors. */
 static int evaluate_operand(Run *run, const Datum *dot, const Node *node, const Node *function_at,
                 const Call *call, Datum *ret) {
         int r;

@@ -5,9 +5,9 @@
 
 #include "template/run.h"
 
-/* pipe: NULL gives no value. What it declares stays until variables are popped. */
+/* A NULL pipe gives no value. Declared variables remain until the caller pops them. */
 int evaluate_pipe(Run *run, const Datum *dot, const Node *pipe, Datum *ret);
 
 /* variables of the template that runs */
 void variable_push(Run *run, Bytes name, const Datum *value);
-int variable_find(Run *run, Bytes name, Datum **ret); /* the youngest; errors of run.h */
+int variable_find(Run *run, Bytes name, Datum **ret); /* the innermost; errors as in run.h */

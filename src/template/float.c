@@ -10,9 +10,9 @@
 enum {
         MANTISSA_BITS = 52,
         EXPONENT_BIAS = 1023,
-        DIGITS_MAX = 800, /* no float64 has more significant decimal digits; behind them are zeros */
+        DIGITS_MAX = 800, /* no float64 has more significant decimal digits */
         BUFFER = DIGITS_MAX + 400,
-        EXACT_PLACES = 1100 /* nor more of them behind the point */
+        EXACT_PLACES = 1100 /* or more decimal places */
 };
 
 /* 0.DIGITS x 10^point, without trailing zeros; of 0 there are no digits */
@@ -51,8 +51,8 @@ static double from_digits(const Decimal *decimal) {
         return g_ascii_strtod(text, NULL);
 }
 
-/* The next larger one of as many digits: of use just above a power of two, where the numbers below lie
- * closer than those above. */
+/* Increments the last digit. Needed just above a power of two, where the gap to the next smaller float is
+ * narrower than the gap to the next larger one. */
 static void step_up(Decimal *decimal, int n) {
         while (decimal->n < n)
                 decimal->digits[decimal->n++] = '0';
@@ -222,7 +222,7 @@ static void append_hexadecimal(GString *to, double value, char format, int preci
                 mantissa = round_hexadecimal(mantissa, precision, &exponent);
 
         g_string_append_printf(to, "0%c%c", format, mantissa >> 60 ? '1' : '0');
-        mantissa <<= 4; /* the leading digit goes */
+        mantissa <<= 4; /* drop the leading digit */
         if (precision > 0 || (precision < 0 && mantissa != 0))
                 g_string_append_c(to, '.');
         for (int i = 0; precision < 0 ? mantissa != 0 : i < precision; i++, mantissa <<= 4)

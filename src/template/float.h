@@ -5,6 +5,6 @@
 
 #include <glib.h>
 
-/* Appends value; format is one of e E f g G b x X. precision -1: as few digits as tell it from all other
- * float64. No sign but "-". */
+/* Appends value; format is one of e E f g G b x X. Precision -1 uses the fewest digits that identify the
+ * float64. Positive numbers get no sign. */
 void float_append(GString *to, double value, char format, int precision);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The inside of printer.h: one directive at work. */
+/* Internal to format*.c: the state of one directive, such as %-9s. */
 
 #include "template/datum.h"
 
@@ -12,12 +12,12 @@ typedef struct Printer {
 
         /* of the directive */
         bool minus, plus, sharp, space, zero;
-        bool plus_v, sharp_v; /* %+v and %#v, which are no plain + and # */
+        bool plus_v, sharp_v; /* %+v and %#v differ from plain + and # */
         bool has_width, has_precision;
         int width, precision;
 
-        size_t n_steps;   /* that the work was worth, beside its bytes */
-        Datum operand;    /* what an error form shows */
+        size_t n_steps;   /* cost in addition to the bytes written */
+        Datum operand;    /* shown in an error form */
         bool is_erroring; /* within an error form: no String() */
 } Printer;
 
@@ -28,9 +28,9 @@ void put_text(Printer *printer, const char *text);
 /* with the directive's width */
 void put_padding(Printer *printer, int n);
 void put_padded(Printer *printer, const char *bytes, size_t n);
-void put_padded_with_blanks(Printer *printer, const char *bytes, size_t n); /* whatever the flag 0 says */
+void put_padded_with_blanks(Printer *printer, const char *bytes, size_t n); /* ignores the flag 0 */
 
-/* by verb; -EINVAL: the type does not have it */
+/* -EINVAL: the verb is invalid for the type */
 int put_bool(Printer *printer, bool value, gunichar verb);
 int put_integer(Printer *printer, uint64_t value, bool is_signed, gunichar verb);
 int put_float(Printer *printer, double value, gunichar verb);

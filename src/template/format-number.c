@@ -95,7 +95,7 @@ static void put_rune_quoted(Printer *printer, uint64_t value) {
         put_padded(printer, quoted->str, quoted->len);
 }
 
-/* U+0041, and with # 'A' besides */
+/* U+0041; with the flag #, U+0041 'A' */
 static void put_unicode(Printer *printer, uint64_t value) {
         g_autoptr(GString) text = g_string_new("U+");
         char digits[24];
@@ -157,7 +157,7 @@ int put_integer(Printer *printer, uint64_t value, bool is_signed, gunichar verb)
 
 /* ---- floating-point numbers ---- */
 
-/* %#: a decimal point always, and with %g and %x zeros up to so many digits (-1: of the other verbs) */
+/* The flag #: always print a decimal point. %g and %x are padded to n_digits; other verbs pass -1. */
 static void make_sharp(GString *number, int n_digits) {
         g_autofree char *tail = NULL;
         bool is_hexadecimal = strstr(number->str, "0x") || strstr(number->str, "0X");

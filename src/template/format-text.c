@@ -48,8 +48,8 @@ static void put_quoted(Printer *printer, Bytes text) {
         put_padded(printer, quoted->str, quoted->len);
 }
 
-/* Each byte as two digits; with a space between them where the flag ' ' is, and with 0x before the first one
- * or, with both flags, before each. The precision counts bytes. */
+/* Two digits for each byte. The flag ' ' separates bytes, and # adds 0x. With both flags, each byte gets 0x.
+ * The precision counts bytes. */
 static void put_hexadecimal(Printer *printer, Bytes text, const char *digits) {
         size_t n = text.n, width;
         const char prefix[] = { '0', digits[16] };

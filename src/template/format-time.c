@@ -92,7 +92,7 @@ typedef enum Element {
         ELEMENT_FRACTION
 } Element;
 
-/* The first that fits counts. */
+/* The first match wins. */
 static const struct {
         const char *example;
         Element element;
@@ -173,7 +173,7 @@ static Element find_element(const char *s, size_t n, size_t *ret_length, const c
         return ELEMENT_NONE;
 }
 
-/* ".999" leaves out zeros at its end, and itself when nothing is left. */
+/* ".999" omits trailing zeros, and the point if no digit remains. */
 static void append_fraction(unsigned nanosecond, const char *s, size_t length, GString *to) {
         char digits[16];
         size_t n = MIN(length - 1, 9);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The calendar, and times written by example as Go does it: a layout shows how Mon Jan 2 15:04:05 MST 2006
- * would look (https://pkg.go.dev/time#pkg-constants). UTC alone. */
+/* The calendar, and Go's time formatting in UTC. A layout shows how Mon Jan 2 15:04:05 MST 2006 would look
+ * (https://pkg.go.dev/time#pkg-constants). */
 
 #include <stdint.h>
 

@@ -12,7 +12,7 @@
 #include "template/rune.h"
 
 #define NUMBER_MAX 1000000 /* Go's own limit of a width, a precision and an index */
-/* an address says nothing, and must be the same on every node */
+/* fixed, because all nodes must render the same text */
 #define POINTER_SHOWN UINT64_C(0xc000010000)
 
 static void put_datum(Printer *printer, const Datum *datum, gunichar verb, unsigned depth);
@@ -84,7 +84,7 @@ static void clear_directive(Printer *printer) {
 
 static void put_operand(Printer *printer, const Datum *operand, gunichar verb);
 
-/* "%!d(string=x)": the verb does not go with the type. The flags stay. */
+/* "%!d(string=x)": the verb is invalid for the type. The flags still apply. */
 static void put_bad_verb(Printer *printer, gunichar verb) {
         Datum operand = printer->operand;
 
@@ -110,7 +110,7 @@ static void put_complaint(Printer *printer, gunichar verb, const char *complaint
 
 /* ---- values ---- */
 
-/* String() and GoString(), where the type has them and the verb goes with texts. */
+/* Uses String() or GoString() if the type has the method and the verb is valid for strings. */
 static bool put_by_method(Printer *printer, const Datum *datum, gunichar verb) {
         g_autoptr(GString) text = NULL;
 
@@ -175,7 +175,7 @@ static void put_struct(Printer *printer, const Datum *datum, gunichar verb, unsi
                         put_text(printer, field->name);
                         put_text(printer, ":");
                 }
-                /* what cannot be named from outside has no methods */
+                /* Go calls no methods on unexported fields */
                 put_datum(printer, &value, verb, field->is_private ? 0 : depth + 1);
         }
         put_text(printer, "}");
@@ -295,21 +295,22 @@ static void put_operand(Printer *printer, const Datum *operand, gunichar verb) {
 
 /* ---- directives ---- */
 
-/* The format while it is read, and where its operands are. */
+/* The position in the format and in its operands. */
 typedef struct Reader {
         const char *s;
         size_t i, end;
         const Datum *operands;
-        size_t n, next; /* the operand to come */
+        size_t n, next; /* index of the next operand */
         bool is_reordered, after_index, is_index_good;
-        size_t n_searched; /* bytes, for the end of an index */
+        size_t n_searched; /* bytes scanned for "]" */
 } Reader;
 
 static bool is_too_large(int64_t value) {
         return value > NUMBER_MAX || value < -NUMBER_MAX;
 }
 
-/* Decimal digits from *i; false: there are none, or far too many, and then all is taken. */
+/* Reads decimal digits at *i. Returns false if there are none. On overflow, skips to the end and returns
+ * false. */
 static bool read_number(const char *s, size_t *i, size_t end, int *ret) {
         int value = 0;
         bool is_number = false;
@@ -327,7 +328,7 @@ static bool read_number(const char *s, size_t *i, size_t end, int *ret) {
         return is_number;
 }
 
-/* "[n]"; false: not of that form. *ret_width bytes are passed anyway. */
+/* Reads "[n]". Returns false if it is malformed. The caller skips *ret_width bytes in both cases. */
 static bool read_index(Reader *reader, int *ret, size_t *ret_width) {
         const char *s = reader->s + reader->i, *bracket;
         size_t n = reader->end - reader->i, i = 1;
@@ -460,7 +461,7 @@ static void put_directive(Printer *printer, Reader *reader, gunichar verb) {
                 return;
         }
         operand = &reader->operands[reader->next++];
-        if (!datum_is(operand, KIND_STRING)) /* whose precision cuts; that of a number makes zeros */
+        if (!datum_is(operand, KIND_STRING)) /* precision shortens strings but pads numbers */
                 printer->n_steps += (size_t) printer->precision / STEP_BYTES;
         if (printer->n_steps > TEMPLATE_STEPS_MAX)
                 return; /* charge() fails */
@@ -473,7 +474,7 @@ static void put_directive(Printer *printer, Reader *reader, gunichar verb) {
         put_operand(printer, operand, verb);
 }
 
-/* One directive; the percent sign is passed. false: the format ended in it. */
+/* Reads one directive after its percent sign. Returns false if the format ends inside the directive. */
 static bool read_directive(Printer *printer, Reader *reader) {
         gunichar verb;
 
@@ -516,7 +517,7 @@ static void put_extra(Printer *printer, const Reader *reader) {
 
 /* ---- the whole ---- */
 
-/* To be called after each operand; *n_before: what was there the last time. */
+/* Counts the steps for one operand. *n_before: the length of the output at the previous call. */
 static int charge(Run *run, Printer *printer, size_t *n_before) {
         size_t n = printer->to->len - *n_before, n_steps = printer->n_steps;
         int r;

@@ -9,7 +9,7 @@
 #include "template/format.h"
 #include "template/run.h"
 
-enum { ESCAPE_GROWTH = 6 /* times as long as it was a text may become */ };
+enum { ESCAPE_GROWTH = 6 /* maximum factor by which escaping grows a text */ };
 
 /* ---- len, index, slice, not, call ---- */
 
@@ -147,7 +147,7 @@ static int call_printf(Run *run, const Datum *arguments, size_t n, Datum *ret) {
 
 /* ---- escaping ---- */
 
-/* The arguments as `print` has them, but that pointers are followed and nil is "<no value>". */
+/* Like `print`, but pointers are dereferenced and nil is "<no value>". */
 static int join(Run *run, const Datum *arguments, size_t n, Bytes *ret) {
         Datum *shown, joined;
         int r;

@@ -13,10 +13,10 @@ typedef enum FunctionKind { FUNCTION_PLAIN, FUNCTION_AND, FUNCTION_OR } Function
 struct Function {
         const char *name;
         FunctionKind kind;
-        uint32_t n_fixed;  /* arguments it must have */
-        bool is_variadic;  /* and may have more */
+        uint32_t n_fixed; /* required arguments */
+        bool is_variadic;
         bool takes_format; /* the first one is a plain string */
-        int (*call)(Run *run, const Datum *arguments, size_t n, Datum *ret); /* NULL: run.c knows it */
+        int (*call)(Run *run, const Datum *arguments, size_t n, Datum *ret); /* NULL for `and` and `or` */
 };
 
 const Function *function_find(Bytes name); /* NULL: not defined */

@@ -175,7 +175,7 @@ static Calendar calendar_of(const Datum *datum) {
         return calendar_from_seconds(instant->seconds, (unsigned) instant->nanoseconds);
 }
 
-/* Go goes on to nonsense where its integers overflow. */
+/* Fails if the time is out of range. Go would overflow silently. */
 static int give_time(Run *run, TemplateTime instant, Datum *ret) {
         TemplateTime *copy;
 
@@ -382,7 +382,7 @@ static int time_nanosecond(Run *run, const Datum *t, const Datum *arguments, Dat
         return 0;
 }
 
-/* since the epoch, in units of which a second has n */
+/* Time since the epoch, in 1/n seconds. */
 static int since_epoch(const Datum *t, int64_t n, Datum *ret) {
         __int128 value = (nanoseconds_of(time_of(t)) - (__int128) YEAR_ONE_TO_EPOCH * NSEC_PER_SEC);
 
@@ -443,7 +443,7 @@ const DatumMethod time_methods[N_TIME_METHODS] = {
 
 /* ---- months and days of the week ---- */
 
-/* `range` over a month counts from 0, which is none. */
+/* `range` over a month starts at 0, which is not a valid month. */
 void month_to_string(const Datum *month, GString *to) {
         if (month->integer >= 1 && month->integer <= 12)
                 g_string_append(to, calendar_months[month->integer - 1]);

@@ -76,8 +76,8 @@ static bool has_right_marker(const Lexer *lexer, size_t position) {
         return position < lexer->n && is_blank(lexer->text[position]) && has_at(lexer, position + 1, "-}}");
 }
 
-/* The one superset of Go: directly after a quoted string "-}}" closes the action, too. */
-static bool has_friendly_marker(const Lexer *lexer) {
+/* The only extension to Go: directly after a quoted string, "-}}" also closes the action. */
+static bool has_superset_marker(const Lexer *lexer) {
         return lexer->before == TOKEN_STRING && has_at(lexer, lexer->position, "-}}");
 }
 
@@ -136,7 +136,7 @@ static Token fail(Lexer *lexer, size_t start, char *error) {
         return token(lexer, TOKEN_ERROR, start);
 }
 
-/* "bad character U+0021 '!'" of the one that comes next */
+/* Names the next character: "bad character U+0021 '!'". */
 static Token fail_rune(Lexer *lexer, const char *what) {
         size_t start = lexer->position;
         g_autofree char *name = NULL;
@@ -175,7 +175,7 @@ static Token right_delimiter(Lexer *lexer, size_t n_marker) {
 
 /* ---- text and comments ---- */
 
-/* false: an error is in *ret; else the comment is passed, and what it trims behind it */
+/* Skips a comment and the white space that it trims. On failure, returns false and an error in *ret. */
 static bool skip_comment(Lexer *lexer, Token *ret) {
         size_t start = lexer->position, inside = start + DELIMITER, end;
 
@@ -242,7 +242,7 @@ static Token lex_space(Lexer *lexer) {
         return lexer->position == start ? right_delimiter(lexer, MARKER) : token(lexer, TOKEN_SPACE, start);
 }
 
-/* Quoted by `quote`, on one line, with backslashes; the first quote is passed. */
+/* Reads a one-line literal with escapes, after its opening quote. */
 static Token lex_quoted(Lexer *lexer, size_t start, char quote, TokenKind kind, const char *error) {
         gunichar rune;
 
@@ -282,7 +282,7 @@ static bool scan_number(Lexer *lexer) {
                 else if (accept(lexer, "bB"))
                         digits = "01_";
                 else
-                        is_decimal = true; /* a leading 0 says nothing about a float */
+                        is_decimal = true; /* a float with a leading 0 is decimal */
         }
         while (accept(lexer, digits)) {
         }
@@ -325,7 +325,7 @@ static TokenKind word_kind(const char *word, size_t n) {
         return TOKEN_IDENTIFIER;
 }
 
-/* The rest of a word whose first character is passed. */
+/* Reads a word after its first character. */
 static Token lex_word(Lexer *lexer, size_t start, TokenKind kind) {
         gunichar rune;
 
@@ -380,7 +380,7 @@ static Token lex_other(Lexer *lexer, size_t start, gunichar rune) {
 
 static Token lex_action(Lexer *lexer) {
         size_t start = lexer->position;
-        bool is_friendly = has_friendly_marker(lexer);
+        bool is_friendly = has_superset_marker(lexer);
         gunichar rune;
 
         if (is_friendly || has_right_marker(lexer, start) || has_at(lexer, start, "}}")) {

@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The text of a template as tokens, one at a time. Outside of actions there is text; inside, spaces are
- * tokens too, because they part arguments. Sections "Text and spaces" and "Actions" of Go's documentation of
- * text/template say what is what. */
+/* Splits a template into tokens. Inside actions, spaces are tokens too, because they separate arguments. See
+ * "Text and spaces" and "Actions" in Go's documentation of text/template. */
 
 #include <stdbool.h>
 #include <stddef.h>
 
 typedef enum TokenKind {
-        TOKEN_ERROR, /* lexer.error says what */
+        TOKEN_ERROR, /* the message is in lexer.error */
         TOKEN_EOF,
         TOKEN_TEXT,
         TOKEN_LEFT_DELIMITER,
@@ -54,15 +53,15 @@ typedef struct Lexer {
         const char *text; /* borrowed */
         size_t n, position;
         bool in_action;
-        TokenKind before;   /* the token before, of this action */
+        TokenKind before;   /* the previous token of this action */
         size_t n_parens;    /* open ones */
         char *error;        /* owned, after a TOKEN_ERROR */
-        bool used_superset; /* `"…"-}}` was met, which Go refuses */
+        bool used_superset; /* found `"…"-}}`, which Go rejects */
 } Lexer;
 
 /* text: borrowed until lexer_done() */
 void lexer_init(Lexer *lexer, const char *text, size_t n);
 void lexer_done(Lexer *lexer);
 
-/* After TOKEN_ERROR and TOKEN_EOF the same comes again. */
+/* TOKEN_ERROR and TOKEN_EOF repeat forever. */
 Token lexer_next(Lexer *lexer);

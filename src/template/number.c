@@ -8,7 +8,7 @@
 
 #include "template/quote.h"
 
-/* Underscores stand between digits, or between a base prefix and a digit. */
+/* Underscores are allowed between digits, or between a base prefix and a digit. */
 static bool underscores_are_right(const char *s, size_t n) {
         bool after_digit = false, is_hexadecimal = false;
         size_t i = n > 0 && (s[0] == '+' || s[0] == '-') ? 1 : 0;
@@ -75,7 +75,7 @@ static int parse_digits(const char *s, size_t n, uint64_t *ret) {
         return 0;
 }
 
-/* An integer, signed or not; neither: it is none, or too big for both. */
+/* Tries both int64 and uint64. If neither fits, the text is too big or not an integer. */
 static void parse_integer(const char *s, size_t n, bool *ret_is_int, int64_t *ret_int, bool *ret_is_uint) {
         bool has_sign = n > 0 && (s[0] == '+' || s[0] == '-'), negative = n > 0 && s[0] == '-';
         uint64_t value;
@@ -145,7 +145,7 @@ static bool has_any(const char *s, size_t n, const char *set) {
         return false;
 }
 
-/* as in 0x1e, which is no float though it has an "e" */
+/* 0x1e is not a float, although it contains an "e" */
 static bool is_hexadecimal_integer(const char *s, size_t n) {
         return n > 2 && s[0] == '0' && (s[1] == 'x' || s[1] == 'X') && !has_any(s, n, "pP");
 }
@@ -154,7 +154,7 @@ static bool float_is_integer(double value) {
         return value >= -0x1p63 && value < 0x1p63 && (double) (int64_t) value == value;
 }
 
-/* 0 beyond int64, as the value is then never looked at */
+/* Returns 0 outside int64; the result is then unused. */
 static int64_t float_to_integer(double value) {
         return float_is_integer(value) ? (int64_t) value : 0;
 }
@@ -201,7 +201,7 @@ int number_parse(const char *text, size_t n, Number *ret, NumberFault *reterr) {
         return 0;
 }
 
-/* One of the two parts of a complex constant, as scanning reads them: at most this much of the text. */
+/* Length of the real or imaginary part at the start of s. */
 static size_t float_token(const char *s, size_t n) {
         const char *digits = "0123456789_", *exponent = "eEpP";
         size_t i = 0;

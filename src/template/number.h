@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Numeric constants of templates: what the text of one stands for (Go specification, "Integer literals" to
- * "Imaginary literals", with signs). */
+/* Parses numeric constants with signs (Go specification, "Integer literals" to "Imaginary literals"). */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -10,7 +9,7 @@
 
 typedef enum NumberKind { NUMBER_INT, NUMBER_TOO_BIG, NUMBER_FLOAT, NUMBER_COMPLEX } NumberKind;
 
-/* How Go reads it where nothing says what it should be, and, beside, whether it could be an integer. */
+/* A constant with its default type in Go, and its integer value if it has one. */
 typedef struct Number {
         NumberKind kind; /* NUMBER_TOO_BIG: fits a uint64 but no int */
         bool is_int;     /* an integer is in `integer`, also for 1e3 */

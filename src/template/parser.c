@@ -14,7 +14,7 @@
 
 enum {
         LOOK_AHEAD = 4,
-        SHOWN_BYTES = 10 /* of a token, in a sentence */
+        SHOWN_BYTES = 10 /* of a token in an error */
 };
 
 typedef struct Parser {
@@ -22,9 +22,9 @@ typedef struct Parser {
         Lexer lexer;
         Token ahead[LOOK_AHEAD]; /* put back, the next one first */
         unsigned n_ahead;
-        GArray *variables;      /* of Bytes: what is declared here */
+        GArray *variables;      /* of Bytes: the variables in scope */
         GPtrArray *invocations; /* all of them, to be bound when all definitions are known */
-        unsigned n_ranges;      /* around here, of this definition */
+        unsigned n_ranges;      /* enclosing ranges in this definition */
         unsigned n_tokens;
         unsigned depth;
         TemplateError *error;
@@ -40,7 +40,7 @@ static int parse_list(Parser *parser, Node **ret, Ender *ret_ender, Token *ret_t
 
 static int fail_limit(Parser *parser, Token token, char *text_consumed);
 
-/* Past the limit there is no token but the one that nothing accepts. */
+/* After the token limit, returns only a token that no rule accepts. */
 static Token peek(Parser *parser) {
         if (parser->n_ahead > 0)
                 return parser->ahead[0];
@@ -87,7 +87,7 @@ static Bytes bytes_of(const Parser *parser, Token token) {
 
 /* ---- errors ---- */
 
-/* The first error stays. */
+/* Keeps the first error. */
 static int fail_with(Parser *parser, TemplateFault fault, size_t start, size_t n, char *text_consumed) {
         if (parser->error)
                 g_free(text_consumed);
@@ -131,7 +131,7 @@ static char *describe(const Parser *parser, Token token) {
         return g_strdup_printf("%s%s", quoted, token.n > SHOWN_BYTES ? "..." : "");
 }
 
-/* What the lexer found wrong says more than where it was found. */
+/* Prefers the lexer's error, which is more specific. */
 static int unexpected(Parser *parser, Token token, const char *context) {
         g_autofree char *what = NULL;
 
@@ -166,7 +166,7 @@ static void list_append(Node *list, Node *node) {
         list->list.last = node;
 }
 
-/* Makes the node reach to the last token that was read for it. */
+/* Extends the node to its last token. */
 static void reach_to(Node *node, size_t end) {
         if (end > node->start)
                 node->n = (uint32_t) (end - node->start);
@@ -305,7 +305,7 @@ static int parse_term(Parser *parser, Node **ret) {
         }
 }
 
-/* The fields behind a term; those of a field or variable become its own. */
+/* Parses the fields after a term. If the term is a field or variable, they extend its path. */
 static int parse_fields(Parser *parser, Node *term, Node **ret) {
         g_autoptr(GArray) names = g_array_new(FALSE, FALSE, sizeof(Bytes));
         bool joins = term->kind == NODE_FIELD || term->kind == NODE_VARIABLE;
@@ -355,7 +355,7 @@ static int parse_operand(Parser *parser, Node **ret) {
 
 /* ---- pipelines ---- */
 
-/* Operands parted by spaces, up to a pipe sign, which is passed, or the end, which is not. */
+/* Parses operands up to a pipe sign, which is consumed, or up to the end, which is not. */
 static int parse_command(Parser *parser, Node **ret) {
         Node *command = node_new(parser, NODE_COMMAND, peek_non_space(parser)), *last = NULL;
         int r;
@@ -523,7 +523,7 @@ static int parse_pipeline(Parser *parser, const char *context, TokenKind end, No
 
 /* ---- controls ---- */
 
-/* What comes after the keyword, up to and with its end; a chain of `else if` is walked, not nested. */
+/* Parses from after the keyword through {{end}}. A chain of `else if` needs no recursion. */
 static int parse_control(Parser *parser, const char *context, TokenKind kind, Node *node) {
         unsigned n_variables = parser->variables->len;
         Ender ender;
@@ -607,7 +607,7 @@ static bool is_empty(const Node *list) {
         return true;
 }
 
-/* What is empty gives way, and never takes the place of what is not. */
+/* An empty definition can be replaced, and never replaces a non-empty one. */
 static int define(Parser *parser, Token token, Bytes name, Node *root) {
         Definition *definition = (Definition *) template_find(parser->template, name);
         bool empty = is_empty(root);
@@ -731,7 +731,7 @@ static int parse_control_node(Parser *parser, Token token, NodeKind kind, const 
         return r;
 }
 
-/* `{{else if` leaves its `if` for whoever asked; else it ends here. */
+/* For `{{else if`, leaves the `if` to the caller. */
 static int parse_else(Parser *parser) {
         TokenKind kind = peek_non_space(parser).kind;
 
@@ -807,7 +807,7 @@ static int parse_list(Parser *parser, Node **ret, Ender *ret_ender, Token *ret_t
 
 /* ---- the whole ---- */
 
-/* {{define}} stands here alone */
+/* {{define}} is allowed only at the top level. */
 static int parse_top(Parser *parser, Node *root) {
         Token token = next(parser), word, ender_token;
         Node *node = NULL;

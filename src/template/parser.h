@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Tokens -> trees, as sections "Actions", "Arguments", "Pipelines" and "Nested template definitions" of Go's
- * documentation of text/template say. */
+/* Builds syntax trees from tokens. See "Actions", "Arguments", "Pipelines" and "Nested template definitions"
+ * in Go's documentation of text/template. */
 
 #include "template/template.h"
 #include "template/tree.h"

@@ -133,7 +133,7 @@ static int read_octal(const char *s, size_t n, gunichar *ret) {
         return 0;
 }
 
-/* s begins behind the backslash */
+/* s starts after the backslash */
 static int unquote_escape(
                 const char *s, size_t n, char quote, gunichar *ret, size_t *ret_width, bool *ret_is_byte) {
         static const char letters[] = "abfnrtv\\", meanings[] = "\a\b\f\n\r\t\v\\";

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Go's quoted strings and characters, to and fro (Go specification, "Rune literals" and "String literals";
- * package strconv, Quote and Unquote). */
+/* Quotes and unquotes Go strings and characters (Go specification, "Rune literals" and "String literals";
+ * package strconv). */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -13,7 +13,7 @@
 
 /* ---- writing ---- */
 
-/* in quotes, what does not print as escapes; ascii_only: nothing but ASCII comes out */
+/* Adds quotes and escapes unprintable characters. ascii_only: also escapes all non-ASCII characters. */
 void quote_append(GString *to, const char *bytes, size_t n, bool ascii_only);
 void quote_append_rune(GString *to, gunichar rune, bool ascii_only);
 bool quote_can_be_raw(const char *bytes, size_t n); /* whether `…` can hold it unchanged */
@@ -22,8 +22,8 @@ char *rune_name(gunichar rune);                     /* "U+00E9 'é'"; caller fre
 
 /* ---- reading ---- */
 
-/* A whole literal with its quotes, "…" or `…`; *ret lives in the arena. -EINVAL: it is none. */
+/* Decodes a literal with its quotes, "…" or `…`, into the arena. -EINVAL: it is invalid. */
 int unquote(Arena *arena, const char *literal, size_t n, const char **ret, size_t *ret_n);
-/* The first character after a quote; -EINVAL: an escape that is none, or the quote itself. *ret_is_byte: it
- * stands for one byte of a string, not for a code point (\x and octal escapes, ASCII). */
+/* Decodes one character of a literal. -EINVAL: an invalid escape, or the quote itself. *ret_is_byte: the
+ * result is one byte, not a code point (\x and octal escapes, ASCII). */
 int unquote_rune(const char *s, size_t n, char quote, gunichar *ret, size_t *ret_width, bool *ret_is_byte);

@@ -122,7 +122,7 @@ static void pop_variables(Run *run, unsigned n) {
         g_array_set_size(run->variables, n);
 }
 
-/* What an iteration made is let go of, unless it went into a variable that stays. */
+/* Frees the values of the iteration, unless one was assigned to an outer variable. */
 static int walk_iteration(Run *run, const Node *node, const Datum *index, const Datum *item) {
         const Node *variables = node->control.pipe->pipe.variables;
         unsigned n_variables = run->variables->len, n = node->control.pipe->pipe.n_variables;
@@ -193,7 +193,7 @@ static int walk_range(Run *run, const Datum *dot, const Node *node) {
         if (r < 0 || any)
                 return MIN(r, WALK_ON);
         r = node->control.else_list ? walk_list(run, dot, node->control.else_list) : WALK_ON;
-        /* there, too, it leaves this range; {{continue}} the outer one */
+        /* in {{else}}, {{break}} ends this range, but {{continue}} affects the outer one */
         return r == WALK_BREAK ? WALK_ON : r;
 }
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A run of a template: what is left of its limits, and the values it makes. For the files of this room. */
+/* The state of one run of a template: its values and remaining limits. Internal to this folder. */
 
 #include "template/datum.h"
 #include "template/template.h"
@@ -14,34 +14,34 @@ typedef struct Variable {
 struct Run {
         const Template *template;
         GString *to;       /* the rendered text */
-        size_t to_max;     /* its length at most */
+        size_t to_max;     /* maximum length of `to` */
         Arena *arena;      /* of values */
-        GString *scratch;  /* what a function writes, until it becomes a value */
+        GString *scratch;  /* output of a function, until it becomes a value */
         GArray *variables; /* of Variable; those before first_variable belong to callers */
         unsigned first_variable;
         unsigned n_assigned; /* how often an older variable got a new value */
         unsigned depth;
         size_t n_steps, steps_max;
         TemplateError *error;
-        const Node *at; /* where it is, for errors */
+        const Node *at; /* current position, for errors */
 };
 
-/* What work costs in steps, so that a step takes 0.2 us at most. A node that is visited is one step. */
+/* Costs in steps, chosen so that a step takes at most 0.2 us. Visiting a node is one step. */
 enum {
-        STEP_BYTES = 16,         /* so many bytes that are copied, compared or searched are one step */
+        STEP_BYTES = 16,         /* bytes copied, compared or searched in one step */
         PADDING_STEP_BYTES = 64, /* blanks */
-        STEP_VARIABLES = 8,      /* so many variables that are looked at are one step */
+        STEP_VARIABLES = 8,      /* variables searched in one step */
         CONVERTED_STEPS = 2      /* each byte that is escaped, quoted, or part of a date */
 };
 
-/* -E2BIG, with the error: none is left. */
+/* If a limit is exceeded, these set the error and return -E2BIG. */
 int run_spend(Run *run, size_t n_steps);
 int run_spend_bytes(Run *run, size_t n);
-int run_enter(Run *run);  /* one deeper, in any case; leave by run->depth-- */
+int run_enter(Run *run);  /* increments run->depth even on failure; the caller decrements it */
 int run_exceed(Run *run); /* a value or the rendered text would become too long */
 
-/* -EINVAL, with the sentence at run->at */
+/* Sets the error at run->at and returns -EINVAL. */
 int run_fail(Run *run, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
-/* A string made of what was written to run->scratch; -E2BIG: too much */
+/* Converts run->scratch to a string value. -E2BIG: over a limit. */
 int run_take_scratch(Run *run, Datum *ret);

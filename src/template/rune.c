@@ -3,9 +3,8 @@
 
 #include <assert.h>
 
-/* Go's tables are those of Unicode 15.0. A newer GLib knows more characters; these came with 15.1 and 16.0
- * (DerivedAge.txt), and Go takes them for unassigned. Anything newer still is of no script people write
- * alerts in. */
+/* Go uses Unicode 15.0, but GLib may be newer. These characters were added in 15.1 and 16.0
+ * (DerivedAge.txt), so Go treats them as unassigned. Later additions are not handled. */
 static const struct {
         gunichar first, last;
 } newer[] = {

@@ -15,7 +15,7 @@
 /* width of the first code point of s[0..n), 0 when n is 0 */
 size_t rune_decode(const char *s, size_t n, gunichar *ret);
 size_t rune_count(const char *s, size_t n);
-/* writes at most 4 bytes; what is no Unicode scalar value becomes U+FFFD */
+/* Writes at most 4 bytes. An invalid code point becomes U+FFFD. */
 size_t rune_encode(gunichar rune, char *buffer);
 bool rune_is_valid(gunichar rune);
 

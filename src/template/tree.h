@@ -49,7 +49,7 @@ typedef enum NodeKind {
 typedef struct Node Node;
 struct Node {
         NodeKind kind;
-        uint32_t start, n; /* where it stands in the text, bytes; for errors */
+        uint32_t start, n; /* byte range in the text, for errors */
         Node *next;        /* in its list, pipe or command */
         union {
                 struct {
@@ -78,7 +78,7 @@ struct Node {
                 bool boolean;
                 Number number;
                 struct {
-                        Node *base;   /* NODE_CHAIN: what stands before the fields */
+                        Node *base;   /* NODE_CHAIN: the term before the fields */
                         Bytes *names; /* without dots; a variable's own name, with its "$", is the first */
                         uint32_t n_names;
                 } path;
@@ -89,13 +89,13 @@ struct Node {
 typedef struct Definition {
         Bytes name;
         Node *root;
-        bool is_empty; /* blanks at most */
+        bool is_empty; /* contains only white space */
         struct Definition *next;
 } Definition;
 
 typedef struct Template {
         Arena *arena;
-        char *text; /* in the arena; ended by NUL besides */
+        char *text; /* in the arena; also NUL-terminated */
         size_t n;
         Bytes name;
         Definition *definitions;

@@ -1,36 +1,35 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What keys of the dashboard do to what is selected: one table, from which dispatch, footer and help are
- * made. An action is a line here and a function; it asks through the desk's client and says what came of
- * it. */
+/* The keys that act on the selected row. Dispatch, footer and help all read one table, so a new action needs
+ * one line and one function. */
 
 #include "client/client.h"
 #include "tui/columns.h"
 #include "tui/dialogs.h"
 
-/* what an action has to work with; lives as long as the dashboard */
+/* Lives as long as the dashboard. */
 typedef struct ActionContext {
         Client *client;
         Dialogs *dialogs;
-        /* A sentence for the person, copied: in the footer, or a dialog where it is long. */
+        /* Shows a message in the footer, or in a dialog if it is long. The message is copied. */
         void (*report)(void *userdata, bool is_good, const char *sentence);
-        /* dialogs or what they show have changed outside of a key: draw */
+        /* Call this if a dialog changes without a key press. */
         void (*redraw)(void *userdata);
         void *userdata;
 } ActionContext;
 
 typedef struct Action {
-        gunichar key;      /* TYPED_ENTER: '\r' */
-        unsigned tabs;     /* 1 << Tab, of those where it is to be had */
-        bool needs_row;    /* nothing happens where no row is selected */
+        gunichar key;  /* TYPED_ENTER: '\r' */
+        unsigned tabs; /* 1 << Tab for each tab that offers the action */
+        bool needs_row;
         const char *label; /* in the footer */
-        const char *brief; /* where there is little room; NULL: the label */
-        const char *help;  /* in the help, a sentence without its end */
+        const char *brief; /* for a narrow footer; NULL: the label */
+        const char *help;  /* "Verb object", without a full stop */
         /* row: of the tab's type, or NULL; borrowed for this call alone */
         void (*run)(ActionContext *context, Tab tab, const void *row);
 } Action;
 
-extern const Action actions[]; /* ends with one without a key */
+extern const Action actions[]; /* terminated by key 0 */
 
 const Action *action_find(Tab tab, gunichar key); /* NULL: none */

@@ -6,14 +6,14 @@
 
 #include "ctl/text.h"
 
-/* A view has its parent's cells: its own begin at top,left of them. */
+/* A view shares the cells of its parent, starting at top,left. */
 struct Canvas {
-        Cell *cells; /* owned by the one that is no view */
+        Cell *cells; /* owned by the root */
         unsigned stride;
         unsigned top, left;
         unsigned width, height;
-        struct Canvas *parent;  /* NULL: no view */
-        int cursor_y, cursor_x; /* of the one that is no view */
+        struct Canvas *parent;  /* NULL: this is the root */
+        int cursor_y, cursor_x; /* valid in the root */
 };
 
 Canvas *canvas_new_memory(unsigned width, unsigned height) {
@@ -93,8 +93,7 @@ void canvas_cursor(Canvas *canvas, int y, int x) {
 
 /* ---- cells ---- */
 
-/* Joiners and variation selectors make one glyph of several characters on some terminals and not on others,
- * so that nobody knows how wide the line is: without them everybody does. */
+/* Terminals disagree on the width of text with joiners and variation selectors, so these are dropped. */
 static bool is_dropped(gunichar c) {
         return c == 0x200c || c == 0x200d || (c >= 0xfe00 && c <= 0xfe0f) || (c >= 0xe0100 && c <= 0xe01ef);
 }
@@ -126,7 +125,7 @@ static void set_blank(Cell *cell, Style style) {
         *cell = (Cell){ .characters = { ' ' }, .width = 1, .style = (unsigned short) style };
 }
 
-/* Half a wide character cannot be shown: what overwrites one half blanks the other one. */
+/* A terminal cannot show half of a wide character. */
 static void blank_other_half(Canvas *canvas, unsigned y, unsigned x) {
         Cell *cell = cell_at(canvas, y, x);
 
@@ -159,7 +158,6 @@ static void put_mark(Canvas *canvas, unsigned y, unsigned x, gunichar c) {
                 }
 }
 
-/* one character of a text that begins at a column left of ours, perhaps */
 static void put_clipped(Canvas *canvas, int y, int x, Style style, gunichar c, unsigned width) {
         if (y < 0 || (unsigned) y >= canvas->height || x < 0 || (unsigned) x + MAX(width, 1) > canvas->width)
                 return;

@@ -7,13 +7,12 @@
 #include "ctl/show.h"
 #include "ctl/text.h"
 
-#define ID_LEAST (SHORT_ID_CHARS + 1) /* with what says that there is more */
+#define ID_LEAST (SHORT_ID_CHARS + 1) /* with "…" */
 
 static int compare_text(const char *a, const char *b) {
         return g_strcmp0(a ?: "", b ?: "");
 }
 
-/* names without regard to case, as people read them, as far as they are ASCII */
 static int compare_names(const char *a, const char *b) {
         int order = g_ascii_strcasecmp(a ?: "", b ?: "");
 
@@ -154,7 +153,7 @@ static char *check_cell(const void *row, size_t column, usec_t now_realtime, Sty
         }
 }
 
-/* what needs a person comes first */
+/* Checks that need attention sort first. */
 static unsigned severity(const CheckInfo *check) {
         if (check->check.disabled)
                 return 4;
@@ -182,10 +181,10 @@ static int check_compare(const void *a, const void *b, size_t column) {
                 return compare_names(x->check.name, y->check.name);
         case CHECK_STATE:
                 order = compare_numbers(severity(x), severity(y));
-                /* the latest first: that is the news */
+                /* most recent change first */
                 return order ?: compare_numbers(y->since, x->since);
         case CHECK_VOTES:
-                /* as fractions: how many are missing to all */
+                /* compares ok/total without dividing */
                 order = compare_numbers(x->ok * MAX(y->total, 1), y->ok * MAX(x->total, 1));
                 return order ?: compare_numbers(x->total, y->total);
         case CHECK_ALERTS:

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* One sd-event loop: the bus, standard input, signals and a clock. What changes marks the picture as old; it
- * is drawn when the loop comes to rest, and at most every few milliseconds, so that a storm of signals costs
- * no more than a quiet day. */
+/* One sd-event loop handles the bus, standard input, signals and timers. Changes only schedule a redraw, and
+ * redraws are rate-limited, so a burst of D-Bus signals is cheap. */
 
 #include "tui/dashboard.h"
 
@@ -23,10 +22,10 @@
 #include "tui/screen.h"
 #include "tui/view.h"
 
-#define DRAW_PAUSE_USEC (20 * USEC_PER_MSEC) /* between two pictures that nobody typed for */
-#define CLOCK_USEC USEC_PER_SEC              /* ages on the screen */
-#define STATUS_LINE_USEC (10 * USEC_PER_SEC) /* how long a sentence stays, if no key is typed */
-/* part of a character wakes us without a key, but not that often */
+#define DRAW_PAUSE_USEC (20 * USEC_PER_MSEC) /* between redraws without a key press */
+#define CLOCK_USEC USEC_PER_SEC              /* updates the ages */
+#define STATUS_LINE_USEC (10 * USEC_PER_SEC) /* unless a key is pressed */
+/* A partial character causes a read without a key. This many in a row mean that the terminal is gone. */
 #define EMPTY_READS_MAX 100
 
 typedef struct Dashboard {
@@ -39,12 +38,12 @@ typedef struct Dashboard {
         sd_event_source *input;
         sd_event_source *draw_timer;
         sd_event_source *clock;
-        bool asking;                  /* the terminal is pkttyagent's */
-        usec_t drawn_usec;            /* when the last picture was done */
-        unsigned long generation;     /* counts what the feed told */
-        unsigned long seen[_TAB_MAX]; /* how much of that a list has taken */
-        unsigned n_empty_reads;       /* how often in a row there was something to read, and no key */
-        int signal;                   /* that ends us; 0: none */
+        bool asking; /* pkttyagent uses the terminal */
+        usec_t drawn_usec;
+        unsigned long generation;     /* counts the changes of the client */
+        unsigned long seen[_TAB_MAX]; /* the generation that each list shows */
+        unsigned n_empty_reads;       /* consecutive reads without a key */
+        int signal;                   /* that ended the loop; 0: none */
         usec_t status_usec;
 } Dashboard;
 
@@ -65,7 +64,7 @@ static GPtrArray *rows_of(const Dashboard *dashboard, Tab tab) {
         }
 }
 
-/* Only the list that is looked at needs to know. */
+/* Updates only the visible list. */
 static void update_layout(Dashboard *dashboard) {
         Layout *layout = &dashboard->layout;
         const Tab tab = layout->tab;
@@ -109,8 +108,7 @@ static void draw_soon(Dashboard *dashboard) {
         (void) sd_event_source_set_enabled(dashboard->draw_timer, SD_EVENT_ONESHOT);
 }
 
-/* SIGHUP says so, but not to everybody: not to a process without a controlling terminal, nor to one whose
- * output alone went away. */
+/* No SIGHUP arrives if the process has no controlling terminal, or if only its output was closed. */
 static int terminal_gone(Dashboard *dashboard) {
         dashboard->signal = SIGHUP;
         return sd_event_exit(dashboard->event, 0);
@@ -126,7 +124,7 @@ static int on_clock(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
-/* ---- what the client and actions tell ---- */
+/* ---- callbacks of the client and the actions ---- */
 
 static void on_changed(void *userdata) {
         Dashboard *dashboard = userdata;
@@ -186,11 +184,11 @@ static void on_report(void *userdata, bool is_good, const char *sentence) {
         Dashboard *dashboard = userdata;
         bool is_long;
 
-        if (!dashboard->dialogs) /* we are about to end */
+        if (!dashboard->dialogs) /* shutting down */
                 return;
         is_long = strchr(sentence, '\n') ||
                   canvas_text_width(sentence) > canvas_width(screen_canvas(dashboard->screen));
-        /* a box over a form that is being filled in would take its keys */
+        /* A dialog on top of a form would steal the user's keys. */
         if (is_long && !dialogs_are_open(dashboard->dialogs)) {
                 show_sentence(dashboard, is_good, sentence);
                 return;
@@ -254,7 +252,7 @@ static void on_character(Dashboard *dashboard, gunichar c) {
         }
 }
 
-/* It leaves what is open, which asks where something was typed, and only then the dashboard. */
+/* Ctrl-C acts like Escape in a dialog or filter, and quits otherwise. */
 static void on_interrupt(Dashboard *dashboard) {
         const Key escape = { .kind = TYPED_ESCAPE };
 
@@ -306,7 +304,7 @@ static int on_input(sd_event_source *source, int fd, uint32_t events, void *user
         Key key;
 
         while (screen_read_key(dashboard->screen, &key)) {
-                update_layout(dashboard); /* what is selected is what is there now */
+                update_layout(dashboard); /* act on current rows */
                 on_key(dashboard, &key);
                 any = true;
         }
@@ -323,7 +321,7 @@ static int on_input(sd_event_source *source, int fd, uint32_t events, void *user
 static int on_end_signal(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
         Dashboard *dashboard = userdata;
 
-        /* Ctrl-C at the question ends that alone: it went to the agent, too */
+        /* Ctrl-C at the password prompt is meant for the agent. */
         if (dashboard->asking && info->ssi_signo == SIGINT)
                 return 0;
         dashboard->signal = (int) info->ssi_signo;
@@ -342,12 +340,12 @@ static int on_stop_signal(sd_event_source *source, const struct signalfd_siginfo
 
         screen_suspend(dashboard->screen);
         (void) kill(getpid(), SIGSTOP);
-        /* and here we go on */
+        /* returns after SIGCONT */
         resume(dashboard);
         return 0;
 }
 
-/* somebody stopped us without asking: the shell may have used the terminal meanwhile */
+/* After SIGSTOP, the shell may have used the terminal. */
 static int on_continue_signal(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
         resume(userdata);
         return 0;
@@ -356,7 +354,7 @@ static int on_continue_signal(sd_event_source *source, const struct signalfd_sig
 static int on_size_signal(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
         Dashboard *dashboard = userdata;
 
-        if (dashboard->asking) /* coming back takes the size anyway */
+        if (dashboard->asking) /* resuming reads the size */
                 return 0;
         screen_resize(dashboard->screen);
         draw(dashboard);
@@ -381,7 +379,7 @@ static const struct {
 static Dashboard *dashboard_free(Dashboard *dashboard) {
         if (!dashboard)
                 return NULL;
-        dashboard->dialogs = dialogs_free(dashboard->dialogs); /* they may ask the client to forget them */
+        dashboard->dialogs = dialogs_free(dashboard->dialogs); /* first: dialogs call client_forget() */
         (void) client_free(dashboard->client);
         (void) screen_free(dashboard->screen);
         layout_done(&dashboard->layout);
@@ -394,7 +392,7 @@ static Dashboard *dashboard_free(Dashboard *dashboard) {
 }
 DEFINE_CLEANUP(Dashboard, dashboard_free);
 
-/* before the screen: nothing shall interrupt its beginning */
+/* Called before screen_new(), so that no signal interrupts the terminal setup. */
 static int block_signals(void) {
         sigset_t set;
 
@@ -465,7 +463,7 @@ static int begin(Dashboard *dashboard, char **reterr_text) {
         return 0;
 }
 
-/* as if nobody had been there to catch it: who waits for us shall see it */
+/* Raises the signal again, so that the parent sees it in the exit status. */
 static void end_by_signal(int number) {
         sigset_t set;
 
@@ -494,7 +492,7 @@ ExitStatus dashboard_run(Context *context) {
         dashboard = dashboard_free(dashboard);
         if (r < 0)
                 return fail(STATUS_FAILED, "%s", error ?: g_strerror(-r));
-        if (number != 0 && number != SIGINT) /* which is one way to quit */
+        if (number != 0 && number != SIGINT) /* SIGINT is a normal way to quit */
                 end_by_signal(number);
         return STATUS_DONE;
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* quctl tui: a dashboard on the terminal, until the person quits. */
+/* quctl tui: the terminal dashboard. */
 
 #include "ctl/context.h"
 
-/* Connects, takes the terminal, and gives it back on every way out. */
+/* Runs until the user quits. The terminal is always restored. */
 ExitStatus dashboard_run(Context *context);

@@ -5,7 +5,7 @@
 #include <glib.h>
 
 struct Dialogs {
-        GPtrArray *stack; /* of Dialog, which it frees */
+        GPtrArray *stack; /* of Dialog, owned */
 };
 
 static void free_one(gpointer dialog) {
@@ -41,7 +41,7 @@ void dialogs_push(Dialogs *dialogs, Dialog *dialog_consumed) {
         g_ptr_array_add(dialogs->stack, dialog_consumed);
 }
 
-/* From the top, so that one that opened another goes after it. */
+/* From the top, because a dialog may refer to the dialog that opened it. */
 static void drop_done(Dialogs *dialogs) {
         for (unsigned i = dialogs->stack->len; i > 0; i--) {
                 Dialog *dialog = g_ptr_array_index(dialogs->stack, i - 1);

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What can be on top of the dashboard: a form, a question, a message, a picker, what `why` shows. Dialogs
- * lie on a stack; the topmost has the keys, and all are drawn, from below, on the part of the screen between
- * the dashboard's header and its footer. A dialog never waits: what it asked the daemon for comes back by a
- * callback, which may end the dialog or open another. */
+/* A stack of dialogs, drawn between the header and the footer. The topmost dialog gets the keys. A dialog
+ * never blocks: the daemon's answers arrive in callbacks, which may close the dialog or open another. */
 
 #include <stdbool.h>
 
@@ -21,14 +19,14 @@ typedef struct DialogVTable {
         void (*draw)(Dialog *dialog, Canvas *canvas);
         DialogResult (*key)(Dialog *dialog, const Key *key);
         void (*free)(Dialog *dialog);
-        const char *footer; /* what its keys do, on one line; NULL: footer_of() says it */
+        const char *footer; /* one line of key hints; NULL: use footer_of() */
         const char *(*footer_of)(Dialog *dialog);
 } DialogVTable;
 
 /* The first member of each kind of dialog. */
 struct Dialog {
         const DialogVTable *vtable;
-        bool done; /* set outside of key(), by a callback: the stack drops it before it is looked at next */
+        bool done; /* a callback sets this to close the dialog */
 };
 
 /* lifecycle; NULL is fine */
@@ -40,7 +38,7 @@ DEFINE_CLEANUP(Dialogs, dialogs_free);
 
 /* steps */
 void dialogs_push(Dialogs *dialogs, Dialog *dialog_consumed);
-/* False: none is open, the key is the dashboard's. A dialog may push others while it has the key. */
+/* Returns false if no dialog is open. A dialog may push other dialogs while it handles the key. */
 bool dialogs_key(Dialogs *dialogs, const Key *key);
 void dialogs_draw(Dialogs *dialogs, Canvas *canvas);
 

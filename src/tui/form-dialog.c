@@ -5,7 +5,7 @@
 
 #include "tui/popup.h"
 
-/* A call on its way; it outlives the dialog that is closed meanwhile. */
+/* A pending call. It may outlive its dialog. */
 typedef struct Request {
         ActionContext *context;
         FormDialog *dialog; /* NULL: closed */

@@ -10,14 +10,13 @@
 #define PAGE_FIELDS 5
 #define FIELD_SPACE 2 /* columns before the label, and between it and the field */
 
-/* Behind the fields come two buttons, on one line. */
 enum { BUTTON_SAVE, BUTTON_CANCEL, N_BUTTONS };
 
 struct Form {
         char *title;
         GPtrArray *inputs;
         unsigned focus; /* an input, or n + a button */
-        unsigned top;   /* the first line that is seen */
+        unsigned top;   /* the first visible line */
         Input *left;    /* borrowed */
         char *error;
         char *busy;
@@ -125,7 +124,6 @@ static FormResult go(Form *form, int step) {
         return FORM_LEFT;
 }
 
-/* Tab goes around the ends. */
 static FormResult go_around(Form *form, int step) {
         const int n = (int) n_stops(form);
 
@@ -178,7 +176,7 @@ static FormResult key_input(Form *form, Input *input, const Key *key) {
                 input_set_error(input, limit);
                 return FORM_USED;
         case INPUT_USED:
-                /* what was wrong is being mended */
+                /* editing clears the error */
                 if (key->kind == TYPED_CHARACTER || key->kind == TYPED_BACKSPACE ||
                                 key->kind == TYPED_DELETE)
                         input_set_error(input, NULL);
@@ -212,7 +210,6 @@ static unsigned label_width(const Form *form) {
         return MIN(width, LABEL_MAX_WIDTH);
 }
 
-/* A complaint has as many lines as it needs; the more than usual ones of a template are shown with it. */
 static char **error_lines(const Input *input, unsigned width) {
         return input_error(input) ? wrap_text(input_error(input), width) : NULL;
 }
@@ -234,7 +231,7 @@ static void draw_field(const Form *form, Canvas *canvas, int y, unsigned i, unsi
         (void) canvas_text(canvas, y, FIELD_SPACE, labels, focus ? STYLE_HEADER : STYLE_PLAIN,
                         input_label(input));
         from = (int) input_height(input);
-        /* one that is half above the window is not drawn on, so that it keeps its own scrolling */
+        /* Skip an input that starts above the window, so that its scroll position does not change. */
         if (y >= 0) {
                 _cleanup_(canvas_freep) Canvas *view =
                                 canvas_new_view(canvas, y, x, width, input_height(input));
@@ -246,7 +243,7 @@ static void draw_field(const Form *form, Canvas *canvas, int y, unsigned i, unsi
                 (void) canvas_text(canvas, y + from++, x, width, STYLE_BAD, *line);
 }
 
-/* In the line below the fields: however many these are, it is seen how to end. */
+/* The buttons do not scroll, so they are always visible. */
 static void draw_buttons(const Form *form, Canvas *canvas) {
         static const char *const texts[] = { [BUTTON_SAVE] = "[ Save ]", [BUTTON_CANCEL] = "[ Cancel ]" };
         const int y = 0, last = (int) canvas_width(canvas) - 1;
@@ -302,7 +299,6 @@ static void draw_fields(Form *form, Canvas *canvas) {
                 (void) canvas_text(canvas, (int) height - 1, 0, 1, STYLE_KEY, "↓");
 }
 
-/* What is said at the bottom, the most important first. */
 static char **bottom_lines(const Form *form, unsigned width, Style *ret_style) {
         const Input *input = form_input_at(form, form->focus);
         g_autofree char *help = NULL, *text = NULL;
@@ -323,7 +319,7 @@ static char **bottom_lines(const Form *form, unsigned width, Style *ret_style) {
         return wrap_text(text, width);
 }
 
-/* The same number of lines for every field, so that nothing jumps. */
+/* The height is the same for all fields, so that the layout does not jump. */
 static unsigned bottom_height(const Form *form, unsigned width, unsigned shown, unsigned height) {
         unsigned most = MAX(shown, 1);
 

@@ -5,16 +5,16 @@
 #include "tui/view.h"
 #include "tui/wrap.h"
 
-#define KEY_COLUMNS 10 /* of the list, for the keys */
+#define KEY_COLUMNS 10 /* width of the key names in the list */
 
 typedef struct HelpKey {
         const char *key;
-        const char *label; /* in the footer; NULL: not there */
-        const char *brief; /* there, where there is little room; NULL: only where there is much */
+        const char *label; /* in the footer; NULL: omitted */
+        const char *brief; /* in a narrow footer; NULL: lowest priority */
         const char *help;
 } HelpKey;
 
-/* before and after those of the actions */
+/* These are listed before and after the actions. */
 static const HelpKey first_keys[] = {
         { "/", "filter", "find", "Filter the rows (Enter keeps the filter, Esc clears it)" },
         { "s", "sort", "sort", "Sort by the next column (S reverses the order)" },
@@ -86,7 +86,7 @@ Dialog *help_new(void) {
 
 #define ITEMS_MAX 32
 
-/* Who gets room first. */
+/* Lower ranks get space first. */
 typedef enum Rank { RANK_LAST_KEY, RANK_ACTION, RANK_FIRST_KEY, RANK_OPTIONAL, _RANK_MAX } Rank;
 
 typedef struct Item {
@@ -139,7 +139,7 @@ static unsigned item_width(const Footer *footer, const Item *item) {
         return canvas_text_width(item->key) + 1 + canvas_text_width(text_of(footer, item)) + gap_of(footer);
 }
 
-/* of all items to that rank */
+/* Total width of the items up to this rank. */
 static unsigned width_to(const Footer *footer, Rank rank) {
         unsigned width = 0;
 

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The list of all keys, and the line at the bottom that has room for some. */
+/* The help dialog and the key hints in the footer. */
 
 #include "tui/canvas.h"
 #include "tui/columns.h"
 #include "tui/dialogs.h"
 
 Dialog *help_new(void);
-/* the keys that the tab has, as many as there is room for, the last ones in any case */
+/* Draws as many keys as fit. Help and quit have priority. */
 void help_draw_footer(Canvas *canvas, int y, Tab tab);

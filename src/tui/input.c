@@ -20,10 +20,10 @@ struct Input {
         char *name, *label, *standard, *help, *hint;
         size_t max;
         unsigned height;
-        char *value;    /* to compare with; of a secret: "" or not */
+        char *value;    /* the initial value; for a secret, only empty or not */
         Editor *editor; /* of all kinds with text */
         bool on;        /* INPUT_BOOL */
-        bool removed;   /* INPUT_SECRET: the one that is set shall go */
+        bool removed;   /* INPUT_SECRET: remove the stored value */
         GPtrArray *choices;
         unsigned at, top; /* of the choices */
         char *error;
@@ -114,7 +114,7 @@ static Choice *add_choice(Input *input, const char *value, const char *shown) {
         return choice;
 }
 
-/* A reference is an id or a name, and an id beats a name. */
+/* Matches an ID or a name. An ID takes precedence. */
 static Choice *find_choice(const Input *input, const char *word) {
         Choice *shown = NULL;
 
@@ -373,7 +373,7 @@ static InputResult turn_choice(Input *input) {
         return INPUT_USED;
 }
 
-/* To the next one that begins with what was typed, around the end. */
+/* Moves to the next choice that starts with c, wrapping around. */
 static void jump(Input *input, gunichar c) {
         const unsigned n = input->choices->len;
 
@@ -423,7 +423,7 @@ static InputResult key_set(Input *input, const Key *key) {
         }
 }
 
-/* On one that is set and untouched, Backspace and Delete remove it, and once more bring it back. */
+/* If nothing is typed, Backspace and Delete toggle the removal of the stored secret. */
 static InputResult key_secret(Input *input, const Key *key) {
         const bool deletes = key->kind == TYPED_BACKSPACE || key->kind == TYPED_DELETE;
 

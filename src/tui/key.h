@@ -1,16 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What a person typed. */
+/* A key press. */
 
 #include <stdbool.h>
 
 #include <glib.h>
 
 typedef enum KeyKind {
-        TYPED_NOTHING, /* not a key that anybody here knows */
+        TYPED_NOTHING, /* an unknown key */
         TYPED_CHARACTER,
-        TYPED_CONTROL, /* Ctrl and a letter: character is the small letter */
+        TYPED_CONTROL, /* Ctrl and a letter; character is lower case */
         TYPED_UP,
         TYPED_DOWN,
         TYPED_LEFT,
@@ -31,5 +31,5 @@ typedef enum KeyKind {
 typedef struct Key {
         KeyKind kind;
         gunichar character; /* of TYPED_CHARACTER and TYPED_CONTROL */
-        bool pasted;        /* a TYPED_CHARACTER, line ends and tabs too, that means itself and no action */
+        bool pasted;        /* a literal TYPED_CHARACTER, even a line break or tab; never a command */
 } Key;

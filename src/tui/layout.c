@@ -9,7 +9,7 @@
 #include "ctl/text.h"
 #include "tui/help.h"
 
-/* below this there is no room for frames: who we are, and rows */
+/* Smaller terminals show only the header and the rows. */
 #define FRAMED_LEAST_HEIGHT 8
 #define FRAMED_LEAST_WIDTH 24
 
@@ -37,7 +37,7 @@ void layout_done(Layout *layout) {
         layout->typing = NULL;
 }
 
-/* ---- what is new ---- */
+/* ---- updates ---- */
 
 void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *checks, const GPtrArray *alerts) {
         assert(layout);
@@ -138,12 +138,12 @@ bool layout_filter_key(Layout *layout, const Key *key) {
         return true;
 }
 
-/* ---- who we are ---- */
+/* ---- the header ---- */
 
 typedef struct Segment {
         char *text;
         Style style;
-        unsigned drop_order; /* where there is no room: 1 before 2 …; 0: never */
+        unsigned drop_order; /* if space is short, 1 is dropped first; 0: never */
 } Segment;
 
 #define SEGMENTS_MAX 8
@@ -246,7 +246,7 @@ static char *trouble_of(const Layout *layout, Tab tab) {
         return layout->n_unknown > 0 ? g_strdup_printf("%zu unknown", layout->n_unknown) : NULL;
 }
 
-/* What a tab says of itself, the most first: where there is less room, trouble stays longer than numbers. */
+/* Variants of a tab title, longest first. Totals are dropped before problems. */
 typedef struct TabLook {
         bool brackets, totals, troubles;
 } TabLook;
@@ -305,7 +305,7 @@ static int draw_tab(const Layout *layout, Canvas *canvas, int x, Tab tab, const 
         _cleanup_(tab_text_done) TabText text;
 
         tab_text_init(&text, layout, tab, look);
-        /* where there is no room to say it, it is marked */
+        /* If the problem does not fit, highlight the title. */
         x = draw_part(canvas, x, (trouble && !look->troubles ? alarm : STYLE_BAR) | bit, text.beginning);
         x = draw_part(canvas, x, alarm | bit, text.trouble);
         return draw_part(canvas, x, STYLE_BAR | bit, text.end);
@@ -322,7 +322,7 @@ static void draw_tabs(const Layout *layout, Canvas *canvas) {
                 x = draw_tab(layout, canvas, x, tab, look);
 }
 
-/* ---- what is wrong ---- */
+/* ---- problems ---- */
 
 static char *problem_text(const Layout *layout, Style *ret_style) {
         g_autofree char *age = NULL;
@@ -357,7 +357,7 @@ static void draw_on_line(Canvas *canvas, int y, int x, unsigned width, Style sty
 
 /* ---- rows ---- */
 
-/* in place of rows; NULL: nothing is to be said */
+/* The placeholder for an empty list, or NULL. */
 static const char *no_rows_text(const Layout *layout, const List *list) {
         static const char *const texts[_TAB_MAX] = {
                 [TAB_PEERS] = "No nodes yet.",
@@ -382,7 +382,7 @@ static void draw_rows(Layout *layout, Canvas *canvas, int y, int x, unsigned wid
                 (void) canvas_text(part, 2, 0, width, STYLE_DIM, text);
 }
 
-/* which rows these are, where that needs saying; caller frees */
+/* The filter and scroll position, or NULL if all rows are visible. Caller frees. */
 static char *where_text(const List *list) {
         const char *filter = list_filter(list);
         const size_t shown = list_n_shown(list);
@@ -432,7 +432,7 @@ static void draw_footer(const Layout *layout, Canvas *canvas, int y, Dialogs *di
                 help_draw_footer(canvas, y, layout->tab);
 }
 
-/* ---- all of it ---- */
+/* ---- the whole screen ---- */
 
 static void draw_dialogs(Canvas *canvas, Dialogs *dialogs, int y, unsigned height) {
         _cleanup_(canvas_freep) Canvas *part = NULL;

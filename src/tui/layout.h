@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The dashboard's picture: what it shows and how that is laid out, on any canvas. It knows neither the
- * terminal nor the bus.
+/* Draws the dashboard on a canvas. It knows neither the terminal nor the bus.
  *
- *   ┌─ node … master … quorum … ─┐   who we are
+ *   ┌─ node … master … quorum … ─┐   header
  *   │ [1] Peers  [2] Checks …    │   tabs, and the filter
- *   ├─ what is wrong ────────────┤
+ *   ├─ problem ──────────────────┤
  *   │ rows                       │
  *   └─ the last event ──── 1-9/9 ┘
- *   keys, a sentence, or the filter being typed */
+ *   keys, a message, or the filter being typed */
 
 #include "model/info.h"
 #include "tui/columns.h"
@@ -23,15 +22,15 @@ typedef struct Layout {
 
         const NodeInfo *node; /* borrowed; NULL: not known yet */
         const char *problem;  /* borrowed; NULL: none */
-        usec_t read_at;       /* when what is shown was read; 0: never */
+        usec_t read_at;       /* when the data was read; 0: never */
         size_t totals[_TAB_MAX];
         size_t n_dead, n_down, n_unknown, n_pending;
 
         char *event; /* the last one */
         bool event_is_good;
-        char *status; /* an answer to what the person did; NULL: none */
+        char *status; /* result of the user's last action; NULL: none */
         bool status_is_good;
-        GString *typing; /* the filter while it is typed; NULL: it is not */
+        GString *typing; /* the filter while it is edited, else NULL */
 } Layout;
 
 void layout_init(Layout *layout);

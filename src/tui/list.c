@@ -8,24 +8,24 @@
 #define GAP 2
 #define COLUMNS_MAX 16
 #define MEASURED_MAX 500
-#define LAST_WANTED 36 /* columns of the screen for which others yield */
+#define LAST_WANTED 36 /* other columns shrink to give the last one this width */
 #define ARROW_WIDTH 2  /* beside the title of the column that rows are sorted by */
 
 struct List {
         const ListModel *model;
         GPtrArray *rows;               /* NULL: none yet */
         GArray *shown;                 /* of unsigned: positions in rows, in the order of the screen */
-        unsigned natural[COLUMNS_MAX]; /* widths that would show rows whole */
-        unsigned measured;             /* how many rows there were when these were last taken */
+        unsigned natural[COLUMNS_MAX]; /* widths without shortening */
+        unsigned measured;             /* number of rows at the last measurement */
 
         char *filter;
-        size_t sort_column; /* n_columns: as the rows came */
+        size_t sort_column; /* n_columns: unsorted */
         bool reverse;
 
         char *cursor_id; /* the row with the cursor; NULL: none */
-        size_t cursor;   /* its place in shown, or where it was */
+        size_t cursor;   /* index in shown */
         size_t top;
-        size_t page; /* rows that the screen had room for when it was last drawn */
+        size_t page; /* rows that fit on the screen */
 };
 
 List *list_new(const ListModel *model) {
@@ -53,7 +53,7 @@ List *list_free(List *list) {
         return NULL;
 }
 
-/* ---- which rows, in what order ---- */
+/* ---- filtering and sorting ---- */
 
 static const void *row_at(const List *list, size_t place) {
         return g_ptr_array_index(list->rows, g_array_index(list->shown, unsigned, place));
@@ -80,7 +80,7 @@ static bool row_has(const char *const *texts, size_t n, const Needle *needle) {
         return false;
 }
 
-/* Ids are hexadecimal digits: somewhere in one of them stands "db", or any other short word. */
+/* Only a prefix matches, because a short term such as "db" occurs inside many IDs. */
 static bool id_begins(const char *id, const char *word) {
         return id && g_ascii_strncasecmp(id, word, strlen(word)) == 0;
 }
@@ -107,7 +107,7 @@ static int compare_places(const void *a, const void *b, void *userdata) {
         order = list->model->compare(g_ptr_array_index(list->rows, x), g_ptr_array_index(list->rows, y),
                         list->sort_column);
         if (order == 0)
-                return x < y ? -1 : x > y; /* as they came */
+                return x < y ? -1 : x > y; /* stable */
         return list->reverse ? -order : order;
 }
 
@@ -142,7 +142,7 @@ static void move_to(List *list, size_t place) {
         remember_cursor(list);
 }
 
-/* The row that had the cursor has it still; where that is gone, the one in its place. */
+/* The cursor follows its row. If the row is gone, the cursor keeps its position. */
 static void find_cursor(List *list) {
         for (size_t i = 0; list->cursor_id && i < list->shown->len; i++)
                 if (g_strcmp0(list->model->id(row_at(list, i)), list->cursor_id) == 0) {
@@ -213,11 +213,12 @@ static void measure_row(List *list, const void *row, usec_t now_realtime) {
 
                 list->natural[column] = MAX(list->natural[column], canvas_text_width(text));
         }
-        /* what is told at length there shall not take the room of everything else */
+        /* A long detail must not displace the other columns. */
         list->natural[last] = MIN(list->natural[last], LAST_WANTED);
 }
 
-/* Few rows are measured all, so that columns stay where they are; of many, those that have been seen. */
+/* A short list is measured completely, so that columns do not move. A long list is measured as it
+ * scrolls. */
 static void measure(List *list, usec_t now_realtime) {
         memset(list->natural, 0, sizeof(list->natural));
         for (unsigned i = 0; list->rows && i < list->rows->len && list->rows->len <= MEASURED_MAX; i++)
@@ -277,7 +278,7 @@ static unsigned natural_width(const List *list, size_t column) {
         return MAX(list->natural[column], title);
 }
 
-/* Takes room from the columns whose turn it is, until no more is needed than there is. */
+/* Shrinks the columns of this turn until the table fits. */
 static void yield(const List *list, unsigned turn, unsigned width, unsigned *needed, unsigned *widths) {
         for (size_t column = 0; column + 1 < list->model->n_columns && *needed > width; column++) {
                 const ListColumn *yielding = list->model->columns + column;
@@ -291,8 +292,8 @@ static void yield(const List *list, unsigned turn, unsigned width, unsigned *nee
         }
 }
 
-/* The last column gets what is left. The others yield in turns until it has what it wants; those of the last
- * turn only until it has its title's width. False: it has not even that. */
+/* The last column gets the remaining width. The other columns shrink in turns until its content fits, and in
+ * the last turn only until its title fits. Returns false if the title does not fit. */
 static bool fit_columns(const List *list, unsigned width, bool spare, unsigned *widths) {
         const size_t last = list->model->n_columns - 1;
         const unsigned wanted = natural_width(list, last);

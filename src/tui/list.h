@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A table that one can walk through: rows of somebody else's, filtered, sorted, with a cursor that stays
- * with its row whatever happens around it. Made for tens of thousands of rows: what is not on the screen is
- * looked at only when rows, filter or sorting change. */
+/* A scrollable table with filter and sort order. The cursor follows its row. Invisible rows are read only
+ * when the rows, the filter or the order change, so tens of thousands of rows are fast. */
 
 #include "base/usec.h"
 #include "tui/canvas.h"
@@ -14,20 +13,19 @@
 
 typedef struct ListColumn {
         const char *title;
-        unsigned least;  /* columns of the screen it may be cut to */
-        unsigned yields; /* in which turn it gives room to the last one, to LIST_LAST_TURN; 0: never */
-        bool spared;     /* left out where, for all that, the last one would not have its title's width */
+        unsigned least;  /* minimum width */
+        unsigned yields; /* the turn in which it shrinks, up to LIST_LAST_TURN; 0: never */
+        bool spared;     /* hidden if the title of the last column would not fit */
 } ListColumn;
 
 typedef struct ListModel {
-        const ListColumn *columns; /* what the last one shows may be cut to nothing */
+        const ListColumn *columns; /* the last column may shrink to nothing */
         size_t n_columns;
         const char *(*id)(const void *row);
-        /* what stands there; caller frees */
+        /* caller frees */
         char *(*cell)(const void *row, size_t column, usec_t now_realtime, Style *ret_style);
         int (*compare)(const void *a, const void *b, size_t column); /* as qsort(3) */
-        /* the texts in which a filter looks for its words, borrowed, at most max of them; returns how
-         * many */
+        /* Stores at most max borrowed texts for the filter to search. Returns their number. */
         size_t (*texts)(const void *row, const char **ret, size_t max);
 } ListModel;
 
@@ -35,22 +33,22 @@ typedef struct List List;
 
 /* ---- lifecycle ---- */
 
-List *list_new(const ListModel *model); /* borrowed for ever */
+List *list_new(const ListModel *model); /* model: borrowed */
 List *list_free(List *list);
 DEFINE_CLEANUP(List, list_free);
 
 /* ---- steps ---- */
 
-/* Takes a reference to rows; what they say may change in place, and this is how to make it known. */
+/* Takes a reference to rows. Call this again after rows change in place. */
 void list_set_rows(List *list, GPtrArray *rows, usec_t now_realtime);
-/* The rows in which each word of the filter stands, in one case or another, or whose id begins with it; ""
- * or NULL: all. */
+/* Shows the rows that match every term, ignoring case. A term matches part of a text or a prefix of the ID.
+ * "" and NULL match all rows. */
 void list_set_filter(List *list, const char *filter);
-void list_sort_next(List *list);    /* by the next column, after the last one as the rows came */
-void list_sort_reverse(List *list); /* nothing where they stand as they came */
-/* a key that moves the cursor; false: it is none of these */
+void list_sort_next(List *list);    /* next column; unsorted after the last */
+void list_sort_reverse(List *list); /* no effect if unsorted */
+/* Returns false if the key is not a cursor key. */
 bool list_key(List *list, const Key *key);
-/* Headers and as many rows as there is room for; this decides what a page is. */
+/* Also sets the page size from the height of the canvas. */
 void list_draw(List *list, Canvas *canvas, usec_t now_realtime);
 
 /* ---- questions ---- */
@@ -59,5 +57,5 @@ const void *list_selected(const List *list); /* the row, NULL: none */
 const char *list_filter(const List *list);   /* "": none */
 size_t list_n_rows(const List *list);
 size_t list_n_shown(const List *list); /* that pass the filter */
-/* the first and the last one on the screen, from 1; false: none */
+/* The first and last visible row, counted from 1. Returns false if there is none. */
 bool list_where(const List *list, size_t *ret_first, size_t *ret_last);

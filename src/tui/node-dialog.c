@@ -12,16 +12,15 @@
 
 typedef struct NodeDialog {
         FormDialog base;
-        char *node_id;     /* of the node that is edited; NULL: one is added */
-        char *fingerprint; /* what the node that is added showed */
-        char *address;     /* where it was asked for that */
+        char *node_id;     /* NULL when adding */
+        char *fingerprint; /* of the new node */
+        char *address;     /* from which the fingerprint was fetched */
 } NodeDialog;
 
 static const char *address_of(const FormDialog *dialog) {
         return input_text(form_input(dialog->form, "address"));
 }
 
-/* The rules of a peer's address. */
 static char *validate(const FormDialog *dialog) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         Peer peer = { .node_id = (char *) "new", .advertise = (char *) address_of(dialog) };
@@ -66,7 +65,7 @@ static NodeDialog *make(
         return form_dialog_new(sizeof(NodeDialog), kind, context, form);
 }
 
-/* ---- adding one ---- */
+/* ---- adding ---- */
 
 static void on_added(ActionContext *context, FormDialog *dialog, const char *error, const Answer *answer) {
         g_autofree char *text = NULL;
@@ -109,7 +108,7 @@ static void ask(NodeDialog *self, const Answer *node) {
                                         /* free_userdata= */ NULL));
 }
 
-/* One that nobody waits for any more was asked in vain: nothing was trusted. */
+/* If the dialog was closed, the fingerprint is discarded and nothing is trusted. */
 static void on_probed(ActionContext *context, FormDialog *dialog, const char *error, const Answer *node) {
         NodeDialog *self = (NodeDialog *) dialog;
 
@@ -151,7 +150,7 @@ Dialog *node_dialog_add(ActionContext *context) {
         return &make(context, &kind, "Add a node", /* address= */ NULL)->base.dialog;
 }
 
-/* ---- editing one ---- */
+/* ---- editing ---- */
 
 static void save_moved(FormDialog *dialog) {
         NodeDialog *self = (NodeDialog *) dialog;

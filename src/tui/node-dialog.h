@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The dialogs of nodes: inviting one, after a look at its fingerprint, and telling where one has moved
- * to. */
+/* The dialogs that add a node and change its address. */
 
 #include "tui/actions.h"
 

@@ -9,7 +9,7 @@
 #include "wire/codec.h"
 
 #define NO_NODE "00000000-0000-4000-8000-000000000000" /* if there is no master */
-#define ARGUMENTS_BYTES 16384 /* few are longer: a secret is not copied while the text grows */
+#define ARGUMENTS_BYTES 16384 /* preallocated, because growing would leave copies of a secret */
 
 typedef struct Methods {
         const ObjectType *type;
@@ -27,7 +27,7 @@ typedef struct ObjectDialog {
         const ObjectType *type;
         const Methods *methods;
         const char *kind;
-        void *row; /* what it began from; NULL: a new one */
+        void *row; /* the original; NULL when adding */
         bool collided;
         bool removed;
 } ObjectDialog;
@@ -68,7 +68,7 @@ static void save(FormDialog *dialog) {
                 input_set_error(form_input_at(dialog->form, i), NULL);
         form_set_error(dialog->form, /* name= */ NULL, NULL);
         if (self->collided) {
-                self->collided = false; /* once is enough: they know now */
+                self->collided = false; /* warn only once */
                 form_set_error(dialog->form,
                                 /* name= */ NULL,
                                 "Another user changed the same field. Save again to overwrite that change.");

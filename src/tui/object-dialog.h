@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The dialog around an object's form: sends it, with the revision that an edit began from, so that nobody's
- * change is overwritten unseen; what others change meanwhile comes into the form. */
+/* The dialog that saves a check or an alert. It sends the original revision, so no concurrent edit is
+ * overwritten silently. Concurrent edits are merged into the open form. */
 
 #include "tui/form-dialog.h"
 #include "tui/object-form.h"
 
-/* kind: of the object, "http", which is static; row: what is edited, copied, NULL: a new one. */
+/* kind: a static text such as "http". row: the object to edit, copied; NULL adds one. */
 Dialog *object_dialog_new(ActionContext *context, const ObjectType *type, const char *kind, const void *row);

@@ -17,12 +17,11 @@
 
 #define SUBJECT_LINES 2
 #define BODY_LINES 6
-#define FIELDS_BYTES 16384 /* few objects are longer: a secret is not copied while the text grows */
+#define FIELDS_BYTES 16384 /* preallocated, because growing would leave copies of a secret */
 
 /* ---- fields and inputs ---- */
 
-/* An input has the name of its field. The name of a credential has an input of its own, which is named as
- * the codec calls the place in its errors. */
+/* Inputs are named like the paths in the codec's errors: "FIELD" and "FIELD.credential". */
 static Input *credential_input(const Form *form, const Field *field) {
         g_autofree char *name = g_strconcat(field->name, ".credential", NULL);
 
@@ -52,7 +51,7 @@ static size_t max_of(const Field *field) {
         return kind_of(field) == INPUT_WORDS ? max * DETAIL_MAX_BYTES : max;
 }
 
-/* The text that an input begins with; caller frees. That of a secret only says whether one is set. */
+/* The initial text of an input; for a secret, only whether it is set. Caller frees. */
 static char *text_of(const Field *field, const void *row) {
         if (!row || object_field_is_empty(field, row))
                 return g_strdup("");
@@ -92,7 +91,7 @@ static char *hint_of(const char *text) {
         return g_string_free(hint, /* free_segment= */ FALSE);
 }
 
-/* What the help says of how a value is given on a command line is no help in a form. */
+/* Help after a semicolon is about the command line and is omitted. */
 static char *help_of(const Field *field) {
         switch (kind_of(field)) {
         case INPUT_SET:
@@ -144,7 +143,7 @@ static Input *make_input(const Field *field, const void *row, const GPtrArray *a
                 spec.standard = "(none available)";
                 return input_new_set(&spec, choices, row ? *FIELD_AT(char **const, field, row) : NULL);
         }
-        /* a box has no room to show what holds if nothing is chosen */
+        /* A checkbox has no placeholder, so it starts with the default. */
         return input_new(&spec, !row && spec.kind == INPUT_BOOL ? field->standard : value);
 }
 
@@ -160,7 +159,7 @@ static Input *make_credential_input(const Field *field, const void *row) {
                         credential_in(field, row));
 }
 
-/* Discord's messages have no subject. The table allows one, as the original does. */
+/* Discord messages have no subject. The table allows one for compatibility with qu. */
 static bool is_unused(const Field *field, const char *kind) {
         return strcmp(kind, "discord") == 0 && strcmp(field->name, FIELD_SUBJECT_TEMPLATE) == 0;
 }
@@ -186,9 +185,9 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
         return form;
 }
 
-/* ---- reading it ---- */
+/* ---- reading ---- */
 
-/* A credential that is named takes the place of the secret, and the other way round. */
+/* A credential name and a typed secret replace each other. */
 static void append_secret(GString *json, const Field *field, const Input *secret, const Input *credential) {
         const bool renamed = credential && input_is_changed(credential);
 
@@ -203,7 +202,7 @@ static void append_secret(GString *json, const Field *field, const Input *secret
                 append_field(json, field->name, "");
 }
 
-/* whether a new object has something there: a no is said as well as a yes */
+/* Whether to send the field for a new object. Booleans are always sent. */
 static bool has_value(const Input *input) {
         return input_kind(input) == INPUT_BOOL || (input_kind(input) != INPUT_SET && *input_text(input));
 }
@@ -237,7 +236,7 @@ void object_form_append(const Form *form, const ObjectType *type, bool is_new, G
         }
 }
 
-/* The object as it is going to be. -EBADMSG: a value cannot be read */
+/* Builds the object that saving would produce. -EBADMSG: a value is invalid. */
 static int read_object(const Form *form, const ObjectType *type, const char *kind, const void *row,
                 void **ret, char **reterr_text) {
         const Field *kinds = object_field(type, "type");
@@ -264,9 +263,9 @@ static void forget_object(const ObjectType *type, void *object) {
         (void) object_free(type, object);
 }
 
-/* ---- judging it ---- */
+/* ---- validating ---- */
 
-/* Nobody here knows what is kept; the rules want something that could be. */
+/* The client cannot read stored secrets, so validation gets a valid placeholder. */
 static void replace_kept(char **text, const char *kept, const char *by) {
         const char *at = *text ? strstr(*text, kept) : NULL;
         char *replaced;
@@ -286,7 +285,7 @@ static int validate_check(const Form *form, Check *check, const void *row, Diagn
         return check_validate(check, reterr);
 }
 
-/* A template that was broken before does not keep people from changing something else. */
+/* A template that was already invalid does not block other edits. */
 static int validate_alert(Alert *alert, const Alert *before, Diagnostic **reterr) {
         int r;
 
@@ -355,7 +354,7 @@ char *object_form_validate(const Form *form, const ObjectType *type, const char 
         return text;
 }
 
-/* ---- what others do meanwhile ---- */
+/* ---- concurrent edits ---- */
 
 static bool rebase_input(Input *input, const Field *field, const void *row) {
         g_autofree char *value = text_of(field, row), *text = NULL;
@@ -389,7 +388,7 @@ bool object_form_rebase(Form *form, const ObjectType *type, const void *row) {
         return collided;
 }
 
-/* ---- what an alert would say ---- */
+/* ---- preview ---- */
 
 char **object_form_preview(const Form *form, const char *kind, const void *row, const char *node_id,
                 usec_t now_realtime) {

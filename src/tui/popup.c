@@ -46,7 +46,7 @@ static Popup *popup_new(const DialogVTable *vtable, const char *title, void *use
         return popup;
 }
 
-/* A box for so many columns and lines, in the middle; what is inside of it, which the caller frees. */
+/* Draws a centred box and returns its inside. Caller frees. */
 static Canvas *box(const Popup *popup, Canvas *canvas, unsigned columns, unsigned lines) {
         const unsigned width = MIN(MAX(columns, canvas_text_width(popup->title) + 4) + POPUP_EDGE,
                         canvas_width(canvas));
@@ -84,7 +84,7 @@ static void question_draw(Dialog *dialog, Canvas *canvas) {
         const unsigned n = *popup->text ? g_strv_length(text) + 1 : 0, n_asked = g_strv_length(question);
         _cleanup_(canvas_freep) Canvas *inside =
                         box(popup, canvas, MAX(widest(text), widest(question)), n + n_asked);
-        /* where it is too high the question itself must be seen */
+        /* If the text is too tall, keep the question visible. */
         const int top = MIN((int) canvas_height(inside) - (int) (n + n_asked), 0);
         unsigned used = 0;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Text is placed cell by cell, each at its own column, so that nothing depends on whether this terminal,
- * ncurses and GLib agree on how wide a character is. Only what has changed is sent: ncurses compares. */
+/* Each cell is placed at its own column, because the terminal, ncurses and GLib may disagree on the width of
+ * a character. ncurses sends only the cells that changed. */
 
 #include "tui/screen.h"
 
@@ -24,7 +24,7 @@
 
 #include "ctl/text.h"
 
-/* how long the rest of a key's sequence may take: an escape alone is a key, too */
+/* After this time, an escape byte is the Escape key and not the start of a sequence. */
 #define ESCAPE_DELAY_MSEC 50
 
 struct Screen {
@@ -33,24 +33,24 @@ struct Screen {
         bool color;
         bool ascii;
         bool suspended;
-        bool pasting; /* between the marks that the terminal sets around what is pasted */
-        int ahead;    /* what get_wch(3NCURSES) gave too early, ERR: nothing */
+        bool pasting; /* inside a bracketed paste */
+        int ahead;    /* result of a get_wch(3NCURSES) that read ahead; ERR: none */
         wint_t ahead_character;
 };
 
-/* What a fatal signal's handler needs; nothing in it may be freed while a screen is open. */
+/* The state that the handler of fatal signals restores. */
 static struct {
         volatile sig_atomic_t armed;
         struct termios modes;
-        char restore[256]; /* what brings the cursor and the old picture back */
+        char restore[256]; /* sequences that restore the cursor and the screen */
         size_t n_restore;
         int stderr_saved; /* the real one, -1: not redirected */
-        int stderr_kept;  /* what was written meanwhile */
+        int stderr_kept;  /* buffers the redirected output */
 } saved = { .stderr_saved = -1, .stderr_kept = -1 };
 
 /* ---- standard error ---- */
 
-/* A sanitizer's report would be lost, for it ends the process by itself. */
+/* A sanitizer exits without a signal, so its report would be lost if standard error were redirected. */
 #if defined(__SANITIZE_ADDRESS__)
 #define IS_SANITIZED 1
 #elif defined(__has_feature)
@@ -93,14 +93,14 @@ static void stderr_back(void) {
 
 /* ---- capabilities ---- */
 
-/* NULL: the terminal has no such thing */
+/* NULL: not supported */
 static const char *capability(const char *name) {
         const char *sequence = tigetstr(name);
 
         return sequence == (const char *) -1 ? NULL : sequence;
 }
 
-/* without ncurses, which does not know what this is about */
+/* For extended capabilities, which ncurses does not send. */
 static void send_capability(const char *name) {
         const char *sequence = capability(name);
         ssize_t n;
@@ -108,10 +108,10 @@ static void send_capability(const char *name) {
         if (!sequence)
                 return;
         n = write(STDOUT_FILENO, sequence, strlen(sequence));
-        (void) n; /* then it is not told */
+        (void) n;
 }
 
-/* ---- the way out ---- */
+/* ---- fatal signals ---- */
 
 static const int fatal_signals[] = { SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGSYS };
 
@@ -121,7 +121,7 @@ static void on_fatal_signal(int number) {
         if (saved.armed) {
                 saved.armed = 0;
                 n = write(STDOUT_FILENO, saved.restore, saved.n_restore);
-                (void) n; /* there is nobody to tell */
+                (void) n;
                 (void) tcsetattr(STDIN_FILENO, TCSANOW, &saved.modes);
                 stderr_back();
         }
@@ -166,14 +166,14 @@ static void remove_fatal_handlers(void) {
                 (void) signal(fatal_signals[i], SIG_DFL);
 }
 
-/* ---- looks ---- */
+/* ---- styles ---- */
 
 static void prepare_colors(Screen *screen) {
         screen->color = color_wanted() && has_colors();
         if (!screen->color)
                 return;
         (void) start_color();
-        /* the person's own background, dark or light */
+        /* keep the user's background colour */
         if (use_default_colors() == ERR) {
                 screen->color = false;
                 return;
@@ -184,7 +184,7 @@ static void prepare_colors(Screen *screen) {
         (void) init_pair(STYLE_KEY, COLOR_CYAN, -1);
 }
 
-/* Everything that matters must show without colour, too: bold and reverse. */
+/* Bold and reverse keep the styles distinct without colour. */
 static attr_t attributes_of(Style style) {
         static const attr_t attributes[_STYLE_MAX] = {
                 [STYLE_BAD] = A_BOLD,
@@ -201,7 +201,7 @@ static attr_t attributes_of(Style style) {
         attr_t found = base < _STYLE_MAX ? attributes[base] : 0;
 
         if (style & STYLE_SELECTED)
-                found = (found & ~A_DIM) ^ A_REVERSE; /* dim and reverse is unreadable on many */
+                found = (found & ~A_DIM) ^ A_REVERSE; /* dim and reverse is often unreadable */
         return found;
 }
 
@@ -215,7 +215,6 @@ static short pair_of(const Screen *screen, Style style) {
                                : 0;
 }
 
-/* what stands for it where only ASCII can be shown */
 static wchar_t ascii_of(gunichar c) {
         static const struct {
                 gunichar character;
@@ -263,7 +262,7 @@ static void show_cell(const Screen *screen, int y, int x, const Cell *cell) {
         text[n++] = screen->ascii ? ascii_of(cell->characters[0]) : (wchar_t) cell->characters[0];
         width = wcwidth(text[0]);
         if (width < 1 || width > cell->width) {
-                text[0] = L'?'; /* unknown to this system, or wider than there is room */
+                text[0] = L'?'; /* unknown to the C library, or too wide */
                 width = 1;
         }
         for (size_t i = 1; i <= CANVAS_COMBINING_MAX && cell->characters[i] && !screen->ascii; i++)
@@ -329,8 +328,8 @@ static const struct {
         { KEY_IC, TYPED_INSERT },
 };
 
-/* What these keys send on terminals that are not quite what $TERM says: tmux(1) and PuTTY as "xterm", a
- * serial line. Taken character by character it would be Escape and a digit, which are keys, too. */
+/* Some terminals differ from their $TERM, for example tmux(1) and PuTTY as "xterm". Without these sequences,
+ * their keys would be read as Escape and other keys. */
 static const struct {
         const char *sequence;
         int code;
@@ -365,8 +364,8 @@ static void prepare_keys(void) {
                         (void) define_key(more_sequences[i].sequence, more_sequences[i].code);
 }
 
-/* Terminals that know of it mark what is pasted: its line ends and tabs are no keys (terminfo's user_caps(5)
- * BE, BD, PS and PE). */
+/* Bracketed paste keeps pasted line breaks and tabs from acting as keys. See BE, BD, PS and PE in
+ * user_caps(5). */
 enum { CODE_PASTE_BEGIN = KEY_MAX + 1, CODE_PASTE_END };
 
 static void prepare_paste(void) {
@@ -429,8 +428,8 @@ static int next_character(Screen *screen, wint_t *ret) {
         return ahead;
 }
 
-/* After an escape: the rest of a sequence that nobody here knows, such as a function key's with Ctrl
- * (ECMA-48, section 5.4, and the single shift of F1 to F4). Nobody types that so fast. */
+/* Skips the rest of an unknown escape sequence, such as Ctrl with a function key (ECMA-48, section 5.4, and
+ * the single shift of F1 to F4). */
 static bool skip_sequence(Screen *screen) {
         wint_t c = 0;
         int r;
@@ -533,8 +532,8 @@ static void set_modes(void) {
         (void) intrflush(stdscr, FALSE);
         if (!getenv("ESCDELAY"))
                 (void) set_escdelay(ESCAPE_DELAY_MSEC);
-        /* Ctrl-S, Ctrl-Q, Ctrl-V and Ctrl-O are keys like others; so is Ctrl-C, which leaves a form, and
-         * would end the ssh(1) or pkttyagent(1) of ours otherwise */
+        /* Read Ctrl-S, Ctrl-Q, Ctrl-V, Ctrl-O and Ctrl-C as keys. As a signal, Ctrl-C would also end the
+         * ssh(1) or pkttyagent(1) child. */
         if (tcgetattr(STDIN_FILENO, &modes) >= 0) {
                 modes.c_cc[VINTR] = _POSIX_VDISABLE;
                 modes.c_iflag &= ~(tcflag_t) (IXON | IXOFF);
@@ -613,7 +612,7 @@ void screen_suspend(Screen *screen) {
         send_capability("BD");
         (void) curs_set(1);
         (void) endwin();
-        /* what ncurses saved may be what we changed */
+        /* ncurses may have saved the modified modes */
         (void) tcsetattr(STDIN_FILENO, TCSADRAIN, &saved.modes);
         saved.armed = 0;
         stderr_back();

@@ -6,7 +6,7 @@
 
 #include "ctl/text.h"
 
-#define PAGE_LINES 8 /* where it was never drawn */
+#define PAGE_LINES 8 /* before the first draw */
 #define TAB_SHOWN "→ "
 #define DOT_SHOWN "•"
 
@@ -14,10 +14,10 @@ struct Editor {
         char *text; /* NUL-terminated; n bytes, of capacity */
         size_t n, capacity;
         size_t max;
-        size_t cursor; /* a byte, at the beginning of a cluster or at the end */
+        size_t cursor; /* byte offset of a grapheme cluster, or n */
         unsigned goal; /* the column that Up and Down keep */
         bool has_goal;
-        bool ended; /* one line: a line end was pasted, which is a blank if more follows */
+        bool ended; /* single line: a pasted line break becomes a space if text follows */
         unsigned bits;
         /* the window that was drawn last */
         unsigned top, left, height;
@@ -84,7 +84,7 @@ const char *editor_text(const Editor *editor) {
         return editor->text;
 }
 
-/* ---- characters as they are seen ---- */
+/* ---- grapheme clusters ---- */
 
 static gunichar character_at(const char *p) {
         gunichar c = g_utf8_get_char_validated(p, -1);
@@ -104,10 +104,10 @@ static bool is_flag_half(gunichar c) {
 
 static bool belongs_to_previous(gunichar c) {
         return c >= 0x20 && (g_unichar_iszerowidth(c) || g_unichar_type(c) == G_UNICODE_SPACING_MARK ||
-                                            (c >= 0x1f3fb && c <= 0x1f3ff)); /* the skin of an emoji */
+                                            (c >= 0x1f3fb && c <= 0x1f3ff)); /* emoji skin tones */
 }
 
-/* Where the next character as people see it begins: the main rules of Unicode's annex 29. */
+/* Follows the main rules of Unicode Standard Annex 29. */
 static const char *cluster_end(const char *p) {
         const gunichar first = character_at(p);
         gunichar before = first;
@@ -248,7 +248,7 @@ static EditorResult move_lines(Editor *editor, int lines) {
 
 static EditorResult delete_to(Editor *editor, size_t from, size_t to) {
         if (from == to)
-                return EDITOR_MOVED; /* the key is ours all the same */
+                return EDITOR_MOVED; /* the key is still consumed */
         memmove(editor->text + from, editor->text + to, editor->n - to + 1);
         editor->n -= to - from;
         editor->cursor = from;
@@ -313,7 +313,7 @@ static EditorResult control(Editor *editor, gunichar letter) {
         }
 }
 
-/* A line that is pasted with its end is this line and nothing more. */
+/* Drops the trailing line break of pasted text. */
 static EditorResult insert_in_line(Editor *editor, gunichar c) {
         if (c == '\n' || c == '\r') {
                 editor->ended = editor->n > 0;
@@ -370,7 +370,7 @@ EditorResult editor_key(Editor *editor, const Key *key) {
 
 /* ---- drawing ---- */
 
-/* So that the cursor is seen, and the character beside it where there is one. */
+/* Scrolls so that the cursor and its neighbour are visible. */
 static unsigned follow_column(unsigned left, unsigned column, unsigned width) {
         if (width < 4)
                 return column;

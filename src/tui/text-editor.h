@@ -1,23 +1,23 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Text that a person edits, on one line or on several: a cursor that moves by what is seen as one character
- * (a letter with its marks, a joined emoji), a window that follows it, a limit in bytes. Pure.
+/* An editor for one or several lines, with scrolling and a byte limit. The cursor moves by grapheme
+ * clusters.
  *
- * Besides the keys that everybody knows: Ctrl-A and Ctrl-E to the ends of the line, Ctrl-U and Ctrl-K delete
- * to them, Ctrl-W deletes a word. What is pasted comes as characters, line ends and tabs too; on one line
- * they become blanks, but for the last line end. Other control characters are dropped. */
+ * Ctrl-A and Ctrl-E move to the ends of the line, Ctrl-U and Ctrl-K delete to them, and Ctrl-W deletes a
+ * word. In a single line, pasted tabs and inner line breaks become spaces. Other control characters are
+ * dropped. */
 
 #include "tui/canvas.h"
 #include "tui/key.h"
 
 typedef enum EditorBits {
         EDITOR_LINES = 1 << 0, /* several lines: Enter begins a new one */
-        EDITOR_HIDDEN = 1 << 1 /* nothing but dots is drawn; memory is overwritten when it is freed */
+        EDITOR_HIDDEN = 1 << 1 /* draws dots, and wipes memory before freeing it */
 } EditorBits;
 
 typedef enum EditorResult {
-        EDITOR_UNUSED, /* no key of an editor, or there is nowhere to go: up on the first line */
+        EDITOR_UNUSED, /* not an editing key, or the cursor cannot move */
         EDITOR_MOVED,
         EDITOR_CHANGED,
         EDITOR_FULL /* it would be longer than max; nothing was changed */
@@ -25,8 +25,8 @@ typedef enum EditorResult {
 
 typedef struct Editor Editor;
 
-/* lifecycle; text: copied, NULL is ""; may be over max_bytes, which only bounds what is typed. The cursor is
- * at the end of one line, at the beginning of several. */
+/* text: copied; NULL is "". max_bytes limits only typing. The cursor starts at the end of a single line, or
+ * at the start of several lines. */
 Editor *editor_new(const char *text, size_t max_bytes, unsigned bits);
 Editor *editor_free(Editor *editor);
 DEFINE_CLEANUP(Editor, editor_free);

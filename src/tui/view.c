@@ -16,13 +16,13 @@ typedef struct View {
         const ViewKind *kind;
         void *userdata;
         size_t top;
-        size_t page;    /* lines that there was room for */
-        size_t n_lines; /* that there were */
+        size_t page; /* visible lines */
+        size_t n_lines;
 } View;
 
 /* ---- lines that are too long ---- */
 
-#define INDENTATION "  " /* of what goes on below */
+#define INDENTATION "  " /* of continuation lines */
 
 /* word: with the blanks before it */
 static void add_word(GPtrArray *lines, Line **line, Color color, const char *word, unsigned width) {
@@ -95,7 +95,7 @@ static unsigned widest(const View *view, const GPtrArray *lines) {
         return width;
 }
 
-/* in the middle, as large as it needs to be */
+/* Centred, and sized to the content. */
 static Canvas *box_new(const View *view, const GPtrArray *lines, Canvas *canvas) {
         const unsigned width = MIN(widest(view, lines) + FRAME, canvas_width(canvas));
         const unsigned height = MIN(lines->len + 2, canvas_height(canvas));
@@ -149,7 +149,7 @@ static DialogResult key(Dialog *dialog, const Key *typed) {
                 view->top -= view->top > 0;
                 break;
         case TYPED_DOWN:
-                view->top++; /* as far as there is something, which draw() sees to */
+                view->top++; /* draw() clamps it */
                 break;
         case TYPED_PAGE_UP:
                 view->top -= MIN(view->top, view->page);
@@ -209,7 +209,7 @@ Dialog *view_new_made(const char *title, const ViewKind *kind, void *userdata_co
 
 /* ---- text ---- */
 
-/* what is set in stays so on each of the lines that it takes */
+/* Wrapped lines keep their indentation. */
 static void add_text(GPtrArray *lines, const char *text, unsigned width) {
         const unsigned blanks = MIN((unsigned) strspn(text, " "), width / 2);
         g_auto(GStrv) parts = wrap_text(text + blanks, width - blanks);

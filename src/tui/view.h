@@ -7,13 +7,13 @@
 #include "tui/dialogs.h"
 
 typedef struct ViewKind {
-        /* The lines for a place of that width, of Line; the view's, which breaks those that are too long. */
+        /* Returns a new array of Line for this width. The view wraps long lines. */
         GPtrArray *(*make)(void *userdata, unsigned width);
-        bool (*key)(void *userdata, gunichar character); /* another key of its own, or NULL: there is none */
+        bool (*key)(void *userdata, gunichar character); /* handles additional keys; may be NULL */
         void (*free)(void *userdata);
         const char *footer;
 } ViewKind;
 
 Dialog *view_new_made(const char *title, const ViewKind *kind, void *userdata_consumed);
-/* lines: NULL-terminated, consumed; they are broken where they are too long */
+/* lines: NULL-terminated */
 Dialog *view_new(const char *title, char **lines_consumed);

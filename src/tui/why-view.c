@@ -10,7 +10,7 @@ typedef struct Why {
         ActionContext *context;
         char *id;
         Explanation *explanation; /* NULL: not answered yet */
-        char *problem;            /* of the last question, NULL: none */
+        char *problem;            /* error of the last call, or NULL */
         bool asking;
 } Why;
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Why a check is as it is, as `quctl why` tells it; `r` asks again. */
+/* The output of `quctl why` in a dialog. */
 
 #include "tui/actions.h"
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Sentences broken into lines of a width. Pure. */
+/* Word wrapping. */
 
 #include <glib.h>
 
-/* Lines of at most width columns, broken at blanks where there are any; line ends of the text stay. Each is
- * escaped (ctl/text.h). Caller frees with g_strfreev(); at least one line. */
+/* Returns at least one escaped line (ctl/text.h), each at most width columns wide. Breaks at spaces if
+ * possible, and keeps existing line breaks. Caller frees with g_strfreev(). */
 char **wrap_text(const char *text, unsigned width);
