@@ -37,3 +37,8 @@ int put_float(Printer *printer, double value, gunichar verb);
 int put_complex(Printer *printer, double real, double imaginary, gunichar verb);
 int put_string(Printer *printer, Bytes text, gunichar verb);
 void put_pointer_number(Printer *printer, uint64_t value, bool leading_0x);
+
+/* for format.c */
+void clear_directive(Printer *printer);
+void put_error(Printer *printer, gunichar verb, const char *error);
+void put_operand(Printer *printer, const Datum *operand, gunichar verb);

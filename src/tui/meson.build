@@ -9,6 +9,7 @@ room_sources = files(
         'form.c',
         'help.c',
         'input.c',
+        'keyboard.c',
         'layout.c',
         'list.c',
         'node-dialog.c',

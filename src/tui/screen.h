@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The only code that uses ncurses(3NCURSES). A screen shows a canvas and reads keys without blocking; the
+/* The terminal, through ncurses(3NCURSES). A screen shows a canvas and reads keys without blocking; the
  * caller polls standard input. Only one screen can exist at a time.
  *
  * The terminal is restored by screen_free() and on fatal signals. Standard error is buffered until then,
