@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-install_man('quctl.1', 'quptimed.8', 'quptime.service.8', 'quptime-journal.7')
+install_man('quctl.1', 'quptimed.8', 'quptime.service.8', 'quptime-journal.7', 'quptime-templates.7')
 
 # the interfaces' XML is what the bus installs and what integrators read; this page is made of it
 interfaces_manual = custom_target(

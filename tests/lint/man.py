@@ -15,7 +15,7 @@ import tempfile
 from rooms import report
 
 MANDOC = ["mandoc", "-T", "lint", "-W", "warning"]
-GROFF = ["groff", "-man", "-t", "-Tutf8", "-ww", "-z", "-rLL=100n"]
+GROFF = ["groff", "-man", "-t", "-Tutf8", "-ww", "-z", "-rLL=78n"]  # as man(1) on 80 columns
 
 
 def mandoc_complaints_of(root, path):
