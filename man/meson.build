@@ -12,6 +12,23 @@ interfaces_manual = custom_target(
         install_dir: get_option('mandir') / 'man5',
 )
 
+# The lists of fields come from the tables in src/model/. A cross build needs an exe_wrapper for that.
+yaml_manuals = []
+if meson.can_run_host_binaries()
+        manual_fields = executable('fields', 'fields.c', dependencies: pure_dep)
+        foreach page : ['quptime-cluster.yaml.5', 'quptime-node.yaml.5']
+                yaml_manuals += custom_target(
+                        page,
+                        output: page,
+                        input: page + '.in',
+                        command: [manual_fields, meson.project_version(), '@INPUT@'],
+                        capture: true,
+                        install: true,
+                        install_dir: get_option('mandir') / 'man5',
+                )
+        endforeach
+endif
+
 if libsoup_server.found()
         install_man('quptime-http.8')
 endif

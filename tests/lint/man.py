@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Every manual renders without a warning of groff(1) and mandoc(1), and begins and ends as man(7) wants it.
 
-    man.py ROOT
+    man.py ROOT [GENERATED_PAGE…]
 """
 
 import glob
@@ -57,7 +57,8 @@ def made(root, place):
 
 def main():
     root = sys.argv[1]
-    pages = sorted(os.path.join("man", name) for name in os.listdir(os.path.join(root, "man")) if name[-2:-1] == ".")
+    pages = sorted(os.path.join("man", name) for name in os.listdir(os.path.join(root, "man")) if name[-1].isdigit())
+    pages += map(os.path.abspath, sys.argv[2:])
     complaints = [one for page in pages for one in complaints_of(root, page)]
     with tempfile.TemporaryDirectory() as place:
         complaints += made(root, place)

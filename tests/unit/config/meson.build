@@ -7,3 +7,11 @@ unit_tests += [
         ['config-yaml-json', files('test-yaml-json.c'), pure_dep],
         ['config-yaml', files('test-yaml.c'), pure_dep],
 ]
+
+test(
+        'config-manuals',
+        executable('test-config-manuals', 'test-manuals.c', dependencies: pure_dep),
+        args: ['--tap'] + yaml_manuals,
+        suite: 'unit',
+        protocol: 'tap',
+)
