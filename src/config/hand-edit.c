@@ -129,9 +129,8 @@ static bool text_is_whole(Judge *judge) {
         if (!judge->input->in_place || has_end_mark(judge->input->text, judge->input->size))
                 return true;
         judge->edit->verdict = HAND_EDIT_CUT_OFF;
-        judge->edit->reason = g_strdup("the file was saved in place and does not end with the line \"...\", "
-                                       "so it may be cut off; "
-                                       "save it again with that line at its end");
+        judge->edit->reason = g_strdup("The file does not end with the line \"...\", so it may be "
+                                       "truncated. Add that line and save the file again.");
         return false;
 }
 
@@ -160,10 +159,9 @@ static Document *parse_own(const char *text) {
 
 static bool reject_restore(Judge *judge, uint64_t version) {
         return reject(judge, HAND_EDIT_OLD,
-                        "this is the text of version %" G_GUINT64_FORMAT
-                        ", put back; the cluster is at version %" G_GUINT64_FORMAT
-                        ", and going back would undo what was changed since; if that is wanted, write "
-                        "\"version: %" G_GUINT64_FORMAT "\" into it",
+                        "This is an unchanged copy of version %" G_GUINT64_FORMAT
+                        ", but the cluster is at version %" G_GUINT64_FORMAT
+                        ". To undo all later changes, set \"version: %" G_GUINT64_FORMAT "\" in the file.",
                         version, judge->input->current->version, judge->input->current->version);
 }
 
@@ -230,7 +228,8 @@ static Diagnostic *find_new_name(GHashTable *known, const ObjectType *type, cons
 
                 if (!g_hash_table_contains(known, key))
                         return diagnostic_new(0, 0, *name,
-                                        nearest ? g_strdup_printf("no such field; is \"%s\" meant?", nearest)
+                                        nearest ? g_strdup_printf("no such field; did you mean \"%s\"?",
+                                                                  nearest)
                                                 : g_strdup("no such field"));
         }
         return NULL;
@@ -287,12 +286,12 @@ static bool check_removals(Judge *judge) {
 
                         if (!g_hash_table_contains(edited, document_list_id(list, object)))
                                 return reject(judge, HAND_EDIT_OLD,
-                                                "the text has no \"version:\" that this node knows, and %s "
-                                                "\"%s\" is missing from it; start from %s to remove "
-                                                "something",
+                                                "The file has no \"version:\" that this node knows, and %s "
+                                                "\"%s\" is missing from it. To remove an entry, start from "
+                                                "%s.",
                                                 list->type->name, document_list_label(list, object),
-                                                judge->input->asked ? "what \"quctl config show\" prints"
-                                                                    : "the present " FILE_CLUSTER);
+                                                judge->input->asked ? "the output of \"quctl config show\""
+                                                                    : "the current " FILE_CLUSTER);
                 }
         }
         return true;
@@ -320,15 +319,15 @@ static bool check_peer(Judge *judge, const Peer *peer, unsigned index) {
                 before = document_peer(judge->input->current, peer->node_id);
         if (!before)
                 return reject_field(judge, list, index, "node_id",
-                                g_strdup("a peer is not added by editing; use quctl node add HOST:PORT"));
+                                g_strdup("cannot add a node by editing; run \"quctl node add HOST:PORT\""));
 
         for (size_t i = 0; i < peer_type.n_fields; i++) {
                 const Field *field = &peer_type.fields[i];
 
                 if (field->flags & FIELD_FIXED && !object_field_equal(field, before, peer))
                         return reject_field(judge, list, index, field->name,
-                                        g_strdup("belongs to the peer's identity and is not edited; put it "
-                                                 "back"));
+                                        g_strdup("is part of the node's identity and cannot be changed; "
+                                                 "restore the previous value"));
         }
         return true;
 }
@@ -338,13 +337,15 @@ static bool note_removed_peer(Judge *judge, const Peer *before) {
 
         if (now && judge->edit->removed_peer)
                 return reject(judge, HAND_EDIT_WRONG,
-                                "peers %s and %s are removed at once; remove one at a time, as quctl node "
-                                "remove does",
+                                "Cannot remove nodes %s and %s in one edit. Remove one at a time with "
+                                "\"quctl node remove\".",
                                 judge->edit->removed_peer, before->node_id);
         if (now && !document_object_equal(
                                    &document_lists[DOCUMENT_PEERS], before, now, /* without_id= */ false))
                 return reject(judge, HAND_EDIT_CONFLICT,
-                                "peer \"%s\" was removed here, but changed in the cluster", before->node_id);
+                                "Node \"%s\" was removed here, but changed in the cluster. Repeat the edit "
+                                "with \"quctl edit\".",
+                                before->node_id);
         if (now)
                 judge->edit->removed_peer = g_strdup(before->node_id);
 
@@ -389,14 +390,15 @@ static bool merge(Judge *judge) {
         g_autofree char *text = NULL;
 
         if (document_merge(judge->base, judge->edited, input->current, NULL, NULL, &edit->merged, &text) < 0)
-                return reject(judge, HAND_EDIT_CONFLICT, "%s", text);
+                return reject(judge, HAND_EDIT_CONFLICT, "The edit conflicts with a newer change: %s.",
+                                text);
         edit->differences = document_diff(input->current, edit->merged);
         edit->changes_document = edit->differences->len > 0;
         if (edit->changes_document && document_validate(edit->merged, &diagnostic) < 0) {
                 g_autofree char *problem = diagnostic_to_string(diagnostic, NULL);
 
-                return reject(judge, HAND_EDIT_CONFLICT,
-                                "together with what the cluster changed meanwhile: %s", problem);
+                return reject(judge, HAND_EDIT_CONFLICT, "The edit conflicts with a newer change: %s.",
+                                problem);
         }
         if (edit->removed_peer)
                 add_removed_peer(edit);

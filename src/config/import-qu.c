@@ -71,7 +71,7 @@ static void clean_texts(Adopter *adopter, void *object) {
                                 !text_has_control(*text, text_allowed_controls(field)))
                         continue;
                 set_text(text, without_controls(*text, text_allowed_controls(field)));
-                warn(adopter, field->name, "control characters are taken out");
+                warn(adopter, field->name, "control characters were removed");
         }
 }
 
@@ -84,7 +84,7 @@ static void clear_foreign(Adopter *adopter, const char *kind, void *object) {
                 if (field_is_of_kind(field, kind) || object_field_is_empty(field, object))
                         continue;
                 object_clear_field(field, object);
-                warn(adopter, field->name, "no field of %s %ss; taken out", kind, type->name);
+                warn(adopter, field->name, "not a field of %s %ss; removed", kind, type->name);
         }
 }
 
@@ -122,9 +122,9 @@ static void adopt_name(Adopter *adopter, void *object, GHashTable *ids, GHashTab
                 g_hash_table_insert(names, base, GUINT_TO_POINTER(n)); /* keeps its own key */
         g_hash_table_insert(names, *name, GUINT_TO_POINTER(1));
         if (is_empty(old))
-                warn(adopter, "name", "missing; it is called \"%s\" from now on", *name);
+                warn(adopter, "name", "missing; set to \"%s\"", *name);
         else if (strcmp(*name, base) != 0)
-                warn(adopter, "name", "\"%s\" is taken; it is called \"%s\" from now on", wanted, *name);
+                warn(adopter, "name", "\"%s\" is already in use; renamed to \"%s\"", wanted, *name);
 }
 
 static void adopt_id(Adopter *adopter, void *object, GHashTable *ids) {
@@ -136,7 +136,7 @@ static void adopt_id(Adopter *adopter, void *object, GHashTable *ids) {
                 bool missing = is_empty(*id);
 
                 set_text(id, adopter->next_id ? adopter->next_id(adopter->userdata) : NULL);
-                warn(adopter, "id", missing ? "missing; it gets %s" : "stands twice; it gets %s",
+                warn(adopter, "id", missing ? "missing; assigned %s" : "duplicate; assigned %s",
                                 *id ?: "one");
         }
         if (*id)
@@ -154,7 +154,7 @@ static void adopt_times(Adopter *adopter, Check *check) {
                 warn(adopter, "interval", "%s is too short; raised to 1s", interval);
         } else if (check->interval > INTERVAL_MAX_USEC) {
                 check->interval = INTERVAL_MAX_USEC;
-                warn(adopter, "interval", "%s is too long; cut to 24h", interval);
+                warn(adopter, "interval", "%s is too long; reduced to 24h", interval);
         }
         if (check->timeout > 0 && check->timeout < TIMEOUT_MIN_USEC) {
                 check->timeout = TIMEOUT_MIN_USEC;
@@ -163,14 +163,13 @@ static void adopt_times(Adopter *adopter, Check *check) {
                 g_autofree char *limit = usec_to_duration(check_interval(check));
 
                 check->timeout = check_interval(check);
-                warn(adopter, "timeout", "%s is longer than the interval; cut to %s", timeout, limit);
+                warn(adopter, "timeout", "%s is longer than the interval; reduced to %s", timeout, limit);
         }
 }
 
 static void adopt_expectation(Adopter *adopter, Check *check) {
         if (check->expect_status != 0 && (check->expect_status < 100 || check->expect_status > 599)) {
-                warn(adopter, "expect_status",
-                                "%" G_GUINT64_FORMAT " is no HTTP status; 200 is expected from now on",
+                warn(adopter, "expect_status", "%" G_GUINT64_FORMAT " is not an HTTP status; set to 200",
                                 check->expect_status);
                 check->expect_status = 0;
         }
@@ -181,12 +180,12 @@ static bool is_probeable(Adopter *adopter, const Check *check) {
         g_autofree char *problem = NULL;
 
         if (!check_kind_to_string(check->type)) {
-                warn(adopter, "type", "missing or unknown (http, tcp or icmp); check \"%s\" is left out",
+                warn(adopter, "type", "missing or unknown (http, tcp or icmp); check \"%s\" is skipped",
                                 check->name ?: "");
                 return false;
         }
         if (target_validate(check->type, check->target, &problem) < 0) {
-                warn(adopter, "target", "%s; check \"%s\" is left out", problem, check->name ?: "");
+                warn(adopter, "target", "%s; check \"%s\" is skipped", problem, check->name ?: "");
                 return false;
         }
         return true;
@@ -215,7 +214,7 @@ static void keep_valid_recipients(Adopter *adopter, Alert *alert) {
                 if (mail_address_validate(*p, &problem) >= 0)
                         g_strv_builder_add(kept, *p);
                 else
-                        warn(adopter, "smtp_to", "%s; this recipient is taken out", problem);
+                        warn(adopter, "smtp_to", "%s; this recipient is skipped", problem);
         }
         g_strfreev(alert->smtp_to);
         alert->smtp_to = g_strv_builder_end(kept);
@@ -229,7 +228,7 @@ static bool adopt_alert(Adopter *adopter, void *object) {
 
         clean_texts(adopter, alert);
         if (!alert_kind_to_string(alert->type)) {
-                warn(adopter, "type", "missing or unknown (smtp or discord); alert \"%s\" is left out",
+                warn(adopter, "type", "missing or unknown (smtp or discord); alert \"%s\" is skipped",
                                 alert->name ?: "");
                 return false;
         }
@@ -237,7 +236,7 @@ static bool adopt_alert(Adopter *adopter, void *object) {
         keep_valid_recipients(adopter, alert);
         if (alert->smtp_port > UINT16_MAX) {
                 alert->smtp_port = 0;
-                warn(adopter, "smtp_port", "no port; 587 from now on");
+                warn(adopter, "smtp_port", "not a port; set to 587");
         }
 
         /* its name is put right later, and is no reason to leave it out */
@@ -246,7 +245,7 @@ static bool adopt_alert(Adopter *adopter, void *object) {
         r = alert_validate(alert, &diagnostic);
         alert->name = TAKE_PTR(name);
         if (r < 0)
-                warn(adopter, diagnostic->field ?: "type", "%s; alert \"%s\" is left out", diagnostic->text,
+                warn(adopter, diagnostic->field ?: "type", "%s; alert \"%s\" is skipped", diagnostic->text,
                                 alert->name ?: "");
         return r >= 0;
 }
@@ -259,16 +258,16 @@ static bool adopt_peer(Adopter *adopter, void *object) {
 
         clean_texts(adopter, peer);
         if (is_empty(peer->node_id)) {
-                warn(adopter, "node_id", "missing; the peer is left out");
+                warn(adopter, "node_id", "missing; the node is skipped");
                 return false;
         }
         (void) g_strstrip(peer->node_id);
         if (!is_empty(peer->advertise) && address_split(peer->advertise, NULL, NULL) < 0) {
-                warn(adopter, "advertise", "\"%s\" is not host:port; taken out", peer->advertise);
+                warn(adopter, "advertise", "\"%s\" is not host:port; removed", peer->advertise);
                 set_text(&peer->advertise, NULL);
         }
         if (!is_empty(peer->fingerprint) && fingerprint_from_string(peer->fingerprint, &fingerprint) < 0) {
-                warn(adopter, "fingerprint", "not a fingerprint; taken out");
+                warn(adopter, "fingerprint", "not a fingerprint; removed");
                 set_text(&peer->fingerprint, NULL);
         }
         return true;
@@ -277,11 +276,11 @@ static bool adopt_peer(Adopter *adopter, void *object) {
 /* Two peers never share an id or a key: the first one stays. */
 static bool is_first(Adopter *adopter, Peer *peer, GHashTable *ids, GHashTable *fingerprints) {
         if (g_hash_table_contains(ids, peer->node_id)) {
-                warn(adopter, "node_id", "stands twice; the second peer is left out");
+                warn(adopter, "node_id", "duplicate; the second node is skipped");
                 return false;
         }
         if (!is_empty(peer->fingerprint) && g_hash_table_contains(fingerprints, peer->fingerprint)) {
-                warn(adopter, "fingerprint", "stands twice; the second peer is left out");
+                warn(adopter, "fingerprint", "duplicate; the second node is skipped");
                 return false;
         }
         g_hash_table_add(ids, peer->node_id);
@@ -358,7 +357,7 @@ static void adopt_references(Adopter *adopter, const char *field, char ***refere
                 if (document_alert(adopter->document, *p))
                         g_strv_builder_add(kept, *p);
                 else
-                        warn(adopter, field, "there is no alert \"%s\"; taken out", *p);
+                        warn(adopter, field, "there is no alert \"%s\"; removed", *p);
         g_strfreev(*references);
         *references = g_strv_builder_end(kept);
 }
@@ -384,8 +383,9 @@ static void adopt_election_timeout(Document *document, GPtrArray *warnings) {
         if (wanted == 0 || (wanted >= ELECTION_MIN_USEC && wanted <= ELECTION_MAX_USEC))
                 return;
         document->election_timeout = CLAMP(wanted, ELECTION_MIN_USEC, ELECTION_MAX_USEC);
-        g_ptr_array_add(warnings, diagnostic_new(0, 0, "election_timeout",
-                                                  g_strdup("out of 300ms to 10s; put to the nearer end")));
+        g_ptr_array_add(warnings,
+                        diagnostic_new(0, 0, "election_timeout",
+                                        g_strdup("not between 300ms and 10s; set to the nearest limit")));
 }
 
 static void adopt(Document *document, object_id_t next_id, void *userdata, GPtrArray *warnings) {
@@ -413,9 +413,8 @@ static int refuse_marks(Document *document, Diagnostic **reterr) {
         if (document_resolve_secrets(document, /* base= */ NULL, reterr) >= 0)
                 return 0;
         g_free((*reterr)->text);
-        (*reterr)->text =
-                        g_strdup("quptime wrote this file, without the secrets; use \"quctl config apply\" "
-                                 "without --adopt");
+        (*reterr)->text = g_strdup("this file is from quptime and its secrets are hidden; use \"quctl "
+                                   "config apply\" without --adopt");
         return -EBADMSG;
 }
 

@@ -178,12 +178,11 @@ const char *secret_nothing_kept(const Field *field) {
         assert(field);
 
         if (strcmp(field->name, "smtp_password") == 0)
-                return "there is no password to keep for this smtp_host, smtp_port and smtp_starttls; give "
-                       "it";
+                return "there is no password to keep for this smtp_host, smtp_port and smtp_starttls; enter "
+                       "the password again";
         if (field->type == FIELD_EXTRA)
-                return "{kept: true} stands for an unknown field that has no value to keep; give its value";
+                return "an unknown field is set to {kept: true}, but has no value to keep; enter its value";
         if (field->flags & FIELD_SECRET)
-                return "there is no value to keep; give it";
-        return "there is no user information to keep for this scheme, host and port; give the user and "
-               "password again";
+                return "there is no value to keep; enter the secret";
+        return "there is no user and password to keep for this scheme, host and port; enter them again";
 }

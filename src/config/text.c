@@ -69,7 +69,7 @@ static int split_authority(
                 const char *bracket = memchr(host, ']', (size_t) (end - host));
 
                 if (!bracket || !is_ipv6(host + 1, (size_t) (bracket - host - 1))) {
-                        *reterr_problem = "has in [ ] what is no IPv6 address";
+                        *reterr_problem = "has an invalid IPv6 address in brackets";
                         return -EINVAL;
                 }
                 *ret_host = g_strndup(host + 1, (size_t) (bracket - host - 1));
@@ -78,7 +78,7 @@ static int split_authority(
                 port = memchr(host, ':', (size_t) (end - host));
                 port = port ?: end;
                 if (!is_host_name(host, (size_t) (port - host))) {
-                        *reterr_problem = "has no host, or one with characters that no host name has";
+                        *reterr_problem = "has no valid host name";
                         return -EINVAL;
                 }
                 *ret_host = g_strndup(host, (size_t) (port - host));
@@ -90,7 +90,7 @@ static int split_authority(
         if (*port == ':' && g_ascii_string_to_unsigned(digits, 10, 1, UINT16_MAX, &number, NULL))
                 return 0;
         g_clear_pointer(ret_host, g_free);
-        *reterr_problem = "has a port that is not 1 to 65535";
+        *reterr_problem = "has a port outside the range 1 to 65535";
         return -EINVAL;
 }
 
@@ -109,7 +109,7 @@ int text_split_url(const char *url, bool *ret_tls, char **ret_host, const char *
                 return -EINVAL;
         }
         if (strchr(url, ' ') || text_has_control(url, "")) {
-                *reterr_problem = "holds a blank or control character; write it as %20";
+                *reterr_problem = "contains a space or control character (write a space as %20)";
                 return -EINVAL;
         }
 

@@ -24,16 +24,15 @@ static int refuse(char **reterr_text, const char *format, ...) {
 }
 
 static int validate_url(const char *target, char **reterr_text) {
-        static const char example[] = "write it like https://www.example.com/path";
+        static const char example[] = "use a URL such as https://www.example.com/path";
         const char *problem = NULL;
 
         /* the URL is not repeated: it may carry a password */
         if (text_split_url(target, NULL, NULL, &problem) < 0)
                 return refuse(reterr_text, "the URL %s; %s", problem, example);
         if (strstr(target, "://***@"))
-                return refuse(reterr_text,
-                                "the URL has *** for its user and password, and there is none to keep; give "
-                                "them");
+                return refuse(reterr_text, "the URL contains ***, but there is no user and password to "
+                                           "keep; enter them");
         return 0;
 }
 
@@ -48,11 +47,9 @@ static int validate_host(const char *target, char **reterr_text) {
         if (text_is_host(target))
                 return 0;
         if (strstr(target, "://"))
-                return refuse(reterr_text,
-                                "the target is only a host, without a scheme; for example 192.0.2.1");
+                return refuse(reterr_text, "use a host without a scheme, such as 192.0.2.1");
         if (address_split(target, NULL, NULL) >= 0)
-                return refuse(reterr_text,
-                                "the target is only a host, without a port; for example 192.0.2.1");
+                return refuse(reterr_text, "use a host without a port, such as 192.0.2.1");
         return refuse_target(target, "a host name or address", reterr_text);
 }
 
@@ -82,7 +79,7 @@ static int validate_numbers(TargetForm form, const char *target, char **reterr_t
 
         if (strchr(host, '.') && strspn(host, G_CSET_DIGITS ".") == strlen(host) && !is_ipv4(host))
                 return refuse(reterr_text,
-                                "\"%.64s\" is no IPv4 address, which is four numbers of 0 to 255, such as "
+                                "\"%.64s\" is not an IPv4 address; use four numbers from 0 to 255, such as "
                                 "192.0.2.1",
                                 host);
         return 0;
@@ -136,16 +133,14 @@ int mail_address_validate(const char *address, char **reterr_text) {
         const char *at;
 
         if (!address || !*address)
-                return refuse(reterr_text, "missing; an address such as ops@example.com");
+                return refuse(reterr_text, "missing; enter an address such as ops@example.com");
         if (!g_utf8_validate(address, -1, NULL) || text_has_control(address, "") ||
                         strpbrk(address, " <>,;\"()\\"))
-                return refuse(reterr_text, "not a bare mail address; write only ops@example.com, without a "
-                                           "name, blanks "
-                                           "or brackets");
+                return refuse(reterr_text, "not a bare mail address; use the form ops@example.com, without "
+                                           "a name, spaces or brackets");
         if (!g_str_is_ascii(address))
-                return refuse(reterr_text, "letters beyond ASCII need SMTPUTF8 of every mail server; write "
-                                           "the domain as "
-                                           "xn--…, or take another address");
+                return refuse(reterr_text, "only ASCII addresses are supported; write the domain as xn--…, "
+                                           "or use another address");
 
         at = strrchr(address, '@');
         if (!at || at == address || memchr(address, '@', (size_t) (at - address)) || at - address > 64 ||
@@ -163,12 +158,11 @@ int webhook_validate(const char *url, char **reterr_text) {
         bool tls;
 
         if (!url || !*url)
-                return refuse(reterr_text, "missing; the URL of the webhook");
+                return refuse(reterr_text, "missing; enter the URL of the webhook");
         if (text_split_url(url, &tls, &host, &problem) < 0)
                 return refuse(reterr_text, "the URL %s", problem); /* the URL itself is a secret */
         if (!tls && !text_is_loopback(host))
-                return refuse(reterr_text,
-                                "http:// would send the secret in clear; use https:// (http:// only to this "
-                                "host)");
+                return refuse(reterr_text, "http:// would send the secret unencrypted; use https:// "
+                                           "(http:// is allowed only for localhost)");
         return 0;
 }

@@ -30,11 +30,11 @@ static int index_ids(
                 const char *id = document_list_id(list, object);
 
                 if (!*id)
-                        return refuse(reterr, list->name, i, field, g_strdup("missing; it needs one"));
+                        return refuse(reterr, list->name, i, field,
+                                        g_strdup("missing; every entry needs an ID"));
                 if (!g_hash_table_insert(ids, (void *) id, object))
                         return refuse(reterr, list->name, i, field,
-                                        g_strdup_printf("\"%s\" stands twice in the list; each needs its "
-                                                        "own",
+                                        g_strdup_printf("\"%s\" is used twice; every entry needs its own ID",
                                                         id));
         }
         return 0;
@@ -51,13 +51,12 @@ static int check_names(
 
                 if (other && other != object)
                         return refuse(reterr, list->name, i, "name",
-                                        g_strdup_printf("\"%s\" is the id of another one; choose another "
+                                        g_strdup_printf("\"%s\" is the ID of another entry; choose another "
                                                         "name",
                                                         name));
                 if (!g_hash_table_insert(names, (void *) name, object))
                         return refuse(reterr, list->name, i, "name",
-                                        g_strdup_printf("\"%s\" is taken by another one; choose another "
-                                                        "name",
+                                        g_strdup_printf("\"%s\" is already in use; choose another name",
                                                         name));
         }
         return 0;
@@ -98,7 +97,8 @@ static int check_fingerprints(const GPtrArray *peers, Diagnostic **reterr) {
 
                 if (peer->fingerprint && *peer->fingerprint && !g_hash_table_add(seen, peer->fingerprint))
                         return refuse(reterr, "peers", i, "fingerprint",
-                                        g_strdup("another peer has the same; two nodes never share a key"));
+                                        g_strdup("another node has the same fingerprint; every node needs "
+                                                 "its own key"));
         }
         return 0;
 }
@@ -120,9 +120,8 @@ static int check_references(const char *field, char *const *references, GHashTab
         for (char *const *p = references; p && *p; p++)
                 if (!g_hash_table_contains(known, *p))
                         return refuse(reterr, "checks", index, field,
-                                        g_strdup_printf("there is no alert \"%s\"; add it first, or take it "
-                                                        "out of "
-                                                        "the list",
+                                        g_strdup_printf("there is no alert \"%s\"; add it first, or remove "
+                                                        "it from the list",
                                                         *p));
         return 0;
 }
@@ -152,8 +151,7 @@ static int validate_election_timeout(const Document *document, Diagnostic **rete
                 return 0;
         if (reterr)
                 *reterr = diagnostic_new(0, 0, "election_timeout",
-                                g_strdup_printf("%s is out of range; 300ms to 10s, or nothing for 1s",
-                                                text));
+                                g_strdup_printf("%s is out of range; use 300ms to 10s (default: 1s)", text));
         return -EINVAL;
 }
 

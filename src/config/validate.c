@@ -43,22 +43,22 @@ static int validate_string(const Field *field, const char *text, Diagnostic **re
         if (is_empty(text))
                 return 0;
         if (field->flags & FIELD_SECRET && secret_is_mark(text))
-                return refuse(reterr, field->name, "there is no value to keep; give it");
+                return refuse(reterr, field->name, "there is no value to keep; enter the secret");
         if (field->flags & FIELD_CREDENTIAL && credential_of(text)) {
                 if (credential_name_is_valid(credential_of(text)))
                         return 0;
                 return refuse(reterr, field->name,
-                                "no name of a credential; 1 to %d printable ASCII characters without : and "
-                                "/",
+                                "invalid credential name; use 1 to %d printable ASCII characters without : "
+                                "and /",
                                 CREDENTIAL_NAME_MAX_BYTES);
         }
         if (strlen(text) > max)
                 return refuse(reterr, field->name, "%zu bytes long; at most %zu are allowed", strlen(text),
                                 max);
         if (!g_utf8_validate(text, -1, NULL))
-                return refuse(reterr, field->name, "not UTF-8; write it in UTF-8");
+                return refuse(reterr, field->name, "not valid UTF-8");
         if (text_has_control(text, text_allowed_controls(field)))
-                return refuse(reterr, field->name, "holds a control character%s; leave it out",
+                return refuse(reterr, field->name, "contains a control character%s; remove it",
                                 *text_allowed_controls(field) ? " other than tab and line break" : "");
         return 0;
 }
@@ -73,7 +73,7 @@ static int validate_strv(const Field *field, char *const *strv, Diagnostic **ret
 
                 named.name = field->name;
                 if (!*strv[n])
-                        return refuse(reterr, field->name, "holds an empty entry; leave it out");
+                        return refuse(reterr, field->name, "contains an empty entry; remove it");
                 r = validate_string(&named, strv[n], reterr);
                 if (r < 0)
                         return r;
@@ -100,7 +100,7 @@ static int validate_texts(const ObjectType *type, const void *object, Diagnostic
 
 static int validate_id(const char *field, const char *id, Diagnostic **reterr) {
         if (!is_empty(id) && (g_ascii_isspace(id[0]) || g_ascii_isspace(id[strlen(id) - 1])))
-                return refuse(reterr, field, "begins or ends with a blank; leave it out");
+                return refuse(reterr, field, "begins or ends with a space; remove it");
         return 0;
 }
 
@@ -108,15 +108,15 @@ int name_validate(const char *name, char **reterr_text) {
         const char *problem = NULL;
 
         if (is_empty(name))
-                problem = "missing; give it a name";
+                problem = "missing; enter a name";
         else if (strlen(name) > NAME_MAX_BYTES)
                 problem = "longer than 128 bytes; shorten it";
         else if (!g_utf8_validate(name, -1, NULL))
-                problem = "not UTF-8; write it in UTF-8";
+                problem = "not valid UTF-8";
         else if (text_has_control(name, ""))
-                problem = "holds a control character; leave it out";
+                problem = "contains a control character; remove it";
         else if (text_has_blank_end(name))
-                problem = "begins or ends with a blank; leave it out";
+                problem = "begins or ends with a space; remove it";
         if (!problem)
                 return 0;
         if (reterr_text)
@@ -140,13 +140,13 @@ static int validate_kind(const ObjectType *type, const void *object, Diagnostic 
         if (!kind) {
                 g_autofree char *known = strtab_to_list(kinds->names);
 
-                return refuse(reterr, "type", "unknown; %s", known);
+                return refuse(reterr, "type", "unknown; use %s", known);
         }
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
                 if (!field_is_of_kind(field, kind) && !object_field_is_empty(field, object))
-                        return refuse(reterr, field->name, "no field of %s %ss; leave it out", kind,
+                        return refuse(reterr, field->name, "not a field of %s %ss; remove it", kind,
                                         type->name);
         }
         return 0;
@@ -167,22 +167,22 @@ static int validate_times(const Check *check, Diagnostic **reterr) {
         g_autofree char *timeout = usec_to_duration(check_timeout(check));
 
         if (check_interval(check) < INTERVAL_MIN_USEC)
-                return refuse(reterr, "interval", "%s is too short; at least 1s", interval);
+                return refuse(reterr, "interval", "%s is too short; use at least 1s", interval);
         if (check_interval(check) > INTERVAL_MAX_USEC)
-                return refuse(reterr, "interval", "%s is too long; at most 24h0m0s", interval);
+                return refuse(reterr, "interval", "%s is too long; use at most 24h", interval);
         if (check_timeout(check) < TIMEOUT_MIN_USEC)
-                return refuse(reterr, "timeout", "%s is too short; at least 100ms", timeout);
+                return refuse(reterr, "timeout", "%s is too short; use at least 100ms", timeout);
         if (check_timeout(check) > check_interval(check))
                 return refuse(reterr, "timeout",
-                                "%s is longer than the interval; at most %s, or a longer interval", timeout,
-                                interval);
+                                "%s is longer than the interval; use at most %s, or a longer interval",
+                                timeout, interval);
         return 0;
 }
 
 static int validate_expectation(const Check *check, Diagnostic **reterr) {
         if (check->expect_status != 0 && (check->expect_status < 100 || check->expect_status > 599))
                 return refuse(reterr, "expect_status",
-                                "%" G_GUINT64_FORMAT " is no HTTP status; 100 to 599, or nothing for 200",
+                                "%" G_GUINT64_FORMAT " is not an HTTP status; use 100 to 599 (default: 200)",
                                 check->expect_status);
         return 0;
 }
@@ -222,20 +222,19 @@ static int validate_smtp(const Alert *alert, Diagnostic **reterr) {
         int r;
 
         if (is_empty(alert->smtp_host))
-                return refuse(reterr, "smtp_host", "missing; the name or address of the mail server");
+                return refuse(reterr, "smtp_host", "missing; enter the name or address of the mail server");
         if (!text_is_host(alert->smtp_host))
-                return refuse(reterr, "smtp_host",
-                                "not a host name or address; the port belongs to smtp_port");
+                return refuse(reterr, "smtp_host", "not a host name or address; set the port in smtp_port");
         if (alert->smtp_port > UINT16_MAX)
                 return refuse(reterr, "smtp_port",
-                                "%" G_GUINT64_FORMAT " is no port; 1 to 65535, or nothing for 587",
+                                "%" G_GUINT64_FORMAT " is not a port; use 1 to 65535 (default: 587)",
                                 alert->smtp_port);
         r = validate_mail_address("smtp_from", alert->smtp_from, reterr);
         if (r < 0)
                 return r;
 
         if (!alert->smtp_to || !alert->smtp_to[0])
-                return refuse(reterr, "smtp_to", "missing; at least one address");
+                return refuse(reterr, "smtp_to", "missing; enter at least one address");
         for (char **p = alert->smtp_to; *p; p++) {
                 r = validate_mail_address("smtp_to", *p, reterr);
                 if (r < 0)
@@ -286,7 +285,7 @@ int peer_validate(const Peer *peer, Diagnostic **reterr) {
         if (r < 0)
                 return r;
         if (is_empty(peer->node_id))
-                return refuse(reterr, "node_id", "missing; every peer needs it");
+                return refuse(reterr, "node_id", "missing; required for every peer");
         r = validate_id("node_id", peer->node_id, reterr);
         if (r < 0)
                 return r;
@@ -296,7 +295,8 @@ int peer_validate(const Peer *peer, Diagnostic **reterr) {
                                 "[2001:db8::1]:9901",
                                 peer->advertise);
         if (!is_empty(peer->fingerprint) && fingerprint_from_string(peer->fingerprint, &fingerprint) < 0)
-                return refuse(reterr, "fingerprint", "not a fingerprint; sha256: and 64 hexadecimal digits");
+                return refuse(reterr, "fingerprint",
+                                "not a fingerprint; use sha256: followed by 64 hexadecimal digits");
         return 0;
 }
 

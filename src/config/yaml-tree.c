@@ -82,10 +82,10 @@ static const char *common_mistake(const Reader *reader, const yaml_mark_t *mark)
         const char *problem = reader->yaml.problem;
 
         if (is_indented_by_tab(reader->text, reader->size, mark->line))
-                return "a tab stands before it; indent with blanks";
+                return "the line is indented with a tab; use spaces";
         if (problem && strstr(problem, "<document start>") &&
                         g_strstr_len(reader->text, (gssize) reader->size, "\n..."))
-                return "the line \"...\" above ends the document; write this before it";
+                return "text after the closing line \"...\"; move the text above that line";
         return NULL;
 }
 
@@ -115,9 +115,9 @@ static int refuse_decoration(
                 Reader *reader, const yaml_event_t *event, const void *anchor, const void *tag) {
         if (anchor)
                 return refuse(reader, &event->start_mark,
-                                "anchors (&name) are not allowed here; write the value out");
+                                "anchors (&name) are not allowed; repeat the value instead");
         if (tag)
-                return refuse(reader, &event->start_mark, "tags (!name) are not allowed here; leave it out");
+                return refuse(reader, &event->start_mark, "tags (!name) are not allowed; remove the tag");
         return 0;
 }
 
@@ -133,7 +133,7 @@ static int build_scalar(Reader *reader, const yaml_event_t *event, Tree **ret) {
         if (memchr(text, 0, length))
                 return refuse(reader, &event->start_mark, "a NUL character (\\0) is not allowed");
         if (noncharacter_find(text, length))
-                return refuse(reader, &event->start_mark, "it holds a code point that is no character");
+                return refuse(reader, &event->start_mark, "Unicode noncharacters are not allowed");
 
         *ret = tree_new(TREE_SCALAR, &event->start_mark, text, length);
         (*ret)->plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
@@ -191,11 +191,11 @@ static int check_keys(Reader *reader, const Tree *mapping) {
                 const Tree *first;
 
                 if (key->kind != TREE_SCALAR)
-                        return refuse(reader, &mark, "a key must be a plain word, not a list or a mapping");
+                        return refuse(reader, &mark, "a key must be a string, not a list or a mapping");
                 first = g_hash_table_lookup(seen, key->text);
                 if (first)
                         return refuse(reader, &mark,
-                                        "\"%s\" stands here twice, first in line %u; keep one of them",
+                                        "duplicate key \"%s\", first used in line %u; remove one of them",
                                         key->text, first->line);
                 g_hash_table_insert(seen, (void *) key->text, (void *) key);
                 /* what is wrong with a list or mapping as a whole is shown where its key stands */
@@ -243,7 +243,7 @@ static int build(Reader *reader, const yaml_event_t *event, unsigned depth, Tree
                 return build_mapping(reader, event, depth, ret);
         case YAML_ALIAS_EVENT:
                 return refuse(reader, &event->start_mark,
-                                "aliases (*name) are not allowed here; write the value out");
+                                "aliases (*name) are not allowed; repeat the value instead");
         default:
                 return refuse(reader, &event->start_mark, "not valid YAML: unexpected end");
         }
@@ -266,7 +266,8 @@ static int build_stream(Reader *reader, Tree **ret) {
                 type = event.type;
                 if (type == YAML_DOCUMENT_START_EVENT && ++n_documents > 1)
                         r = refuse(reader, &event.start_mark,
-                                        "a second document (---) begins here; one file is one document");
+                                        "a separator (---) is allowed only at the start of the file; remove "
+                                        "it");
                 else if (type != YAML_STREAM_START_EVENT && type != YAML_STREAM_END_EVENT &&
                                 type != YAML_DOCUMENT_START_EVENT && type != YAML_DOCUMENT_END_EVENT)
                         r = build(reader, &event, /* depth= */ 1, &tree);
@@ -290,7 +291,7 @@ static int check_encoding(Reader *reader) {
                 if (!end)
                         return 0;
                 mark = mark_at(reader->text, (size_t) (end - reader->text));
-                return refuse(reader, &mark, "this code point is no character");
+                return refuse(reader, &mark, "Unicode noncharacters are not allowed");
         }
         mark = mark_at(reader->text, (size_t) (end - reader->text));
         return refuse(reader, &mark, *end ? "this byte is not UTF-8" : "a NUL character is not allowed");
@@ -322,7 +323,7 @@ int tree_parse(const char *text, size_t size, Tree **ret, Diagnostic **reterr) {
                 return r;
 
         if (!yaml_parser_initialize(&reader.yaml))
-                return refuse(&reader, &start, "there is no memory to read it");
+                return refuse(&reader, &start, "out of memory");
         yaml_parser_set_encoding(&reader.yaml, YAML_UTF8_ENCODING);
         yaml_parser_set_input_string(&reader.yaml, (const unsigned char *) reader.text, reader.size);
         r = build_stream(&reader, ret);

@@ -124,15 +124,15 @@ static char *status_words(unsigned status, const char *host) {
         if (status & GNUTLS_CERT_NOT_ACTIVATED)
                 return g_strdup("TLS: certificate is not valid yet");
         if (status & GNUTLS_CERT_UNEXPECTED_OWNER)
-                return g_strdup_printf("TLS: certificate is not for %s", host);
+                return g_strdup_printf("TLS: certificate is not valid for %s", host);
         if (status & GNUTLS_CERT_REVOKED)
                 return g_strdup("TLS: certificate was revoked");
         if (status & (GNUTLS_CERT_SIGNER_NOT_FOUND | GNUTLS_CERT_SIGNER_NOT_CA))
-                return g_strdup("TLS: certificate is from an authority that is not trusted");
+                return g_strdup("TLS: certificate issuer is not trusted");
         if (status & GNUTLS_CERT_INSECURE_ALGORITHM)
                 return g_strdup("TLS: certificate uses an insecure algorithm");
         if (status & GNUTLS_CERT_PURPOSE_MISMATCH)
-                return g_strdup("TLS: certificate is not for servers");
+                return g_strdup("TLS: certificate is not valid for servers");
         return g_strdup("TLS: certificate is not valid");
 }
 

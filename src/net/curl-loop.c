@@ -307,9 +307,9 @@ char *transfer_error_words(CURLcode code, const char *error) {
 
         switch (code) {
         case CURLE_GOT_NOTHING:
-                return g_strdup("connection closed without an answer");
+                return g_strdup("connection closed without a response");
         case CURLE_PARTIAL_FILE:
-                return g_strdup("answer cut off");
+                return g_strdup("incomplete response");
         case CURLE_PEER_FAILED_VERIFICATION:
                 if (error && g_str_has_prefix(error, "server certificate verification failed"))
                         return g_strdup("TLS: certificate could not be verified"); /* the rest is file names

@@ -142,11 +142,11 @@ int http_url_follow(const HttpUrl *from, const char *location, HttpUrl **ret, co
         parsed = curl_url_dup(from->parsed);
         if (!parsed || curl_url_set(parsed, CURLUPART_URL, location, 0) != CURLUE_OK) {
                 curl_url_cleanup(parsed);
-                *reterr_phrase = "redirect to what is no URL";
+                *reterr_phrase = "redirect to an invalid URL";
                 return -EINVAL;
         }
         if (http_url_from(parsed, &url) < 0) {
-                *reterr_phrase = "redirect to what is not HTTP";
+                *reterr_phrase = "redirect to a non-HTTP URL";
                 return -EINVAL;
         }
         if (!url->user && !url->password && same_place(from, url)) {

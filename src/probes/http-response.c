@@ -93,6 +93,6 @@ ResponseVerdict http_response_judge(const HttpResponse *response, bool whole, ch
                 return RESPONSE_OK;
         if (!whole && response->body_bytes < BODY_MATCH_WINDOW_BYTES)
                 return RESPONSE_BROKEN;
-        *ret_detail = g_strdup("body match miss");
+        *ret_detail = g_strdup("body does not contain the expected text");
         return RESPONSE_FAILED;
 }

@@ -154,7 +154,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 r = transfer_start(http->transfer);
         }
         if (r < 0)
-                http_finish(http, OBSERVATION_ABSTAINED, "no memory for a transfer");
+                http_finish(http, OBSERVATION_ABSTAINED, "out of memory");
 }
 
 /* ---- one request ---- */

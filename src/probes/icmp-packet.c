@@ -130,5 +130,5 @@ char *icmp_error_words(const struct sock_extended_err *error) {
         else
                 return g_strdup(words);
         from = address_to_string(&offender);
-        return g_strdup_printf("%s, says %s", words, from);
+        return g_strdup_printf("%s, reported by %s", words, from);
 }

@@ -88,9 +88,9 @@ static const char *probe_doubt(const Probe *probe) {
         const ProbeContext *context = probe->context;
 
         if (probe->late)
-                return "began late";
+                return "probe started late";
         if (context->loop_stalled(context->userdata) >= probe->began_usec)
-                return "this node stood still";
+                return "this node stalled";
         return NULL;
 }
 

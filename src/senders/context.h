@@ -41,7 +41,7 @@ void sending_finish(Sending *sending, SendResult result, usec_t retry_after_usec
 bool sending_is_allowed(Sending *sending);
 
 /* The answer when `allowed` said no. */
-#define ANSWER_NOT_ALLOWED "not sent: no longer this node's to send"
+#define ANSWER_NOT_ALLOWED "not sent: this node is no longer responsible for the notification"
 
 extern const SenderVTable smtp_sender;
 extern const SenderVTable discord_sender;

@@ -152,7 +152,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 r = transfer_start(discord->transfer);
         }
         if (r < 0)
-                discord_finish(discord, SEND_UNREACHED, 0, "no memory for a transfer");
+                discord_finish(discord, SEND_UNREACHED, 0, "out of memory");
 }
 
 /* Once for the connection, and once more for the answer. */
@@ -189,7 +189,7 @@ static int discord_start(Sending *sending) {
         discord->body = g_string_new(NULL);
         if ((sending->message && !discord->content) ||
                         http_url_new(sending->alert->discord_webhook ?: "", &discord->url) < 0) {
-                discord_finish(discord, SEND_REFUSED, 0, "not sent: the webhook is no URL");
+                discord_finish(discord, SEND_REFUSED, 0, "not sent: the webhook URL is invalid");
                 return 0;
         }
 

@@ -122,7 +122,7 @@ static void smtp_pump(Smtp *smtp) {
                 if (smtp_session_is_over(smtp->session))
                         return smtp_conclude(smtp);
                 if (w < 0 || r < 0)
-                        return smtp_lost(smtp, "connection lost before the relay's answer");
+                        return smtp_lost(smtp, "connection lost before the mail server replied");
         } while (w > 0 && smtp_session_has_output(smtp->session));
 
         (void) sd_event_source_set_io_events(smtp->io, EPOLLIN | (w == 0 ? EPOLLOUT : 0));
@@ -160,7 +160,7 @@ static void smtp_not_connected(Smtp *smtp, CURLcode code, const char *error) {
         if (smtp->distrust)
                 return smtp_finish(smtp, SEND_UNREACHED, smtp->distrust);
         if (code == CURLE_USE_SSL_FAILED)
-                return smtp_finish(smtp, SEND_UNREACHED, "TLS: the relay does not offer STARTTLS");
+                return smtp_finish(smtp, SEND_UNREACHED, "TLS: the mail server does not offer STARTTLS");
         if (status >= 400)
                 return smtp_finish(smtp, SEND_RETRY, reply);
         smtp_finish(smtp, SEND_UNREACHED, words);
@@ -178,7 +178,7 @@ static void on_connected(void *userdata, CURL *easy, CURLcode code, const char *
                 return smtp_finish(smtp, SEND_DELIVERED, "");
         }
         if (watch(smtp) < 0)
-                return smtp_finish(smtp, SEND_UNREACHED, "no memory to wait for the relay");
+                return smtp_finish(smtp, SEND_UNREACHED, "out of memory");
         smtp->connected = true;
         smtp_pump(smtp);
 }
@@ -254,7 +254,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         if (r >= 0)
                 r = arm(smtp, smtp->deadline_usec, on_expired);
         if (r < 0)
-                smtp_finish(smtp, SEND_UNREACHED, "no memory for a transfer");
+                smtp_finish(smtp, SEND_UNREACHED, "out of memory");
 }
 
 static int on_dial_expired(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -286,7 +286,7 @@ static int smtp_start(Sending *sending) {
         smtp->deadline_usec = now + sending->context->mail_deadline_usec;
         smtp->session = sending->message ? make_session(sending) : NULL;
         if ((sending->message && !smtp->session) || !alert->smtp_host || !*alert->smtp_host) {
-                smtp_finish(smtp, SEND_REFUSED, "not sent: relay, sender or recipient is no address");
+                smtp_finish(smtp, SEND_REFUSED, "not sent: invalid mail server, sender or recipient");
                 return 0;
         }
 

@@ -30,7 +30,7 @@ static void call_end(PendingCall *call, int error, const char *result, const cha
 }
 
 static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
-        call_end(userdata, -ETIMEDOUT, NULL, "no answer in time");
+        call_end(userdata, -ETIMEDOUT, NULL, "timed out");
         return 0;
 }
 
@@ -188,7 +188,7 @@ static void answer_call(TransportCall *call, const char *result, const char *err
 
         if (connection && connection_send(connection, &envelope, /* urgent= */ false) == -EMSGSIZE) {
                 envelope.result = NULL;
-                envelope.error = (char *) "the answer is too long for one message";
+                envelope.error = (char *) "the response is too large";
                 (void) connection_send(connection, &envelope, /* urgent= */ false);
         }
         if (call->transport)

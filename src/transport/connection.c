@@ -298,8 +298,7 @@ static void say_bye(Connection *connection) {
  * it may be more urgent than what waited when the last was pulled. */
 static void flush(Connection *connection) {
         if (connection->overflow) {
-                connection_end(connection, -ENOBUFS,
-                                "more waits to be sent than is kept for one connection");
+                connection_end(connection, -ENOBUFS, "send queue is full");
                 return;
         }
         for (;;) {
@@ -390,9 +389,9 @@ static void handle_bytes(Connection *connection, const void *bytes, size_t size)
                 r = frame_reader_feed(&connection->reader, NULL, 0, &message);
         }
         if (r == -EMSGSIZE)
-                connection_end(connection, r, "announced a message over the limit");
+                connection_end(connection, r, "sent a message that is too large");
         else if (r < 0)
-                connection_end(connection, r, "sent a frame that is none");
+                connection_end(connection, r, "sent an invalid frame");
 }
 
 static void receive(Connection *connection) {
@@ -450,7 +449,7 @@ static void begin(Connection *connection, bool is_server) {
         int r = tls_new(connection->identity, connection->fd, is_server, &connection->tls);
 
         if (r < 0) {
-                connection_end(connection, r, "no TLS session to be had");
+                connection_end(connection, r, "cannot create a TLS session");
                 return;
         }
         connection->state = CONNECTION_HANDSHAKE;
@@ -476,7 +475,7 @@ static void first_bytes(Connection *connection) {
         if (n < 0 && (errno == EAGAIN || errno == EINTR))
                 return;
         if (n <= 0)
-                connection_end(connection, -ECONNRESET, "closed without a word");
+                connection_end(connection, -ECONNRESET, "closed before sending any data");
         else if (connection->handler->starting && !connection->handler->starting(connection))
                 connection_end(connection, -EBUSY, "too many handshakes");
         else

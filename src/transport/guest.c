@@ -76,7 +76,7 @@ static bool has_asked_enough(Connection *connection) {
 
         if (++stranger->n_calls <= UNTRUSTED_CALLS_MAX)
                 return false;
-        turn_away(connection, TRANSPORT_EVENT_STRANGER, "sent more calls than joining needs");
+        turn_away(connection, TRANSPORT_EVENT_STRANGER, "unauthenticated client sent too many calls");
         return true;
 }
 
@@ -124,14 +124,16 @@ static char *find_obstacle(Connection *connection) {
         AddressKey key = address_key(&connection->address);
 
         if (!transport->has_join_key)
-                return g_strdup("the invited node has no cluster secret");
+                return g_strdup("The new node has no cluster secret. Set cluster_secret in its node.yaml "
+                                "and restart it.");
         if (!admission_may_join(&transport->admission, &key, transport_now(transport)))
-                return g_strdup("too many failed joins at the invited node, wait a minute");
+                return g_strdup("The new node has seen too many failed joins. Wait a minute and try again.");
         ask_state(transport, state);
         if (!state->is_free)
-                return g_strdup_printf("the invited node is in cluster %s with %" G_GUINT64_FORMAT
-                                       " peers and %" G_GUINT64_FORMAT
-                                       " checks; invite from over there, or \"quctl node reset\" it first",
+                return g_strdup_printf("The new node is already in cluster %s with %" G_GUINT64_FORMAT
+                                       " nodes and %" G_GUINT64_FORMAT
+                                       " checks. Run \"quctl node add\" there instead, or \"quctl node "
+                                       "reset\" to erase its cluster state.",
                                 state->cluster_id, state->n_peers, state->n_checks);
         return NULL;
 }
@@ -163,7 +165,7 @@ static void on_right_proof(
         connection_set_handler(connection, &joining_handler, stranger);
         answer(connection, envelope->id, result, NULL);
         transport_notify(transport, TRANSPORT_EVENT_JOIN_PROVEN, connection->address_text, stranger->node_id,
-                        connection_fingerprint(connection), "has proven the cluster secret");
+                        connection_fingerprint(connection), "authenticated with the cluster secret");
 }
 
 static void on_prove(Connection *connection, const Envelope *envelope) {
@@ -221,7 +223,7 @@ static void on_question(Connection *connection, const Envelope *envelope) {
                 connection_end(connection, -EREMOTE, "refused");
         else
                 turn_away(connection, TRANSPORT_EVENT_STRANGER,
-                                "a stranger asked for what is not a stranger's");
+                                "unauthenticated client sent a message that only nodes may send");
 }
 
 static void greet(Connection *connection) {
@@ -245,7 +247,8 @@ static void on_greeting(Connection *connection, const Envelope *envelope) {
         hello = g_strcmp0(envelope->method, METHOD_HELLO) == 0 ? message_params(&hello_type, envelope)
                                                                : NULL;
         if (!hello) {
-                turn_away(connection, TRANSPORT_EVENT_STRANGER, "a stranger that did not begin with hello");
+                turn_away(connection, TRANSPORT_EVENT_STRANGER,
+                                "unauthenticated client did not begin with hello");
                 return;
         }
         stranger = g_new0(Stranger, 1);

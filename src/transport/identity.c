@@ -115,10 +115,10 @@ static int fill_credentials(TransportIdentity *identity, gnutls_x509_crt_t crt, 
         int r;
 
         if (!belong_together(crt, key))
-                return refuse(reterr_text, "the certificate is not of this private key", 0);
+                return refuse(reterr_text, "the certificate does not match the private key", 0);
         r = gnutls_certificate_allocate_credentials(&identity->credentials);
         if (r < 0)
-                return refuse(reterr_text, "cannot hold credentials", r);
+                return refuse(reterr_text, "cannot allocate TLS credentials", r);
         r = gnutls_certificate_set_x509_key(identity->credentials, &crt, 1, key);
         if (r < 0)
                 return refuse(reterr_text, "cannot use the certificate with this private key", r);
@@ -130,7 +130,7 @@ static int fill_credentials(TransportIdentity *identity, gnutls_x509_crt_t crt, 
                         "MODE",
                         NULL);
         if (r < 0)
-                return refuse(reterr_text, "GnuTLS does not offer TLS 1.3 as needed", r);
+                return refuse(reterr_text, "GnuTLS does not support the required TLS 1.3 settings", r);
         return 0;
 }
 
@@ -149,21 +149,21 @@ int identity_load(const char *node_id, const char *key_pem, const char *cert_pem
 
         r = gnutls_x509_privkey_init(&key);
         if (r < 0)
-                return refuse(reterr_text, "cannot hold a private key", r);
+                return refuse(reterr_text, "cannot allocate a private key", r);
         pem = text_datum(key_pem);
         /* import2 takes PKCS#8 as well as the PKCS#1 that the original wrote */
         r = gnutls_x509_privkey_import2(key, &pem, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN);
         if (r < 0)
-                return refuse(reterr_text, "not a private key in PEM", r);
+                return refuse(reterr_text, "not a private key in PEM format", r);
         r = import_certificate(cert_pem, &crt);
         if (r < 0)
-                return refuse(reterr_text, "not a certificate in PEM", r);
+                return refuse(reterr_text, "not a certificate in PEM format", r);
 
         identity = g_new0(TransportIdentity, 1);
         identity->node_id = g_strdup(node_id);
         identity->certificate = g_strdup(cert_pem);
         if (x509_fingerprint(crt, &identity->fingerprint) < 0)
-                return refuse(reterr_text, "the certificate holds no key that can be used", 0);
+                return refuse(reterr_text, "the certificate contains no usable key", 0);
         (void) fingerprint_to_string(&identity->fingerprint, identity->fingerprint_text);
         r = fill_credentials(identity, crt, key, reterr_text);
         if (r < 0)
@@ -280,10 +280,10 @@ int identity_generate(KeyType type, const char *node_id, usec_t now_realtime_use
                 return refuse(reterr_text, "cannot generate a key", r);
         r = set_certificate_fields(crt, key, type, node_id, now_realtime_usec);
         if (r < 0)
-                return refuse(reterr_text, "cannot make a certificate", r);
+                return refuse(reterr_text, "cannot create a certificate", r);
         r = export_identity(key, crt, ret);
         if (r < 0)
-                return refuse(reterr_text, "cannot write the key", r);
+                return refuse(reterr_text, "cannot export the key", r);
         return 0;
 }
 

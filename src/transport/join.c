@@ -74,7 +74,7 @@ Invitation *invitation_free(Invitation *invitation) {
                 release(invitation);
                 return NULL;
         }
-        call_table_done(&invitation->calls, -ECANCELED, "given up");
+        call_table_done(&invitation->calls, -ECANCELED, "cancelled");
         g_queue_unlink(&invitation->transport->invitations, &invitation->in_invitations);
         transport_later(invitation->transport, release, invitation); /* a dispatch may still be in it */
         return NULL;
@@ -104,11 +104,19 @@ static void G_GNUC_PRINTF(3, 4) fail_with(Invitation *invitation, int error, con
         fail(invitation, error, text);
 }
 
+static void fail_connection(Invitation *invitation, int error, const char *address, const char *why) {
+        fail_with(invitation, error,
+                        "The connection to %s failed: %s. Check the address and the firewall, and run "
+                        "\"quctl status\" on that node.",
+                        address, why);
+}
+
 void invitation_abandon(Invitation *invitation) {
         Transport *transport = invitation->transport;
 
         if (!invitation->over) {
-                fail(invitation, -ECANCELED, "this node stops");
+                fail(invitation, -ECANCELED,
+                                "This node is shutting down. Run \"quctl node add\" on another node.");
                 return;
         }
         /* the caller's: stays as a shell until the caller frees it */
@@ -116,7 +124,7 @@ void invitation_abandon(Invitation *invitation) {
         if (invitation->connection)
                 connection_drop(invitation->connection);
         invitation->connection = NULL;
-        call_table_done(&invitation->calls, -ECANCELED, "this node stops");
+        call_table_done(&invitation->calls, -ECANCELED, "this node is shutting down");
         g_queue_unlink(&transport->invitations, &invitation->in_invitations);
         invitation->transport = NULL;
 }
@@ -126,9 +134,12 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
 
         if (invitation->over) { /* the caller has it: only its connection ends */
                 if (invitation->connection)
-                        connection_end(invitation->connection, -ETIMEDOUT, "the invitation's time is over");
+                        connection_end(invitation->connection, -ETIMEDOUT, "joining took too long");
         } else
-                fail_with(invitation, -ETIMEDOUT, "%s does not answer in time", invitation->address);
+                fail_with(invitation, -ETIMEDOUT,
+                                "Timed out waiting for %s. Check that quptime runs there and that the "
+                                "firewall allows the port.",
+                                invitation->address);
         return 0;
 }
 
@@ -153,7 +164,7 @@ static void come_about(Invitation *invitation) {
         connection_set_limits(invitation->connection, SMALL_FILE_MAX_BYTES, SEND_QUEUE_MAX_BYTES);
         transport_notify(transport, TRANSPORT_EVENT_JOIN_PROVEN, invitation->connection->address_text,
                         invitation->state->node_id, connection_fingerprint(invitation->connection),
-                        "has proven the cluster secret");
+                        "authenticated with the cluster secret");
         invitation->invited(invitation->userdata, 0, invitation, NULL);
 }
 
@@ -170,13 +181,14 @@ static void on_proven(void *userdata, int error, const char *result, const char 
         }
         proof = message_params(&proof_type, &(Envelope){ .params = (char *) result });
         if (!proof)
-                fail_with(invitation, -EPROTO, "%s gave an answer that is none", invitation->address);
+                fail_with(invitation, -EPROTO,
+                                "%s sent an invalid response. Check that both nodes run the same version of "
+                                "quptime.",
+                                invitation->address);
         else if (proof->wrong)
                 fail_with(invitation, -EACCES,
-                                "%s has another cluster secret than this node: \"quctl node reset\" over "
-                                "there, "
-                                "then "
-                                "\"quctl init\" with --secret-file and the secret of this cluster",
+                                "%s has a different cluster secret. On that node, run \"quctl node reset\", "
+                                "then \"quctl init\" with --secret-file and the secret of this cluster.",
                                 invitation->address);
         else if (join_key_from_string(proof->proof, &given) < 0 ||
                         !make_proof(invitation, JOIN_LISTENER, &expected) ||
@@ -184,9 +196,11 @@ static void on_proven(void *userdata, int error, const char *result, const char 
                 transport_notify(invitation->transport, TRANSPORT_EVENT_JOIN_FAILED,
                                 invitation->connection->address_text, invitation->state->node_id,
                                 connection_fingerprint(invitation->connection),
-                                "took our proof, and gave none of its own that is right");
+                                "accepted this node's proof of the cluster secret, but sent an invalid "
+                                "proof");
                 fail_with(invitation, -EACCES,
-                                "%s does not know the cluster secret: it may not be the node it seems to be",
+                                "%s does not know the cluster secret. Another host may be impersonating the "
+                                "node. Check the address and the fingerprint.",
                                 invitation->address);
         } else
                 come_about(invitation);
@@ -197,7 +211,9 @@ static void prove(Invitation *invitation) {
         JoinKey proof;
 
         if (!make_proof(invitation, JOIN_DIALLER, &proof)) {
-                fail(invitation, -EIO, "the connection gives no keying material");
+                fail(invitation, -EIO,
+                                "Cannot derive a key from the TLS connection. Run \"quctl node add\" "
+                                "again.");
                 return;
         }
         hex = join_key_to_string(&proof);
@@ -205,7 +221,7 @@ static void prove(Invitation *invitation) {
                         &proof_type, &(Proof){ .cluster_id = invitation->cluster_id, .proof = hex });
         if (call_table_send(&invitation->calls, invitation->connection, METHOD_JOIN_PROVE, params,
                             /* urgent= */ false, invitation->deadline, on_proven, invitation) < 0)
-                fail(invitation, -ECONNRESET, "the connection is gone");
+                fail(invitation, -ECONNRESET, "The connection was lost. Run \"quctl node add\" again.");
 }
 
 /* probing
@@ -222,7 +238,10 @@ static void on_state(void *userdata, int error, const char *result, const char *
         }
         invitation->state = message_params(&join_state_type, &(Envelope){ .params = (char *) result });
         if (!invitation->state)
-                fail_with(invitation, -EPROTO, "%s gave an answer that is none", invitation->address);
+                fail_with(invitation, -EPROTO,
+                                "%s sent an invalid response. Check that both nodes run the same version of "
+                                "quptime.",
+                                invitation->address);
         else if (!invitation->is_probe)
                 prove(invitation);
         else {
@@ -236,7 +255,7 @@ static void on_state(void *userdata, int error, const char *result, const char *
 static void probe(Invitation *invitation) {
         if (call_table_send(&invitation->calls, invitation->connection, METHOD_JOIN_PROBE, NULL,
                             /* urgent= */ false, invitation->deadline, on_state, invitation) < 0)
-                fail(invitation, -ECONNRESET, "the connection is gone");
+                fail(invitation, -ECONNRESET, "The connection was lost. Run \"quctl node add\" again.");
 }
 
 /* the connection
@@ -256,12 +275,14 @@ static void on_open(Connection *connection) {
 
         (void) fingerprint_to_string(fingerprint, invitation->fingerprint);
         if (fingerprint_equal(fingerprint, identity_fingerprint(transport->identity))) {
-                fail_with(invitation, -ELOOP, "%s is this node itself", invitation->address);
+                fail_with(invitation, -ELOOP, "%s is this node itself. Use the address of the new node.",
+                                invitation->address);
                 return;
         }
         if (!invitation->is_probe && !fingerprint_equal(fingerprint, &invitation->expected)) {
                 fail_with(invitation, -EKEYREJECTED,
-                                "%s now shows the key %s, not the one that was confirmed",
+                                "%s presented the key %s, not the one that was confirmed. Check the address "
+                                "and the fingerprint.",
                                 invitation->address, invitation->fingerprint);
                 return;
         }
@@ -275,8 +296,8 @@ static void on_refusal(Invitation *invitation, const Envelope *envelope) {
         if (invitation->over)
                 connection_end(invitation->connection, -EREMOTE, "refused");
         else
-                fail_with(invitation, -EREMOTE, "%s refuses: %s", invitation->address,
-                                refusal && refusal->reason ? refusal->reason : "without a reason");
+                fail_with(invitation, -EREMOTE, "%s rejected the connection: %s.", invitation->address,
+                                refusal && refusal->reason ? refusal->reason : "no reason given");
 }
 
 static void on_message(Connection *connection, const Envelope *envelope) {
@@ -295,9 +316,13 @@ static void on_message(Connection *connection, const Envelope *envelope) {
                 return;
         hello = message_params(&hello_type, envelope);
         if (!hello)
-                fail_with(invitation, -EPROTO, "%s does not speak this protocol", invitation->address);
+                fail_with(invitation, -EPROTO,
+                                "%s does not use the quptime protocol. Check the address and the port.",
+                                invitation->address);
         else if (!hello->stranger)
-                fail_with(invitation, -EEXIST, "%s is node %s, and knows this node as a peer already",
+                fail_with(invitation, -EEXIST,
+                                "%s is node %s, which is already in a cluster with this node. See \"quctl "
+                                "node list\".",
                                 invitation->address, hello->node_id);
         else
                 probe(invitation);
@@ -316,7 +341,7 @@ static void on_closed(Connection *connection, int error, const char *why) {
                         invitation->next_address < invitation->n_addresses)
                 dial_next(invitation);
         else
-                fail_with(invitation, error, "%s: %s", connection->address_text, reason);
+                fail_connection(invitation, error, connection->address_text, reason);
 }
 
 static const ConnectionHandler inviting_handler = {
@@ -337,7 +362,7 @@ static void dial_next(Invitation *invitation) {
                 connection_enlist(invitation->connection, transport, &transport->connections);
                 return;
         }
-        fail_with(invitation, r, "%s: %s", invitation->address, g_strerror(-r));
+        fail_connection(invitation, r, invitation->address, g_strerror(-r));
 }
 
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {
@@ -345,7 +370,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 
         invitation->resolve = NULL;
         if (answer->result != RESOLVE_FOUND) {
-                fail_with(invitation, -EHOSTUNREACH, "%s: %s", invitation->address, answer->detail);
+                fail_connection(invitation, -EHOSTUNREACH, invitation->address, answer->detail);
                 return;
         }
         memcpy(invitation->addresses, answer->addresses, answer->n_addresses * sizeof *answer->addresses);
@@ -356,7 +381,9 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 static void report_bad_address(void *userdata) {
         Invitation *invitation = userdata;
 
-        fail_with(invitation, -EINVAL, "\"%s\" is not host:port", invitation->address);
+        fail_with(invitation, -EINVAL,
+                        "\"%s\" is not host:port. Use an address such as bravo.example.com:9901.",
+                        invitation->address);
 }
 
 static Invitation *invitation_new(

@@ -109,7 +109,7 @@ static void handle_call(Link *link, Connection *connection, const Envelope *enve
         TransportCall *call = incoming_call_new(link->transport, link, NULL, envelope->id);
 
         if (incoming_calls_count(link->transport, link) > CALLS_PENDING_MAX)
-                transport_call_fail(call, "too many calls wait for their answers already");
+                transport_call_fail(call, "too many pending calls");
         else if (!callbacks->call)
                 transport_call_fail(call, "no such method");
         else
@@ -135,8 +135,8 @@ static void on_refused(Link *link, Connection *connection, const Envelope *envel
                 sighted(transport, identity_node_id(transport->identity), refusal->incarnation,
                                 refusal->address ?: "?");
         } else {
-                g_autofree char *text = g_strdup_printf(
-                                "refuses us: %s", refusal && refusal->reason ? refusal->reason : "?");
+                g_autofree char *text = g_strdup_printf("rejected this node: %s",
+                                refusal && refusal->reason ? refusal->reason : "?");
 
                 transport_notify(transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
                                 &link->fingerprint, text);
@@ -223,7 +223,7 @@ static void dial_address(Link *link) {
         connection->owner = link;
         connection_set_deadline(connection,
                         usec_add(transport_now(link->transport), link->transport->times.untrusted),
-                        -ETIMEDOUT, "no answer in time");
+                        -ETIMEDOUT, "timed out");
         link->dialling = connection;
 }
 
@@ -295,7 +295,7 @@ static void retire(Link *link, Connection *connection) {
 }
 
 static void replace_silent(Link *link, Connection *old) {
-        static const char reason[] = "silent, and replaced by a new connection";
+        static const char reason[] = "unresponsive, replaced by a new connection";
 
         connection_set_handler(old, &retired_handler, link);
         link->current = NULL;
@@ -378,7 +378,7 @@ static char *find_fault(const Link *link, const Hello *hello) {
                 return g_strdup_printf(
                                 "this key belongs to node %s, not to %s", link->node_id, hello->node_id);
         if (!*ours)
-                return g_strdup("this node is in no cluster");
+                return g_strdup("this node is not in a cluster");
         if (g_strcmp0(hello->cluster_id, ours) != 0)
                 return g_strdup_printf("this node is in cluster %s, not in %s", ours,
                                 hello->cluster_id && *hello->cluster_id ? hello->cluster_id : "none");
@@ -386,7 +386,7 @@ static char *find_fault(const Link *link, const Hello *hello) {
 }
 
 static void refuse_hello(Link *link, Connection *connection, const char *fault) {
-        g_autofree char *text = g_strdup_printf("refused: %s", fault);
+        g_autofree char *text = g_strdup_printf("connection rejected: %s", fault);
 
         transport_notify(link->transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
                         &link->fingerprint, text);
@@ -423,7 +423,8 @@ static void on_awaited_hello(Connection *connection, const Envelope *envelope) {
                 connection_refuse(connection,
                                 &(Refusal){
                                                 .kind = REFUSAL_DUPLICATE,
-                                                .reason = (char *) "it is a member already, and connected",
+                                                .reason = (char *) "the node is already a member and "
+                                                                   "connected",
                                                 .incarnation = link->incarnation,
                                                 .address = link->current->address_text,
                                 },
@@ -445,8 +446,9 @@ static void on_dialled_open(Connection *connection) {
         if (!fingerprint_equal(connection_fingerprint(connection), &link->fingerprint)) {
                 transport_notify(link->transport, TRANSPORT_EVENT_WRONG_KEY, connection->address_text,
                                 link->node_id, connection_fingerprint(connection),
-                                "another key than the peer's answered");
-                connection_end(connection, -EKEYREJECTED, "another key than the peer's answered");
+                                "presented a key that does not belong to the expected node");
+                connection_end(connection, -EKEYREJECTED,
+                                "presented a key that does not belong to the expected node");
                 return;
         }
         send_hello(connection, link->transport);
@@ -467,7 +469,8 @@ static void on_dialled_message(Connection *connection, const Envelope *envelope)
                 protocol_error(link, connection, "did not begin with hello");
                 return;
         }
-        fault = hello->stranger ? g_strdup("it does not know this node's key") : find_fault(link, hello);
+        fault = hello->stranger ? g_strdup("the other node does not know this node's key")
+                                : find_fault(link, hello);
         if (!fault)
                 sighted(link->transport, link->node_id, hello->incarnation, connection->address_text);
         if (fault)
@@ -579,8 +582,8 @@ void link_remove(Link *link, const Barred *barred) {
         drop_connections(link, barred);
         incoming_calls_forget(link->transport, link);
         if (link->transport->closing)
-                call_table_done(&link->calls, -ECANCELED, "this node stops");
+                call_table_done(&link->calls, -ECANCELED, "this node is shutting down");
         else
-                call_table_done(&link->calls, -ECONNRESET, "the connection was given up");
+                call_table_done(&link->calls, -ECONNRESET, "the connection was closed");
         transport_later(link->transport, link_free, link);
 }

@@ -45,7 +45,7 @@ static bool on_starting(Connection *connection) {
         if (admission_handshake(&transport->admission, connection->guest, transport_now(transport)))
                 return true;
         transport_notify(transport, TRANSPORT_EVENT_FLOOD, connection->address_text, NULL, NULL,
-                        "more handshakes than are done for strangers");
+                        "too many handshakes from unauthenticated clients");
         return false;
 }
 
@@ -56,15 +56,15 @@ static void on_open(Connection *connection) {
         Link *link;
 
         if (fingerprint_equal(fingerprint, identity_fingerprint(transport->identity))) {
-                connection_refuse(connection, &(Refusal){ .reason = (char *) "this is the node itself" },
-                                NULL);
+                connection_refuse(connection,
+                                &(Refusal){ .reason = (char *) "the node connected to itself" }, NULL);
                 return;
         }
         /* the value never lists a key both ways; if it did, barred must win */
         barred = find_barred(transport, fingerprint);
         if (barred) {
                 transport_notify(transport, TRANSPORT_EVENT_BARRED, connection->address_text,
-                                barred->node_id, fingerprint, "a removed node came back");
+                                barred->node_id, fingerprint, "a removed node tried to connect");
                 connection_refuse(connection, &(Refusal){ .kind = REFUSAL_BARRED }, barred);
                 return;
         }
@@ -131,8 +131,8 @@ static void admit(Transport *transport, Connection *connection) {
                 return;
         ((Connection *) evicted)->guest = NULL;
         transport_notify(transport, TRANSPORT_EVENT_FLOOD, ((Connection *) evicted)->address_text, NULL,
-                        NULL, "more connections than are kept for strangers");
-        connection_end(evicted, -EBUSY, "its place was taken by a newer one");
+                        NULL, "too many unauthenticated connections");
+        connection_end(evicted, -EBUSY, "closed to make room for a newer connection");
 }
 
 static void welcome(Transport *transport, int fd, const Address *address) {
@@ -144,7 +144,7 @@ static void welcome(Transport *transport, int fd, const Address *address) {
         (void) connection_set_user_timeout(connection, transport->times.user_timeout);
         connection_enlist(connection, transport, &transport->connections);
         connection_set_deadline(connection, usec_add(transport_now(transport), transport->times.untrusted),
-                        -ETIMEDOUT, "no trust in time");
+                        -ETIMEDOUT, "authentication timed out");
         admit(transport, connection);
 }
 
@@ -162,7 +162,7 @@ static void take_a_pause(Listener *listener) {
         (void) sd_event_add_time_relative(listener->transport->event, &listener->pause, CLOCK_BOOTTIME,
                         ACCEPT_PAUSE_USEC, 0, on_pause_over, listener);
         transport_notify(listener->transport, TRANSPORT_EVENT_FLOOD, "?", NULL, NULL,
-                        "no descriptor left to accept with");
+                        "cannot accept connections: no file descriptors left");
 }
 
 static int on_accept(sd_event_source *source, int fd, uint32_t revents, void *userdata) {

@@ -49,9 +49,9 @@ static void tell(Transport *transport, TransportEventKind kind, const char *addr
 
 static int on_untold(sd_event_source *source, uint64_t usec, void *userdata) {
         Transport *transport = userdata;
-        g_autofree char *text = g_strdup_printf(
-                        "the last of %u more connections of unauthenticated clients that were rejected",
-                        transport->untold);
+        g_autofree char *text =
+                        g_strdup_printf("the last of %u more unauthenticated connections that were rejected",
+                                        transport->untold);
 
         transport->untold = 0;
         transport->untold_timer = sd_event_source_disable_unref(transport->untold_timer);

@@ -77,11 +77,11 @@ static int translate(Tls *tls, ssize_t error) {
                 return -EAGAIN;
         if (error == GNUTLS_E_PREMATURE_TERMINATION || error == GNUTLS_E_PULL_ERROR ||
                         error == GNUTLS_E_PUSH_ERROR) {
-                tls->error = "the connection was cut";
+                tls->error = "the connection was interrupted";
                 return -ECONNRESET;
         }
         if (error == GNUTLS_E_FATAL_ALERT_RECEIVED) {
-                tls->error = gnutls_alert_get_name(gnutls_alert_get(tls->session)) ?: "an alert";
+                tls->error = gnutls_alert_get_name(gnutls_alert_get(tls->session)) ?: "unknown TLS alert";
                 return -EPROTO;
         }
         tls->error = gnutls_strerror((int) error);
@@ -104,13 +104,13 @@ int tls_handshake(Tls *tls) {
         }
 
         if (import_peer(tls->session, &crt) < 0) {
-                tls->error = "no certificate was shown";
+                tls->error = "no certificate was presented";
                 return -EPROTO;
         }
         r = x509_fingerprint(crt, &tls->peer);
         gnutls_x509_crt_deinit(crt);
         if (r < 0) {
-                tls->error = "the certificate holds no key";
+                tls->error = "the certificate contains no key";
                 return -EPROTO;
         }
         return 0;

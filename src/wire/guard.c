@@ -15,7 +15,7 @@ int json_guard(const char *bytes, size_t size, char **reterr_text) {
                 r = scan_end(&scan);
         if (r < 0 && reterr_text)
                 *reterr_text = g_strdup_printf(
-                                "not JSON at byte %zu: %s", (size_t) (scan.p - scan.start), scan.error);
+                                "invalid JSON at byte %zu: %s", (size_t) (scan.p - scan.start), scan.error);
         scan_done(&scan);
         return r;
 }

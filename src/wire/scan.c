@@ -31,7 +31,7 @@ int scan_init(Scan *scan, const char *bytes, size_t size) {
         invalid = noncharacter_find(bytes, size);
         if (invalid) {
                 scan->p = invalid;
-                return fail(scan, "a code point that is no character");
+                return fail(scan, "a Unicode noncharacter");
         }
         return 0;
 }
@@ -82,7 +82,7 @@ static int scan_unicode_escape(Scan *scan) {
         if (unit >= 0xDC00 && unit <= 0xDFFF)
                 return fail(scan, "a lone surrogate");
         if (is_noncharacter((uint32_t) unit))
-                return fail(scan, "a code point that is no character");
+                return fail(scan, "a Unicode noncharacter");
         if (unit < 0xD800 || unit > 0xDBFF)
                 return 0;
 
@@ -95,14 +95,14 @@ static int scan_unicode_escape(Scan *scan) {
         if (low < 0xDC00 || low > 0xDFFF)
                 return fail(scan, "a lone surrogate");
         if (is_noncharacter((uint32_t) (unit & 0x3ff) << 10 | (uint32_t) (low & 0x3ff)))
-                return fail(scan, "a code point that is no character");
+                return fail(scan, "a Unicode noncharacter");
         return 0;
 }
 
 static int scan_escape(Scan *scan) {
         scan->p++; /* the backslash */
         if (scan->p >= scan->end)
-                return fail(scan, "a string without an end");
+                return fail(scan, "an unterminated string");
 
         switch (*scan->p++) {
         case '"':
@@ -117,7 +117,7 @@ static int scan_escape(Scan *scan) {
         case 'u':
                 return scan_unicode_escape(scan);
         default:
-                return fail(scan, "an escape that JSON does not have");
+                return fail(scan, "an invalid escape sequence");
         }
 }
 
@@ -135,7 +135,7 @@ int scan_string(Scan *scan, ScanText *ret) {
                                 *scan->p != '\\')
                         scan->p++;
                 if (scan->p >= scan->end)
-                        return fail(scan, "a string without an end");
+                        return fail(scan, "an unterminated string");
                 if (*scan->p == '"')
                         break;
                 if (*scan->p != '\\')
@@ -168,7 +168,7 @@ static int scan_whole(Scan *scan, uint64_t limit, uint64_t *ret) {
                 uint64_t digit = (uint64_t) (*scan->p - '0');
 
                 if (value > (limit - digit) / 10)
-                        return fail(scan, "a number that 64 bits cannot hold");
+                        return fail(scan, "a number that does not fit into 64 bits");
                 value = value * 10 + digit;
         }
         *ret = value;
@@ -177,7 +177,7 @@ static int scan_whole(Scan *scan, uint64_t limit, uint64_t *ret) {
 
 static int scan_digits(Scan *scan) {
         if (!is_digit(scan))
-                return fail(scan, "a number without its digits");
+                return fail(scan, "a number with missing digits");
         while (is_digit(scan))
                 scan->p++;
         return 0;
@@ -266,7 +266,7 @@ int scan_next(Scan *scan, char closing, bool *first) {
                 return 1;
         }
         if (c != ',')
-                return fail(scan, "neither a comma nor the closing bracket");
+                return fail(scan, "expected a comma or a closing bracket");
         scan->p++;
         return 1;
 }
@@ -278,7 +278,7 @@ int scan_name(Scan *scan, ScanText *ret) {
         if (r < 0)
                 return r;
         if (scan_peek(scan) != ':')
-                return fail(scan, "a member's name without a colon");
+                return fail(scan, "expected a colon after the key");
         scan->p++;
         return 0;
 }
@@ -321,7 +321,7 @@ int scan_forget(Scan *scan, size_t mark) {
                                 twice = compare_names(&names[i], &names[j]) == 0;
 
         drop_names(scan, mark);
-        return twice ? fail(scan, "an object with the same member twice") : 0;
+        return twice ? fail(scan, "a duplicate key") : 0;
 }
 
 static int skip_object(Scan *scan) {
@@ -385,8 +385,7 @@ int scan_skip(Scan *scan) {
         case '0' ... '9':
                 return scan_number(scan, &is_integer, &number);
         default:
-                return fail(scan, scan->p < scan->end ? "not a JSON value"
-                                                      : "nothing where a value should be");
+                return fail(scan, scan->p < scan->end ? "not a JSON value" : "expected a value");
         }
 }
 

@@ -151,7 +151,7 @@ def test_show_diff_apply():
             assert "quctl config show" in done.stderr and str(document) in done.stderr
         # and what an older version was is no wish
         document.write_text(text)
-        refused(a, 1, f'write "version: {before}" into it', "config", "apply", document)
+        refused(a, 1, f'set "version: {before}" in the file', "config", "apply", document)
         assert version(a) == before
         # unless it is
         document.write_text(text.replace(f"version: {parsed['version']}", f"version: {before}"))
@@ -183,7 +183,7 @@ def test_refusals():
         before = version(node)
         base = node.dir.parent / "document.yaml"
         for old, new, place, says in (
-            ("interval: 10s", "intervall: 10s", r":\d+:\d+: checks\[0\]\.intervall: ", "is \"interval\" meant?"),
+            ("interval: 10s", "intervall: 10s", r":\d+:\d+: checks\[0\]\.intervall: ", "did you mean \"interval\"?"),
             ("interval: 10s", "interval: 5ms", r":\d+:\d+: checks\[0\]\.interval: ", "1s"),
             ("checks:", "checks: [", r":\d+:\d+: ", ""),
             ("type: tcp", "type: udp", r":\d+:\d+: checks\[0\]\.type: ", "tcp"),
@@ -202,7 +202,7 @@ def test_refusals():
         # peers come by invitation, and go with more than a file
         peer = re.search(r"(?ms)^  - node_id:.*?(?=^checks:)", text).group(0)
         base.write_text(text.replace(peer, peer + "  - {node_id: other, advertise: 'h:1'}\n"))
-        refused(node, 1, "use quctl node add", "config", "apply", base)
+        refused(node, 1, 'run "quctl node add', "config", "apply", base)
         base.write_text(text.replace("peers:\n" + peer, ""))
         refused(node, 1, "leaves out peer", "config", "apply", base)
         # a caller says that peers are meant, and is asked about them; quctl does
@@ -260,7 +260,7 @@ def test_rejected_file_and_no_quorum():
         head = rejected.read_text()
         assert f"# quctl config diff {rejected}" in head and f"quctl config apply {rejected}" in head, head
         assert f"quctl config apply {rejected}" in a.text()
-        refused(a, 1, 'is "interval" meant?', "config", "diff", rejected)
+        refused(a, 1, 'did you mean "interval"?', "config", "diff", rejected)
         rejected.write_text(head.replace("intervall: 12s", "interval: 12s"))
         done = a.quctl("config", "diff", rejected, check=False)
         assert done.stdout == 'changed  check "db": interval: 10s -> 12s\n', done
@@ -370,7 +370,7 @@ def test_edit():
         # a mistake, and again with what was typed; or not
         typo, right = ["interval: 15s", "intervall: 5s"], ["intervall: 5s", "interval: 5s"]
         edit = done(Edit(a, {"replace": [typo]}, {"replace": [right]}, answers=[("without saving:", "?\n"),
-                    ("without saving:", "e\n")]), 0, 'is "interval" meant?', "edit the document again", "15s -> 5s")
+                    ("without saving:", "e\n")]), 0, 'did you mean "interval"?', "edit the document again", "15s -> 5s")
         assert re.search(r"/cluster\.yaml:\d+:\d+: checks\[0\]\.intervall: ", edit.text), edit.text
         done(Edit(a, {"replace": [["interval: 5s", "intervall: 7s"]]}, answers=[("without saving:", "x\n")]), 1,
              "nothing was changed")

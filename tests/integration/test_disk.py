@@ -423,7 +423,7 @@ def test_an_old_text_put_back_before_the_new_one_is_synced():
         wait_for("the file shows it", lambda: "name: two" in path.read_text())
         os.rename(draft, path)
         wait_for("it is rejected", rejected.exists)
-        assert "put back" in rejected.read_text().splitlines()[0], rejected.read_text()
+        assert "unchanged copy of version" in rejected.read_text().splitlines()[0], rejected.read_text()
         wait_for("the file is right again", lambda: "name: two" in path.read_text())
         assert names(node) == {"one", "two"}
 

@@ -129,7 +129,7 @@ def test_nginx_as_target():
             node.quctl("check", "add", "http", name, url + path, *FAST, *more)
         for name, state in (("well", "up"), ("ill", "down"), ("teapot", "up"), ("tea", "down"), ("moved", "up")):
             cluster.all_see(name, state)
-        assert "body match miss" in node.check_state("ill")["detail"]
+        assert "body does not contain the expected text" in node.check_state("ill")["detail"]
         assert "418" in node.check_state("tea")["detail"]
         process.terminate()
         process.wait()

@@ -265,7 +265,7 @@ static void test_add_refused(void) {
 
         world_up(&w, BUS_NONE);
         client = world_client(&w, w.address);
-        assert_error(ADD("smtp_hots", "s", "x"), BUS_ERROR_INVALID, "is \"smtp_host\" meant?");
+        assert_error(ADD("smtp_hots", "s", "x"), BUS_ERROR_INVALID, "did you mean \"smtp_host\"?");
         assert_error(ADD("zzzzzzzz", "s", "x"), BUS_ERROR_INVALID, "zzzzzzzz: no such field");
         assert_error(ADD("revision", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
         assert_error(ADD("order", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
@@ -283,13 +283,13 @@ static void test_add_refused(void) {
         assert_error(ADD("smtp_password", "a{sv}", 1, "kept", "s", "no"), BUS_ERROR_INVALID, "{kept: true}");
         assert_error(ADD("smtp_password", "a{sv}", 1, "value", "b", 1), BUS_ERROR_INVALID, "{kept: true}");
         assert_error(ADD("smtp_password", "a{sv}", 1, "credential", "s", "../x"), BUS_ERROR_INVALID,
-                        "no name of a credential");
+                        "invalid credential name");
         assert_error(ADD("smtp_password", "a{sv}", 1, "credential", "b", 1), BUS_ERROR_INVALID,
                         "credential: ");
         assert_error(ADD("smtp_password", "u", 1), BUS_ERROR_INVALID, "smtp_password: ");
-        assert_error(ADD("name", "s", long_name), BUS_ERROR_INVALID, "type: missing; would be smtp");
+        assert_error(ADD("name", "s", long_name), BUS_ERROR_INVALID, "type: missing; use smtp");
         assert_error(manager_call(&w, client, "AddAlert", "a{sv}", 2, "name", "s", "x", "name", "s", "x"),
-                        BUS_ERROR_INVALID, "name was found twice");
+                        BUS_ERROR_INVALID, "duplicate field name");
         assert_error(manager_call(&w, client, "AddCheck", "a{sv}", 1, "interval", "s", "soon"),
                         BUS_ERROR_INVALID, "interval: \"soon\" is not a duration");
         g_assert_null(w.manager->last);
@@ -420,7 +420,7 @@ static void test_init(void) {
         assert_error(manager_call(&w, client, "Init", "a{sv}", 1, "port", "u", 70000), BUS_ERROR_INVALID,
                         "Invalid port");
         assert_error(manager_call(&w, client, "Init", "a{sv}", 1, "prot", "u", 7), BUS_ERROR_INVALID,
-                        "is \"port\" meant?");
+                        "did you mean \"port\"?");
 
         reply = manager_call(&w, client, "Init", "a{sv}", 1, "port", "u", 9902);
         generated = read_all(reply);

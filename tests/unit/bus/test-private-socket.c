@@ -434,7 +434,7 @@ static void test_turned_down(void) {
         world_up(&w, BUS_NONE);
         client = world_client(&w, w.address);
         reply = manager_call(&w, client, "AddAlert", "a{sv}", 1, "nane", "s", "hunter2");
-        assert_error(reply, BUS_ERROR_INVALID, "is \"name\" meant?");
+        assert_error(reply, BUS_ERROR_INVALID, "did you mean \"name\"?");
         assert_told("AddAlert: invalid");
         reply = manager_call(&w, client, "ApplyDocument", "sa{sv}", "hunter2", 2, "remove_node", "s", "n-1",
                         "adopt", "s", "maybe");
@@ -559,7 +559,7 @@ static void test_gdbus(void) {
                         &status);
         g_assert_cmpint(status, !=, 0);
         g_assert_nonnull(strstr(refusal, BUS_ERROR_INVALID));
-        g_assert_nonnull(strstr(refusal, "is \"name\" meant?"));
+        g_assert_nonnull(strstr(refusal, "did you mean \"name\"?"));
 }
 
 static void test_gdbus_monitor(void) {

@@ -137,7 +137,7 @@ static void test_edit(Fixture *f, gconstpointer data) {
 
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 0, "{\"name\":\"other\"}"), ==, CHANGE_EXISTS);
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 0, "{\"targe\":\"x\"}"), ==, CHANGE_INVALID);
-        g_assert_nonnull(strstr(f->answer->text, "is \"target\" meant?"));
+        g_assert_nonnull(strstr(f->answer->text, "did you mean \"target\"?"));
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 0, "{\"revision\":7}"), ==, CHANGE_CONFLICT);
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 0, "{\"id\":\"else\"}"), ==, CHANGE_INVALID);
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "gone", 0, "{}"), ==, CHANGE_NOT_FOUND);
@@ -221,10 +221,10 @@ static void test_secrets_stay_in_place(Fixture *f, gconstpointer data) {
                                 elsewhere[i]);
 
                 g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 0, edit), ==, CHANGE_INVALID);
-                g_assert_nonnull(strstr(f->answer->text, "give the user and password again"));
+                g_assert_nonnull(strstr(f->answer->text, "no user and password to keep"));
                 g_assert_cmpint(ask(f, CHANGE_DOCUMENT, NULL, NULL, version(f), document), ==,
                                 CHANGE_INVALID);
-                g_assert_nonnull(strstr(f->answer->text, "give the user and password again"));
+                g_assert_nonnull(strstr(f->answer->text, "no user and password to keep"));
                 g_assert_cmpstr(value_check(f->value, "web")->target, ==, "https://u:p@a/x");
         }
 }

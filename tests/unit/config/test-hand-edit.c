@@ -141,29 +141,28 @@ static void test_reject(void) {
                         "cluster.yaml:15:15: checks[0].interval: \"60\" is not a duration; write a number "
                         "with its unit, such as 30s, 1m30s or 250ms");
         assert_verdict(5, "interval: 1m0s", "interval: 10ms", HAND_EDIT_REJECT,
-                        "cluster.yaml:15:15: checks[0].interval: 10ms is too short; at least 1s");
+                        "cluster.yaml:15:15: checks[0].interval: 10ms is too short; use at least 1s");
         assert_verdict(5, "interval: 1m0s", "intervall: 10s", HAND_EDIT_REJECT,
-                        "cluster.yaml:15:16: checks[0].intervall: no such field; is \"interval\" "
-                        "meant?");
+                        "cluster.yaml:15:16: checks[0].intervall: no such field; did you mean "
+                        "\"interval\"?");
         assert_verdict(5, "interval: 1m0s", "qqqqqqqqqq: 10s", HAND_EDIT_REJECT,
                         "cluster.yaml:15:17: checks[0].qqqqqqqqqq: no such field");
         assert_verdict(5, "version: 5", "version: 5\nresolver: x", HAND_EDIT_REJECT,
                         "cluster.yaml:2:11: resolver: no such field");
         assert_verdict(4, "interval: 30s", "interval: 5s", HAND_EDIT_REJECT,
-                        "check \"homepage\": interval was changed here and in the cluster, to different "
-                        "values");
+                        "The edit conflicts with a newer change: check \"homepage\": interval was changed "
+                        "here and in the cluster, to different values.");
         assert_verdict(4, "version: 4", "version: 4", HAND_EDIT_REJECT,
-                        "this is the text of version 4, put back; the cluster is at version 5, and going "
-                        "back would "
-                        "undo what was changed since; if that is wanted, write \"version: 5\" into it");
+                        "This is an unchanged copy of version 4, but the cluster is at version 5. To undo "
+                        "all later changes, set \"version: 5\" in the file.");
         assert_verdict(5, "name: ops", "name: oncall", HAND_EDIT_REJECT,
                         "cluster.yaml:20:5: checks[1].alert_ids: there is no alert \"ops\"; add it first, "
-                        "or "
-                        "take it out of the list");
+                        "or remove it from the list");
         assert_verdict(5, "alerts:\n",
                         "alerts:\n  - {name: d, type: discord, discord_webhook: {kept: true}}\n",
                         HAND_EDIT_REJECT,
-                        "cluster.yaml:23:47: alerts[0].discord_webhook: there is no value to keep; give it");
+                        "cluster.yaml:23:47: alerts[0].discord_webhook: there is no value to keep; enter "
+                        "the secret");
 }
 
 static void test_removals(void) {
@@ -182,10 +181,8 @@ static void test_removals(void) {
         edit = judge(&node, unversioned, /* in_place= */ true);
         g_assert_cmpint(edit->verdict, ==, HAND_EDIT_REJECT);
         g_assert_cmpstr(edit->reason, ==,
-                        "the text has no \"version:\" that this node knows, and check \"db\" is missing "
-                        "from "
-                        "it; start "
-                        "from the present cluster.yaml to remove something");
+                        "The file has no \"version:\" that this node knows, and check \"db\" is missing "
+                        "from it. To remove an entry, start from the current cluster.yaml.");
         g_free(unversioned);
         unversioned = replace(without, "version: 5", "version: 1");
         again = judge(&node, unversioned, /* in_place= */ true);
@@ -204,12 +201,11 @@ static void test_peers(void) {
                                             *gone = NULL;
 
         assert_verdict(5, p2, "  - node_id: p2\n    advertise: b:1\n  - node_id: p4\n", HAND_EDIT_REJECT,
-                        "cluster.yaml:8:14: peers[2].node_id: a peer is not added by editing; use quctl "
-                        "node "
-                        "add HOST:PORT");
+                        "cluster.yaml:8:14: peers[2].node_id: cannot add a node by editing; run \"quctl "
+                        "node add HOST:PORT\"");
         assert_verdict(5, "sha256:1111", "sha256:2111", HAND_EDIT_REJECT,
-                        "cluster.yaml:5:18: peers[0].fingerprint: belongs to the peer's identity and is not "
-                        "edited; put it back");
+                        "cluster.yaml:5:18: peers[0].fingerprint: is part of the node's identity and cannot "
+                        "be changed; restore the previous value");
 
         node_init(&node);
         one = replace(node.texts[5], p2, "");
@@ -230,8 +226,8 @@ static void test_peers(void) {
         too_much = judge(&node, two, true);
         g_assert_cmpint(too_much->verdict, ==, HAND_EDIT_REJECT);
         g_assert_cmpstr(too_much->reason, ==,
-                        "peers p2 and p3 are removed at once; remove one at a time, as quctl node remove "
-                        "does");
+                        "Cannot remove nodes p2 and p3 in one edit. Remove one at a time with \"quctl node "
+                        "remove\".");
         g_assert_null(too_much->removed_peer);
 
         /* the cluster changed it, or removed it too */
@@ -239,7 +235,9 @@ static void test_peers(void) {
         g_free(peer->advertise);
         peer->advertise = g_strdup("new:1");
         changed = judge(&node, one, true);
-        g_assert_cmpstr(changed->reason, ==, "peer \"p2\" was removed here, but changed in the cluster");
+        g_assert_cmpstr(changed->reason, ==,
+                        "Node \"p2\" was removed here, but changed in the cluster. Repeat the edit with "
+                        "\"quctl edit\".");
         (void) peer_free(g_ptr_array_steal_index(node.current->peers, 1));
         gone = judge(&node, one, true);
         g_assert_cmpint(gone->verdict, ==, HAND_EDIT_NOTHING);
@@ -306,9 +304,8 @@ static void test_meanwhile(void) {
         edit = judge(&node, text, true);
         g_assert_cmpint(edit->verdict, ==, HAND_EDIT_REJECT);
         g_assert_cmpstr(edit->reason, ==,
-                        "together with what the cluster changed meanwhile: checks[1].name: \"front\" is "
-                        "taken by another "
-                        "one; choose another name");
+                        "The edit conflicts with a newer change: checks[1].name: \"front\" is already in "
+                        "use; choose another name.");
         node_done(&node);
 }
 
@@ -403,9 +400,8 @@ static void test_asked(void) {
         /* what is kept is kept, and what is given anew is not shown */
         changed = replace(shown, "name: ops", "name: team");
         assert_asked(&node, changed, 0, HAND_EDIT_WRONG,
-                        "line 21:5: checks[1].alert_ids: there is no alert \"ops\"; add it first, or take "
-                        "it "
-                        "out of the list");
+                        "line 21:5: checks[1].alert_ids: there is no alert \"ops\"; add it first, or remove "
+                        "it from the list");
         g_free(changed);
         changed = replace(shown, "{kept: true}", "https://d/other");
         assert_asked(&node, changed, 0, 0, "~ alert \"ops\": discord_webhook: *** -> ***\n");
@@ -414,24 +410,21 @@ static void test_asked(void) {
         before = document_from(node.texts[4]);
         old = yaml_emit(&document_type, before, NULL, YAML_MASK_SECRETS);
         assert_asked(&node, old, 0, HAND_EDIT_OLD,
-                        "this is the text of version 4, put back; the cluster is at version 5, and going "
-                        "back "
-                        "would undo what was changed since; if that is wanted, write \"version: 5\" into "
-                        "it");
+                        "This is an unchanged copy of version 4, but the cluster is at version 5. To undo "
+                        "all later changes, set \"version: 5\" in the file.");
         both = replace(old, "interval: 30s", "interval: 5s");
         assert_asked(&node, both, 0, HAND_EDIT_CONFLICT,
-                        "check \"homepage\": interval was changed here and in the cluster, to different "
-                        "values");
+                        "The edit conflicts with a newer change: check \"homepage\": interval was changed "
+                        "here and in the cluster, to different values.");
         assert_asked(&node, both, 5, 0, "~ check \"homepage\": interval: 1m0s -> 5s\n");
 
         nowhere = g_strdup("checks: []\n");
         assert_asked(&node, nowhere, 0, HAND_EDIT_OLD,
-                        "the text has no \"version:\" that this node knows, and peer \"p1\" is missing from "
-                        "it; "
-                        "start from what \"quctl config show\" prints to remove something");
+                        "The file has no \"version:\" that this node knows, and peer \"p1\" is missing from "
+                        "it. To remove an entry, start from the output of \"quctl config show\".");
         typo = replace(shown, "interval:", "intervall:");
         assert_asked(&node, typo, 0, HAND_EDIT_WRONG,
-                        "line 16:16: checks[0].intervall: no such field; is \"interval\" meant?");
+                        "line 16:16: checks[0].intervall: no such field; did you mean \"interval\"?");
         node_done(&node);
 }
 

@@ -131,12 +131,12 @@ static void test_times(void) {
                        "- {id: 3, name: c, type: icmp, target: h, interval: 48h, timeout: 1ms}\n"
                        "- {id: 4, name: d, type: icmp, target: h, interval: -5s}\n"
                        "election_timeout: 1ms\n",
-                        "f:5:53: checks[3].interval: \"-5s\" is negative; leave the field out for the "
+                        "f:5:53: checks[3].interval: \"-5s\" is negative; omit the field to use the "
                         "default\n"
-                        "f:6:19: election_timeout: out of 300ms to 10s; put to the nearer end\n"
-                        "f:2:66: checks[0].timeout: 10s is longer than the interval; cut to 5s\n"
+                        "f:6:19: election_timeout: not between 300ms and 10s; set to the nearest limit\n"
+                        "f:2:66: checks[0].timeout: 10s is longer than the interval; reduced to 5s\n"
                         "f:3:53: checks[1].interval: 1µs is too short; raised to 1s\n"
-                        "f:4:53: checks[2].interval: 48h0m0s is too long; cut to 24h\n"
+                        "f:4:53: checks[2].interval: 48h0m0s is too long; reduced to 24h\n"
                         "f:4:67: checks[2].timeout: 1ms is too short; raised to 100ms\n",
                         NULL);
 }
@@ -154,25 +154,21 @@ static void test_checks(void) {
                        "tokens: []\n",
                         "f:9:9: tokens: no such field\n"
                         "f:2:26: checks[0].type: missing or unknown (http, tcp or icmp); check \"a\" is "
-                        "left "
-                        "out\n"
-                        "f:3:3: checks[1].type: missing or unknown (http, tcp or icmp); check \"b\" is left "
-                        "out\n"
-                        "f:4:40: checks[2].target: the URL does not begin with http:// or https://; write "
-                        "it "
-                        "like "
-                        "https://www.example.com/path; check \"c\" is left out\n"
-                        "f:5:17: checks[3].name: control characters are taken out\n"
-                        "f:5:63: checks[3].expect_status: no field of icmp checks; taken out\n"
-                        "f:5:80: checks[3].body_match: no field of icmp checks; taken out\n"
-                        "f:6:67: checks[4].expect_status: 999 is no HTTP status; 200 is expected from now "
-                        "on\n"
-                        "f:7:3: checks[5].id: missing; it gets id-1\n"
-                        "f:8:8: checks[6].id: stands twice; it gets id-2\n"
-                        "f:7:3: checks[5].name: missing; it is called \"check 6\" from now on\n"
-                        "f:8:17: checks[6].name: \"f\" is taken; it is called \"f (2)\" from now on\n"
-                        "f:8:54: checks[6].alert_ids: there is no alert \"gone\"; taken out\n"
-                        "f:8:54: checks[6].alert_ids: there is no alert \"\"; taken out\n",
+                        "skipped\n"
+                        "f:3:3: checks[1].type: missing or unknown (http, tcp or icmp); check \"b\" is "
+                        "skipped\n"
+                        "f:4:40: checks[2].target: the URL does not begin with http:// or https://; use a "
+                        "URL such as https://www.example.com/path; check \"c\" is skipped\n"
+                        "f:5:17: checks[3].name: control characters were removed\n"
+                        "f:5:63: checks[3].expect_status: not a field of icmp checks; removed\n"
+                        "f:5:80: checks[3].body_match: not a field of icmp checks; removed\n"
+                        "f:6:67: checks[4].expect_status: 999 is not an HTTP status; set to 200\n"
+                        "f:7:3: checks[5].id: missing; assigned id-1\n"
+                        "f:8:8: checks[6].id: duplicate; assigned id-2\n"
+                        "f:7:3: checks[5].name: missing; set to \"check 6\"\n"
+                        "f:8:17: checks[6].name: \"f\" is already in use; renamed to \"f (2)\"\n"
+                        "f:8:54: checks[6].alert_ids: there is no alert \"gone\"; removed\n"
+                        "f:8:54: checks[6].alert_ids: there is no alert \"\"; removed\n",
                         "peers: []\n"
                         "checks:\n"
                         "  - id: '4'\n    name: d e\n    type: icmp\n    target: h\n"
@@ -192,18 +188,18 @@ static void test_alerts(void) {
                        "- {id: 3, name: pager, type: pager}\n"
                        "- {id: 4, type: discord, discord_webhook: 'https://h', body_template: "
                        "\"a\\x01b\\n\"}\n",
-                        "f:3:124: alerts[0].discord_webhook: no field of smtp alerts; taken out\n"
+                        "f:3:124: alerts[0].discord_webhook: not a field of smtp alerts; removed\n"
                         "f:3:74: alerts[0].smtp_to: \"nobody\" is not a mail address such as "
-                        "ops@example.com; this recipient is taken out\n"
-                        "f:3:100: alerts[0].smtp_port: no port; 587 from now on\n"
-                        "f:4:3: alerts[1].smtp_host: missing; the name or address of the mail server; alert "
-                        "\"lost\" is left out\n"
+                        "ops@example.com; this recipient is skipped\n"
+                        "f:3:100: alerts[0].smtp_port: not a port; set to 587\n"
+                        "f:4:3: alerts[1].smtp_host: missing; enter the name or address of the mail server; "
+                        "alert \"lost\" is skipped\n"
                         "f:5:30: alerts[2].type: missing or unknown (smtp or discord); alert \"pager\" is "
-                        "left out\n"
-                        "f:6:71: alerts[3].body_template: control characters are taken out\n"
-                        "f:6:3: alerts[3].name: missing; it is called \"alert 4\" from now on\n"
-                        "f:1:61: checks[0].alert_ids: there is no alert \"lost\"; taken out\n"
-                        "f:1:94: checks[0].suppress_alert_ids: there is no alert \"lost\"; taken out\n",
+                        "skipped\n"
+                        "f:6:71: alerts[3].body_template: control characters were removed\n"
+                        "f:6:3: alerts[3].name: missing; set to \"alert 4\"\n"
+                        "f:1:61: checks[0].alert_ids: there is no alert \"lost\"; removed\n"
+                        "f:1:94: checks[0].suppress_alert_ids: there is no alert \"lost\"; removed\n",
                         NULL);
 }
 
@@ -218,12 +214,12 @@ static void test_peers(void) {
                         pin, pin);
 
         assert_adopted(text,
-                        "f:2:27: peers[0].advertise: \"nowhere\" is not host:port; taken out\n"
-                        "f:2:49: peers[0].fingerprint: not a fingerprint; taken out\n"
-                        "f:6:13: peers[4].node_id: control characters are taken out\n"
-                        "f:6:13: peers[4].node_id: missing; the peer is left out\n"
-                        "f:3:13: peers[1].node_id: stands twice; the second peer is left out\n"
-                        "f:5:29: peers[3].fingerprint: stands twice; the second peer is left out\n",
+                        "f:2:27: peers[0].advertise: \"nowhere\" is not host:port; removed\n"
+                        "f:2:49: peers[0].fingerprint: not a fingerprint; removed\n"
+                        "f:6:13: peers[4].node_id: control characters were removed\n"
+                        "f:6:13: peers[4].node_id: missing; the node is skipped\n"
+                        "f:3:13: peers[1].node_id: duplicate; the second node is skipped\n"
+                        "f:5:29: peers[3].fingerprint: duplicate; the second node is skipped\n",
                         NULL);
 }
 
@@ -254,7 +250,7 @@ static void test_refused(void) {
         /* nobody gives ids */
         g_assert_cmpint(document_adopt_text(no_ids, strlen(no_ids), NULL, NULL, &document, NULL, &second),
                         ==, -EBADMSG);
-        g_assert_cmpstr(second->text, ==, "missing; it needs one");
+        g_assert_cmpstr(second->text, ==, "missing; every entry needs an ID");
         g_assert_null(document);
 }
 

@@ -173,24 +173,25 @@ static void test_merge_secrets(void) {
         /* a password does not go along to another host, port or scheme, nor to one that the mark hides */
         for (size_t i = 0; i < G_N_ELEMENTS(elsewhere); i++)
                 assert_merge("https://u:p@h", elsewhere[i], SAME, -ENOKEY,
-                                "checks[0].target: there is no user information to keep for this "
-                                "scheme, host and port; give the user and password again");
+                                "checks[0].target: there is no user and password to keep for this scheme, "
+                                "host and port; enter them again");
         assert_merge("hush", "{kept: true}", "hush", "louder", 0, "");
         /* nor a mail's to another relay */
         assert_merge("smtp_password: hush", "smtp_password: {kept: true}, smtp_host: evil", SAME, -ENOKEY,
                         "alerts[0].smtp_password: there is no password to keep for this smtp_host, "
-                        "smtp_port and smtp_starttls; give it");
+                        "smtp_port and smtp_starttls; enter the password again");
         assert_merge("smtp_password: hush", "smtp_password: hush, smtp_host: relay", SAME, 0,
                         "~ alert \"ops\": smtp_host: (none) -> \"relay\"\n");
         /* not the one either that the cluster got after the text from which the edit started */
         assert_merge("smtp_password: hush", "smtp_password: hush, smtp_host: evil", "smtp_password: hush",
                         "smtp_password: louder", -ENOKEY,
                         "alert \"ops\": smtp_password: there is no password to keep for this smtp_host, "
-                        "smtp_port and smtp_starttls; give it");
+                        "smtp_port and smtp_starttls; enter the password again");
         assert_merge("smtp_password: hush", "smtp_password: louder, smtp_host: relay", "smtp_password: hush",
                         "smtp_password: louder", 0, "~ alert \"ops\": smtp_host: (none) -> \"relay\"\n");
         assert_merge("alerts:\n", "alerts:\n  - {name: d, type: discord, discord_webhook: {kept: true}}\n",
-                        SAME, -ENOKEY, "alerts[0].discord_webhook: there is no value to keep; give it");
+                        SAME, -ENOKEY,
+                        "alerts[0].discord_webhook: there is no value to keep; enter the secret");
 }
 
 /* Where both changed the same, what was edited counts, and each such place is told. */

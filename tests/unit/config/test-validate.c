@@ -46,16 +46,18 @@ static void test_times(void) {
         assert_check("type: icmp, target: h", NULL);
         assert_check("type: icmp, target: h, interval: 1s", NULL);
         assert_check("type: icmp, target: h, interval: 24h", NULL);
-        assert_check("type: icmp, target: h, interval: 999ms", "interval: 999ms is too short; at least 1s");
+        assert_check("type: icmp, target: h, interval: 999ms",
+                        "interval: 999ms is too short; use at least 1s");
         assert_check("type: icmp, target: h, interval: 24h0m0.1s",
-                        "interval: 24h0m0.1s is too long; at most 24h0m0s");
+                        "interval: 24h0m0.1s is too long; use at most 24h");
         assert_check("type: icmp, target: h, timeout: 100ms", NULL);
-        assert_check("type: icmp, target: h, timeout: 99ms", "timeout: 99ms is too short; at least 100ms");
+        assert_check("type: icmp, target: h, timeout: 99ms",
+                        "timeout: 99ms is too short; use at least 100ms");
         assert_check("type: icmp, target: h, interval: 5s, timeout: 5s", NULL);
         assert_check("type: icmp, target: h, interval: 5s, timeout: 5001ms",
-                        "timeout: 5.001s is longer than the interval; at most 5s, or a longer interval");
+                        "timeout: 5.001s is longer than the interval; use at most 5s, or a longer interval");
         assert_check("type: icmp, target: h, timeout: 31s",
-                        "timeout: 31s is longer than the interval; at most 30s, or a longer interval");
+                        "timeout: 31s is longer than the interval; use at most 30s, or a longer interval");
 }
 
 static void test_targets(void) {
@@ -81,48 +83,41 @@ static void test_targets(void) {
                 { "http", "missing; for example https://example.com/" },
                 { "tcp", "missing; for example db.example.com:5432" },
                 { "icmp", "missing; for example gw.example.com" },
-                { "http, target: h", "the URL does not begin with http:// or https://; write it like "
+                { "http, target: h", "the URL does not begin with http:// or https://; use a URL such as "
                                      "https://www.example.com/path" },
-                { "http, target: 'ftp://h'",
-                                "the URL does not begin with http:// or https://; write it like "
-                                "https://www.example.com/path" },
+                { "http, target: 'ftp://h'", "the URL does not begin with http:// or https://; use a URL "
+                                             "such as https://www.example.com/path" },
                 { "http, target: 'http://h/a b'",
-                                "the URL holds a blank or control character; write it as %20; write it like "
-                                "https://www.example.com/path" },
-                { "http, target: 'http:///x'", "the URL has no host, or one with characters that no host "
-                                               "name has; write it like "
+                                "the URL contains a space or control character (write a space as %20); use "
+                                "a URL such as https://www.example.com/path" },
+                { "http, target: 'http:///x'", "the URL has no valid host name; use a URL such as "
                                                "https://www.example.com/path" },
-                { "http, target: 'http://a@/x'", "the URL has no host, or one with characters that no host "
-                                                 "name has; write it like "
+                { "http, target: 'http://a@/x'", "the URL has no valid host name; use a URL such as "
                                                  "https://www.example.com/path" },
-                { "http, target: 'http://h:0/'", "the URL has a port that is not 1 to 65535; write it like "
-                                                 "https://www.example.com/path" },
-                { "http, target: 'http://[::1/'",
-                                "the URL has in [ ] what is no IPv6 address; write it like "
-                                "https://www.example.com/path" },
-                { "http, target: 'http://[::1]x/'", "the URL has a port that is not 1 to 65535; write it "
-                                                    "like https://www.example.com/path" },
-                { "http, target: 'http://***@h/'", "the URL has *** for its user and password, and there is "
-                                                   "none to keep; give them" },
+                { "http, target: 'http://h:0/'", "the URL has a port outside the range 1 to 65535; use a "
+                                                 "URL such as https://www.example.com/path" },
+                { "http, target: 'http://[::1/'", "the URL has an invalid IPv6 address in brackets; use a "
+                                                  "URL such as https://www.example.com/path" },
+                { "http, target: 'http://[::1]x/'", "the URL has a port outside the range 1 to 65535; use a "
+                                                    "URL such as https://www.example.com/path" },
+                { "http, target: 'http://***@h/'", "the URL contains ***, but there is no user and password "
+                                                   "to keep; enter them" },
                 { "tcp, target: h", "\"h\" is not host:port; for example db.example.com:5432 or "
                                     "[2001:db8::1]:5432" },
-                { "icmp, target: 'http://h'",
-                                "the target is only a host, without a scheme; for example 192.0.2.1" },
-                { "icmp, target: 'h:80'",
-                                "the target is only a host, without a port; for example 192.0.2.1" },
+                { "icmp, target: 'http://h'", "use a host without a scheme, such as 192.0.2.1" },
+                { "icmp, target: 'h:80'", "use a host without a port, such as 192.0.2.1" },
                 { "tcp, target: 'https://user:pass@h/'", "\"***@h/\" is not host:port; for example "
                                                          "db.example.com:5432 or [2001:db8::1]:5432" },
                 { "icmp, target: 'user:pass@h'", "\"***@h\" is not a host name or address" },
                 { "icmp, target: 'a b'", "\"a b\" is not a host name or address" },
                 { "icmp, target: '::'", NULL },
-                { "icmp, target: 10.0.0.300", "\"10.0.0.300\" is no IPv4 address, which is four numbers of "
-                                              "0 to 255, such as "
-                                              "192.0.2.1" },
-                { "tcp, target: '10.0.01.3:80'", "\"10.0.01.3\" is no IPv4 address, which is four numbers "
-                                                 "of 0 to 255, such as 192.0.2.1" },
-                { "http, target: 'http://u:p@10.0.0:80/'", "\"10.0.0\" is no IPv4 address, which is four "
-                                                           "numbers of 0 to 255, such as 192.0.2.1" },
-                { "icmp, target: '1.2.3.4.5'", "\"1.2.3.4.5\" is no IPv4 address, which is four numbers of "
+                { "icmp, target: 10.0.0.300", "\"10.0.0.300\" is not an IPv4 address; use four numbers from "
+                                              "0 to 255, such as 192.0.2.1" },
+                { "tcp, target: '10.0.01.3:80'", "\"10.0.01.3\" is not an IPv4 address; use four numbers "
+                                                 "from 0 to 255, such as 192.0.2.1" },
+                { "http, target: 'http://u:p@10.0.0:80/'", "\"10.0.0\" is not an IPv4 address; use four "
+                                                           "numbers from 0 to 255, such as 192.0.2.1" },
+                { "icmp, target: '1.2.3.4.5'", "\"1.2.3.4.5\" is not an IPv4 address; use four numbers from "
                                                "0 to 255, such as 192.0.2.1" },
                 { "icmp, target: '-c'", "\"-c\" is not a host name or address" },
         };
@@ -150,15 +145,15 @@ static void test_expectation(void) {
         assert_check("type: http, target: 'http://h', expect_status: 100, body_match: \"a\\n\\tb\"", NULL);
         assert_check("type: http, target: 'http://h', expect_status: 599", NULL);
         assert_check("type: http, target: 'http://h', expect_status: 99",
-                        "expect_status: 99 is no HTTP status; 100 to 599, or nothing for 200");
+                        "expect_status: 99 is not an HTTP status; use 100 to 599 (default: 200)");
         assert_check("type: http, target: 'http://h', expect_status: 600",
-                        "expect_status: 600 is no HTTP status; 100 to 599, or nothing for 200");
+                        "expect_status: 600 is not an HTTP status; use 100 to 599 (default: 200)");
         assert_check("type: tcp, target: 'h:1', expect_status: 200",
-                        "expect_status: no field of tcp checks; leave it out");
+                        "expect_status: not a field of tcp checks; remove it");
         assert_check("type: icmp, target: h, body_match: x",
-                        "body_match: no field of icmp checks; leave it out");
+                        "body_match: not a field of icmp checks; remove it");
         assert_check("type: http, target: 'http://h', body_match: \"\\x01\"",
-                        "body_match: holds a control character other than tab and line break; leave it out");
+                        "body_match: contains a control character other than tab and line break; remove it");
 }
 
 static void test_names(void) {
@@ -167,15 +162,15 @@ static void test_names(void) {
         static const struct {
                 const char *name, *expected;
         } bad[] = {
-                { NULL, "missing; give it a name" },
-                { "", "missing; give it a name" },
-                { " a", "begins or ends with a blank; leave it out" },
-                { "a ", "begins or ends with a blank; leave it out" },
-                { "a\xC2\xA0", "begins or ends with a blank; leave it out" },
-                { "a\nb", "holds a control character; leave it out" },
-                { "a\x7F", "holds a control character; leave it out" },
-                { "a\xC2\x80", "holds a control character; leave it out" },
-                { "\xFF", "not UTF-8; write it in UTF-8" },
+                { NULL, "missing; enter a name" },
+                { "", "missing; enter a name" },
+                { " a", "begins or ends with a space; remove it" },
+                { "a ", "begins or ends with a space; remove it" },
+                { "a\xC2\xA0", "begins or ends with a space; remove it" },
+                { "a\nb", "contains a control character; remove it" },
+                { "a\x7F", "contains a control character; remove it" },
+                { "a\xC2\x80", "contains a control character; remove it" },
+                { "\xFF", "not valid UTF-8" },
         };
         g_autofree char *text = NULL;
 
@@ -199,23 +194,23 @@ static void test_alerts(void) {
                 { smtp, NULL },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [c@d], smtp_port: 65535", NULL },
                 { "type: smtp, smtp_host: '::1', smtp_from: a@b, smtp_to: ['c@[192.0.2.1]']", NULL },
-                { "type: smtp", "smtp_host: missing; the name or address of the mail server" },
+                { "type: smtp", "smtp_host: missing; enter the name or address of the mail server" },
                 { "type: smtp, smtp_host: 'mx:25'",
-                                "smtp_host: not a host name or address; the port belongs to smtp_port" },
+                                "smtp_host: not a host name or address; set the port in smtp_port" },
                 { "type: smtp, smtp_host: mx, smtp_port: 65536",
-                                "smtp_port: 65536 is no port; 1 to 65535, or nothing for 587" },
-                { "type: smtp, smtp_host: mx", "smtp_from: missing; an address such as ops@example.com" },
-                { "type: smtp, smtp_host: mx, smtp_from: a@b", "smtp_to: missing; at least one address" },
+                                "smtp_port: 65536 is not a port; use 1 to 65535 (default: 587)" },
+                { "type: smtp, smtp_host: mx",
+                                "smtp_from: missing; enter an address such as ops@example.com" },
+                { "type: smtp, smtp_host: mx, smtp_from: a@b",
+                                "smtp_to: missing; enter at least one address" },
                 { "type: smtp, smtp_host: mx, smtp_from: 'A <a@b>', smtp_to: [c@d]",
-                                "smtp_from: not a bare mail address; write only ops@example.com, without a "
-                                "name, blanks "
-                                "or brackets" },
+                                "smtp_from: not a bare mail address; use the form ops@example.com, without "
+                                "a name, spaces or brackets" },
                 { "type: smtp, smtp_host: mx, smtp_from: root, smtp_to: [c@d]",
                                 "smtp_from: \"root\" is not a mail address such as ops@example.com" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [jürgen@c]",
-                                "smtp_to: letters beyond ASCII need SMTPUTF8 of every mail server; write "
-                                "the domain as "
-                                "xn--…, or take another address" },
+                                "smtp_to: only ASCII addresses are supported; write the domain as xn--…, or "
+                                "use another address" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['a:b@c']",
                                 "smtp_to: \"a:b@c\" is not a mail address such as ops@example.com" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['a@[::1', 'a@b']",
@@ -225,33 +220,30 @@ static void test_alerts(void) {
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['a@b:25']",
                                 "smtp_to: \"a@b:25\" has no mail domain after the @" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [\"a@b\\r\\nX\"]",
-                                "smtp_to: holds a control character; leave it out" },
+                                "smtp_to: contains a control character; remove it" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['']",
-                                "smtp_to: holds an empty entry; leave it out" },
+                                "smtp_to: contains an empty entry; remove it" },
                 { "type: smtp, smtp_password: {kept: true}",
-                                "smtp_password: there is no value to keep; give it" },
+                                "smtp_password: there is no value to keep; enter the secret" },
                 { "type: smtp, discord_webhook: x",
-                                "discord_webhook: no field of smtp alerts; leave it out" },
+                                "discord_webhook: not a field of smtp alerts; remove it" },
                 { "type: discord, smtp_starttls: true",
-                                "smtp_starttls: no field of discord alerts; leave it out" },
-                { "type: discord", "discord_webhook: missing; the URL of the webhook" },
+                                "smtp_starttls: not a field of discord alerts; remove it" },
+                { "type: discord", "discord_webhook: missing; enter the URL of the webhook" },
                 { "type: discord, discord_webhook: {credential: hook}", NULL },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [c@d], smtp_password: {credential: "
                   "x}",
                                 NULL },
                 { "type: smtp, smtp_password: \"\\x01credential a/b\"",
-                                "smtp_password: no name of a credential; 1 to 255 printable ASCII "
-                                "characters without : "
-                                "and "
-                                "/" },
+                                "smtp_password: invalid credential name; use 1 to 255 printable ASCII "
+                                "characters without : and /" },
                 { "type: discord, discord_webhook: 'https://h/x'", NULL },
                 { "type: discord, discord_webhook: 'http://127.0.0.1:8080/x'", NULL },
                 { "type: discord, discord_webhook: 'http://[::1]/x'", NULL },
                 { "type: discord, discord_webhook: 'http://localhost/x'", NULL },
                 { "type: discord, discord_webhook: 'http://127.example.com/x'",
-                                "discord_webhook: http:// would send the secret in clear; use https:// "
-                                "(http:// only to "
-                                "this host)" },
+                                "discord_webhook: http:// would send the secret unencrypted; use https:// "
+                                "(http:// is allowed only for localhost)" },
                 { "type: discord, discord_webhook: 'x://secret'",
                                 "discord_webhook: the URL does not begin with http:// or https://" },
         };
@@ -263,53 +255,55 @@ static void test_alerts(void) {
 static void test_peers(void) {
         assert_document("peers: [{node_id: a}, {node_id: b, advertise: 'h:1'}]\n", NULL);
         assert_document("peers: [{node_id: a}, {node_id: a}]\n",
-                        "peers[1].node_id: \"a\" stands twice in the list; each needs its own");
+                        "peers[1].node_id: \"a\" is used twice; every entry needs its own ID");
         assert_document("peers: [{node_id: ' a'}]\n",
-                        "peers[0].node_id: begins or ends with a blank; leave it out");
+                        "peers[0].node_id: begins or ends with a space; remove it");
         assert_document("peers: [{node_id: a, advertise: h}]\n",
                         "peers[0].advertise: \"h\" is not host:port; for example alpha.example.com:9901 or "
                         "[2001:db8::1]:9901");
         assert_document("peers: [{node_id: a, fingerprint: 'sha256:00'}]\n",
-                        "peers[0].fingerprint: not a fingerprint; sha256: and 64 hexadecimal digits");
+                        "peers[0].fingerprint: not a fingerprint; use sha256: followed by 64 hexadecimal "
+                        "digits");
         assert_document("peers:\n"
                         "  - {node_id: a, fingerprint: "
                         "'sha256:0000000000000000000000000000000000000000000000000000000000000000'}\n"
                         "  - {node_id: b, fingerprint: "
                         "'sha256:0000000000000000000000000000000000000000000000000000000000000000'}\n",
-                        "peers[1].fingerprint: another peer has the same; two nodes never share a key");
+                        "peers[1].fingerprint: another node has the same fingerprint; every node needs its "
+                        "own key");
         assert_document("peers: [{node_id: a, cert_pem: \"x\\ny\"}]\n", NULL);
 
         Peer nobody = {};
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         g_assert_cmpint(peer_validate(&nobody, &diagnostic), ==, -EINVAL);
-        g_assert_cmpstr(diagnostic->text, ==, "missing; every peer needs it");
+        g_assert_cmpstr(diagnostic->text, ==, "missing; required for every peer");
 }
 
 static void test_document(void) {
         assert_document("election_timeout: 300ms\n", NULL);
         assert_document("election_timeout: 10s\n", NULL);
         assert_document("election_timeout: 299ms\n",
-                        "election_timeout: 299ms is out of range; 300ms to 10s, or nothing for 1s");
+                        "election_timeout: 299ms is out of range; use 300ms to 10s (default: 1s)");
         assert_document("election_timeout: 10.1s\n",
-                        "election_timeout: 10.1s is out of range; 300ms to 10s, or nothing for 1s");
+                        "election_timeout: 10.1s is out of range; use 300ms to 10s (default: 1s)");
         assert_document("checks: [{name: a, type: icmp, target: h}]\n",
-                        "checks[0].id: missing; it needs one");
+                        "checks[0].id: missing; every entry needs an ID");
         assert_document("checks:\n- {id: 1, name: a, type: icmp, target: h}\n- {id: 1, name: b, type: icmp, "
                         "target: h}\n",
-                        "checks[1].id: \"1\" stands twice in the list; each needs its own");
+                        "checks[1].id: \"1\" is used twice; every entry needs its own ID");
         assert_document("checks:\n- {id: 1, name: a, type: icmp, target: h}\n- {id: 2, name: a, type: icmp, "
                         "target: h}\n",
-                        "checks[1].name: \"a\" is taken by another one; choose another name");
+                        "checks[1].name: \"a\" is already in use; choose another name");
         assert_document("checks:\n- {id: 1, name: 2, type: icmp, target: h}\n- {id: 2, name: a, type: icmp, "
                         "target: h}\n",
-                        "checks[0].name: \"2\" is the id of another one; choose another name");
+                        "checks[0].name: \"2\" is the ID of another entry; choose another name");
         assert_document("checks: [{id: 1, name: 1, type: icmp, target: h}]\n", NULL);
         assert_document("checks: [{id: 1, name: a, type: icmp, target: h, alert_ids: [x]}]\n",
-                        "checks[0].alert_ids: there is no alert \"x\"; add it first, or take it out of the "
+                        "checks[0].alert_ids: there is no alert \"x\"; add it first, or remove it from the "
                         "list");
         assert_document("checks: [{id: 1, name: a, type: icmp, target: h, suppress_alert_ids: [x]}]\n",
-                        "checks[0].suppress_alert_ids: there is no alert \"x\"; add it first, or take it "
-                        "out of the list");
+                        "checks[0].suppress_alert_ids: there is no alert \"x\"; add it first, or remove it "
+                        "from the list");
         assert_document("checks: [{id: 1, name: a, type: icmp, target: h, alert_ids: [ops], "
                         "suppress_alert_ids: [9]}]\n"
                         "alerts: [{id: 9, name: ops, type: discord, discord_webhook: 'https://h'}]\n",
@@ -334,7 +328,7 @@ static void test_counts(void) {
         check.type = (CheckKind) -1;
         diagnostic = diagnostic_free(diagnostic);
         g_assert_cmpint(check_validate(&check, &diagnostic), ==, -EINVAL);
-        g_assert_cmpstr(diagnostic->text, ==, "unknown; http, tcp or icmp");
+        g_assert_cmpstr(diagnostic->text, ==, "unknown; use http, tcp or icmp");
 
         g_auto(GStrv) many = g_new0(char *, REFERENCES_MAX + 2);
         for (unsigned i = 0; i <= REFERENCES_MAX; i++)
@@ -348,7 +342,7 @@ static void test_counts(void) {
         check.id = (char *) "\xFF";
         diagnostic = diagnostic_free(diagnostic);
         g_assert_cmpint(check_validate(&check, &diagnostic), ==, -EINVAL);
-        g_assert_cmpstr(diagnostic->text, ==, "not UTF-8; write it in UTF-8");
+        g_assert_cmpstr(diagnostic->text, ==, "not valid UTF-8");
 
         g_autofree char *id = g_strnfill(NAME_MAX_BYTES + 1, 'x');
         check.id = id;

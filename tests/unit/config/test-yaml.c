@@ -140,21 +140,21 @@ static void test_empty(void) {
                 g_assert_cmpuint(document->version, ==, 0);
                 g_assert_null(document->checks);
         }
-        assert_refused_as(&node_config_type, "", 0, "f:1:1: node_id: missing; every node needs it");
+        assert_refused_as(&node_config_type, "", 0, "f:1:1: node_id: missing; required for every node");
 }
 
 static void test_refused_syntax(void) {
-        assert_refused("a: &x 1\n", "f:1:4: anchors (&name) are not allowed here; write the value out");
-        assert_refused("a: &x [1]\n", "f:1:4: anchors (&name) are not allowed here; write the value out");
-        assert_refused("a: &x {b: 1}\n", "f:1:4: anchors (&name) are not allowed here; write the value out");
-        assert_refused("a: *x\n", "f:1:4: aliases (*name) are not allowed here; write the value out");
-        assert_refused("a: !!str 1\n", "f:1:4: tags (!name) are not allowed here; leave it out");
-        assert_refused("a: ! 1\n", "f:1:4: tags (!name) are not allowed here; leave it out");
+        assert_refused("a: &x 1\n", "f:1:4: anchors (&name) are not allowed; repeat the value instead");
+        assert_refused("a: &x [1]\n", "f:1:4: anchors (&name) are not allowed; repeat the value instead");
+        assert_refused("a: &x {b: 1}\n", "f:1:4: anchors (&name) are not allowed; repeat the value instead");
+        assert_refused("a: *x\n", "f:1:4: aliases (*name) are not allowed; repeat the value instead");
+        assert_refused("a: !!str 1\n", "f:1:4: tags (!name) are not allowed; remove the tag");
+        assert_refused("a: ! 1\n", "f:1:4: tags (!name) are not allowed; remove the tag");
         assert_refused("version: 1\n---\nversion: 2\n",
-                        "f:2:1: a second document (---) begins here; one file is one document");
+                        "f:2:1: a separator (---) is allowed only at the start of the file; remove it");
         assert_refused("version: 1\npeers: []\nversion: 2\n",
-                        "f:3:1: \"version\" stands here twice, first in line 1; keep one of them");
-        assert_refused("[a]: 1\n", "f:1:1: a key must be a plain word, not a list or a mapping");
+                        "f:3:1: duplicate key \"version\", first used in line 1; remove one of them");
+        assert_refused("[a]: 1\n", "f:1:1: a key must be a string, not a list or a mapping");
         assert_refused("a: \"x\\0y\"\n", "f:1:4: a NUL character (\\0) is not allowed");
         assert_refused("ä: \xFF\n", "f:1:4: this byte is not UTF-8");
         assert_refused("a: [\n",
@@ -162,15 +162,14 @@ static void test_refused_syntax(void) {
                         "node");
         assert_refused("a: b: c\n", "f:1:5: not valid YAML: mapping values are not allowed in this context");
         assert_refused("a:\n\t- b: 1\n",
-                        "f:2:1: not valid YAML: a tab stands before it; indent with blanks");
+                        "f:2:1: not valid YAML: the line is indented with a tab; use spaces");
         assert_refused("a:\n  b: 1\n \tc: 2\n",
-                        "f:3:2: not valid YAML: a tab stands before it; indent with blanks");
-        assert_refused("a: 1\n...\nb: 2\n",
-                        "f:3:1: not valid YAML: the line \"...\" above ends the document; write this before "
-                        "it");
+                        "f:3:2: not valid YAML: the line is indented with a tab; use spaces");
+        assert_refused("a: 1\n...\nb: 2\n", "f:3:1: not valid YAML: text after the closing line \"...\"; "
+                                            "move the text above that line");
         assert_refused("a: \x01\n", "f:1:4: not valid YAML: control characters are not allowed");
         assert_refused("a: [[[[[[[[[[[[[[[[[1]]]]]]]]]]]]]]]]]\n", "f:1:19: nested deeper than 16 levels");
-        assert_refused("- 1\n", "f:1:1: a list was found where a mapping belongs");
+        assert_refused("- 1\n", "f:1:1: found a list, expected a mapping");
 }
 
 static void test_refused_nul(void) {
@@ -191,7 +190,7 @@ static void test_refused_noncharacters(void) {
                 g_assert_cmpint(yaml_parse(&document_type, texts[i], strlen(texts[i]), 0, &object,
                                                 &diagnostic),
                                 ==, -EBADMSG);
-                g_assert_nonnull(strstr(diagnostic->text, "no character"));
+                g_assert_nonnull(strstr(diagnostic->text, "noncharacter"));
         }
 }
 
@@ -219,10 +218,10 @@ static void test_refused_many(void) {
 }
 
 static void test_refused_fields(void) {
-        assert_refused("verson: 1\n", "f:1:9: verson: no such field; is \"version\" meant?");
+        assert_refused("verson: 1\n", "f:1:9: verson: no such field; did you mean \"version\"?");
         assert_refused("zzzzzzzzz: 1\n", "f:1:12: zzzzzzzzz: no such field");
         assert_refused("checks:\n  - type: tcp\n    intervall: 5s\n",
-                        "f:3:16: checks[0].intervall: no such field; is \"interval\" meant?");
+                        "f:3:16: checks[0].intervall: no such field; did you mean \"interval\"?");
         assert_refused("checks:\n  - type: tcp\n    revision: 5\n",
                         "f:3:15: checks[0].revision: no such field");
         assert_refused("peers: [{node_id: a, joining: true}]\n", "f:1:31: peers[0].joining: no such field");
@@ -231,38 +230,36 @@ static void test_refused_fields(void) {
                         "unit, "
                         "such "
                         "as 30s, 1m30s or 250ms");
-        assert_refused("election_timeout: -3s\n", "f:1:19: election_timeout: \"-3s\" is negative; leave the "
-                                                  "field out for the default");
+        assert_refused("election_timeout: -3s\n",
+                        "f:1:19: election_timeout: \"-3s\" is negative; omit the field to use the default");
         assert_refused("election_timeout: 9999999h\n",
                         "f:1:19: election_timeout: \"9999999h\" is longer than 292 years");
         assert_refused("checks: [{type: dns}]\n",
                         "f:1:17: checks[0].type: \"dns\" is not one of http, tcp or icmp");
-        assert_refused("checks: [{name: x}]\n",
-                        "f:1:10: checks[0].type: missing; would be http, tcp or icmp");
+        assert_refused("checks: [{name: x}]\n", "f:1:10: checks[0].type: missing; use http, tcp or icmp");
         assert_refused("version: x\n", "f:1:10: version: \"x\" is not a whole number");
-        assert_refused("version: -1\n", "f:1:10: version: -1 is negative; the default is meant by 0");
-        assert_refused("version: [1]\n", "f:1:10: version: a list was found where a number belongs");
-        assert_refused("updated_at: today\n",
-                        "f:1:13: updated_at: \"today\" is not a time of RFC 3339 such as "
-                        "2026-05-12T15:01:32Z");
-        assert_refused("updated_at: {}\n", "f:1:13: updated_at: a mapping was found where a time belongs");
+        assert_refused("version: -1\n", "f:1:10: version: -1 is negative; use 0 for the default");
+        assert_refused("version: [1]\n", "f:1:10: version: found a list, expected a number");
+        assert_refused("updated_at: today\n", "f:1:13: updated_at: \"today\" is not an RFC 3339 time such "
+                                              "as 2026-05-12T15:01:32Z");
+        assert_refused("updated_at: {}\n", "f:1:13: updated_at: found a mapping, expected a time");
         assert_refused("election_timeout: []\n",
-                        "f:1:19: election_timeout: a list was found where a duration such as 30s belongs");
-        assert_refused("checks: {}\n", "f:1:9: checks: a mapping was found where a list belongs");
-        assert_refused("checks: [1]\n", "f:1:10: checks[0]: a text was found where a mapping belongs");
+                        "f:1:19: election_timeout: found a list, expected a duration such as 30s");
+        assert_refused("checks: {}\n", "f:1:9: checks: found a mapping, expected a list");
+        assert_refused("checks: [1]\n", "f:1:10: checks[0]: found a string, expected a mapping");
         assert_refused("checks: [{type: tcp, alert_ids: x}]\n",
-                        "f:1:33: checks[0].alert_ids: a text was found where a list belongs");
+                        "f:1:33: checks[0].alert_ids: found a string, expected a list");
         assert_refused("checks: [{type: tcp, alert_ids: [a, [b]]}]\n",
-                        "f:1:37: checks[0].alert_ids[1]: a list was found where a text belongs");
+                        "f:1:37: checks[0].alert_ids[1]: found a list, expected a string");
         assert_refused("checks: [{type: [tcp]}]\n",
-                        "f:1:17: checks[0].type: a list was found where http, tcp or icmp belongs");
+                        "f:1:17: checks[0].type: found a list, expected http, tcp or icmp");
         assert_refused("alerts: [{type: smtp, default: maybe}]\n",
                         "f:1:32: alerts[0].default: \"maybe\" is neither true nor false");
         assert_refused("alerts: [{type: smtp, default: [x]}]\n",
-                        "f:1:32: alerts[0].default: a list was found where true or false belongs");
+                        "f:1:32: alerts[0].default: found a list, expected true or false");
         assert_refused("alerts: [{type: smtp, smtp_password: {kept: false}}]\n",
-                        "f:1:38: alerts[0].smtp_password: a mapping was found where a text, {credential: "
-                        "NAME} or {kept: true} belongs");
+                        "f:1:38: alerts[0].smtp_password: found a mapping, expected a string, {credential: "
+                        "NAME} or {kept: true}");
 }
 
 static void test_limits(void) {
@@ -367,7 +364,7 @@ static void test_unknown_large(void) {
         g_autofree char *again = NULL;
 
         assert_refused_as(&document_type, text, YAML_KEEP_UNKNOWN,
-                        "f:1:1: more than 65536 bytes of unknown members");
+                        "f:1:1: more than 65536 bytes of unknown fields");
         again = yaml_emit(&document_type, &document, NULL, 0);
         back = parse_flags(again, YAML_KEEP_UNKNOWN);
         g_assert_cmpstr(back->extra, ==, keyed);
@@ -388,11 +385,10 @@ static void test_credentials(void) {
         g_assert_true(document_equal(document, back));
 
         assert_refused("alerts: [{type: smtp, smtp_password: {credential: a/b}}]\n",
-                        "f:1:51: alerts[0].smtp_password.credential: no name of a credential; 1 to 255 "
-                        "printable ASCII "
-                        "characters without : and /");
+                        "f:1:51: alerts[0].smtp_password.credential: invalid credential name; use 1 to 255 "
+                        "printable ASCII characters without : and /");
         assert_refused("alerts: [{type: smtp, smtp_user: {credential: a}}]\n",
-                        "f:1:34: alerts[0].smtp_user: a mapping was found where a text belongs");
+                        "f:1:34: alerts[0].smtp_user: found a mapping, expected a string");
 }
 
 static void test_secrets(void) {
@@ -609,7 +605,7 @@ static void test_node(void) {
                         "# quptime: this node\nnode_id: n1\nbind_port: 9901\ncluster_secret: '0123'\n");
         object = object_free(&node_config_type, object);
         assert_refused_as(&node_config_type, "bind_port: 1\n", 0,
-                        "f:1:1: node_id: missing; every node needs it");
+                        "f:1:1: node_id: missing; required for every node");
 }
 
 static void test_trust(void) {

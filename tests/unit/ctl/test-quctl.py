@@ -1551,7 +1551,7 @@ class Config(Case):
         self.assertEqual(self.out("config", "check", "-", input=good),
                          "(standard input): no mistake found: 1 check, 0 alerts\n")
         for bad, says in (
-            (good.replace("type: tcp", "typ: tcp"), ":2:21: checks[0].typ: no such field; is \"type\" meant?"),
+            (good.replace("type: tcp", "typ: tcp"), ":2:21: checks[0].typ: no such field; did you mean \"type\"?"),
             (good.replace("db:1", "db"), ":2:35: checks[0].target: "),
             ("a: [", ":1:"),
         ):

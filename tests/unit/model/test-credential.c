@@ -58,21 +58,19 @@ static void refused(const char *json, const char *why) {
 }
 
 static void test_refused(void) {
-        refused("{\"type\":\"smtp\",\"smtp_password\":{}}", "alert.smtp_password: a mapping was found where "
-                                                            "a text or {credential: NAME} belongs");
+        refused("{\"type\":\"smtp\",\"smtp_password\":{}}",
+                        "alert.smtp_password: found a mapping, expected a string or {credential: NAME}");
         refused("{\"type\":\"smtp\",\"smtp_password\":{\"credential\":\"a/b\"}}",
-                        "alert.smtp_password.credential: no name of a credential; 1 to 255 printable ASCII "
-                        "characters without : and /");
+                        "alert.smtp_password.credential: invalid credential name; use 1 to 255 printable "
+                        "ASCII characters without : and /");
         refused("{\"type\":\"smtp\",\"smtp_password\":{\"credential\":7}}",
-                        "alert.smtp_password.credential: a number was found where a text belongs");
+                        "alert.smtp_password.credential: found a number, expected a string");
         refused("{\"type\":\"smtp\",\"smtp_password\":{\"kept\":true}}",
-                        "alert.smtp_password: a mapping was found where a text or {credential: NAME} "
-                        "belongs");
+                        "alert.smtp_password: found a mapping, expected a string or {credential: NAME}");
         refused("{\"type\":\"smtp\",\"smtp_password\":{\"credential\":\"a\",\"b\":1}}",
-                        "alert.smtp_password: a mapping was found where a text or {credential: NAME} "
-                        "belongs");
+                        "alert.smtp_password: found a mapping, expected a string or {credential: NAME}");
         refused("{\"type\":\"smtp\",\"smtp_user\":{\"credential\":\"a\"}}",
-                        "alert.smtp_user: a mapping was found where a text belongs");
+                        "alert.smtp_user: found a mapping, expected a string");
 }
 
 int main(int argc, char **argv) {

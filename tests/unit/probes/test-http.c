@@ -99,7 +99,7 @@ static void test_redirects(void) {
         expect_path(&f, "redirect/11", OBSERVATION_FAILED, "too many redirects");
         expect_path(&f, to_other, OBSERVATION_OK, "");
         expect_path(&f, to_tls, OBSERVATION_OK, "");
-        expect_path(&f, "to/ftp://127.0.0.1/x", OBSERVATION_FAILED, "redirect to what is not HTTP");
+        expect_path(&f, "to/ftp://127.0.0.1/x", OBSERVATION_FAILED, "redirect to a non-HTTP URL");
         expect_path(&f, "to/http://nowhere.test/", OBSERVATION_FAILED, "resolve: no such host");
         expect_path(&f, "status/301/", OBSERVATION_FAILED, "status 301 Moved Permanently");
 
@@ -115,13 +115,14 @@ static void test_body(void) {
                 const char *detail;
         } cases[] = {
                 { "chunked", OBSERVATION_OK, "" },
-                { "ok", OBSERVATION_FAILED, "body match miss" },
+                { "ok", OBSERVATION_FAILED, "body does not contain the expected text" },
                 { "at/0", OBSERVATION_OK, "" },
-                { "at/1048570", OBSERVATION_OK, "" },                    /* ends with the window */
-                { "at/1048571", OBSERVATION_FAILED, "body match miss" }, /* one byte past it */
+                { "at/1048570", OBSERVATION_OK, "" }, /* ends with the window */
+                { "at/1048571", OBSERVATION_FAILED,
+                                "body does not contain the expected text" }, /* one byte past it */
                 { "endless/needle", OBSERVATION_OK, "" },
-                { "endless", OBSERVATION_FAILED, "body match miss" },
-                { "cut", OBSERVATION_FAILED, "answer cut off" },
+                { "endless", OBSERVATION_FAILED, "body does not contain the expected text" },
+                { "cut", OBSERVATION_FAILED, "incomplete response" },
                 { "status/503/Gone_Fishing", OBSERVATION_FAILED, "status 503 Gone Fishing" },
         };
         Fixture f;
@@ -172,7 +173,7 @@ static void test_broken(void) {
 
         fixture_open(&f, &options);
         expect_url(&f, refused, OBSERVATION_FAILED, "connection refused");
-        expect_path(&f, "close", OBSERVATION_FAILED, "connection closed without an answer");
+        expect_path(&f, "close", OBSERVATION_FAILED, "connection closed without a response");
         expect_path(&f, "noise", OBSERVATION_FAILED, "received HTTP/0.9 when not allowed");
         expect_path(&f, "headers", OBSERVATION_FAILED, "headers are too large");
         expect_url(&f, "ftp://127.0.0.1/", OBSERVATION_ABSTAINED, "target is not an HTTP URL");
@@ -209,11 +210,10 @@ static void test_tls(void) {
         } cases[] = {
                 { "127.0.0.1", "good", OBSERVATION_OK, "" },
                 { "four.test", "good", OBSERVATION_OK, "" },
-                { "localhost", "good", OBSERVATION_FAILED, "TLS: certificate is not for localhost" },
+                { "localhost", "good", OBSERVATION_FAILED, "TLS: certificate is not valid for localhost" },
                 { "127.0.0.1", "expired", OBSERVATION_FAILED, "TLS: certificate has expired" },
-                { "127.0.0.1", "foreign", OBSERVATION_FAILED,
-                                "TLS: certificate is from an authority that is not trusted" },
-                { "127.0.0.1", "other", OBSERVATION_FAILED, "TLS: certificate is not for 127.0.0.1" },
+                { "127.0.0.1", "foreign", OBSERVATION_FAILED, "TLS: certificate issuer is not trusted" },
+                { "127.0.0.1", "other", OBSERVATION_FAILED, "TLS: certificate is not valid for 127.0.0.1" },
         };
         Fixture f;
 

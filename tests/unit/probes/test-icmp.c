@@ -232,7 +232,7 @@ static void in_own_network(const char *groups) {
         write_file("/proc/sys/net/ipv4/ping_group_range", groups);
         fixture_open(&f, NULL);
         expect(&f, &good, OBSERVATION_OK, "");
-        expect(&f, &unreachable, OBSERVATION_FAILED, "host unreachable, says 192.0.2.1");
+        expect(&f, &unreachable, OBSERVATION_FAILED, "host unreachable, reported by 192.0.2.1");
         expect(&f, &good, OBSERVATION_OK, ""); /* an error of another target is not taken for its own */
         expect(&f, &no_route, OBSERVATION_ABSTAINED, "no route from this node");
         expect(&f, &tcp, OBSERVATION_ABSTAINED, "no route from this node");

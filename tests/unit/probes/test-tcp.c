@@ -179,7 +179,7 @@ static void test_doubt(void) {
         watched_start_due(&f, &check, now_boottime() - 2 * USEC_PER_SEC, &watched);
         run_until(f.event, &watched.done);
         g_assert_cmpint(watched.observation->result, ==, OBSERVATION_ABSTAINED);
-        g_assert_cmpstr(watched.observation->detail, ==, "began late: connection refused");
+        g_assert_cmpstr(watched.observation->detail, ==, "probe started late: connection refused");
         watched_clear(&watched);
 
         check.interval = 1 * USEC_PER_SEC; /* a quarter of it is the limit */
@@ -193,7 +193,7 @@ static void test_doubt(void) {
         f.stalled_usec = now_boottime() + USEC_PER_SEC;
         run_until(f.event, &watched.done);
         g_assert_cmpint(watched.observation->result, ==, OBSERVATION_ABSTAINED);
-        g_assert_cmpstr(watched.observation->detail, ==, "this node stood still: connection refused");
+        g_assert_cmpstr(watched.observation->detail, ==, "this node stalled: connection refused");
         watched_clear(&watched);
 
         check.target = up;

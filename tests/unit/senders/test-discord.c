@@ -148,7 +148,7 @@ static void test_network(void) {
         fixture_open_with(&f, ca_file, &(SenderOptions){ .webhook_deadline_usec = 300 * USEC_PER_MSEC });
         expect_url(&f, refused, SEND_UNREACHED, 0, NULL);
         expect_url(&f, "http://nowhere.test/x", SEND_UNREACHED, 0, NULL);
-        expect_url(&f, "no url at all", SEND_REFUSED, 0, "not sent: the webhook is no URL");
+        expect_url(&f, "no url at all", SEND_REFUSED, 0, "not sent: the webhook URL is invalid");
         expect_url(&f, hanging, SEND_UNREACHED, 0, "timeout after 300ms");
         expect_url(&f, mute, SEND_UNKNOWN, 0, "timeout after 300ms");
         fixture_close(&f);
@@ -165,7 +165,8 @@ static void test_not_allowed(void) {
         sent_start(&f, &alert, "webhook", &message, &sent);
         turn_until(&f, &sent.done);
         g_assert_cmpint(sent.result, ==, SEND_RETRY);
-        g_assert_cmpstr(sent.answer, ==, "not sent: no longer this node's to send");
+        g_assert_cmpstr(sent.answer, ==,
+                        "not sent: this node is no longer responsible for the notification");
         sent_clear(&sent);
         fixture_close(&f);
 }

@@ -112,11 +112,11 @@ static void test_security(void) {
         fixture_open(&f);
         expect_message(&f, &starttls, "ops@four.test", SEND_DELIVERED, NULL);
         expect_message(&f, &foreign, "ops@four.test", SEND_UNREACHED,
-                        "TLS: certificate is from an authority that is not trusted");
+                        "TLS: certificate issuer is not trusted");
         g_assert_cmpint(g_access(stolen, F_OK), <, 0); /* it was not shown the password */
         expect_message(&f, &name, "ops@four.test", SEND_UNREACHED, NULL);
         expect_message(&f, &plain, "ops@four.test", SEND_UNREACHED,
-                        "TLS: the relay does not offer STARTTLS");
+                        "TLS: the mail server does not offer STARTTLS");
         expect_message(&f, &open, "ops@four.test", SEND_NEEDS_EDIT, NULL); /* the relay insists */
         starttls.smtp_password = (char *) "wrong-password";
         expect_message(&f, &starttls, "ops@four.test", SEND_NEEDS_EDIT,
@@ -230,7 +230,8 @@ static void test_not_allowed(void) {
                 sent_start(&f, &alert, "ops@four.test", &message, &sent);
                 turn_until(&f, &sent.done);
                 g_assert_cmpint(sent.result, ==, SEND_RETRY);
-                g_assert_cmpstr(sent.answer, ==, "not sent: no longer this node's to send");
+                g_assert_cmpstr(sent.answer, ==,
+                                "not sent: this node is no longer responsible for the notification");
                 g_assert_cmpuint(sent.n_asked, ==, at);
                 sent_clear(&sent);
         }

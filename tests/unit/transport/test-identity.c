@@ -82,7 +82,7 @@ static void test_generate(gconstpointer data) {
         identity = identity_free(identity);
         g_assert_cmpint(identity_generate(KEY_ED25519, ID, NOW, &other, &error), ==, 0);
         g_assert_cmpint(identity_load(ID, other.key_pem, made.cert_pem, &identity, &error), ==, -EINVAL);
-        g_assert_nonnull(strstr(error, "not of this private key"));
+        g_assert_nonnull(strstr(error, "does not match the private key"));
         new_identity_done(&made);
         new_identity_done(&other);
 }

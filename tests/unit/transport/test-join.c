@@ -143,7 +143,7 @@ static void test_wrong_secret(void) {
         for (unsigned i = 0; i < JOIN_FAILURES_PER_ADDRESS; i++) {
                 invite(a, b->address, identity_fingerprint(b->identity), &other_key, &answer);
                 g_assert_cmpint(answer.error, ==, -EACCES);
-                g_assert_nonnull(strstr(answer.text, "has another cluster secret"));
+                g_assert_nonnull(strstr(answer.text, "has a different cluster secret"));
                 g_assert_null(answer.invitation);
                 answer_done(&answer);
                 g_assert_cmpuint(b->n_events[TRANSPORT_EVENT_JOIN_FAILED], ==, i + 1);
@@ -176,7 +176,7 @@ static void test_refusals(void) {
         b->join = (JoinState){ .n_peers = 3, .n_checks = 12 };
         invite(a, b->address, identity_fingerprint(b->identity), &test_key, &answer);
         g_assert_cmpint(answer.error, ==, -EREMOTE);
-        g_assert_nonnull(strstr(answer.text, "in cluster bbbb with 3 peers and 12 checks"));
+        g_assert_nonnull(strstr(answer.text, "in cluster bbbb with 3 nodes and 12 checks"));
         g_assert_nonnull(strstr(answer.text, "quctl node reset"));
         answer_done(&answer);
 

@@ -377,7 +377,7 @@ static void test_listen_errors(void) {
         uint16_t port = transport_port(a->transport);
 
         g_assert_cmpint(transport_listen(a->transport, "127.0.0.1", port, &error), ==, -EADDRINUSE);
-        g_assert_nonnull(strstr(error, "cannot listen on 127.0.0.1:"));
+        g_assert_nonnull(strstr(error, "Cannot listen on 127.0.0.1:"));
         g_clear_pointer(&error, g_free);
         g_assert_cmpint(transport_listen(a->transport, "localhost", 0, &error), ==, -EINVAL);
         g_clear_pointer(&error, g_free);

@@ -104,7 +104,7 @@ static void test_huge_frame(void) {
         g_assert_cmpint(tls_send(stranger.tls, "\0\0\x10\1", 4), ==, 4); /* one over the limit */
         run_until(is_closed, &stranger);
         g_assert_cmpuint(node->n_events[TRANSPORT_EVENT_PROTOCOL], ==, 1);
-        g_assert_nonnull(strstr(node->last_event, "over the limit"));
+        g_assert_nonnull(strstr(node->last_event, "too large"));
         stranger_done(&stranger);
         node_free(node);
 }
@@ -348,7 +348,7 @@ static void test_flood(void) {
 static bool told_summary(void *userdata) {
         const Node *node = userdata;
 
-        return node->last_event && strstr(node->last_event, "more connections");
+        return node->last_event && strstr(node->last_event, "more unauthenticated connections");
 }
 
 /* An attacker may have any number of addresses, and must not fill the journal from them. */

@@ -234,7 +234,7 @@ static void test_add(void) {
         open_tcp_form(&world);
         /* nothing is sent before it could be right */
         press(&world, control('s'));
-        g_assert_true(sees(&world, "missing; give it a name"));
+        g_assert_true(sees(&world, "missing; enter a name"));
         type(&world, "mail");
         press(&world, special(TYPED_TAB));
         type(&world, "192.0.2.7");

@@ -126,7 +126,7 @@ static void test_add_check(void) {
         assert_validated(form, &check_type, "http", NULL, "timeout", "longer than the interval");
         type_into(form, "timeout", "");
         type_into(form, "expect_status", "42");
-        assert_validated(form, &check_type, "http", NULL, "expect_status", "no HTTP status");
+        assert_validated(form, &check_type, "http", NULL, "expect_status", "not an HTTP status");
         type_into(form, "expect_status", "404");
         assert_validated(form, &check_type, "http", NULL, NULL, NULL);
         assert_sent(form, &check_type, true,
@@ -245,7 +245,7 @@ static void test_secrets(void) {
         assert_sent(form, &alert_type, false, "smtp_password:{credential:mail.password}");
         type_into(form, "smtp_password.credential", "a/b");
         assert_validated(form, &alert_type, "smtp", row, "smtp_password.credential",
-                        "no name of a credential");
+                        "invalid credential name");
         type_into(form, "smtp_password.credential", "");
         (void) input_key(password, &backspace);
         assert_sent(form, &alert_type, false, "smtp_password:");
@@ -288,7 +288,7 @@ static void test_broken_template(void) {
         type_into(form, "smtp_port", "25");
         assert_validated(form, &alert_type, "smtp", row, NULL, NULL);
         type_into(form, "smtp_port", "99999");
-        assert_validated(form, &alert_type, "smtp", row, "smtp_port", "no port");
+        assert_validated(form, &alert_type, "smtp", row, "smtp_port", "not a port");
         type_into(form, "smtp_port", "25");
         type_into(form, "body_template", "{{.Check.X.");
         assert_validated(form, &alert_type, "smtp", row, "body_template", "line 1");

@@ -143,48 +143,45 @@ static void test_extra_by_hand(void) {
 }
 
 static void test_messages(void) {
-        refused("[]", "thing: a list was found where a mapping belongs");
-        refused("{\"string\":1}", "thing.string: a number was found where a text belongs");
+        refused("[]", "thing: found a list, expected a mapping");
+        refused("{\"string\":1}", "thing.string: found a number, expected a string");
         refused("{\"string\":\"12345678901234567\"}", "thing.string: longer than 16 bytes");
-        refused("{\"flag\":1}", "thing.flag: a number was found where true or false belongs");
-        refused("{\"flag\":tru}", "thing.flag: not JSON at byte 8: not a JSON value");
-        refused("{\"count\":-1}", "thing.count: -1 is negative; the default is meant by 0");
-        refused("{\"count\":1.0}", "thing.count: not JSON at byte 12: not a whole number");
+        refused("{\"flag\":1}", "thing.flag: found a number, expected true or false");
+        refused("{\"flag\":tru}", "thing.flag: invalid JSON at byte 8: not a JSON value");
+        refused("{\"count\":-1}", "thing.count: -1 is negative; use 0 for the default");
+        refused("{\"count\":1.0}", "thing.count: invalid JSON at byte 12: not a whole number");
         refused("{\"count\":9223372036854775808}",
-                        "thing.count: not JSON at byte 27: a number that 64 bits cannot hold");
-        refused("{\"count\":\"1\"}", "thing.count: a text was found where a number belongs");
-        refused("{\"duration\":5}",
-                        "thing.duration: a number was found where a duration such as 30s belongs");
+                        "thing.count: invalid JSON at byte 27: a number that does not fit into 64 bits");
+        refused("{\"count\":\"1\"}", "thing.count: found a string, expected a number");
+        refused("{\"duration\":5}", "thing.duration: found a number, expected a duration such as 30s");
         refused("{\"duration\":\"5\"}", "thing.duration: \"5\" is not a duration; write a number with its "
                                         "unit, such as 30s, 1m30s or 250ms");
         refused("{\"duration\":\"-5s\"}",
-                        "thing.duration: \"-5s\" is negative; leave the field out for the default");
+                        "thing.duration: \"-5s\" is negative; omit the field to use the default");
         refused("{\"time\":\"yesterday\"}",
-                        "thing.time: \"yesterday\" is not a time of RFC 3339 such as 2026-05-12T15:01:32Z");
+                        "thing.time: \"yesterday\" is not an RFC 3339 time such as 2026-05-12T15:01:32Z");
         refused("{\"state\":\"sideways\"}", "thing.state: \"sideways\" is not one of unknown, up or down");
-        refused("{\"words\":[\"a\",1]}", "thing.words[1]: a number was found where a text belongs");
+        refused("{\"words\":[\"a\",1]}", "thing.words[1]: found a number, expected a string");
         refused("{\"words\":[\"a\",\"b\",\"c\",\"d\"]}", "thing.words: more than 3 entries");
         refused("{\"check\":{\"type\":\"tcp\",\"interval\":\"x\"}}",
                         "thing.check.interval: \"x\" is not a duration; write a number with its unit, such "
                         "as 30s, 1m30s or 250ms");
         refused("{\"checks\":[{\"type\":\"tcp\"},{}]}",
-                        "thing.checks[1].type: missing; would be http, tcp or icmp");
+                        "thing.checks[1].type: missing; use http, tcp or icmp");
         refused("{\"checks\":[{\"type\":\"tcp\"},{\"type\":\"tcp\"},{\"type\":\"tcp\"}]}",
                         "thing.checks: more than 2 entries");
         refused("{\"json\":\"123456789012345678901234567890123\"}", "thing.json: longer than 32 bytes");
-        refused("{\"json\":{\"a\":1,\"a\":1}}",
-                        "thing.json: not JSON at byte 21: an object with the same member twice");
-        refused("{\"kept\":true,\"kept\":true}", "thing: kept was found twice");
-        refused("{\"k\\u0065pt\":true,\"kept\":true}", "thing: kept was found twice");
-        refused("{\"new\":1,\"n\\u0065w\":1}",
-                        "thing: not JSON at byte 22: an object with the same member twice");
+        refused("{\"json\":{\"a\":1,\"a\":1}}", "thing.json: invalid JSON at byte 21: a duplicate key");
+        refused("{\"kept\":true,\"kept\":true}", "thing: duplicate field kept");
+        refused("{\"k\\u0065pt\":true,\"kept\":true}", "thing: duplicate field kept");
+        refused("{\"new\":1,\"n\\u0065w\":1}", "thing: invalid JSON at byte 22: a duplicate key");
         refused("{\"new\":\"12345678901234567890123456789012345678901234567890123456789012345\"}",
-                        "thing: more than 64 bytes of unknown members");
-        refused("{} {}", "thing: not JSON at byte 3: more than one value");
+                        "thing: more than 64 bytes of unknown fields");
+        refused("{} {}", "thing: invalid JSON at byte 3: more than one value");
         refused_as(&observation_type, "{\"result\":\"ok\"}",
-                        "observation.check_id: missing; every observation needs it");
+                        "observation.check_id: missing; required for every observation");
         refused_as(&observation_type, "{\"check_id\":\"\",\"result\":\"ok\"}",
-                        "observation.check_id: missing; every observation needs it");
+                        "observation.check_id: missing; required for every observation");
 }
 
 /* the people's mode: all values may be texts */
@@ -215,23 +212,22 @@ static void refused_of_people(const ObjectType *type, const char *text, unsigned
 }
 
 static void test_people_refused(void) {
-        refused_of_people(&thing_type, "[]", 0, "a list was found where a mapping belongs");
+        refused_of_people(&thing_type, "[]", 0, "found a list, expected a mapping");
         refused_of_people(
                         &thing_type, "{\"flag\":\"maybe\"}", 0, "flag: \"maybe\" is neither true nor false");
         refused_of_people(&thing_type, "{\"count\":\"1.5\"}", 0, "count: \"1.5\" is not a whole number");
         refused_of_people(&thing_type, "{\"count\":\"-1\"}", 0,
-                        "count: -1 is negative; the default is meant by 0");
+                        "count: -1 is negative; use 0 for the default");
         refused_of_people(&thing_type, "{\"checks\":[{\"type\":\"tcp\",\"intervall\":\"5s\"}]}", 0,
-                        "checks[0].intervall: no such field; is \"interval\" meant?");
+                        "checks[0].intervall: no such field; did you mean \"interval\"?");
         refused_of_people(&thing_type, "{\"checks\":[{\"type\":\"tcp\",\"revision\":5}]}", 0,
                         "checks[0].revision: no such field");
         refused_of_people(&envelope_type, "{\"later\":1}", CODEC_KEEP_UNKNOWN, "later: no such field");
         refused_of_people(&alert_type, "{\"type\":\"smtp\",\"smtp_user\":{\"kept\":true}}", 0,
-                        "smtp_user: a mapping was found where a text belongs");
+                        "smtp_user: found a mapping, expected a string");
         refused_of_people(&alert_type, "{\"type\":\"smtp\",\"smtp_password\":{\"kept\":false}}", 0,
-                        "smtp_password: a mapping was found where a text, {credential: NAME} or {kept: "
-                        "true} "
-                        "belongs");
+                        "smtp_password: found a mapping, expected a string, {credential: NAME} or {kept: "
+                        "true}");
 }
 
 static void test_people_unknown(void) {
@@ -246,7 +242,7 @@ static void test_people_unknown(void) {
         g_assert_cmpstr(check->extra, ==, "{\"later\":{\"x\":1}}");
         refused_of_people(&check_type, "{\"type\":\"tcp\",\"revision\":5}", CODEC_KEEP_UNKNOWN,
                         "revision: no such field");
-        refused_of_people(&check_type, "{\"type\":null}", 0, "type: missing; would be http, tcp or icmp");
+        refused_of_people(&check_type, "{\"type\":null}", 0, "type: missing; use http, tcp or icmp");
 }
 
 static void test_people_secrets(void) {
@@ -341,7 +337,7 @@ static void test_depth(void) {
         for (unsigned i = 0; i < DEPTH_MAX_JSON; i++)
                 g_string_append_c(s, ']');
         g_string_append_c(s, '}');
-        refused(s->str, "thing.json: not JSON at byte 39: nested too deeply");
+        refused(s->str, "thing.json: invalid JSON at byte 39: nested too deeply");
         g_string_free(s, TRUE);
 }
 
@@ -355,7 +351,7 @@ static void test_envelope(void) {
         again = codec_encode_text(&envelope_type, object);
         g_assert_cmpstr(again, ==, text);
         (void) envelope_free(object);
-        refused_as(&envelope_type, "{\"id\":-1}", "message.id: -1 is negative; the default is meant by 0");
+        refused_as(&envelope_type, "{\"id\":-1}", "message.id: -1 is negative; use 0 for the default");
 }
 
 /* not a bound, only a figure: printed under --verbose */

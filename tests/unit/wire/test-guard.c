@@ -41,14 +41,14 @@ static void test_accepts_rfc8259(void) {
 }
 
 static void test_refuses_what_json_glib_takes(void) {
-        refused("", "nothing");
-        refused("   ", "nothing");
+        refused("", "expected a value");
+        refused("   ", "expected a value");
         refused("{a:1}", "not a string");
         refused("{'a':1}", "not a string");
         refused("{\"a\":1,}", "not a string");
         refused("[1,]", "not a JSON value");
         refused("[,1]", "not a JSON value");
-        refused("[1 2]", "neither a comma");
+        refused("[1 2]", "expected a comma");
         refused("{\"a\" 1}", "colon");
         refused("/* x */ {}", "not a JSON value");
         refused("{} // x", "more than one");
@@ -78,9 +78,9 @@ static void test_numbers(void) {
 }
 
 static void test_strings(void) {
-        refused("\"", "without an end");
-        refused("\"\\", "without an end");
-        refused("\"\\\"", "without an end");
+        refused("\"", "unterminated");
+        refused("\"\\", "unterminated");
+        refused("\"\\\"", "unterminated");
         refused("\"\n\"", "control character");
         refused("\"\t\"", "control character");
         refused("\"\\x41\"", "escape");
@@ -91,12 +91,12 @@ static void test_strings(void) {
         refused("\"\\ud800x\"", "surrogate");
         refused("\"\\ud800\\u0041\"", "surrogate");
         refused("\"\\udc00\"", "surrogate");
-        refused("\"\\ufffe\"", "no character");
-        refused("\"\\ufdd0\"", "no character");
-        refused("\"\\udbff\\udfff\"", "no character");
-        refused("\"\xef\xbf\xbf\"", "no character");
-        refused("\"\xf0\x9f\xbf\xbe\"", "no character");
-        refused("\"\xef\xb7\xaf\"", "no character");
+        refused("\"\\ufffe\"", "noncharacter");
+        refused("\"\\ufdd0\"", "noncharacter");
+        refused("\"\\udbff\\udfff\"", "noncharacter");
+        refused("\"\xef\xbf\xbf\"", "noncharacter");
+        refused("\"\xf0\x9f\xbf\xbe\"", "noncharacter");
+        refused("\"\xef\xb7\xaf\"", "noncharacter");
         refused("\"\xff\"", "UTF-8");
         refused("\"\xc3\"", "UTF-8");
         refused("\"\xed\xa0\x80\"", "UTF-8");
@@ -108,10 +108,10 @@ static void test_strings(void) {
 static void test_duplicates(void) {
         GString *s = g_string_new("{");
 
-        refused("{\"a\":1,\"a\":2}", "twice");
-        refused("{\"a\":1,\"\\u0061\":2}", "twice");
-        refused("[{\"b\":{\"x\":1,\"y\":2,\"x\":3}}]", "twice");
-        refused("{\"\":1,\"\":2}", "twice");
+        refused("{\"a\":1,\"a\":2}", "duplicate key");
+        refused("{\"a\":1,\"\\u0061\":2}", "duplicate key");
+        refused("[{\"b\":{\"x\":1,\"y\":2,\"x\":3}}]", "duplicate key");
+        refused("{\"\":1,\"\":2}", "duplicate key");
         accepted("{\"a\":{\"a\":{\"a\":1}},\"b\":{\"a\":1}}");
 
         for (unsigned i = 0; i < 1000; i++)
@@ -120,7 +120,7 @@ static void test_duplicates(void) {
         accepted(s->str);
         g_string_truncate(s, s->len - 1);
         g_string_append(s, ",\"k500\":0}");
-        refused(s->str, "twice");
+        refused(s->str, "duplicate key");
         g_string_free(s, TRUE);
 }
 
