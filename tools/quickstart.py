@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The main job, shown: see tools/quickstart.
+"""The demo that tools/quickstart starts.
 
-Two processes: this one tells the story; a second one, the world, holds the targets and the receivers and goes on
-when the cluster is left running. They talk over a socket in the folder of the quick start, a line each way.
+This process runs the steps. A second process, the world, serves the targets and receives the notifications, so that
+both keep working after the demo. The two exchange one line of JSON each way over a socket.
 """
 
 import json
@@ -148,10 +148,10 @@ def make_base(once):
     try:
         BASE.mkdir(mode=0o700)
     except FileExistsError:
-        raise SystemExit(f"quickstart: {BASE} belongs to another user; remove it or set TMPDIR") from None
+        raise SystemExit(f"quickstart: {BASE} belongs to another user. Remove it or set TMPDIR.") from None
 
 
-# ---- the story ----
+# ---- the demo ----
 
 def icmp_is_closed():
     """Whether this user may neither send unprivileged pings nor raw ones."""
@@ -165,7 +165,7 @@ def icmp_is_closed():
 
 
 def change(node, *args):
-    """A change as a person makes it: again, if the machine was too busy to agree on it the first time."""
+    """Makes a change. Retries it, because a busy machine can lose the quorum for a moment."""
     end = time.monotonic() + 20 * harness.PATIENCE
     while True:
         done = node.quctl(*args, check=False)
@@ -173,7 +173,7 @@ def change(node, *args):
             break
         if "already" in done.stderr:  # the first attempt was made after all
             return "added"
-        print(f"        {done.stderr.strip()}\n        once more:", flush=True)
+        print(f"        {done.stderr.strip()}\n        Retrying:", flush=True)
         time.sleep(1)
     if done.returncode != 0:
         raise harness.Failure(f"quctl {' '.join(map(str, args))}: {done.stderr}")
@@ -182,12 +182,12 @@ def change(node, *args):
 
 def status_of_each(cluster):
     for node in cluster.running():
-        print(f"--- quctl status, asked of {node.name} ({node.advertise})")
+        print(f"--- quctl status on {node.name} ({node.advertise})")
         print(node.quctl("status", check=False).stdout, flush=True)
 
 
-def story(cluster, processes, once):
-    say("Three daemons, each with its own QUPTIME_DIR and control socket")
+def demo(cluster, processes, once):
+    say("Start three daemons, each with its own QUPTIME_DIR and control socket")
     world = subprocess.Popen([sys.executable, "-B", __file__, "--world", str(BASE / "world.sock")],
                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=open(BASE / "world.log", "w"),
                              start_new_session=True, text=True, preexec_fn=harness.die_with_parent if once else None)
@@ -206,7 +206,7 @@ def story(cluster, processes, once):
     for node in cluster.nodes:
         harness.wait_for(f"{node.name} answers", lambda node=node: node.alive() and node.socket.exists())
 
-    say("quctl init on each: the first makes the cluster's secret, the others get it")
+    say("Initialize the nodes. The first node generates the cluster secret")
     first = cluster.nodes[0]
     out = first.init()
     secret = next(line.split()[-1] for line in out.stdout.splitlines() if line.startswith("secret"))
@@ -214,15 +214,15 @@ def story(cluster, processes, once):
     for node in cluster.nodes[1:]:
         node.init(secret)
 
-    say("quctl node add: the first invites the others, which prove that they know the secret without sending it")
+    say("Add the other two nodes to the cluster")
     for node in cluster.nodes[1:]:
         print(f"    quctl node add {node.advertise} --yes", flush=True)
         print("    " + change(first, "node", "add", node.advertise, "--yes").replace("\n", "\n    "))
     cluster.nodes.sort(key=lambda node: node.node_id)
-    master = waiting("all three know one master", cluster._one_master, 40)
+    master = waiting("all three agree on a master", cluster._one_master, 40)
     print(f"    the master is {master.name}")
 
-    say("Two alerts and three checks, typed on any node")
+    say("Add two alerts and three checks. This works on any node")
     other = cluster.nodes[-1]
     for args in (
             ("alert", "add", "smtp", "ops", "--smtp-host", "127.0.0.1", "--smtp-port", where["smtp"], "--smtp-from",
@@ -240,36 +240,36 @@ def story(cluster, processes, once):
         waiting(f"all three agree that {check} is up", lambda: all(
             n.check_state(check)["state"] == "up" for n in cluster.nodes), 40)
     if closed:
-        waiting("gateway's abstentions show", lambda: "abstain" in other.check_state("gateway")["detail"], 40)
-        print("    This machine closes ICMP to this user, so every node abstains: it cannot probe, which is not the\n"
-              "    same as down. The remedy: sudo sysctl net.ipv4.ping_group_range='0 2147483647'")
+        waiting("the nodes abstain on gateway", lambda: "abstain" in other.check_state("gateway")["detail"], 40)
+        print("    This user may not send pings, so the nodes abstain and gateway stays unknown.\n"
+              "    To allow pings, run: sudo sysctl net.ipv4.ping_group_range='0 2147483647'")
     status_of_each(cluster)
 
-    say("The HTTP target stops")
+    say("Stop the HTTP target")
     ask_world("stop", "http")
     waiting("all three agree that homepage is DOWN", lambda: all(
         n.check_state("homepage")["state"] == "down" for n in cluster.nodes), 40)
     print(other.quctl("check", "list").stdout)
-    waiting("the mail and the webhook message are there", lambda: received("DOWN", "homepage"), 30)
+    waiting("the mail and the webhook message arrive", lambda: received("DOWN", "homepage"), 30)
     show_received("DOWN")
 
-    say("The HTTP target is started again")
+    say("Start the HTTP target again")
     ask_world("start", "http")
     waiting("all three agree that homepage is up", lambda: all(
         n.check_state("homepage")["state"] == "up" for n in cluster.nodes), 40)
     waiting("RECOVERED is delivered", lambda: received("RECOVERED", "homepage"), 30)
     show_received("RECOVERED")
 
-    master = waiting("all three know one master", cluster._one_master, 40)
-    say(f"kill -9 of the master ({master.name})")
+    master = waiting("all three agree on a master", cluster._one_master, 40)
+    say(f"Kill the master ({master.name}) with SIGKILL")
     master.kill(signal.SIGKILL)
-    new = waiting("the two others know a new master", lambda: (lambda m: m is not master and m)(
+    new = waiting("the other two elect a new master", lambda: (lambda m: m is not master and m)(
         cluster._one_master()), 40)
-    print(f"    {new.name} leads now; it goes on watching and alerting:")
+    print(f"    {new.name} is the new master. Now the TCP target fails and recovers:")
     ask_world("stop", "tcp")
     waiting("both agree that db is DOWN", lambda: all(
         n.check_state("db")["state"] == "down" for n in cluster.running()), 40)
-    waiting("its mail and webhook message are there", lambda: received("DOWN", "db"), 30)
+    waiting("its mail and webhook message arrive", lambda: received("DOWN", "db"), 30)
     ask_world("start", "tcp")
     waiting("both agree that db is up", lambda: all(
         n.check_state("db")["state"] == "up" for n in cluster.running()), 40)
@@ -295,8 +295,7 @@ def judge_mails(check, mails):
     if len(verbs) > 2:
         text += f"; this machine was so busy that it was down {len(verbs) // 2} times"
     if len(about) > len(verbs):
-        text += "; one came twice, with the same Message-ID, because its sender was killed before it could say that it " \
-                "had sent it"
+        text += "; one came twice, with the same Message-ID, because its sender was killed during the delivery"
     return text
 
 
@@ -320,13 +319,13 @@ def show_received(verb):
 def run(once):
     make_base(once)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # tears down, as Ctrl-C does
-    # nobody plays with this one, so it need not wait as long for a second look
+    # with --once no user works with the cluster, so it may confirm outages sooner
     cluster = harness.Cluster(3, base=BASE, timing="confirm-delay=500ms" if once else None)
     processes = []
     try:
-        killed = story(cluster, processes, once)
+        killed = demo(cluster, processes, once)
         if not once:
-            say(f"{killed.name} is started again; the cluster stays")
+            say(f"Start {killed.name} again")
             killed.start()
             processes.append(killed.process.pid)
             remember(processes)
@@ -338,7 +337,7 @@ def run(once):
         return 1
     if once:
         stop_all()
-        print("\nquickstart: everything shown really happened; all is torn down again")
+        print("\nquickstart: Every step succeeded. The demo cluster was removed.")
         return 0
     node = cluster.nodes[-1]
     print(f"""
@@ -346,8 +345,8 @@ The cluster is running. Try next:
     export QUPTIME_SOCKET={node.socket}
     {harness.QUCTL} status             # and: why homepage, monitor, tui
     {harness.QUCTL} alert test ops && tools/quickstart mail
-    tools/quickstart break http     # the target goes; watch `quctl status`
-    tools/quickstart mend http
+    tools/quickstart break http     # stop the target, then watch `quctl status`
+    tools/quickstart fix http
     {harness.QUCTL} edit               # in $EDITOR; editing {node.dir}/cluster.yaml does the same
     busctl --address=unix:path={node.socket} tree org.quptime1
     tools/quickstart stop""")
@@ -358,9 +357,9 @@ def main(args):
     if args[:1] == ["--world"]:
         serve_world(args[1])
     if args[:1] == ["stop"]:
-        print(f"quickstart: {stop_all()} processes ended")
+        print(f"quickstart: Stopped {stop_all()} processes.")
         return 0
-    if args[:1] in (["break"], ["mend"], ["mail"]):
+    if args[:1] in (["break"], ["fix"], ["mail"]):
         try:
             if args[0] == "mail":
                 got = ask_world("got")
@@ -369,12 +368,12 @@ def main(args):
                 for content in got["webhooks"]:
                     print(f"webhook  {content.splitlines()[0] if content else ''}")
             elif args[1:] in (["http"], ["tcp"]):
-                ask_world({"break": "stop", "mend": "start"}[args[0]], args[1])
+                ask_world({"break": "stop", "fix": "start"}[args[0]], args[1])
             else:
-                print("which one: http or tcp?", file=sys.stderr)
+                print('Name a target: "http" or "tcp".', file=sys.stderr)
                 return 2
         except OSError:
-            print("no cluster is running: tools/quickstart starts one", file=sys.stderr)
+            print('The demo is not running. Start it with "tools/quickstart".', file=sys.stderr)
             return 1
         return 0
     return run(once=args == ["--once"])
