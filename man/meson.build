@@ -29,6 +29,23 @@ if meson.can_run_host_binaries()
         endforeach
 endif
 
+# These pages of docs/ are needed on a node, too.
+page_manuals = []
+foreach page, name : {
+        'overview': 'quptime',
+        'operations': 'quptime-operations',
+        'troubleshooting': 'quptime-troubleshooting',
+}
+        page_manuals += custom_target(
+                output: name + '.7',
+                input: '../docs' / page + '.md',
+                command: [find_program('/usr/bin/python3'), files('page.py'), meson.project_version(), '@INPUT@'],
+                capture: true,
+                install: true,
+                install_dir: get_option('mandir') / 'man7',
+        )
+endforeach
+
 if libsoup_server.found()
         install_man('quptime-http.8')
 endif

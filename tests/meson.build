@@ -56,6 +56,7 @@ test(
 )
 # Tests start in this order. Those that wait come first; those that compute use the processors meanwhile.
 subdir('systemd')
+subdir('pages')
 subdir('integration')
 subdir('tui')
 subdir('acceptance')

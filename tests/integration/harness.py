@@ -478,8 +478,8 @@ class Webhook:
     """A webhook receiver. .script is a list of (status, headers) for the next requests, then 204; .delay is
     how many seconds it thinks about each."""
 
-    def __init__(self, address="127.0.0.1", port=0, namespace=None):
-        self.target = HttpTarget(address, port, namespace)
+    def __init__(self, address="127.0.0.1", port=0, namespace=None, context=None):
+        self.target = HttpTarget(address, port, namespace, context)
         self.requests = []  # (monotonic time, path, decoded JSON, status answered)
         self.script = []
         self.delay = 0
@@ -509,6 +509,8 @@ class Webhook:
 
         with in_namespace(self.target.namespace):
             self.server = Server((self.target.address, self.target.port or 0), Handler)
+        if self.target.context:
+            self.server.socket = self.target.context.wrap_socket(self.server.socket, server_side=True)
         self.port = self.server.server_address[1]
         threading.Thread(target=self.server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
         return self

@@ -15,7 +15,7 @@ import sys
 from rooms import report
 
 FAULTS = 54
-PLACES = "var|etc|run|usr|proc|sys|dev|tmp|org|home|lib"  # `/var/lib/…` in a page is a place, not a test
+PLACES = "var|etc|run|usr|proc|sys|dev|tmp|org|home|lib|data"  # `/var/lib/…` in a page is a place, not a test
 
 
 def read(*parts):

@@ -1,0 +1,111 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The hosts that the pages name, as booted nodes and servers, so that the commands run as they are written."""
+
+import contextlib
+import re
+import ssl
+import subprocess
+import sys
+
+from page import ROOT, Page
+
+sys.path.insert(0, str(ROOT / "tests" / "systemd"))
+import bed  # noqa: E402
+from bed import WORLD, harness, wait_for  # noqa: E402
+
+NAMES = ["alpha", "bravo", "charlie", "delta"]
+SERVERS = ["example.com", *(f"{name}.example.com" for name in ("smtp", "db", "gw"))]
+
+# What a user types at the prompts.
+PRELUDE = """set -e -o pipefail
+quctl() {
+        case "$*" in
+        *"--secret-file -"*) command quctl "$@" <<<"$SECRET" ;;
+        *"password-file -"*) command quctl "$@" <<<"$PASSWORD" ;;
+        *"--webhook-file -"*) command quctl "$@" <<<"$WEBHOOK" ;;
+        "node add "*) command quctl "$@" <<<y ;;
+        *) command quctl "$@" ;;
+        esac
+}
+"""
+EDITOR = '#!/bin/sh\nexec sed -i "$EDIT" "$1"\n'
+
+
+class Hosts:
+    def __init__(self, b):
+        self.bed = b
+        self.nodes = dict(zip(NAMES, b.nodes))
+        self.alpha, self.bravo, self.charlie = b.nodes[:3]
+        self.secret = ""  # the last one that a command printed
+
+        cert, key = b.base / "cert.pem", b.base / "key.pem"
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+                        "-subj", "/CN=example.com", "-addext", "subjectAltName=DNS:example.com,DNS:*.example.com",
+                        "-out", cert, "-keyout", key], check=True, capture_output=True)
+        self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        self.tls.load_cert_chain(cert, key)
+        self.web = harness.HttpTarget(WORLD, 443, b.world, self.tls).start()
+        self.db = harness.TcpTarget(WORLD, 5432, b.world).start()
+        self.smtp = harness.SmtpReceiver(WORLD, 587, b.world, self.tls, {"monitor": "first password"}).start()
+        self.webhook = harness.Webhook(WORLD, 8443, b.world, self.tls).start()
+
+        names = "".join(f"{node.address} {name}.example.com\n" for name, node in self.nodes.items())
+        for node in b.nodes:
+            node.sh("cat >>/etc/hosts", input=f"{names}{WORLD} {' '.join(SERVERS)}\n")
+            node.sh("cat >>/etc/ssl/certs/ca-certificates.crt", input=cert.read_text())
+            node.sh("install /dev/stdin /usr/local/bin/editor", input=EDITOR)
+
+    def run(self, blocks, status=0, edit="", replace=None):
+        """Runs blocks and returns their output. edit: what the user does in an editor, as a sed script.
+        replace: for each placeholder a text, or a text for each host."""
+        output = ""
+        for host, script in (one for block in blocks for one in block.scripts()):
+            for name, value in (replace or {}).items():
+                script = script.replace(name, value[host] if isinstance(value, dict) else value)
+            done = self.nodes[host].run(
+                "env", f"SECRET={self.secret}", f"PASSWORD={self.smtp.passwords['monitor']}", f"EDIT={edit}",
+                "WEBHOOK=https://example.com:8443/token", "bash", "-c", PRELUDE + script, check=False, timeout=120)
+            print(f"---- on {host}\n{script}----\n{done.stdout}{done.stderr}", file=sys.stderr)
+            assert done.returncode == status, f"exit status {done.returncode} on {host}:\n{script}"
+            if found := re.search(r"(?m)^(?:cluster_secret:|secret) +(\S+)$", done.stdout):
+                self.secret = found[1].strip("'")
+            output += done.stdout + done.stderr
+        return output
+
+    def create_cluster(self):
+        """The cluster of the overview, with its checks and alerts."""
+        page = Page("docs/overview.md")
+        self.run(page.take("Create a cluster") + page.take("Add alerts and checks", 2))
+        self.wait_until_healthy()
+
+    def wait_until_healthy(self, names=tuple(NAMES[:3])):
+        """Exactly these hosts are the nodes of the cluster, and all have the same configuration."""
+        def healthy():
+            for node in nodes:
+                node.quctl("status", "--check=quorum,nodes,alerts")
+            views = {(len(s["peers"]), s["master"], s["version"]) for s in (node.status() for node in nodes)}
+            return len(views) == 1 and views.pop()[0] == len(nodes)
+        nodes = [self.nodes[name] for name in names]
+        wait_for(f"a healthy cluster of {names}", healthy, 60, every=0.3)
+
+    def outage_is_mailed(self):
+        """homepage fails and recovers, and both mails arrive."""
+        self.alpha.quctl("check", "edit", "homepage", "--interval", "3s")
+        self.bed.all_see("homepage", "up", [self.alpha])
+        for status, word in ((500, "DOWN"), (200, "RECOVERED")):
+            self.smtp.mails.clear()
+            self.web.status = status
+            wait_for(f"the mail {word}", lambda: any("homepage" in s for s in self.smtp.subjects(word)), 60)
+        self.alpha.quctl("check", "edit", "homepage", "--interval", "30s")
+
+
+@contextlib.contextmanager
+def booted(n=3):
+    with bed.Bed(n) as b:
+        yield Hosts(b)
+
+
+def main(names):
+    if why := bed.available():
+        names = {name: lambda: why for name in names}
+    harness.main(names)

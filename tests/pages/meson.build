@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# The commands of the README and of docs/*.md, run as they are written. page.py describes the format.
+foreach t, suite : {'setup': 'systemd', 'operations': 'systemd', 'problems': 'systemd', 'text': 'lint'}
+        test(
+                'pages-' + t,
+                python,
+                args: ['-B', files('test_' + t + '.py')],
+                suite: [suite, 'plain'],
+                protocol: 'tap',
+                timeout: 600,
+                depends: [quptimed, quctl, interfaces_manual, page_manuals, yaml_manuals],
+                env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+        )
+endforeach

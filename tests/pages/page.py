@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Reads the commands of a page for users.
+
+Commands are in blocks of the language "sh". A comment such as "# on alpha and bravo" names the hosts for the lines
+below it. The line before a block may be "<!-- not run: REASON -->" or "<!-- long test: REASON -->".
+"""
+
+import dataclasses
+import pathlib
+import re
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+PAGES = ["README.md", *sorted(f"docs/{path.name}" for path in (ROOT / "docs").glob("*.md"))]
+PART = re.compile(r"^#+ (?P<heading>[^\n]+)"
+                  r"|^(<!-- (?P<mark>not run|long test): [^\n]+ -->\n)?```(?P<language>\w*)\n(?P<text>.*?)^```$",
+                  re.M | re.S)
+HOSTS = {"every node": ["alpha", "bravo", "charlie"], "any node": ["bravo"]}
+
+
+@dataclasses.dataclass
+class Block:
+    section: str
+    mark: str | None
+    text: str
+
+    def scripts(self):
+        """Yields (host, script), in the order in which a user runs them."""
+        before, *parts = re.split(r"(?m)^# [oi]n (.+)\n", self.text)
+        for hosts, script in [("any node", before), *zip(parts[::2], parts[1::2])]:
+            if script:
+                yield from ((host, script) for host in HOSTS.get(hosts, hosts.split(" and ")))
+
+
+def blocks_of(path):
+    section = None
+    for part in PART.finditer((ROOT / path).read_text()):
+        section = part["heading"] or section
+        if part["language"] == "sh":
+            yield Block(section, part["mark"], part["text"])
+
+
+class Page:
+    """Hands out each block with this mark once. As a context manager, it fails if a block was left out."""
+
+    def __init__(self, path, mark=None):
+        self.path = path
+        self.left = [block for block in blocks_of(path) if block.mark == mark]
+
+    def take(self, section, count=None):
+        """The next blocks of a section, by default all."""
+        blocks = [block for block in self.left if block.section == section][:count]
+        assert blocks, f'{self.path} has no more commands in "{section}"'
+        for block in blocks:
+            self.left.remove(block)
+        return blocks
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, kind, value, traceback):
+        assert kind or not self.left, f"{self.path}: no test runs {self.left}"

@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Each procedure of quptime-operations(7), after the failure that it is written for."""
+
+from hosts import NAMES, WORLD, booted, harness, main, wait_for
+from page import Page
+
+
+def id_of(node):
+    return {"NODE_ID": node.status()["node"]}
+
+
+def checks_and_alerts(node):
+    """As the node has them on disk, with secrets."""
+    version = node.status()["version"]
+    wait_for("a current cluster.yaml", lambda: node.sh(f"grep -x 'version: {version}' /etc/quptime/cluster.yaml"))
+    return node.sh("sed -n '/^checks:/,$p' /etc/quptime/cluster.yaml")
+
+
+def destroy(node):
+    """Cuts the power. The node is empty when it boots again."""
+    node.sh("systemctl disable quptime; systemctl kill -s STOP quptime; rm -r /etc/quptime /var/lib/quptime")
+    node.power_off()
+
+
+def replace_a_dead_node(hosts, page):
+    dead = id_of(hosts.charlie)
+    destroy(hosts.charlie)
+    hosts.secret = "forgotten"
+    wait_for("a dead node", lambda: not all(peer["live"] for peer in hosts.alpha.status()["peers"]), every=0.5)
+    hosts.run(page.take("Replace a dead node", 2), replace=dead)
+    hosts.charlie.boot()
+    hosts.run(page.take("Replace a dead node"))
+
+
+def recover_from_a_lost_majority(hosts, page):
+    hosts.alpha.quctl("alert", "edit", "ops", "--senders", hosts.bravo.status()["node"])
+    destroy(hosts.bravo)
+    destroy(hosts.charlie)
+    wait_for("no quorum", lambda: hosts.alpha.quctl("status", check=False).returncode == 4, every=0.5)
+    hosts.run(page.take("Recover from a lost majority", 2))
+    hosts.alpha.quctl("alert", "test", "oncall")
+    hosts.bravo.boot()
+    hosts.charlie.boot()
+    hosts.run(page.take("Recover from a lost majority") + page.take("Verify the alerts"))
+    hosts.outage_is_mailed()
+
+
+def reset_a_damaged_node(hosts, page):
+    damaged = id_of(hosts.charlie)
+    hosts.charlie.sh("systemctl stop quptime; rm /var/lib/quptime/*; ! systemctl start quptime")
+    hosts.run(page.take("Reset a damaged node") + Page(page.path).take("Replace a dead node"), replace=damaged)
+
+
+def add_remove_and_uninstall(hosts, page):
+    delta = hosts.nodes["delta"]
+    hosts.run(page.take("Add a node"))
+    hosts.wait_until_healthy(NAMES)
+    hosts.run(page.take("Remove a node") + page.take("Uninstall"), replace=id_of(delta))
+    assert not delta.sh("find /etc /var/lib -name '*quptime*'; ss -Hltn")
+
+
+def back_up_and_restore(hosts, page):
+    hosts.run(page.take("Back up"))
+    preview, restore = page.take("Restore a backup")
+    hosts.alpha.sh("quctl check remove gateway && quctl alert remove oncall")
+    hosts.run([preview], status=5)
+    hosts.run([restore, preview])
+
+    for name in NAMES[:3]:
+        hosts.nodes[name].fresh()
+    hosts.run([*Page("docs/overview.md").take("Create a cluster"), restore])
+
+
+def upgrade(hosts, page):
+    hosts.run(page.take("Upgrade"))
+
+
+def monitor(hosts, page):
+    heartbeat = harness.HttpTarget(WORLD, 444, hosts.bed.world, hosts.tls).start()
+    output = hosts.run(page.take("Monitor quptime itself"), replace={"heartbeat.example.com": "example.com:444"})
+    assert all(f"\nquptime_{name}" in output for name in ("quorum 1", "peer_live", "alert_failing"))
+    hosts.bravo.systemctl("start", "quptime-heartbeat.service")
+    assert heartbeat.requests > 0 and hosts.bravo.is_active("quptime-heartbeat.timer")
+
+
+def move_a_node(hosts, page):
+    for node in hosts.bed.nodes:
+        node.sh("echo 192.0.2.33 charlie.example.net >>/etc/hosts")
+    hosts.charlie.sh("ip address del 192.0.2.3/24 dev eth0 && ip address add 192.0.2.33/24 dev eth0")
+    hosts.run(page.take("Move a node"), replace=id_of(hosts.charlie))
+
+
+def test_operations():
+    with booted(4) as hosts, Page("docs/operations.md") as page:
+        hosts.create_cluster()
+        hosts.alpha.quctl("check", "edit", "homepage", "--interval", "30s", "--target", "https://me:pw@example.com")
+        before = checks_and_alerts(hosts.alpha)
+        assert all(secret in before for secret in ("first password", "/token", "me:pw@"))
+        for procedure in (replace_a_dead_node, recover_from_a_lost_majority, reset_a_damaged_node,
+                          add_remove_and_uninstall, back_up_and_restore, upgrade, monitor, move_a_node):
+            print(f"# {procedure.__name__}", flush=True)
+            procedure(hosts, page)
+            hosts.wait_until_healthy()
+            assert checks_and_alerts(hosts.charlie) == before
+
+
+if __name__ == "__main__":
+    main(globals())

@@ -1,0 +1,63 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The pages on troubleshooting and security. Each problem is caused first, and then fixed as the page says."""
+
+from hosts import booted, main, wait_for
+from page import Page
+
+
+def test_troubleshooting():
+    with booted() as hosts, Page("docs/troubleshooting.md") as page:
+        hosts.run(Page("README.md").take("Install"))
+        hosts.run(Page("README.md").take("Create a cluster", 2))
+        hosts.charlie.sh("quctl node reset --yes && quctl init")
+        hosts.alpha.sh("quctl node add --yes bravo.example.com:9901 && ! quctl node add --yes charlie.example.com:9901")
+        hosts.run(page.take("A node cannot be added") + Page("docs/overview.md").take("Add alerts and checks", 2))
+
+        hosts.charlie.sh("systemctl stop quptime; chown -R root: /etc/quptime; chmod -R go+r /etc/quptime")
+        assert hosts.charlie.systemctl("start", "quptime", check=False).returncode != 0
+        assert hosts.charlie.quctl("status", check=False).returncode == 3
+        assert "/etc/quptime" in hosts.run(page.take("The service does not start"))
+        hosts.wait_until_healthy()
+
+        for section, expected in (("Troubleshooting", "alert ops"),
+                                  ("A node is not live, or there is no quorum", "charlie.example.com:9901"),
+                                  ("The master changes often", "quptime"),
+                                  ("A check has the wrong state", "https://example.com"),
+                                  ("ICMP checks stay unknown", "2147483647")):
+            assert expected in hosts.run(page.take(section)), section
+
+        hosts.smtp.passwords["monitor"] = "second password"
+        assert "535" in hosts.run(page.take("No notification arrives", 1), status=1)
+        hosts.run(page.take("No notification arrives"))
+        assert hosts.smtp.subjects("DOWN")
+
+        wait_for("a current file", lambda: hosts.bravo.sh("grep 'second password' /etc/quptime/cluster.yaml"))
+        hosts.bravo.sh("sed -i 's/interval: 15s/interval: 17/' /etc/quptime/cluster.yaml")
+        wait_for("the rejection", lambda: hosts.bravo.sh("ls /etc/quptime/cluster.yaml.rejected"))
+        hosts.run(page.take("An edit of cluster.yaml has disappeared"), edit="s/interval: 17$/&s/")
+        assert "interval: 17s" in hosts.bravo.sh("quctl config show")
+        hosts.run(page.take("The journal shows too little"))
+
+
+def test_security():
+    with booted() as hosts, Page("docs/security.md") as page:
+        hosts.create_cluster()
+        assert hosts.run(page.take("The network")).startswith("sha256:")
+
+        disable = "runuser -u alice -- quctl check disable db"
+        hosts.alpha.sh(f"useradd alice && ! {disable}")
+        prefix = hosts.alpha.sh("command -v quctl").removesuffix("/bin/quctl")
+        hosts.run(page.take("Local users"), replace={"/usr/share": f"{prefix}/share"})
+        wait_for("alice's permission", lambda: hosts.alpha.sh(disable), every=0.5)
+
+        new_secret = "NEWSECRET" * 5
+        hosts.smtp.passwords["monitor"] = "second password"
+        hosts.run(page.take("If a node is compromised"), replace={"NODE_ID": hosts.charlie.status()["node"]},
+                  edit=f"s/^cluster_secret:.*/cluster_secret: {new_secret}/")
+        for secret, status in ((hosts.secret, 1), (new_secret, 0)):
+            hosts.charlie.sh("quctl node reset --yes && quctl init --secret-file -", input=secret)
+            assert hosts.alpha.quctl("node", "add", "-y", "charlie.example.com:9901", check=False).returncode == status
+
+
+if __name__ == "__main__":
+    main(globals())

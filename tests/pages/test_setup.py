@@ -1,0 +1,129 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The pages that lead to a working cluster."""
+
+import os
+import re
+import socket
+import subprocess
+
+from hosts import NAMES, bed, booted, harness, main, wait_for
+from page import PAGES, ROOT, Page
+
+QU_CONFIGURATION = """version: 41
+checks:
+- {id: c1, name: homepage, type: http, target: 'https://example.com', interval: 5s, timeout: 30s}
+alerts:
+- {id: a1, name: ops, type: smtp, default: true, smtp_host: smtp.example.com, smtp_port: 587, smtp_starttls: true,
+   smtp_user: monitor, smtp_password: first password, smtp_from: qu@example.com, smtp_to: [ops@example.com]}
+"""
+
+
+def test_readme():
+    with booted() as hosts, Page("README.md") as page:
+        hosts.run(page.take("Install") + page.take("Create a cluster") + page.take("Add a check and an alert"))
+        assert len(hosts.smtp.subjects("DOWN")) == 1
+        hosts.wait_until_healthy()
+        hosts.outage_is_mailed()
+
+
+def test_overview():
+    with booted() as hosts, Page("docs/overview.md") as page:
+        hosts.run(page.take("Create a cluster") + page.take("Add alerts and checks"))
+        assert len(hosts.smtp.subjects("DOWN")) == 2 and len(hosts.webhook.delivered("DOWN")) == 1
+        output = hosts.run(page.take("Read the status"))
+        assert re.search("STATE +OK/TOTAL +ALERTS +DETAIL", output)
+        assert "homepage is DOWN" in hosts.run(page.take("Make changes"), edit="s/interval: 15s/interval: 17s/")
+        wait_for("the edit on alpha", lambda: "interval: 17s" in hosts.alpha.sh("quctl config show"))
+
+        manuals = set(re.findall(r"((?:org\.)?qu[\w.-]+)\((\d)\)", (ROOT / page.path).read_text()))
+        for name, section in manuals - {("quptime-http", "8"), ("quptime-applet", "1")}:  # these two are optional
+            hosts.alpha.run("man", "-w", section, name)
+
+
+def test_migrating_and_installation():
+    with booted() as hosts, Page("docs/migrating.md") as page, Page("docs/installation.md") as installation:
+        hosts.alpha.sh("cat >/etc/quptime/cluster.yaml", input=QU_CONFIGURATION)
+        hosts.run(page.take("Move the files of qu"))
+        for node in hosts.bed.nodes:
+            node.run("sh", "-s", input=(ROOT / "units" / "post-install").read_text())
+        hosts.run(installation.take("Verify the installation") + Page("README.md").take("Create a cluster"))
+        assert "checks[0].timeout" in hosts.run(page.take("Import checks and alerts"))
+        assert {mail.sender for mail in hosts.smtp.mails} == {"qu@example.com"}
+
+
+def port_is_public(hosts):
+    with harness.in_namespace(hosts.bed.world), socket.socket() as client:
+        client.settimeout(1)
+        return client.connect_ex((hosts.alpha.address, 9901)) == 0
+
+
+def deploy_in_public(hosts, page):
+    hosts.run(page.take("With systemd"))
+    wait_for("an open port", lambda: port_is_public(hosts))
+    hosts.run(page.take("On the public internet") + Page("README.md").take("Create a cluster"))
+    assert not port_is_public(hosts)
+    hosts.alpha.reboot()
+    hosts.wait_until_healthy()
+    assert not port_is_public(hosts)
+    for node in hosts.bed.nodes:
+        node.fresh().sh("systemctl disable nftables; nft flush ruleset")
+
+
+def deploy_in_a_container(hosts, page):
+    """As PID 1, without root, with nothing in /run."""
+    daemon, client = (block.text for block in page.take("In containers"))
+    user = ("setpriv", "--reuid=4711", "--regid=4711", "--clear-groups", "sh", "-ec")
+    hosts.alpha.sh("install -d -m 700 -o 4711 /data")
+    container = hosts.bed.start_exec(hosts.alpha, "unshare", "--pid", "--fork", "--mount-proc", "sh", "-ec",
+                                     'mount -t tmpfs -o ro tmpfs /run; exec "$@"', "-", *user, daemon)
+    wait_for("the socket", lambda: hosts.alpha.sh("ls /data/quptime.sock"))
+    pid = hosts.alpha.sh("pgrep -u 4711 quptimed")
+    hosts.alpha.run("nsenter", "--target", pid, "--pid", "--mount", *user, client)
+    wait_for("an open port", lambda: port_is_public(hosts))
+    hosts.alpha.sh(f"kill {pid}")
+    assert container.wait(30 * bed.PATIENCE) == 0
+
+
+def deploy_over_wireguard(hosts, page):
+    keys = hosts.run(page.take("Over WireGuard", 1)).split()
+    replace = {f"{name.upper()}_KEY": key for name, key in zip(NAMES, keys)}
+    replace["VPN_ADDRESS"] = {name: f"10.99.0.{number}" for number, name in enumerate(NAMES, 1)}
+    hosts.run(Page("README.md").take("Install"))
+    hosts.run(page.take("Over WireGuard") + page.take("Listen only on the VPN"), replace=replace)
+    hosts.alpha.reboot()
+    hosts.wait_until_healthy()
+    assert not port_is_public(hosts)
+
+
+def test_deployment():
+    with booted() as hosts, Page("docs/deployment.md") as page:
+        deploy_in_public(hosts, page)
+        deploy_in_a_container(hosts, page)
+        deploy_over_wireguard(hosts, page)
+
+
+def build_upgrade_and_uninstall():
+    """All blocks that are marked "long test", on one node that has no quptime yet."""
+    install, upgrade, uninstall = (block.text for path in PAGES for block in Page(path, "long test").left)
+    with bed.Bed(1, TESTBED_LAYER="", TESTBED_DISK="1G") as b:
+        node = b.nodes[0]
+        root = f"/proc/{b.testbed('leader', node.name).stdout.strip()}/root"
+        sources = [path for path in ROOT.iterdir() if not path.name.startswith(("build", ".git"))]
+        subprocess.run(["cp", "-r", *sources, f"{root}/srv"], check=True)
+        node.run("env", "-C", "/srv", "sh", "-ec", install, timeout=1800)
+        node.systemctl("enable", "--now", "quptime")
+        node.init()
+        node.run("touch", "/srv/src/quptimed.c")
+        node.run("env", "-C", "/srv", "sh", "-ec", upgrade, timeout=600)
+        node.systemctl("restart", "quptime")
+        assert node.status()["node"] == node.node_id
+        node.fresh().run("env", "-C", "/srv", "sh", "-ec", uninstall)
+        left = node.sh("find /usr/bin /usr/lib/systemd /usr/share/man -name '*quptime*' -o -name 'quctl*'")
+        assert not left, left
+
+
+if os.environ.get("QUPTIME_LONG") == "1":
+    test_build_upgrade_and_uninstall = build_upgrade_and_uninstall
+
+if __name__ == "__main__":
+    main(globals())

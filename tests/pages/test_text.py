@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What can be checked in the pages without a node."""
+
+import re
+import subprocess
+
+from hosts import harness
+from page import PAGES, PART, ROOT, Page
+
+
+def test_the_readme_is_short():
+    assert len((ROOT / "README.md").read_text().splitlines()) <= 150
+
+
+def test_each_page_with_commands_has_a_test():
+    tests = "".join(path.read_text() for path in (ROOT / "tests" / "pages").glob("test_*.py"))
+    for path in set(PAGES) - {"docs/dbus.md"}:  # tests/systemd/test_busctl.py runs that page
+        assert not Page(path).left or f'Page("{path}") as ' in tests, path
+        assert not re.search("```(console|bash|shell)", (ROOT / path).read_text()), f'{path}: use "sh" for commands'
+
+
+def test_commands_within_sentences_exist():
+    def help_of(*verb):
+        return subprocess.run([harness.QUCTL, *verb, "--help"], capture_output=True, text=True, check=True).stdout
+
+    general = help_of()
+    for path in PAGES:
+        for verb, rest in set(re.findall(r"`quctl((?:\s[a-z]+)+)([^`]*)`", (ROOT / path).read_text())):
+            known = re.findall(r"--[a-z-]+", general + help_of(*verb.split()))
+            assert set(re.findall(r"--[a-z-]+", rest)) <= set(known), f"{path}: quctl{verb}{rest}"
+
+
+def test_links_have_a_target():
+    def anchors(path):
+        return [re.sub(r"[^\w -]", "", part["heading"].lower()).replace(" ", "-")
+                for part in PART.finditer(path.read_text()) if part["heading"]]
+
+    broken = []
+    for path in [ROOT / "README.md", *(ROOT / "docs").rglob("*.md")]:
+        for name, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", path.read_text()):
+            target = path.parent / (name or path.name)
+            if not target.exists() or (anchor and anchor not in anchors(target)):
+                broken.append(f"{path.relative_to(ROOT)}: {name}#{anchor}")
+    assert not broken, broken
+
+
+if __name__ == "__main__":
+    harness.main(globals())
