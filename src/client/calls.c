@@ -88,25 +88,26 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
         if (code == -ENOTCONN && r != -ECONNRESET && r != -EPIPE && r != -ENOTCONN &&
                         !sd_bus_error_has_name(error, SD_BUS_ERROR_DISCONNECTED))
                 return client_error_set(reterr, code,
-                                "no daemon owns the name " BUS_NAME " on this bus: " START_COMMANDS);
+                                "The daemon is not running: " BUS_NAME
+                                " is not on this bus. " START_COMMANDS);
 
         switch (-r) {
         case ETIMEDOUT:
                 return client_error_set(reterr, r,
-                                "the daemon did not answer within %" G_GUINT64_FORMAT
-                                " s; what came of it is not known, \"quctl status\" may show it",
+                                "Timed out after %" G_GUINT64_FORMAT
+                                " s. A requested change may have been applied; check with \"quctl status\".",
                                 timeout / USEC_PER_SEC);
         case ECONNRESET:
         case ENOTCONN:
         case EPIPE:
                 return client_error_set(reterr, -ENOTCONN,
-                                "the daemon closed the connection before it answered; " START_COMMANDS
-                                " if it is gone");
+                                "The daemon closed the connection before replying. A requested change may "
+                                "have been applied. Run \"systemctl status quptime\" to see whether the "
+                                "daemon is running.");
         case EACCES:
         case EPERM:
                 /* a sentence, which goes on here */
-                return client_error_set(reterr, -EACCES,
-                                "the daemon refuses this: %.*s; run quctl as root or as the daemon's user",
+                return client_error_set(reterr, -EACCES, "%.*s. Run quctl as root or as the daemon's user.",
                                 (int) strlen(text) - g_str_has_suffix(text, "."), text);
         default:
                 return client_error_set(reterr, code, "%s", text);
@@ -128,7 +129,8 @@ int client_error_from_reply(ClientError *reterr, sd_bus_message *reply, usec_t t
 
 int client_error_not_understood(ClientError *reterr, const char *text) {
         return client_error_set(reterr, -EBADMSG,
-                        "the daemon's answer has another form than expected (%s): is it of another version?",
+                        "Cannot parse the reply of the daemon: %s. Check that the client and quptimed have "
+                        "the same version.",
                         text);
 }
 
@@ -170,7 +172,7 @@ int request_new(const Client *client, const Method *method, const char *json, bo
         if (r >= 0)
                 r = message_append_arguments(request, method->arguments, json, &text);
         if (r < 0)
-                return client_error_set(reterr, r, "cannot make the request: %s", text ?: g_strerror(-r));
+                return client_error_set(reterr, r, "Cannot create the request: %s.", text ?: g_strerror(-r));
         *ret = TAKE_PTR(request);
         return 0;
 }
@@ -291,15 +293,16 @@ static int send(Call *call, bool interactive) {
         int r;
 
         if (!client->connection.bus || !sd_bus_is_open(client->connection.bus))
-                return client_error_set(
-                                &call->error, -ENOTCONN, "the daemon is gone: nothing was asked of it");
+                return client_error_set(&call->error, -ENOTCONN,
+                                "The daemon is not reachable. The request was not sent.");
         r = request_new(client, call->method, call->json, interactive, &request, &call->error);
         if (r < 0)
                 return r;
         call->slot = sd_bus_slot_unref(call->slot);
         call->timeout = client_timeout(client, call->method) + (interactive ? PERSON_TIMEOUT_USEC : 0);
         r = sd_bus_call_async(client->connection.bus, &call->slot, request, on_answer, call, call->timeout);
-        return r < 0 ? client_error_set(&call->error, r, "cannot make the request: %s", g_strerror(-r)) : 0;
+        return r < 0 ? client_error_set(&call->error, r, "Cannot create the request: %s.", g_strerror(-r))
+                     : 0;
 }
 
 /* true: the answer is still to come */
@@ -438,7 +441,8 @@ int client_new(const ClientOptions *options, sd_event *event, Client **ret, Clie
                 client->event = sd_event_ref(event);
                 r = sd_bus_attach_event(client->connection.bus, event, SD_EVENT_PRIORITY_NORMAL);
                 if (r < 0)
-                        (void) client_error_set(reterr, r, "cannot wait for the daemon: %s", g_strerror(-r));
+                        (void) client_error_set(
+                                        reterr, r, "Cannot wait for the daemon: %s.", g_strerror(-r));
         }
         if (r < 0) {
                 (void) client_free(client);
@@ -452,7 +456,7 @@ Client *client_free(Client *client) {
         if (!client)
                 return NULL;
 
-        calls_end(client, "the program ends; what came of it is not known");
+        calls_end(client, "The client is exiting. The change may have been applied.");
         client->live = live_free(client->live);
         g_ptr_array_unref(client->calls);
         connection_done(&client->connection);

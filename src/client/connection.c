@@ -84,14 +84,16 @@ static int no_daemon(const char *where, int error, ClientError *reterr) {
         case EACCES:
         case EPERM:
                 return client_error_set(reterr, -EACCES,
-                                "may not connect to %s: permission denied; run quctl as root or as the "
-                                "daemon's user",
+                                "Cannot connect to %s: permission denied. Run quctl as root or as the "
+                                "daemon's user.",
                                 where);
         case EINVAL:
-                return client_error_set(reterr, -EINVAL, "not an address: %s", where);
+                return client_error_set(
+                                reterr, -EINVAL, "\"%s\" is not a socket path or D-Bus address.", where);
         default:
-                return client_error_set(reterr, -ENOTCONN, "no daemon answers at %s (%s): " START_COMMANDS,
-                                where, g_strerror(-error));
+                return client_error_set(reterr, -ENOTCONN,
+                                "Cannot connect to the daemon at %s: %s. " START_COMMANDS, where,
+                                g_strerror(-error));
         }
 }
 
@@ -185,11 +187,11 @@ static int open_bus(Connection *connection, ClientError *reterr) {
         r = connection_open_again(connection);
         if (r == -ENOMEDIUM) /* sd-bus's word for neither variable */
                 return client_error_set(reterr, -ENOTCONN,
-                                "cannot reach %s: neither $DBUS_SESSION_BUS_ADDRESS nor $XDG_RUNTIME_DIR "
-                                "says where it is",
+                                "Cannot reach %s: neither $DBUS_SESSION_BUS_ADDRESS nor $XDG_RUNTIME_DIR is "
+                                "set.",
                                 name);
         if (r < 0)
-                return client_error_set(reterr, -ENOTCONN, "cannot reach %s: %s", name, g_strerror(-r));
+                return client_error_set(reterr, -ENOTCONN, "Cannot reach %s: %s.", name, g_strerror(-r));
         return use_bus(connection, TAKE_PTR(connection->bus), reterr);
 }
 
@@ -202,7 +204,7 @@ static int open_remote(Connection *connection, ClientError *reterr) {
         if (r >= 0)
                 r = sd_bus_get_unique_name(connection->bus, &name);
         if (r < 0)
-                return client_error_set(reterr, -ENOTCONN, "cannot reach the message bus of %s: %s",
+                return client_error_set(reterr, -ENOTCONN, "Cannot reach the message bus of %s: %s.",
                                 connection->options.where, g_strerror(-r));
         return use_bus(connection, TAKE_PTR(connection->bus), reterr);
 }
@@ -234,8 +236,9 @@ static int choose(Connection *connection, ClientError *reterr) {
 
         r = paths_new(&paths);
         if (r < 0)
-                return client_error_set(
-                                reterr, -EBADF, "the environment has a place that is no absolute path");
+                return client_error_set(reterr, -EBADF,
+                                "Cannot locate the daemon's socket: a directory variable such as "
+                                "$QUPTIME_DIR is not an absolute path.");
         address = address_from_text(paths->socket);
         r = start_behind(connection, paths->socket, reterr);
         if (r < 0)

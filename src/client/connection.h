@@ -30,4 +30,4 @@ int client_error_set(ClientError *reterr, int code, const char *format, ...) G_G
 
 /* One line that says how the daemon is started, for messages. */
 #define START_COMMANDS                                                                                      \
-        "run \"quptimed\" in the foreground, or \"systemctl start quptime\" where its unit is installed"
+        "Start the daemon with \"systemctl start quptime\", or run \"quptimed\" in the foreground."

@@ -91,7 +91,7 @@ int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr) {
         timeout = client_timeout(client, /* method= */ NULL);
         r = node_request(client, &request);
         if (r < 0)
-                return client_error_set(reterr, r, "cannot make the request: %s", g_strerror(-r));
+                return client_error_set(reterr, r, "Cannot create the request: %s.", g_strerror(-r));
         r = sd_bus_call(client->connection.bus, request, timeout, &error, &reply);
         if (r < 0)
                 return client_error_from_bus(reterr, &error, r, timeout);

@@ -14,7 +14,7 @@
 
 #define INTERFACE_PROPERTIES "org.freedesktop.DBus.Properties"
 #define INTERFACE_LOCAL "org.freedesktop.DBus.Local"
-#define DAEMON_IS_GONE "the daemon is gone"
+#define DAEMON_IS_GONE "The daemon is not reachable."
 #define LIVE_USEC (2 * USEC_PER_SEC)      /* between two readings of values without signals */
 #define RETRY_MIN_USEC (USEC_PER_SEC / 4) /* doubled with each failure … */
 #define RETRY_MAX_USEC (4 * USEC_PER_SEC)
@@ -252,7 +252,7 @@ static void take_node(Live *live, NodeInfo *node) {
         if (live->observer->node_only)
                 finish(live);
         else if (!node->initialized)
-                fail(live, "the daemon waits for \"quctl init\": this node has no identity yet");
+                fail(live, NOT_INITIALIZED_TEXT);
         else
                 read_next(live, READ_PEERS);
 }
@@ -468,7 +468,8 @@ static void reconnect(Live *live) {
         Connection *connection = &live->client->connection;
         int r;
 
-        calls_end(live->client, "the daemon is gone; what came of it is not known");
+        calls_end(live->client, "The daemon is not reachable. The change may have been applied; check with "
+                                "\"quctl status\".");
         drop_slots(live);
         connection_close(connection);
         r = connection_open_again(connection);

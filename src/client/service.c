@@ -62,7 +62,7 @@ static char *find_failure(sd_bus *bus) {
                 return g_strdup(status + strlen(REFUSED));
         result = unit_text(bus, SERVICE, "Service", "Result");
         return g_strdup_printf(
-                        "systemd reports \"%s\"; see \"systemctl status quptime\"", result ?: "failed");
+                        "systemd reports \"%s\". See \"systemctl status quptime\".", result ?: "failed");
 }
 
 /* root asks systemd; for other users the bus does, which is open to all */
@@ -88,7 +88,8 @@ static int on_answer(sd_bus_message *answer, void *userdata, sd_bus_error *reter
 }
 
 static int refuse(ClientError *reterr, const char *why) {
-        return client_error_set(reterr, -ENOTCONN, "the daemon does not start: %s; " RESTART_COMMAND, why);
+        return client_error_set(reterr, -ENOTCONN, "The daemon does not start: %.*s. " RESTART_COMMAND,
+                        (int) strlen(why) - g_str_has_suffix(why, "."), why);
 }
 
 int service_start(sd_bus *bus, ClientError *reterr) {
@@ -118,7 +119,7 @@ int service_start(sd_bus *bus, ClientError *reterr) {
                         ;
                 (void) sd_bus_wait(bus, LOOK_AGAIN_USEC);
         }
-        return refuse(reterr, "it is not ready after 15 s; see \"systemctl status quptime\"");
+        return refuse(reterr, "timed out after 15 s. See \"systemctl status quptime\".");
 }
 
 /* whether systemd has this socket open, and no daemon behind it */

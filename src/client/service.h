@@ -14,4 +14,4 @@ int service_start(sd_bus *bus, ClientError *reterr);
 int service_start_behind(const char *socket_path, ClientError *reterr);
 
 /* What to do once the reason is gone; the sentence above ends with it. */
-#define RESTART_COMMAND "correct this, then run \"systemctl restart quptime\""
+#define RESTART_COMMAND "Fix the cause, then run \"systemctl restart quptime\"."

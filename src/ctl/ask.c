@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "ctl/ask.h"
+#include "ctl/text.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -195,4 +196,17 @@ int read_value(Context *context, const char *path, size_t max, char **ret) {
 
         *ret = g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
         return 0;
+}
+
+ExitStatus read_value_fail(int r, const char *label, size_t max) {
+        switch (-r) {
+        case EBUSY:
+                return fail(STATUS_USAGE, "Only one option can read standard input.");
+        case EFBIG:
+                return fail(STATUS_FAILED, "Cannot read %s: the file is longer than %zu bytes.", label, max);
+        case EBADMSG:
+                return fail(STATUS_FAILED, "Cannot read %s: the file is not UTF-8 text.", label);
+        default:
+                return fail(STATUS_FAILED, "Cannot read %s: %s.", label, g_strerror(-r));
+        }
 }

@@ -9,6 +9,8 @@
 #include "base/secret.h"
 #include "ctl/context.h"
 
+#define ABORTED_TEXT "Aborted. Nothing was changed."
+
 /* whether somebody sits there: standard input is a terminal */
 bool ask_possible(void);
 
@@ -24,3 +26,5 @@ int ask_hidden(const char *prompt, size_t max, char **ret);
 /* The whole of a file, "-" being standard input (which only one option may read: -EBUSY); at most max bytes
  * (-EFBIG), without NUL and valid UTF-8 (-EBADMSG). Caller frees. */
 int read_value(Context *context, const char *path, size_t max, char **ret);
+/* Prints why read_value() returned r. label: what the message calls the file. */
+ExitStatus read_value_fail(int r, const char *label, size_t max);

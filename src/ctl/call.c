@@ -128,13 +128,21 @@ ExitStatus daemon_list_checks(Context *context, client_page_t page, void *userda
 }
 
 ExitStatus daemon_node(Context *context, NodeInfo **ret) {
+        _cleanup_(node_info_freep) NodeInfo *node = NULL;
         ClientError error;
         ExitStatus status;
 
         status = daemon_connect(context);
-        if (status != STATUS_DONE || client_read_node(context->client, ret, &error) >= 0)
+        if (status != STATUS_DONE)
                 return status;
-        return error_print(&error);
+
+        if (client_read_node(context->client, &node, &error) < 0)
+                return error_print(&error);
+        if (!node->initialized)
+                return fail(STATUS_FAILED, NOT_INITIALIZED_TEXT);
+
+        *ret = TAKE_PTR(node);
+        return STATUS_DONE;
 }
 
 /* ---- the fields of an object ---- */

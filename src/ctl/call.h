@@ -18,7 +18,7 @@ ExitStatus daemon_call(Context *context, const char *method, const char *json, A
 /* The same, but an error of the daemon's own (org.quptime1.Error.…) is not printed: it is in *reterr. */
 ExitStatus daemon_try(
                 Context *context, const char *method, const char *json, Answer **ret, ClientError *reterr);
-ExitStatus daemon_node(Context *context, NodeInfo **ret);
+ExitStatus daemon_node(Context *context, NodeInfo **ret); /* fails if the node is not initialized */
 /* method: as for client_read() */
 ExitStatus daemon_list(Context *context, const char *method, GPtrArray **ret);
 /* page: as for client_read_checks() */

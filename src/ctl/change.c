@@ -88,7 +88,9 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         GString *json;
 
         if (!changes_anything(context->verb->flags, arguments))
-                return fail(STATUS_USAGE, "nothing to change: \"quctl %s -h\" shows the options",
+                return fail(STATUS_USAGE,
+                                "No option was given, so there is nothing to change. Run \"quctl %s -h\" to "
+                                "list the options.",
                                 context->verb->name);
 
         json = g_string_sized_new(FIELDS_BYTES);

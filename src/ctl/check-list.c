@@ -26,7 +26,7 @@ static ExitStatus add_named(CheckList *list, const GPtrArray *all, const char *a
         check = row_find(all, &check_info_type, id);
         if (!check)
                 return fail(STATUS_FAILED,
-                                "There is no check named \"%s\". Run \"quctl check list\" to list the "
+                                "No check named \"%s\". Run \"quctl check list\" to list the "
                                 "checks.",
                                 id);
 

@@ -304,7 +304,7 @@ static void offer_argument(Completion *c) {
                 offer_objects(c, member, 0, /* in_list= */ false);
         else if (is_file(argument))
                 offer_files(c, 0);
-        else if (strcmp(argument, "[VERB]") == 0) {
+        else if (strcmp(argument, "[COMMAND]") == 0) {
                 const GPtrArray *words = c->line->words;
                 unsigned first = words->len - 1 - c->n_arguments;
                 g_autoptr(GPtrArray) names = g_ptr_array_new();

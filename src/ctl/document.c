@@ -89,7 +89,9 @@ ExitStatus draft_fail(ExitStatus status, const Draft *draft, const ClientError *
         if (sscanf(error->text, "line %u:%u: %n", &line, &column, &used) == 2 && used > 0)
                 return fail(status, "%s:%u:%u: %s", draft->label, line, column, error->text + used);
         if (strcmp(error->name, BUS_ERROR_CONFLICT) == 0 && !strstr(error->text, "config show"))
-                return fail(status, "%s: %s; \"quctl config show\" prints the present document",
+                return fail(status,
+                                "%s: %s\n"
+                                "    Run \"quctl config show\" to get the current cluster configuration.",
                                 draft->label, error->text);
         if (strcmp(error->name, BUS_ERROR_CONFLICT) == 0 || strcmp(error->name, BUS_ERROR_INVALID) == 0)
                 return fail(status, "%s: %s", draft->label, error->text);
@@ -142,8 +144,8 @@ char *differences_removed(const GPtrArray *differences) {
                 unsigned n = count_removed(differences, objects[i]);
 
                 if (n > 0)
-                        g_string_append_printf(s, "%s%u %s%s", s->len > 0 ? " and " : "", n, objects[i],
-                                        n == 1 ? "" : "s");
+                        g_string_append_printf(s, "%s%u %s%s", s->len > 0 ? " and " : "", n,
+                                        i == 0 ? "node" : objects[i], n == 1 ? "" : "s");
         }
         return s->len > 0 ? g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE) : NULL;
 }
@@ -165,7 +167,7 @@ static void show_one(const DocumentChange *row, bool color) {
         if (*name)
                 (void) printf(" \"%s\"", name);
         if (*field && (hidden || g_str_equal(from, to)))
-                (void) printf(": %s: another value, which is not shown", field);
+                (void) printf(": %s: changed (value hidden)", field);
         else if (*field)
                 (void) printf(": %s: %s -> %s", field, from, to);
         (void) printf("\n");

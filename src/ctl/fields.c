@@ -32,7 +32,7 @@ static void add_file(GArray *flags, const Flag *of) {
                 .value = "FILE",
                 .max = PATH_MAX,
                 .file_of = of->name,
-                .help = g_strdup_printf("a file with it; - is standard input, and --%s beats it", of->name),
+                .help = g_strdup_printf("Read --%s from a file (-: standard input)", of->name),
         };
 
         g_array_append_val(flags, flag);
@@ -46,7 +46,7 @@ static void add_credential(GArray *flags, const Flag *of) {
                 .value = "NAME",
                 .field = of->field,
                 .stands_for = of->name,
-                .help = "the systemd credential that holds it, on each node that sends",
+                .help = g_strdup_printf("Read --%s from a systemd credential", of->name),
         };
 
         g_array_append_val(flags, flag);

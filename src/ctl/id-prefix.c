@@ -100,8 +100,8 @@ ExitStatus id_complete_in(const GPtrArray *rows, const ObjectType *type, const c
                         continue;
                 if (found)
                         return fail(STATUS_USAGE,
-                                        "\"%s\" is the beginning of several ids, %s and %s among them: give "
-                                        "more of it",
+                                        "The prefix \"%s\" matches several IDs, including %s and %s. Use a "
+                                        "longer prefix.",
                                         typed, found, id);
                 found = id;
         }

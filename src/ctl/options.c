@@ -147,8 +147,8 @@ static char *unknown_option(const Arguments *arguments, const char *name) {
 
         nearest = nearest_word((const char *const *) names->pdata, name);
         if (nearest)
-                return g_strdup_printf("unknown option --%s: did you mean --%s?", name, nearest);
-        return g_strdup_printf("unknown option --%s: -h lists the options", name);
+                return g_strdup_printf("Unknown option --%s. Did you mean --%s?", name, nearest);
+        return g_strdup_printf("Unknown option --%s. Use -h to list the options.", name);
 }
 
 static void list_extend(Option *option, const char *text) {
@@ -171,14 +171,15 @@ static int option_set(Option *option, const char *text, char **reterr_text) {
         bool truth = false;
 
         if (!g_utf8_validate(text, -1, NULL)) {
-                *reterr_text = g_strdup_printf("the value of --%s is not valid UTF-8", flag->name);
+                *reterr_text = g_strdup_printf("The value of --%s is not valid UTF-8.", flag->name);
                 return -EINVAL;
         }
 
         switch (flag->type) {
         case FLAG_TEXT:
                 if (strlen(text) > max) {
-                        *reterr_text = g_strdup_printf("--%s is longer than %zu bytes", flag->name, max);
+                        *reterr_text = g_strdup_printf(
+                                        "The value of --%s is longer than %zu bytes.", flag->name, max);
                         return -EINVAL;
                 }
                 if (check_choice(flag, text, reterr_text) < 0)
@@ -187,13 +188,14 @@ static int option_set(Option *option, const char *text, char **reterr_text) {
         case FLAG_BOOL:
                 if (bool_from_text(text, &truth) < 0) {
                         *reterr_text = g_strdup_printf(
-                                        "--%s is true or false, not \"%s\"", flag->name, text);
+                                        "--%s must be true or false, not \"%s\".", flag->name, text);
                         return -EINVAL;
                 }
                 break;
         case FLAG_NUMBER:
                 if (!g_ascii_string_to_unsigned(text, 10, 0, INT64_MAX, &number, NULL)) {
-                        *reterr_text = g_strdup_printf("--%s is a number, not \"%s\"", flag->name, text);
+                        *reterr_text = g_strdup_printf(
+                                        "--%s must be a number, not \"%s\".", flag->name, text);
                         return -EINVAL;
                 }
                 break;
@@ -250,6 +252,10 @@ void arguments_replace_item(Arguments *arguments, const char *name, size_t i, co
         replace(option->list, i, text);
 }
 
+static bool is_true_or_false(const char *text) {
+        return g_strcmp0(text, "true") == 0 || g_strcmp0(text, "false") == 0;
+}
+
 /* The value of an option that stands before *argv[i]: attached to it, or the next word. */
 static int take_value(
                 Option *option, const char *attached, char *const *argv, size_t *i, char **reterr_text) {
@@ -257,7 +263,8 @@ static int take_value(
 
         if (attached)
                 return option_set(option, attached, reterr_text);
-        if (option->flag->type == FLAG_BOOL)
+        /* If help shows a value, as in --smtp-starttls=BOOL, users also write it after a space. */
+        if (option->flag->type == FLAG_BOOL && !(option->flag->value && is_true_or_false(argv[*i + 1])))
                 return option_set(option, "true", reterr_text);
         if (option->flag->bits & FLAG_OPTIONAL && !flag_allows(option->flag, argv[*i + 1] ?: "")) {
                 option->given = true;
@@ -273,7 +280,7 @@ static int take_value(
         }
         choices = flag_choices(option->flag) ?: g_strdup(option->flag->value);
         *reterr_text = g_strdup_printf(
-                        "--%s needs a value: %s", option->flag->name, g_strdelimit(choices, " ", '|'));
+                        "--%s needs a value: %s.", option->flag->name, g_strdelimit(choices, " ", '|'));
         return -EINVAL;
 }
 
@@ -289,7 +296,8 @@ static int parse_long(Arguments *arguments, char *const *argv, size_t *i, char *
                 return -EINVAL;
         }
         if (option->refused) {
-                *reterr_text = g_strdup_printf("--%s goes before the verb: quctl --%s …", name, name);
+                *reterr_text = g_strdup_printf(
+                                "--%s must come before the command: \"quctl --%s … COMMAND\".", name, name);
                 return -EINVAL;
         }
         return take_value(option, equals ? equals + 1 : NULL, argv, i, reterr_text);
@@ -304,7 +312,8 @@ static int parse_letters(Arguments *arguments, char *const *argv, size_t *i, cha
                 bool is_bool;
 
                 if (!option) {
-                        *reterr_text = g_strdup_printf("unknown option -%c: -h lists the options", *p);
+                        *reterr_text = g_strdup_printf(
+                                        "Unknown option -%c. Use -h to list the options.", *p);
                         return -EINVAL;
                 }
                 is_bool = option->flag->type == FLAG_BOOL;
@@ -331,7 +340,7 @@ int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, 
                 bool is_option = !ended && argv[i][0] == '-' && argv[i][1];
 
                 if (!g_utf8_validate(argv[i], -1, NULL)) {
-                        *reterr_text = g_strdup_printf("not valid UTF-8: \"%s\"", argv[i]);
+                        *reterr_text = g_strdup_printf("The argument \"%s\" is not valid UTF-8.", argv[i]);
                         return -EINVAL;
                 }
                 if (is_option && strcmp(argv[i], "--") == 0)

@@ -54,9 +54,9 @@ static ExitStatus take_connection_options(Context *context, const Arguments *arg
         const char *address = arguments_text(arguments, "address");
 
         if (system + user + (address != NULL) > 1)
-                return fail(STATUS_USAGE, "--system, --user and --address exclude each other");
+                return fail(STATUS_USAGE, "Use only one of --system, --user and --address.");
         if (address && !*address)
-                return fail(STATUS_USAGE, "--address is empty");
+                return fail(STATUS_USAGE, "--address must not be empty.");
 
         context->bus_choice = system ? BUS_SYSTEM : user ? BUS_SESSION : address ? BUS_ADDRESS : BUS_CHOOSE;
         context->address = g_strdup(address);
@@ -69,7 +69,7 @@ static ExitStatus take_place(Context *context, const Arguments *arguments) {
                    *machine = arguments_text_by_letter(arguments, 'M');
 
         if ((host && !*host) || (machine && !*machine))
-                return fail(STATUS_USAGE, "%s is empty", host && !*host ? "--host" : "--machine");
+                return fail(STATUS_USAGE, "%s must not be empty.", host && !*host ? "--host" : "--machine");
         if (host) {
                 g_free(context->host);
                 context->host = g_strdup(host);
@@ -80,9 +80,10 @@ static ExitStatus take_place(Context *context, const Arguments *arguments) {
         }
         if ((context->host && context->machine) ||
                         ((context->host || context->machine) && context->bus_choice == BUS_ADDRESS))
-                return fail(STATUS_USAGE, "--host, --machine and --address exclude each other");
+                return fail(STATUS_USAGE, "Use only one of --host, --machine and --address.");
         if (context->host && context->bus_choice == BUS_SESSION)
-                return fail(STATUS_USAGE, "another host's session bus is out of reach: leave --user out");
+                return fail(STATUS_USAGE, "--user cannot be combined with --host. Only the system bus of a "
+                                          "remote host is reachable.");
         return STATUS_DONE;
 }
 
@@ -96,9 +97,9 @@ static ExitStatus check_words(const Verb *verb, const Arguments *arguments) {
 
         verb_count_args(verb, &least, &most);
         if (n < least)
-                return fail(STATUS_USAGE, "too few words, it is: quctl %s %s", verb->name, verb->args);
+                return fail(STATUS_USAGE, "Too few arguments. Usage: quctl %s %s", verb->name, verb->args);
         if (n > most)
-                return fail(STATUS_USAGE, "\"%s\" is one word too many, it is: quctl %s%s%s",
+                return fail(STATUS_USAGE, "Unexpected argument \"%s\". Usage: quctl %s%s%s",
                                 arguments_word(arguments, most), verb->name, verb->args ? " " : "",
                                 verb->args ?: "");
         return STATUS_DONE;
@@ -233,6 +234,6 @@ ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context
         /* a full disk or a closed pipe shall not pass for success */
         if (!pager_close(&context) && (fflush(stdout) != 0 || ferror(stdout)) &&
                         (status == STATUS_DONE || status == STATUS_UNHEALTHY))
-                status = fail(STATUS_FAILED, "cannot write to standard output");
+                status = fail(STATUS_FAILED, "Cannot write to standard output.");
         return status;
 }

@@ -18,7 +18,7 @@ static void print_line(const char *label, const char *text, Color color) {
 
 static char *master_text(const NodeInfo *node) {
         if (!node->master || !*node->master)
-                return g_strdup("none — no quorum or election");
+                return g_strdup("none (no quorum, or an election is running)");
         if (node->master_via && *node->master_via)
                 return g_strdup_printf("%s via %s", node->master, node->master_via);
         return g_strdup(node->master);
@@ -113,8 +113,9 @@ void show_failing_alerts(const GPtrArray *alerts, const char *heading) {
 
                 if (alert->failing_since == 0)
                         continue;
-                (void) printf("%s%s%s fails since %s%s%s%s\n", heading ?: "", color_start(COLOR_BAD, wanted),
-                                name, since, *answer ? ": " : "", answer, color_end(COLOR_BAD, wanted));
+                (void) printf("%s%s%s has been failing since %s%s%s%s\n", heading ?: "",
+                                color_start(COLOR_BAD, wanted), name, since, *answer ? ": " : "", answer,
+                                color_end(COLOR_BAD, wanted));
                 heading = NULL;
         }
 }

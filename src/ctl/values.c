@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "ctl/values.h"
+#include "ctl/ask.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -26,30 +27,18 @@ static ExitStatus set(Arguments *arguments, const Flag *flag, const char *text) 
 
 static ExitStatus ask(Arguments *arguments, const Flag *flag) {
         _cleanup_(secret_freep) char *secret = NULL;
-        g_autofree char *prompt = g_strdup_printf("%s (typed text stays hidden):", flag->name);
+        g_autofree char *prompt = g_strdup_printf("Enter %s (input is hidden):", flag->name);
         int r;
 
         r = ask_hidden(prompt, flag->max ?: DETAIL_MAX_BYTES, &secret);
         if (r == -ECANCELED)
-                return fail(STATUS_FAILED, "aborted");
+                return fail(STATUS_FAILED, ABORTED_TEXT);
         if (r < 0)
-                return fail(STATUS_FAILED, "cannot ask for --%s: %s", flag->name, g_strerror(-r));
+                return fail(STATUS_FAILED, "Cannot read --%s from the terminal: %s.", flag->name,
+                                g_strerror(-r));
         if (!*secret)
-                return fail(STATUS_USAGE, "--%s is empty", flag->name);
+                return fail(STATUS_USAGE, "--%s must not be empty.", flag->name);
         return set(arguments, flag, secret);
-}
-
-static ExitStatus read_failed(const Flag *flag, const char *path, int error, size_t max) {
-        switch (-error) {
-        case EBUSY:
-                return fail(STATUS_USAGE, "only one option can read standard input");
-        case EFBIG:
-                return fail(STATUS_FAILED, "--%s: %s is longer than %zu bytes", flag->name, path, max);
-        case EBADMSG:
-                return fail(STATUS_FAILED, "--%s: %s is not text in UTF-8", flag->name, path);
-        default:
-                return fail(STATUS_FAILED, "--%s: cannot read %s: %s", flag->name, path, g_strerror(-error));
-        }
 }
 
 /* flag gets the value that the file holds; named: the option that the person gave, for messages */
@@ -64,7 +53,7 @@ static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag,
 
         r = read_value(context, path, max + 2 /* its line end */, &text);
         if (r < 0)
-                return read_failed(named, path, r, max);
+                return read_value_fail(r, path, max);
 
         n = strlen(text);
         if (n > 0 && text[n - 1] == '\n')
@@ -72,7 +61,7 @@ static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag,
         if (n > 0 && text[n - 1] == '\r')
                 text[--n] = '\0';
         if (flag->bits & FLAG_SECRET && n == 0)
-                return fail(STATUS_FAILED, "--%s: %s is empty", named->name, path);
+                return fail(STATUS_FAILED, "Cannot use --%s: the file %s is empty.", named->name, path);
         return set(arguments, flag, text);
 }
 
@@ -97,8 +86,7 @@ static ExitStatus check_credential(const Verb *verb, const Flag *flag, const Arg
         const Flag *credential = credential_flag(verb, flag, arguments);
 
         if (credential && arguments_given(arguments, flag->name))
-                return fail(STATUS_USAGE, "--%s and --%s: give only one of them", flag->name,
-                                credential->name);
+                return fail(STATUS_USAGE, "Use only one of --%s and --%s.", flag->name, credential->name);
         return STATUS_DONE;
 }
 
@@ -113,7 +101,7 @@ static ExitStatus complete_secret(Context *context, const Flag *flag, Arguments 
         if (needed && ask_possible())
                 return ask(arguments, flag);
         if (arguments_wants_value(arguments, flag->name))
-                return fail(STATUS_USAGE, "--%s needs a value: %s", flag->name, flag->value);
+                return fail(STATUS_USAGE, "--%s needs a value: %s.", flag->name, flag->value);
         return STATUS_DONE;
 }
 
@@ -133,7 +121,8 @@ ExitStatus values_complete(Context *context, const Verb *verb, Arguments *argume
                 if (flag->bits & FLAG_REQUIRED && !arguments_given(arguments, flag->name) &&
                                 !credential_flag(verb, flag, arguments) &&
                                 !(flag->bits & FLAG_SECRET && ask_possible()))
-                        status = fail(STATUS_USAGE, "--%s is missing: \"quctl %s -h\" shows the options",
+                        status = fail(STATUS_USAGE,
+                                        "--%s is required. Run \"quctl %s -h\" to list the options.",
                                         flag->name, verb->name);
 
         for (const Flag *flag = verb->flags; flag && flag->name && status == STATUS_DONE; flag++)

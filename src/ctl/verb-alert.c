@@ -14,22 +14,21 @@
 #include "ctl/verbs.h"
 #include "wire/codec.h"
 
-static const char variables[] =
-                "Template variables (Go's text/template; without a template the default text is used):\n"
-                "  {{.Check.Name}}         check name\n"
-                "  {{.Check.Type}}         http / tcp / icmp\n"
-                "  {{.Check.Target}}       URL or host:port being probed\n"
-                "  {{.Check.ID}}           UUID\n"
-                "  {{.From}}               previous state (up / down / unknown)\n"
-                "  {{.To}}                 new state\n"
-                "  {{.Verb}}               UP / DOWN / RECOVERED\n"
-                "  {{.VerbLower}}          lowercase form (up / down / recovered)\n"
-                "  {{.Snapshot.Reports}}   total per-node reports counted\n"
-                "  {{.Snapshot.OKCount}}   how many reported OK\n"
-                "  {{.Snapshot.NotOK}}     how many reported failure\n"
-                "  {{.Snapshot.Detail}}    first failure detail string\n"
-                "  {{.NodeID}}             master that dispatched\n"
-                "  {{.When}}               RFC3339 timestamp\n";
+static const char variables[] = "Template variables, see quptime-templates(7):\n"
+                                "  {{.Check.Name}}         Name of the check\n"
+                                "  {{.Check.Type}}         http, tcp or icmp\n"
+                                "  {{.Check.Target}}       Probed URL, host or host:port\n"
+                                "  {{.Check.ID}}           ID of the check\n"
+                                "  {{.From}}               Previous state: up, down or unknown\n"
+                                "  {{.To}}                 New state\n"
+                                "  {{.Verb}}               UP, DOWN or RECOVERED\n"
+                                "  {{.VerbLower}}          up, down or recovered\n"
+                                "  {{.Snapshot.Reports}}   Number of votes\n"
+                                "  {{.Snapshot.OKCount}}   Number of votes for up\n"
+                                "  {{.Snapshot.NotOK}}     Number of votes for down\n"
+                                "  {{.Snapshot.Detail}}    Reason for the first failure\n"
+                                "  {{.NodeID}}             Node ID of the master\n"
+                                "  {{.When}}               Time of the state change (RFC 3339)\n";
 
 const Verb verb_alert_add = {
         .name = "alert add",
@@ -81,14 +80,14 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
 
 const Verb verb_alert_list = {
         .name = "alert list",
-        .help = "show all alerts",
+        .help = "List the alerts",
         .run = run_list,
 };
 
 const Verb verb_alert_edit = {
         .name = "alert edit",
         .args = "ID|NAME",
-        .help = "change what the options name and nothing else",
+        .help = "Change an alert",
         .more = variables,
         .listed_by = "ListAlerts",
         .type = &alert_type,
@@ -100,7 +99,7 @@ const Verb verb_alert_edit = {
 const Verb verb_alert_remove = {
         .name = "alert remove",
         .args = "ID|NAME",
-        .help = "remove an alert and detach it from the checks that name it",
+        .help = "Remove an alert",
         .listed_by = "ListAlerts",
         .method = "RemoveAlert",
         .done = "removed",
@@ -121,7 +120,7 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
         text = test_results_text(answer->results, /* is_check= */ false, &delivered);
         escaped = text_escape_lines(text);
         if (!delivered)
-                return fail(STATUS_FAILED, "%s", text);
+                return fail(STATUS_FAILED, "The test failed: %s", text);
         if (wants_text(context))
                 (void) printf("test message for %s sent%s%s\n", name, *escaped ? ": " : "", escaped);
         return STATUS_DONE;
@@ -130,7 +129,7 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
 const Verb verb_alert_test = {
         .name = "alert test",
         .args = "ID|NAME",
-        .help = "send a made-up DOWN through the master",
+        .help = "Send a test notification through an alert",
         .listed_by = "ListAlerts",
         .method = "TestAlert",
         .run = run_test,
@@ -144,8 +143,7 @@ static ExitStatus run_default(Context *context, const Arguments *arguments) {
         bool on;
 
         if (bool_from_text(word, &on) < 0)
-                return fail(STATUS_USAGE,
-                                "it is \"on\" or \"off\" (or true, yes, 1, false, no, 0), not \"%s\"", word);
+                return fail(STATUS_USAGE, "The last argument must be \"on\" or \"off\", not \"%s\".", word);
 
         json = g_string_new("{\"id_or_name\":");
         codec_append_text(json, id_or_name);
@@ -160,7 +158,7 @@ static ExitStatus run_default(Context *context, const Arguments *arguments) {
 const Verb verb_alert_default = {
         .name = "alert default",
         .args = "ID|NAME on|off",
-        .help = "attach an alert to every check, or no longer",
+        .help = "Set whether an alert applies to all checks",
         .listed_by = "ListAlerts",
         .method = "EditAlert",
         .run = run_default,

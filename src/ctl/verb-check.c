@@ -50,14 +50,14 @@ const Verb verb_check_list = {
         .name = "check list",
         .args = "[ID|NAME]",
         .flags = list_flags,
-        .help = "show all checks with their states",
+        .help = "List the checks and their states",
         .run = run_list,
 };
 
 const Verb verb_check_edit = {
         .name = "check edit",
         .args = "ID|NAME",
-        .help = "change what the options name and nothing else",
+        .help = "Change a check",
         .listed_by = "ListChecks",
         .type = &check_type,
         .method = "EditCheck",
@@ -71,7 +71,7 @@ static const Flag test_flags[] = {
                         .value = "STATE",
                         .choices = "down recovered up",
                         .standard = "down",
-                        .help = "what it is to become: down, recovered or up" },
+                        .help = "Simulate this event: down, recovered or up" },
         {},
 };
 
@@ -98,7 +98,7 @@ static ExitStatus run_test(Context *context, const Arguments *arguments) {
 const Verb verb_check_test = {
         .name = "check test",
         .args = "ID|NAME",
-        .help = "send an invented transition of a check through its alerts",
+        .help = "Send a test notification for a check",
         .flags = test_flags,
         .listed_by = "ListChecks",
         .method = "TestCheck",
@@ -108,7 +108,7 @@ const Verb verb_check_test = {
 const Verb verb_check_remove = {
         .name = "check remove",
         .args = "ID|NAME",
-        .help = "stop watching and forget a check",
+        .help = "Remove a check",
         .listed_by = "ListChecks",
         .method = "RemoveCheck",
         .done = "removed",

@@ -24,7 +24,7 @@
 #define ADOPT_FLAG                                                                                          \
         {                                                                                                   \
                 .name = "adopt", .type = FLAG_BOOL,                                                         \
-                .help = "it is a cluster.yaml of qu: put right what quptime refuses, with a warning each"   \
+                .help = "Import a cluster.yaml of qu, and warn about each correction"                       \
         }
 
 /* ---- show ---- */
@@ -51,7 +51,8 @@ static ExitStatus print_json(const Context *context, const char *text) {
         g_autoptr(GString) json = g_string_new(NULL);
 
         if (tree_parse(text, strlen(text), &tree, &diagnostic) < 0 || !tree)
-                return fail(STATUS_FAILED, "the daemon's answer is no YAML: is it of another version?");
+                return fail(STATUS_FAILED, "The reply of the daemon is not valid YAML. Check that quctl and "
+                                           "quptimed have the same version.");
         tree_to_json(json, tree, /* type= */ NULL); /* as deep as the tree, which has a limit */
         json_print(json->str, context->json);
         return STATUS_DONE;
@@ -76,9 +77,9 @@ static ExitStatus run_show(Context *context, const Arguments *arguments) {
 
 const Verb verb_config_show = {
         .name = "config show",
-        .help = "print the cluster document, without its secrets",
-        .more = "What is printed can be changed and given to \"quctl config apply\": {kept: true} keeps a "
-                "secret.\n",
+        .help = "Show the cluster configuration",
+        .more = "You can edit the output and pass it to \"quctl config apply\".\n"
+                "Secrets are shown as {kept: true}, which leaves them unchanged.\n",
         .run = run_show,
 };
 
@@ -93,15 +94,7 @@ static ExitStatus read_file(Context *context, const char *path, char **ret) {
         int r;
 
         r = read_value(context, path, DOCUMENT_MAX_BYTES, ret);
-        switch (-r) {
-        case EFBIG:
-                return fail(STATUS_FAILED, "%s is longer than %d MiB", label_of(path),
-                                DOCUMENT_MAX_BYTES / (1024 * 1024));
-        case EBADMSG:
-                return fail(STATUS_FAILED, "%s is not text in UTF-8", label_of(path));
-        default:
-                return r < 0 ? fail(STATUS_FAILED, "cannot read %s: %s", path, g_strerror(-r)) : STATUS_DONE;
-        }
+        return r < 0 ? read_value_fail(r, label_of(path), DOCUMENT_MAX_BYTES) : STATUS_DONE;
 }
 
 /* ---- check: the text by itself, by the rules that the daemon has, too ---- */
@@ -210,8 +203,8 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
         }
         n_checks = length(document->checks);
         n_alerts = length(document->alerts);
-        inform(context, "%s: no mistake found: %u check%s, %u alert%s", label, n_checks, plural(n_checks),
-                        n_alerts, plural(n_alerts));
+        inform(context, "%s is valid: %u check%s, %u alert%s", label, n_checks, plural(n_checks), n_alerts,
+                        plural(n_alerts));
         if (context->json != JSON_OFF)
                 json_print("{}", context->json);
         return STATUS_DONE;
@@ -220,9 +213,9 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
 const Verb verb_config_check = {
         .name = "config check",
         .args = "FILE",
-        .help = "look for mistakes in a cluster document, without a daemon",
-        .more = "\"-\" is standard input. What it would change in this cluster, and whether the cluster "
-                "would take it,\n\"quctl config diff\" says.\n",
+        .help = "Validate a configuration file",
+        .more = "This command needs no daemon. If FILE is \"-\", standard input is read.\n"
+                "To compare the file with the running cluster, run \"quctl config diff\".\n",
         .flags = check_flags,
         .run = run_check,
 };
@@ -260,9 +253,9 @@ static ExitStatus run_diff(Context *context, const Arguments *arguments) {
 const Verb verb_config_diff = {
         .name = "config diff",
         .args = "FILE",
-        .help = "show what a document would change in this cluster",
-        .more = "\"-\" is standard input. Secrets are compared and not shown. The exit status is 0 where "
-                "nothing differs, and\n5 where something does.\n",
+        .help = "Show what a configuration file would change",
+        .more = "If FILE is \"-\", standard input is read. Secrets are compared but not shown.\n"
+                "The exit status is 5 if there are differences.\n",
         .flags = diff_flags,
         .run = run_diff,
 };
@@ -270,7 +263,10 @@ const Verb verb_config_diff = {
 /* ---- apply ---- */
 
 static const Flag apply_flags[] = {
-        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "remove things without a question" },
+        { .name = "yes",
+                        .letter = 'y',
+                        .type = FLAG_BOOL,
+                        .help = "Remove checks, alerts and nodes without asking" },
         ADOPT_FLAG,
         {},
 };
@@ -285,15 +281,15 @@ static ExitStatus confirm(
                 return STATUS_DONE;
         if (!yes && ask_possible()) {
                 question = g_strdup_printf("Remove %s?", removed);
-                return ask_yes(question) ? STATUS_DONE : fail(STATUS_FAILED, "aborted, nothing was changed");
+                return ask_yes(question) ? STATUS_DONE : fail(STATUS_FAILED, ABORTED_TEXT);
         }
         if (!yes && peer)
                 return fail(STATUS_FAILED,
-                                "%s leaves out peer %s: --yes removes it from the cluster for good, or put "
-                                "it back; nothing was changed",
+                                "%s does not list node %s. Nothing was changed. Add the node to the file, "
+                                "or use --yes to remove the node permanently.",
                                 draft->label, peer);
         if (!context->quiet)
-                warn("removing %s that %s leaves out", removed, draft->label);
+                warn("Removing %s that %s does not list.", removed, draft->label);
         return STATUS_DONE;
 }
 
@@ -337,11 +333,10 @@ static ExitStatus run_apply(Context *context, const Arguments *arguments) {
 const Verb verb_config_apply = {
         .name = "config apply",
         .args = "FILE",
-        .help = "make the cluster document what a file says",
-        .more = "\"-\" is standard input. The file is compared with the document of the version: that "
-                "stands in it, and what\ndiffers is merged with what was changed since; \"quctl config "
-                "diff\" shows it beforehand. Where something\nwould be removed you are asked, if there is a "
-                "terminal.\n",
+        .help = "Apply a configuration file",
+        .more = "If FILE is \"-\", standard input is read. Changes made in the cluster since the\n"
+                "file's \"version:\" are kept. On a terminal, quctl asks before removing anything.\n"
+                "To preview the changes, run \"quctl config diff\".\n",
         .flags = apply_flags,
         .method = "ApplyDocument",
         .run = run_apply,

@@ -66,7 +66,7 @@ static void no_daemon(Doctor *doctor, char *text) {
         const char *remedy = strstr(text, RESTART_COMMAND) ? RESTART_COMMAND : START_COMMANDS;
         char *way = strstr(text, remedy);
 
-        while (way && way > text && strchr(":; ", way[-1]))
+        while (way && way > text && strchr(". ", way[-1]))
                 *--way = '\0';
         found(doctor, "daemon", "fail", remedy, "%s", text);
 }
@@ -88,7 +88,7 @@ static int ask_daemon(Doctor *doctor, ClientError *reterr) {
                 return r;
 
         doctor->answered = true;
-        found(doctor, "daemon", "ok", "", "version %s answers", node->version);
+        found(doctor, "daemon", "ok", "", "version %s is running", node->version);
         g_ptr_array_extend_and_steal(doctor->findings, answer_take(&answer->findings, finding_free_item));
         return 0;
 }
@@ -151,37 +151,35 @@ static void look_at_bus(Doctor *doctor) {
 
         if (!doctor->system)
                 found(doctor, "bus", "ok", "",
-                                context->bus_choice == BUS_SESSION ? "the session bus is its owner's alone"
-                                                                   : "there is no system bus here, and the "
-                                                                     "private socket needs none");
+                                context->bus_choice == BUS_SESSION
+                                                ? "the session bus needs no access policy"
+                                                : "no system bus; the private socket works without one");
         else if (has_owner(doctor->system, BUS_NAME))
-                found(doctor, "bus", "ok", "", BUS_NAME " has its owner on the system bus");
+                found(doctor, "bus", "ok", "", BUS_NAME " is available on the system bus");
         else if (is_here(context) && !is_policy_installed())
                 found(doctor, "bus", "ok", "",
-                                "not installed for the system bus: root and the daemon's user have the "
-                                "private "
-                                "socket");
+                                "no D-Bus policy is installed; root and the daemon's user can use the "
+                                "private socket");
         else
                 found(doctor, "bus", "warn",
-                                "systemctl reload dbus, systemctl restart quptime; the journal of quptime "
-                                "says why "
-                                "not",
-                                "nobody owns " BUS_NAME
-                                " on the system bus: only the private socket is left");
+                                "Run \"systemctl reload dbus\" and \"systemctl restart quptime\". If that "
+                                "does not help, see \"journalctl -u quptime\".",
+                                "the name " BUS_NAME
+                                " is missing from the system bus; only the private socket works");
 }
 
 static void look_at_polkit(Doctor *doctor) {
         if (!doctor->system || !has_owner(doctor->system, BUS_NAME))
                 return; /* nobody would be asked */
         if (!has_owner(doctor->system, POLKIT_NAME) && !can_start(doctor->system, POLKIT_NAME))
-                found(doctor, "polkit", "warn", "apt install polkitd, or use quctl as root",
-                                "there is none: only root and the daemon's user may change anything");
+                found(doctor, "polkit", "warn", "Run \"apt install polkitd\", or run quctl as root.",
+                                "polkit is not installed; only root and the daemon's user can make changes");
         else if (is_here(doctor->context) && access(POLKIT_ACTIONS, F_OK) < 0)
                 found(doctor, "polkit", "warn",
-                                "install " BUS_NAME ".policy into /usr/share/polkit-1/actions",
-                                "it does not know quptime's actions, and refuses them");
+                                "Install " BUS_NAME ".policy in /usr/share/polkit-1/actions.",
+                                "the polkit actions of quptime are not installed, so polkit denies them");
         else
-                found(doctor, "polkit", "ok", "", "may be asked who may change something");
+                found(doctor, "polkit", "ok", "", "polkit is available");
 }
 
 /* ---- the clock, where the daemon may not ask for it ---- */
@@ -207,12 +205,12 @@ static void look_at_clock(Doctor *doctor) {
                 return;
         r = is_synchronized(doctor);
         if (r > 0)
-                found(doctor, "clock", "ok", "", "the system's clock is synchronised");
+                found(doctor, "clock", "ok", "", "the system clock is synchronized");
         else
-                found(doctor, "clock", "warn", "keep it right with a time service: timedatectl set-ntp true",
-                                r == 0 ? "the system's clock is not synchronised: times in messages may be "
-                                         "wrong"
-                                       : "nobody says whether the system's clock is synchronised");
+                found(doctor, "clock", "warn", "Enable a time service: \"timedatectl set-ntp true\".",
+                                r == 0 ? "the system clock is not synchronized; times in notifications may "
+                                         "be wrong"
+                                       : "cannot determine whether the system clock is synchronized");
 }
 
 /* ---- showing ---- */
@@ -254,9 +252,9 @@ static void show(const Doctor *doctor) {
         if (doctor->context->no_legend)
                 return;
         if (n_warn + n_fail == 0)
-                (void) printf("(all is well)\n");
+                (void) printf("(no problems found)\n");
         else
-                (void) printf("(%u failed, %u to be looked at)\n", n_fail, n_warn);
+                (void) printf("(failures: %u, warnings: %u)\n", n_fail, n_warn);
 }
 
 static void print(Doctor *doctor) {
@@ -279,7 +277,7 @@ static ExitStatus say_failed(const Doctor *doctor, ExitStatus status) {
         }
         (void) pager_close(doctor->context);
         (void) fflush(stdout);
-        return fail(status, "failed: %s", names->str);
+        return fail(status, "These tests failed: %s.", names->str);
 }
 
 static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
@@ -295,7 +293,9 @@ static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
                 if (error.code == -ENOTCONN || error.code == -EACCES)
                         no_daemon(&doctor, error.text);
                 else
-                        found(&doctor, "daemon", "fail", "systemctl status quptime; is it of this version?",
+                        found(&doctor, "daemon", "fail",
+                                        "Run \"systemctl status quptime\". Check that quctl and quptimed "
+                                        "have the same version.",
                                         "%s", error.text);
         }
 
@@ -312,8 +312,8 @@ static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
 
 const Verb verb_doctor = {
         .name = "doctor",
-        .help = "look for what might keep this node from its work, and say what to do",
-        .more = "Exits with 0 when nothing failed, 1 when something did, 3 without a daemon; it changes "
-                "nothing.\n",
+        .help = "Diagnose problems and suggest fixes",
+        .more = "This command changes nothing. The exit status is 1 if a test failed,\n"
+                "and 3 if the daemon is not reachable.\n",
         .run = run_doctor,
 };

@@ -56,8 +56,8 @@ static Next ask_what_now(Edit *edit) {
                 case 'q':
                         return NEXT_GIVE_UP;
                 default:
-                        (void) printf("e  edit the document again, with what you have changed\n"
-                                      "x  exit and drop what you have changed\n");
+                        (void) printf("e  Edit again and keep your changes\n"
+                                      "x  Exit and discard your changes\n");
                 }
         }
 }
@@ -84,9 +84,10 @@ static char *rebase(const char *base_text, const char *text, const char *now_tex
         g_ptr_array_add(conflicts, NULL);
         list = g_strjoinv("\n  ", (char **) conflicts->pdata);
         (void) g_ptr_array_remove_index(conflicts, conflicts->len - 1);
-        comment = g_strdup_printf(
-                        "The cluster has changed while you were editing. This is the present document with\n"
-                        "your changes in it; where both changed the same, yours stands here:\n  %s",
+        comment = g_strdup_printf("The cluster configuration changed while you were editing. This is the "
+                                  "current version\n"
+                                  "with your changes. Your values replace conflicting changes to:\n"
+                                  "  %s",
                         list);
         return yaml_emit(&document_type, merged, comment, YAML_END_MARK);
 }
@@ -105,14 +106,15 @@ static Next edit_on_new_base(Edit *edit) {
                 edit->status = STATUS_FAILED;
                 return NEXT_KEEP;
         }
-        (void) printf("Editing again begins from version %" G_GUINT64_FORMAT ", with your changes in it.\n",
+        (void) printf("If you edit again, you continue with version %" G_GUINT64_FORMAT
+                      " plus your changes.\n",
                         version);
         edit->status = STATUS_FAILED; /* where the person leaves it at that */
         next = ask_what_now(edit);
         if (next != NEXT_EDIT)
                 return next;
         if (editor_write(edit->editor, text) < 0) {
-                edit->status = fail(STATUS_FAILED, "cannot write %s", editor_path(edit->editor));
+                edit->status = fail(STATUS_FAILED, "Cannot write %s.", editor_path(edit->editor));
                 return NEXT_KEEP;
         }
         g_free(edit->base);
@@ -143,7 +145,7 @@ static bool confirm(Edit *edit, const GPtrArray *differences, Next *ret) {
                 return true;
         question = g_strdup_printf("Remove %s? [y/N]", removed);
         if (editor_ask(edit->editor, question, &letter) < 0) {
-                edit->status = fail(STATUS_FAILED, "aborted, nothing was changed");
+                edit->status = fail(STATUS_FAILED, ABORTED_TEXT);
                 *ret = NEXT_KEEP;
                 return false;
         }
@@ -189,18 +191,17 @@ static Next run_editor(Edit *edit) {
 
         r = editor_run(edit->editor, &program);
         if (r == -EINTR) {
-                edit->status = fail(STATUS_FAILED, "interrupted, nothing was changed");
+                edit->status = fail(STATUS_FAILED, "Interrupted. Nothing was changed.");
                 return NEXT_KEEP;
         }
         if (r < 0) {
                 edit->status = r == -ENOENT ? fail(STATUS_FAILED,
-                                                              "cannot run the editor \"%s\": set $EDITOR to "
-                                                              "one that "
-                                                              "there is",
+                                                              "Cannot run the editor \"%s\". Set $EDITOR to "
+                                                              "an installed editor.",
                                                               program)
                                             : fail(STATUS_FAILED,
-                                                              "the editor \"%s\" failed, nothing was "
-                                                              "changed",
+                                                              "The editor \"%s\" failed. Nothing was "
+                                                              "changed.",
                                                               program);
                 return edit->text || r != -ENOENT ? NEXT_KEEP : NEXT_GIVE_UP;
         }
@@ -214,10 +215,7 @@ static Next read_text(Edit *edit) {
         r = editor_read(edit->editor, DOCUMENT_MAX_BYTES, &edit->text);
         if (r >= 0)
                 return NEXT_EDIT;
-        edit->status = r == -EFBIG     ? fail(STATUS_FAILED, "the text is longer than 16 MiB")
-                       : r == -EBADMSG ? fail(STATUS_FAILED, "the text is not UTF-8")
-                                       : fail(STATUS_FAILED, "cannot read %s: %s", editor_path(edit->editor),
-                                                         g_strerror(-r));
+        edit->status = read_value_fail(r, editor_path(edit->editor), DOCUMENT_MAX_BYTES);
         return NEXT_KEEP;
 }
 
@@ -256,11 +254,11 @@ static void finish(Edit *edit, Next last) {
         bool keep = last == NEXT_KEEP && worth_keeping(edit);
 
         if (last == NEXT_GIVE_UP && edit->text && !edit->context->quiet)
-                (void) printf("nothing was changed\n");
+                (void) printf("Nothing was changed.\n");
         if (keep) {
                 (void) fflush(stdout);
                 (void) fprintf(stderr,
-                                "Your text is kept in %s: \"quctl config apply %s\" tries it again.\n",
+                                "Your changes are saved in %s. To retry, run \"quctl config apply %s\".\n",
                                 editor_path(edit->editor), editor_path(edit->editor));
         }
         edit->editor = editor_close(edit->editor, keep);
@@ -281,7 +279,9 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
                 r = editor_write(edit.editor, edit.base);
         if (r < 0) {
                 edit.editor = editor_close(edit.editor, /* keep= */ false);
-                return fail(STATUS_FAILED, "cannot make a file to edit: %s", g_strerror(-r));
+                return fail(STATUS_FAILED,
+                                "Cannot create a temporary file: %s. Set $TMPDIR to a writable directory.",
+                                g_strerror(-r));
         }
         while (next == NEXT_EDIT)
                 next = run_once(&edit);
@@ -290,18 +290,19 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
 }
 
 static const Flag edit_flags[] = {
-        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "remove things without a question" },
+        { .name = "yes",
+                        .letter = 'y',
+                        .type = FLAG_BOOL,
+                        .help = "Remove checks, alerts and nodes without asking" },
         {},
 };
 
 const Verb verb_edit = {
         .name = "edit",
-        .help = "edit the whole cluster document, in your editor",
-        .more = "The editor is $SYSTEMD_EDITOR, $VISUAL, $EDITOR, or the first of editor, nano, vim and vi. "
-                "What you "
-                "save is\nchecked before it is sent; after a mistake you may edit it again. What others "
-                "changed "
-                "meanwhile is merged.\n{kept: true} keeps a secret. Without a change nothing happens.\n",
+        .help = "Edit the cluster configuration in an editor",
+        .more = "quctl runs $SYSTEMD_EDITOR, $VISUAL or $EDITOR, and validates the saved file.\n"
+                "Changes that other users make in the meantime are kept.\n"
+                "Secrets are shown as {kept: true}, which leaves them unchanged.\n",
         .flags = edit_flags,
         .run = run_edit,
 };

@@ -38,7 +38,7 @@ static void print_flags(const char *title, const Flag *flags) {
                 if (flags->bits & FLAG_REQUIRED)
                         (void) printf(" (required)");
                 if (flags->standard)
-                        (void) printf(" (default %s)", flags->standard);
+                        (void) printf(" (default: %s)", flags->standard);
                 (void) printf("\n");
         }
 }
@@ -68,8 +68,9 @@ bool verbs_have_prefix(const char *prefix) {
 }
 
 static void verbs_print_help(const char *prefix) {
-        (void) printf("quctl [OPTION…] %s%sVERB …\n\nThe client of quptimed, the quorum-based uptime "
-                      "monitor.\n\nVerbs:\n",
+        (void) printf("quctl [OPTION…] %s%sCOMMAND …\n\n"
+                      "Control quptime, the clustered uptime monitor.\n\n"
+                      "Commands:\n",
                         prefix, *prefix ? " " : "");
         for (const Verb *const *verb = verbs_all(); *verb; verb++) {
                 g_autofree char *usage = NULL;
@@ -80,22 +81,48 @@ static void verbs_print_help(const char *prefix) {
                 (void) printf("  %-34s  %s\n", g_strchomp(usage), (*verb)->help);
         }
         if (!*prefix) {
-                print_flags("Connection, before the verb; -H and -M anywhere", connection_flags);
-                print_flags("Output", output_flags);
+                print_flags("Connection options (before the command; -H and -M anywhere)", connection_flags);
+                print_flags("General options", output_flags);
         }
-        (void) printf("\nquctl VERB -h shows a verb's own options; see also quctl(1).\n");
+        (void) printf("\n"
+                      "Run \"quctl COMMAND -h\" to list the options of a command.\n"
+                      "See quptime(7) for an introduction and quctl(1) for details.\n");
+}
+
+/* prefix: "check add ". Returns "http, tcp, icmp". Caller frees. */
+static char *subcommands(const char *prefix) {
+        g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+
+        for (const Verb *const *verb = verbs_all(); *verb; verb++)
+                if (g_str_has_prefix((*verb)->name, prefix))
+                        g_ptr_array_add(names, g_strdup((*verb)->name + strlen(prefix)));
+        g_ptr_array_add(names, NULL);
+        return g_strjoinv(", ", (char **) names->pdata);
 }
 
 static ExitStatus wrong_verb(char *const *words) {
         const char *nearest = verb_nearest(words);
         g_autoptr(GString) typed = g_string_new(words[0]);
+        g_autofree char *prefix = NULL, *choices = NULL;
+        size_t n_valid = 0; /* bytes before the first wrong word */
 
-        /* up to the first word that is wrong */
-        for (size_t i = 1; words[i] && words[i][0] != '-' && verbs_have_prefix(typed->str); i++)
+        for (size_t i = 1; words[i] && words[i][0] != '-' && verbs_have_prefix(typed->str); i++) {
+                n_valid = typed->len + 1;
                 g_string_append_printf(typed, " %s", words[i]);
-        if (nearest)
-                return fail(STATUS_USAGE, "unknown verb \"%s\": did you mean \"%s\"?", typed->str, nearest);
-        return fail(STATUS_USAGE, "unknown verb \"%s\": \"quctl help\" lists all verbs", typed->str);
+        }
+
+        /* After a long valid prefix every verb is near, so the first letter must match too. */
+        if (nearest && (n_valid == 0 || strncmp(nearest, typed->str, n_valid + 1) == 0))
+                return fail(STATUS_USAGE, "Unknown command \"%s\". Did you mean \"%s\"?", typed->str,
+                                nearest);
+        if (n_valid <= 1)
+                return fail(STATUS_USAGE, "Unknown command \"%s\". Run \"quctl help\" to list the commands.",
+                                typed->str);
+
+        prefix = g_strndup(typed->str, n_valid);
+        choices = subcommands(prefix);
+        return fail(STATUS_USAGE, "Unknown command \"%s\". After \"%s\", use one of: %s.", typed->str,
+                        g_strchomp(prefix), choices);
 }
 
 ExitStatus verbs_help(Context *context, char *const *words) {
@@ -125,7 +152,7 @@ static ExitStatus run_help(Context *context, const Arguments *arguments) {
 
 const Verb verb_help = {
         .name = "help",
-        .args = "[VERB]",
-        .help = "show what a verb does and takes",
+        .args = "[COMMAND]",
+        .help = "Show help for a command",
         .run = run_help,
 };

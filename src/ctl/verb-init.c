@@ -13,42 +13,43 @@
 
 static const Flag init_flags[] = {
         { .name = "advertise",
+                        .alias = "address",
                         .type = FLAG_TEXT,
                         .value = "HOST:PORT",
                         .field = "advertise",
-                        .help = "where other nodes reach this one" },
+                        .help = "Set the address at which other nodes reach this node" },
         { .name = "bind",
                         .type = FLAG_TEXT,
                         .value = "ADDRESS",
                         .standard = "0.0.0.0",
                         .field = "bind",
-                        .help = "the address to listen on" },
+                        .help = "Listen on this address" },
         { .name = "port",
                         .type = FLAG_NUMBER,
                         .value = "PORT",
                         .standard = G_STRINGIFY(PORT_DEFAULT),
                         .field = "port",
-                        .help = "the port to listen on" },
+                        .help = "Listen on this port" },
         { .name = "secret",
                         .type = FLAG_TEXT,
                         .value = "SECRET",
                         .bits = FLAG_SECRET,
                         .field = "secret",
                         .max = SECRET_FIELD_MAX_BYTES,
-                        .help = "the cluster's secret; without it one is made and printed" },
+                        .help = "Use this cluster secret (default: generate and print one)" },
         { .name = "secret-file",
                         .type = FLAG_TEXT,
                         .value = "FILE",
                         .file_of = "secret",
                         .max = 4096,
-                        .help = "a file with the secret; - is standard input" },
+                        .help = "Read --secret from a file (-: standard input)" },
         { .name = "key-type",
                         .type = FLAG_TEXT,
                         .value = "TYPE",
                         .choices = "ed25519 rsa3072",
                         .standard = "ed25519",
                         .field = "key_type",
-                        .help = "the kind of this node's key: ed25519 or rsa3072" },
+                        .help = "Set the key type: ed25519 or rsa3072" },
         {},
 };
 
@@ -63,8 +64,8 @@ static void warn_of_directory(const char *daemon_directory) {
         own_path = g_canonicalize_filename(own, /* relative_to= */ NULL);
         daemon_path = g_canonicalize_filename(daemon_directory, /* relative_to= */ "/");
         if (!g_str_equal(own_path, daemon_path))
-                warn("$" ENV_DIR
-                     " is %s here, but the daemon keeps its files in %s: set it for quptimed, not for quctl",
+                warn("$" ENV_DIR " is %s, but the daemon stores its files in %s. Set the variable for "
+                     "quptimed, not for quctl.",
                                 own_path, daemon_path);
 }
 
@@ -91,8 +92,11 @@ static void print_node(const Context *context, const Answer *node) {
         if (!made)
                 return;
         print_line("secret", node->secret);
-        (void) printf("\nThe secret is shown this once: copy it. Every other node of the cluster needs it:\n"
-                      "  quctl init --advertise HOST:PORT --secret SECRET\n");
+        (void) printf("\n"
+                      "Copy the secret now. It is shown only once. Run this on each other node:\n"
+                      "  quctl init --advertise HOST:PORT --secret SECRET\n"
+                      "Then add each node from this node:\n"
+                      "  quctl node add HOST:PORT\n");
 }
 
 static ExitStatus run_init(Context *context, const Arguments *arguments) {
@@ -119,11 +123,10 @@ static ExitStatus run_init(Context *context, const Arguments *arguments) {
 
 const Verb verb_init = {
         .name = "init",
-        .help = "make this node's identity and a cluster of one",
-        .more = "The daemon has to run: it makes the keys and keeps them. A secret on the command line is "
-                "blanked at\n"
-                "once, but a shell may remember it: --secret-file, or --secret alone as the last word, is "
-                "safer.\n",
+        .help = "Initialize this node",
+        .more = "Run this command once on each node, with the same secret. The daemon must be running.\n"
+                "To keep the secret out of the shell history, use --secret-file.\n"
+                "Or end the command with --secret and no value, and quctl prompts for the secret.\n",
         .flags = init_flags,
         .method = "Init",
         .run = run_init,
@@ -133,15 +136,15 @@ static ExitStatus run_serve(Context *context, const Arguments *arguments) {
         (void) context;
         (void) arguments;
 
-        (void) printf("The daemon is a program of its own, quptimed. Start it\n"
-                      "  in the foreground:  quptimed\n"
-                      "  as a service:       systemctl start quptime   (where its unit is installed)\n");
+        (void) printf("The daemon is a separate program, quptimed. To start it, run one of:\n"
+                      "  systemctl start quptime   (as a service)\n"
+                      "  quptimed                  (in the foreground)\n");
         return STATUS_DONE;
 }
 
 const Verb verb_serve = {
         .name = "serve",
-        .help = "say how the daemon is started",
+        .help = "Show how to start the daemon",
         .run = run_serve,
 };
 
@@ -155,8 +158,6 @@ static ExitStatus run_fingerprint(Context *context, const Arguments *arguments) 
         status = daemon_node(context, &node);
         if (status != STATUS_DONE)
                 return status;
-        if (!node->initialized)
-                return fail(STATUS_FAILED, "this node has no key yet: run \"quctl init\" first");
 
         fingerprint = text_escape(node->fingerprint);
         if (context->json != JSON_OFF)
@@ -169,7 +170,7 @@ static ExitStatus run_fingerprint(Context *context, const Arguments *arguments) 
 
 const Verb verb_fingerprint = {
         .name = "fingerprint",
-        .help = "show this node's own fingerprint",
-        .more = "Compare it with what \"quctl node add\" shows on the node that invites this one.\n",
+        .help = "Show the fingerprint of this node",
+        .more = "When you add this node to a cluster, \"quctl node add\" must show the same fingerprint.\n",
         .run = run_fingerprint,
 };

@@ -21,7 +21,6 @@ typedef struct Monitor {
         GPtrArray *checks; /* of CheckInfo: only about these; NULL: about all */
         NodeInfo *known;   /* as it was printed; NULL: the daemon is gone, or has not answered yet */
         bool gone;
-        ExitStatus status;
 } Monitor;
 
 /* ---- an event ---- */
@@ -165,7 +164,7 @@ static void print_node(const Monitor *monitor, const char *event, const char *co
         printed(monitor);
 }
 
-static const char * or (const char *text, const char *otherwise) {
+static const char *text_or(const char *text, const char *otherwise) {
         return text && *text ? text : otherwise;
 }
 
@@ -173,8 +172,8 @@ static void say_connected(const Monitor *monitor) {
         const NodeInfo *node = monitor->known;
         g_autofree char *words = g_strdup_printf("to node %s: master %s in term %" G_GUINT64_FORMAT
                                                  ", quorum %s, config version %" G_GUINT64_FORMAT,
-                        or (node->node_id, "(not initialized)"), or (node->master, "none"), node->term,
-                        node->quorum ? "met" : "lost", node->config_version);
+                        text_or(node->node_id, "(not initialized)"), text_or(node->master, "none"),
+                        node->term, node->quorum ? "met" : "lost", node->config_version);
 
         print_node(monitor, "connected", /* names= */ NULL, COLOR_NONE, words);
 }
@@ -185,7 +184,8 @@ static void say_gone(Monitor *monitor) {
         if (monitor->context->json != JSON_OFF)
                 print_json(time, "gone", "");
         else
-                print_text(time, "gone", "", COLOR_NOTICE, "the daemon; waiting for it to come back", NULL);
+                print_text(time, "gone", "", COLOR_NOTICE, "lost the connection to the daemon; reconnecting",
+                                NULL);
         printed(monitor);
 }
 
@@ -198,7 +198,7 @@ static void say_changes(const Monitor *monitor, const NodeInfo *before) {
 
         if (g_strcmp0(before->master, now->master) != 0 || before->term != now->term) {
                 g_autofree char *words = g_strdup_printf(
-                                "%s in term %" G_GUINT64_FORMAT, or (now->master, "none"), now->term);
+                                "%s in term %" G_GUINT64_FORMAT, text_or(now->master, "none"), now->term);
 
                 print_node(monitor, "master", master, has_master ? COLOR_NONE : COLOR_BAD, words);
         }
@@ -247,13 +247,13 @@ static ExitStatus follow(Monitor *monitor) {
 
         r = sd_event_new(&monitor->event);
         if (r < 0)
-                return fail(STATUS_FAILED, "cannot wait for events: %s", g_strerror(-r));
+                return fail(STATUS_FAILED, "Cannot wait for events: %s.", g_strerror(-r));
         r = client_new(&options, monitor->event, &monitor->client, &error);
         if (r < 0)
                 return error_print(&error);
         client_follow(monitor->client, &observer, monitor);
         r = sd_event_loop(monitor->event);
-        return r < 0 ? fail(STATUS_FAILED, "cannot wait for events: %s", g_strerror(-r)) : STATUS_DONE;
+        return r < 0 ? fail(STATUS_FAILED, "Cannot wait for events: %s.", g_strerror(-r)) : STATUS_DONE;
 }
 
 static ExitStatus run_monitor(Context *context, const Arguments *arguments) {
@@ -275,12 +275,9 @@ static ExitStatus run_monitor(Context *context, const Arguments *arguments) {
 const Verb verb_monitor = {
         .name = "monitor",
         .args = "[ID|NAME]",
-        .help = "show what happens, as it happens, until Ctrl-C",
-        .more = "One line, or with --json one object, for each transition of a check, delivery, change of "
-                "the\n"
-                "master, of the quorum and of the configuration's version; with words, those of these "
-                "checks\n"
-                "alone.\n",
+        .help = "Show events as they happen",
+        .more = "Events are state changes, notifications, and changes of master, quorum or configuration.\n"
+                "If you name checks, only their events are shown. Press Ctrl-C to stop.\n",
         .listed_by = "ListChecks",
         .run = run_monitor,
 };

@@ -11,14 +11,11 @@
 #include "model/fingerprint.h"
 
 static const Flag node_add_flags[] = {
-        { .name = "yes",
-                        .letter = 'y',
-                        .type = FLAG_BOOL,
-                        .help = "trust whoever answers, without a question" },
+        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Accept any fingerprint without asking" },
         { .name = "fingerprint",
                         .type = FLAG_TEXT,
                         .value = "sha256:…",
-                        .help = "trust this one and no other, without a question" },
+                        .help = "Accept only this fingerprint, without asking" },
         {},
 };
 
@@ -36,8 +33,8 @@ static ExitStatus compare(const Answer *node, const char *address, const Fingerp
                         fingerprint_equal(&seen, expected))
                 return STATUS_DONE;
         return fail(STATUS_FAILED,
-                        "%s has the fingerprint %s, not %s; nothing was changed: compare with \"quctl "
-                        "fingerprint\" there",
+                        "The node at %s has the fingerprint %s, not %s. Nothing was changed. Run \"quctl "
+                        "fingerprint\" on that node to compare.",
                         address, node->fingerprint ?: "-", fingerprint_to_string(expected, buffer));
 }
 
@@ -54,7 +51,7 @@ static ExitStatus confirm(const Context *context, const Answer *node, const char
                 return STATUS_DONE;
 
         question = g_strdup_printf("Trust this fingerprint and add %s to the cluster?", where);
-        return ask_yes(question) ? STATUS_DONE : fail(STATUS_FAILED, "aborted");
+        return ask_yes(question) ? STATUS_DONE : fail(STATUS_FAILED, ABORTED_TEXT);
 }
 
 static ExitStatus add(Context *context, const char *address, const Answer *node) {
@@ -79,7 +76,7 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
         ExitStatus status;
 
         if (pinned && fingerprint_from_string(pinned, &expected) < 0)
-                return fail(STATUS_USAGE, "--fingerprint is \"sha256:\" and 64 hex digits, not \"%s\"",
+                return fail(STATUS_USAGE, "--fingerprint must be \"sha256:\" and 64 hex digits, not \"%s\".",
                                 pinned);
 
         status = probe(context, address, &node);
@@ -95,10 +92,10 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
 const Verb verb_node_add = {
         .name = "node add",
         .args = "HOST:PORT",
-        .help = "invite a node into the cluster, after a look at its fingerprint",
-        .more = "Compare the fingerprint with what \"quctl fingerprint\" prints on that node. The command "
-                "ends when the new\n"
-                "node is a live member, so the next one may follow at once.\n",
+        .help = "Add a node to the cluster",
+        .more = "Run this command on a node of the cluster, after \"quctl init\" on the new node.\n"
+                "Compare the fingerprint with the output of \"quctl fingerprint\" on the new node.\n"
+                "The command returns when the new node is live.\n",
         .flags = node_add_flags,
         .method = "AddNode",
         .run = run_add,
@@ -112,8 +109,6 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         (void) arguments;
 
         status = daemon_node(context, &node);
-        if (status == STATUS_DONE && !node->initialized)
-                return fail(STATUS_FAILED, "the daemon waits for \"quctl init\": there is no cluster yet");
         if (status == STATUS_DONE)
                 status = daemon_list(context, "ListPeers", &peers);
         if (status != STATUS_DONE)
@@ -132,7 +127,7 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
 
 const Verb verb_node_list = {
         .name = "node list",
-        .help = "show the nodes of the cluster and which are alive",
+        .help = "List the nodes",
         .run = run_list,
 };
 
@@ -143,7 +138,8 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
         ExitStatus status;
 
         if (!address)
-                return fail(STATUS_USAGE, "--advertise is missing");
+                return fail(STATUS_USAGE, "--advertise is required. Usage: quctl node edit NODE-ID "
+                                          "--advertise HOST:PORT");
         status = daemon_call(context, "EditNode", json, &answer);
         if (status == STATUS_DONE)
                 inform(context, "updated node %s: %s (cluster version now %" G_GUINT64_FORMAT ")", id,
@@ -154,7 +150,7 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
 const Verb verb_node_edit = {
         .name = "node edit",
         .args = "NODE-ID",
-        .help = "change the address under which the others reach a node",
+        .help = "Change the address of a node",
         .listed_by = "ListPeers",
         .type = &peer_type,
         .method = "EditNode",
@@ -176,14 +172,14 @@ static ExitStatus run_remove(Context *context, const Arguments *arguments) {
 const Verb verb_node_remove = {
         .name = "node remove",
         .args = "NODE-ID",
-        .help = "remove a node from the cluster and bar its key",
+        .help = "Remove a node and block its key",
         .listed_by = "ListPeers",
         .method = "RemoveNode",
         .run = run_remove,
 };
 
 static const Flag node_reset_flags[] = {
-        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "without a question" },
+        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Reset without asking" },
         {},
 };
 
@@ -196,21 +192,20 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
         status = daemon_node(context, &node);
         if (status != STATUS_DONE)
                 return status;
-        if (!node->initialized)
-                return fail(STATUS_FAILED,
-                                "the daemon waits for \"quctl init\": it has no identity to give up");
 
-        question = g_strdup_printf(
-                        "Give up node %s, with its key, its register and its membership?", node->node_id);
+        question = g_strdup_printf("Reset node %s, including its key and its copy of the cluster state?",
+                        node->node_id);
         if (!arguments_bool(arguments, "yes") && !ask_yes(question))
-                return fail(STATUS_FAILED, "aborted");
+                return fail(STATUS_FAILED, ABORTED_TEXT);
 
         json = client_arguments("node_id", node->node_id, NULL);
         status = daemon_call(context, "ResetNode", json, &answer);
         if (status == STATUS_DONE) {
-                inform(context, "node %s is given up: its files are in %s", node->node_id,
+                inform(context, "Node %s was reset. Its files were moved to %s.", node->node_id,
                                 answer->directory);
-                inform(context, "If it was a member, run \"quctl node remove %s\" on another node.",
+                inform(context,
+                                "If the node is still listed in a cluster, run \"quctl node remove %s\" on "
+                                "another node.",
                                 node->node_id);
         }
         return status;
@@ -218,9 +213,9 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
 
 const Verb verb_node_reset = {
         .name = "node reset",
-        .help = "give up this host's identity and state, so that it can be initialized anew",
-        .more = "The old files are put aside, not deleted. A daemon that refuses to start is reset with "
-                "\"quptimed --reset\".\n",
+        .help = "Reset this node to the state before init",
+        .more = "The old files are moved to a backup directory.\n"
+                "If the daemon does not start, run \"quptimed --reset\" instead.\n",
         .flags = node_reset_flags,
         .method = "ResetNode",
         .run = run_reset,

@@ -10,6 +10,7 @@
 #include "alerts/sample.h"
 #include "base/limits.h"
 #include "config/diagnostic.h"
+#include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
@@ -24,45 +25,45 @@ static const Flag render_flags[] = {
                         .type = FLAG_TEXT,
                         .value = "EVENT",
                         .choices = "down recovered up",
-                        .help = "down, recovered or up; the data's, or down" },
+                        .help = "Render this event: down, recovered or up (default: from --data, or down)" },
         { .name = "subject",
                         .type = FLAG_TEXT,
                         .value = "TEMPLATE",
                         .max = TEMPLATE_MAX_BYTES,
-                        .help = "instead of the alert's" },
+                        .help = "Use this template instead of the alert's template" },
         { .name = "subject-file",
                         .type = FLAG_TEXT,
                         .value = "FILE",
                         .file_of = "subject",
                         .max = 4096,
-                        .help = "a file with it; --subject beats it" },
+                        .help = "Read --subject from a file (-: standard input)" },
         { .name = "body",
                         .type = FLAG_TEXT,
                         .value = "TEMPLATE",
                         .max = TEMPLATE_MAX_BYTES,
-                        .help = "instead of the alert's" },
+                        .help = "Use this template instead of the alert's template" },
         { .name = "body-file",
                         .type = FLAG_TEXT,
                         .value = "FILE",
                         .file_of = "body",
                         .max = 4096,
-                        .help = "a file with it; --body beats it" },
+                        .help = "Read --body from a file (-: standard input)" },
         { .name = "data",
                         .type = FLAG_TEXT,
                         .value = "FILE",
                         .max = 4096,
-                        .help = "the variables as JSON, instead of an invented outage" },
+                        .help = "Read the variables from a JSON file (default: a sample outage)" },
         { .name = "type",
                         .type = FLAG_TEXT,
                         .value = "TYPE",
                         .names = &alert_kind_table,
                         .standard = "smtp",
-                        .help = "the type of the alert, if no daemon is asked" },
+                        .help = "Render for this alert type if no alert is named" },
         { .name = "default",
                         .type = FLAG_TEXT,
                         .value = "KIND",
                         .names = &check_kind_table,
-                        .help = "the default texts for checks of this kind" },
+                        .help = "Show the default texts for this type of check" },
         {},
 };
 
@@ -92,16 +93,14 @@ static int read_event(const Arguments *arguments) {
         return -1;
 }
 
-static ExitStatus read_data(const char *path, int event, Notice **ret) {
+static ExitStatus read_data(Context *context, const char *path, int event, Notice **ret) {
         g_autofree char *text = NULL, *error_text = NULL;
-        g_autoptr(GError) error = NULL;
-        gsize n;
+        int r;
 
-        if (!g_file_get_contents(path, &text, &n, &error))
-                return fail(STATUS_FAILED, "%s", error->message);
-        if (n > DATA_MAX_BYTES)
-                return fail(STATUS_FAILED, "%s is longer than %d bytes", path, DATA_MAX_BYTES);
-        if (sample_notice_from_json(text, n, event, ret, &error_text) < 0)
+        r = read_value(context, path, DATA_MAX_BYTES, &text);
+        if (r < 0)
+                return read_value_fail(r, path, DATA_MAX_BYTES);
+        if (sample_notice_from_json(text, strlen(text), event, ret, &error_text) < 0)
                 return fail(STATUS_FAILED, "%s: %s", path, error_text);
         return STATUS_DONE;
 }
@@ -124,7 +123,10 @@ static ExitStatus ask_daemon(Context *context, const char *id_or_name, Rendering
                 return status;
         alert = row_find(alerts, &alert_info_type, id);
         if (!alert)
-                return fail(STATUS_FAILED, "no alert named \"%s\"", id_or_name);
+                return fail(STATUS_FAILED,
+                                "No alert named \"%s\". Run \"quctl alert list\" to list the "
+                                "alerts.",
+                                id_or_name);
 
         rendering->type = (AlertKind) alert->type;
         if (!rendering->subject)
@@ -222,7 +224,7 @@ static ExitStatus render(Context *context, const Arguments *arguments, int event
                 return status;
 
         if (data)
-                status = read_data(data, event, &rendering->notice);
+                status = read_data(context, data, event, &rendering->notice);
         else
                 rendering->notice = sample_notice(
                                 sample_transition(CHECK_HTTP, shown, rendering->node_id ?: NOBODY,
@@ -237,21 +239,21 @@ static ExitStatus run_render(Context *context, const Arguments *arguments) {
         const int event = read_event(arguments);
 
         if (arguments_n_words(arguments) > 1)
-                return fail(STATUS_USAGE, "one alert at a time");
+                return fail(STATUS_USAGE, "Too many arguments. Name only one alert.");
         if (kind)
                 return render_default(context, kind, event);
         if (arguments_n_words(arguments) == 0 && !arguments_text(arguments, "subject") &&
                         !arguments_text(arguments, "body"))
-                return fail(STATUS_USAGE, "name an alert, or give a template with --body or --subject");
+                return fail(STATUS_USAGE, "Nothing to render. Name an alert, or use --body or --subject.");
         return render(context, arguments, event, &rendering);
 }
 
 const Verb verb_alert_render = {
         .name = "alert render",
         .args = "[ID|NAME]",
-        .help = "print what an alert would say, without sending it",
-        .more = "With --body or --subject, and --data, no daemon is asked; quptime-templates(7) has the "
-                "language.\n",
+        .help = "Preview a notification without sending it",
+        .more = "If you name no alert, this command needs no daemon.\n"
+                "See quptime-templates(7) for the template language.\n",
         .flags = render_flags,
         .run = run_render,
 };

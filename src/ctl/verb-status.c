@@ -32,9 +32,6 @@ static ExitStatus report_init(Report *report, Context *context, const Arguments 
 
         report->conditions = arguments_list(arguments, "check");
         status = daemon_node(context, &report->node);
-        if (status == STATUS_DONE && !report->node->initialized)
-                return fail(STATUS_FAILED,
-                                "the daemon waits for \"quctl init\": this node has no identity yet");
         if (status == STATUS_DONE)
                 status = daemon_list(context, "ListPeers", &report->peers);
         if (status == STATUS_DONE)

@@ -49,7 +49,7 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
 
 const Verb verb_trust_list = {
         .name = "trust list",
-        .help = "show whose keys this node trusts",
+        .help = "List the keys that this node trusts",
         .run = run_list,
 };
 
@@ -78,7 +78,7 @@ static ExitStatus run_remove(Context *context, const Arguments *arguments) {
 const Verb verb_trust_remove = {
         .name = "trust remove",
         .args = "NODE-ID",
-        .help = "forget the key of a node that is not in the cluster",
+        .help = "Remove the key of a node outside the cluster",
         .listed_by = "ListTrust",
         .method = "RemoveTrust",
         .run = run_remove,

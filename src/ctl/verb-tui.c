@@ -11,7 +11,7 @@ static ExitStatus run_tui(Context *context, const Arguments *arguments) {
 
 const Verb verb_tui = {
         .name = "tui",
-        .help = "show a dashboard on the whole terminal",
-        .more = "Peers, checks and alerts, kept up to date; \"?\" lists the keys, \"q\" quits.\n",
+        .help = "Open the dashboard",
+        .more = "The dashboard shows nodes, checks and alerts. Press \"?\" for help and \"q\" to quit.\n",
         .run = run_tui,
 };

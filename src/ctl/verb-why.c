@@ -38,7 +38,7 @@ static ExitStatus run_why(Context *context, const Arguments *arguments) {
 const Verb verb_why = {
         .name = "why",
         .args = "ID|NAME",
-        .help = "show why a check is as it is: votes, rule, rounds, and who was told",
+        .help = "Explain the state of a check",
         .listed_by = "ListChecks",
         .run = run_why,
 };

@@ -102,21 +102,20 @@ static void add_state(Page *page) {
 
         line_add(line, state_color(e->state), is_set(e->state) ? e->state : "unknown");
         if (e->disabled)
-                line_add(line, COLOR_DIM, " (disabled: neither probed nor judged)");
+                line_add(line, COLOR_DIM, " (disabled: not probed)");
         if (e->stale) {
                 g_autofree char *stale = text_age(e->stale_for);
 
-                line_printf(line, COLOR_NOTICE, " (stale %s: no majority of fresh votes is known)", stale);
+                line_printf(line, COLOR_NOTICE, " (stale %s: too few recent votes)", stale);
         }
         if (e->since == 0) {
-                line_add(line, COLOR_NONE, ": no rounds have agreed on a state yet");
+                line_add(line, COLOR_NONE, ": the nodes have not confirmed a state yet");
                 return;
         }
         line_printf(line, COLOR_NONE, " since %s (%s ago)", since, age);
-        line = add_label(page, "flipped");
+        line = add_label(page, "changed");
         line_printf(line, COLOR_NONE,
-                        "%" G_GUINT64_FORMAT
-                        " time%s; the last time by the master %s in term %" G_GUINT64_FORMAT
+                        "%" G_GUINT64_FORMAT " time%s, last decided by master %s in term %" G_GUINT64_FORMAT
                         ": %" G_GUINT64_FORMAT " ok, %" G_GUINT64_FORMAT " failing",
                         e->transitions, plural(e->transitions), node, e->decided_term, e->decided_ok,
                         e->decided_not_ok);
@@ -132,7 +131,8 @@ static void add_head(Page *page) {
         line_add(add_label(page, "id"), COLOR_NONE, e->id);
         line_add(add_label(page, "target"), COLOR_NONE, e->target);
         add_state(page);
-        line_add(add_label(page, "alerts"), COLOR_NONE, is_set(alerts) ? alerts : "none: nobody is told");
+        line_add(add_label(page, "alerts"), COLOR_NONE,
+                        is_set(alerts) ? alerts : "none (no notifications are sent)");
 }
 
 static void add_rule(Page *page) {
@@ -142,12 +142,12 @@ static void add_rule(Page *page) {
 
         add_section(page, "RULE");
         line_printf(lines_add(page->lines), COLOR_NONE,
-                        "Every node probes once in %s, for at most %s; its vote counts for %s.", interval,
+                        "Each node probes every %s, with a timeout of %s. A vote counts for %s.", interval,
                         timeout, fresh);
         line_printf(lines_add(page->lines), COLOR_NONE,
-                        "The state flips when %" G_GUINT64_FORMAT
-                        " rounds in a row, %s apart, say so: each with "
-                        "%" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " node%s.",
+                        "The state changes after %" G_GUINT64_FORMAT
+                        " consecutive rounds agree, %s apart. Each round needs %" G_GUINT64_FORMAT
+                        " of %" G_GUINT64_FORMAT " node%s.",
                         e->rounds_needed, delay, e->majority, e->voters, plural(e->voters));
 }
 
@@ -195,11 +195,10 @@ static void add_source(Page *page) {
         if (g_strcmp0(e->source, EXPLAINED_BY_MASTER) == 0)
                 line_printf(line, COLOR_NONE, "Counted by the master %s: ", master);
         else if (g_strcmp0(e->source, EXPLAINED_BY_PUSH) == 0)
-                line_printf(line, COLOR_NOTICE,
-                                "The master %s does not answer; this is what it last said: ", master);
+                line_printf(line, COLOR_NOTICE, "The master %s does not respond. Its last count: ", master);
         else
                 line_add(line, COLOR_NOTICE,
-                                "There is no master; this is what each node within reach saw: ");
+                                "There is no master. These are the last results of the reachable nodes. ");
         if (g_strcmp0(e->source, EXPLAINED_BY_NODES) != 0)
                 line_printf(line, COLOR_NONE,
                                 "%" G_GUINT64_FORMAT " ok, %" G_GUINT64_FORMAT " failing, %" G_GUINT64_FORMAT
@@ -212,9 +211,9 @@ static void add_source(Page *page) {
 }
 
 static void add_votes(Page *page) {
-        static const char *const wide[] = { "NODE", "ADVERTISE", "ANSWER", "AGE", "RESOLVE", "CONNECT",
-                "TLS", "FIRST BYTE", "TOTAL", "ADDRESS", "DETAIL" };
-        static const char *const narrow[] = { "NODE", "ANSWER", "AGE", "DNS", "CONN", "TLS", "BYTE", "TOTAL",
+        static const char *const wide[] = { "NODE", "ADVERTISE", "VOTE", "AGE", "RESOLVE", "CONNECT", "TLS",
+                "FIRST BYTE", "TOTAL", "ADDRESS", "DETAIL" };
+        static const char *const narrow[] = { "NODE", "VOTE", "AGE", "DNS", "CONN", "TLS", "BYTE", "TOTAL",
                 "DETAIL" };
         _cleanup_(table_freep) Table *table = is_narrow(page) ? table_new(narrow, G_N_ELEMENTS(narrow))
                                                               : table_new(wide, G_N_ELEMENTS(wide));
@@ -235,18 +234,21 @@ static void add_phase(Page *page) {
         Line *line = lines_add(page->lines);
 
         if (!is_set(e->phase))
-                line_add(line, COLOR_NOTICE, "Only the master knows them, and none answers.");
+                line_add(line, COLOR_NOTICE, "Rounds are not available, because no master responds.");
         else if (g_strcmp0(e->phase, "calm") == 0)
-                line_add(line, COLOR_NONE, "No fresh vote contradicts the state, so none is under way.");
+                line_add(line, COLOR_NONE,
+                                "No round is running, because no recent vote contradicts the state.");
         else if (g_strcmp0(e->phase, "suspect") == 0)
-                line_printf(line, COLOR_NOTICE, "A vote contradicts the state; a round opens in %s.", due);
+                line_printf(line, COLOR_NOTICE, "A vote contradicts the state. A round starts in %s.", due);
         else if (g_strcmp0(e->phase, "proposed") == 0)
-                line_printf(line, COLOR_NOTICE, "It is decided: %s is being committed.", e->candidate);
+                line_printf(line, COLOR_NOTICE, "The new state is %s. The cluster is saving the change.",
+                                e->candidate);
         else
                 line_printf(line, COLOR_NOTICE,
-                                "%s %s; %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT " agreed so far%s%s.",
-                                g_strcmp0(e->phase, "round") == 0 ? "A round is open, for at most"
-                                                                  : "The next round opens in",
+                                "%s %s. So far, %" G_GUINT64_FORMAT " of %" G_GUINT64_FORMAT
+                                " rounds agreed%s%s.",
+                                g_strcmp0(e->phase, "round") == 0 ? "A round is running and ends within"
+                                                                  : "The next round starts in",
                                 due, e->agreed, e->rounds_needed, is_set(e->candidate) ? " on " : "",
                                 e->candidate ?: "");
 }
@@ -283,7 +285,7 @@ static void add_round(Table *table, const RoundView *round) {
 
 static void add_rounds(Page *page) {
         static const char *const headers[] = { "ROUND", "AGE", "OK", "FAILING", "ABSTAINED", "SILENT",
-                "SAID" };
+                "RESULT" };
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
         const GPtrArray *rounds = page->e->rounds;
 
@@ -306,9 +308,9 @@ static char *result_text(const Page *page, const Telling *telling) {
         if (telling->attempts == 0)
                 return g_strdup("pending");
         if (telling->retry_at <= now)
-                return g_strdup("owed, again now");
+                return g_strdup("pending, retrying now");
         pause = text_age(telling->retry_at - now);
-        return g_strdup_printf("owed, again in %s", pause);
+        return g_strdup_printf("pending, retry in %s", pause);
 }
 
 static Color result_color(const Telling *telling) {
@@ -343,18 +345,18 @@ static void add_telling(const Page *page, Table *table, const Telling *telling) 
 }
 
 static void add_deliveries(Page *page) {
-        static const char *const wide[] = { "FLIP", "EVENT", "ALERT", "RECIPIENT", "RESULT", "WHEN", "TRIES",
-                "BY", "REPLY" };
+        static const char *const wide[] = { "CHANGE", "EVENT", "ALERT", "RECIPIENT", "RESULT", "WHEN",
+                "TRIES", "BY", "REPLY" };
         static const char *const narrow[] = { "EVENT", "ALERT", "RECIPIENT", "RESULT", "AGE", "BY",
                 "REPLY" };
         _cleanup_(table_freep) Table *table = is_narrow(page) ? table_new(narrow, G_N_ELEMENTS(narrow))
                                                               : table_new(wide, G_N_ELEMENTS(wide));
         const GPtrArray *deliveries = page->e->deliveries;
 
-        add_section(page, "TOLD");
+        add_section(page, "NOTIFICATIONS");
         if (!deliveries || deliveries->len == 0) {
                 line_add(lines_add(page->lines), COLOR_NONE,
-                                "Nobody, as far as the register and the running daemons know.");
+                                "No recent notifications. For older ones, run \"journalctl -u quptime\".");
                 return;
         }
         for (guint i = 0; i < deliveries->len; i++)

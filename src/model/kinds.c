@@ -2,22 +2,22 @@
 #include "model/kinds.h"
 
 const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
-        [CHECK_HTTP] = { "http", "watch what a URL answers", TARGET_URL,
+        [CHECK_HTTP] = { "http", "Monitor a URL", TARGET_URL,
                         { "homepage", "https://example.com/", "status 503 Service Unavailable",
                                         "status as expected" },
                         { "HTTP", "HTTP endpoint", "URL" } },
-        [CHECK_TCP] = { "tcp", "watch whether a port accepts connections", TARGET_ADDRESS,
+        [CHECK_TCP] = { "tcp", "Monitor a TCP port", TARGET_ADDRESS,
                         { "database", "db.example.com:5432", "connection refused", "connected" },
                         { "TCP", "TCP service", "Endpoint" } },
-        [CHECK_ICMP] = { "icmp", "watch whether a host answers a ping", TARGET_HOST,
+        [CHECK_ICMP] = { "icmp", "Monitor a host with ping", TARGET_HOST,
                         { "gateway", "gw.example.com", "no reply", "answered" },
                         { "Ping", "Host", "Host" } },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 
 const AlertKindInfo alert_kinds[_ALERT_KIND_MAX] = {
-        [ALERT_SMTP] = { "smtp", "send mail when a check changes its state" },
-        [ALERT_DISCORD] = { "discord", "post to a Discord webhook when a check changes its state" },
+        [ALERT_SMTP] = { "smtp", "Send notifications by mail" },
+        [ALERT_DISCORD] = { "discord", "Send notifications to a Discord webhook" },
 };
 DEFINE_STRTAB_OF(alert_kind, AlertKind, alert_kinds);
 

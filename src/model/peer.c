@@ -10,7 +10,8 @@
 static const Field peer_fields[] = {
         FIELD(Peer, node_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED | FIELD_FIXED),
         FIELD(Peer, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES, .flags = FIELD_NEEDED,
-                        .alias = "address", .value = "HOST:PORT", .help = "where the other nodes reach it"),
+                        .alias = "address", .value = "HOST:PORT",
+                        .help = "Set the address at which other nodes reach the node"),
         FIELD(Peer, fingerprint, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_FIXED),
         FIELD(Peer, cert_pem, FIELD_STRING, .max = CERT_PEM_MAX_BYTES, .flags = FIELD_FIXED),
         FIELD(Peer, joining, FIELD_BOOL, .flags = FIELD_INTERNAL),

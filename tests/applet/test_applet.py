@@ -10,7 +10,7 @@ from harness import Cluster, HttpTarget, free_port
 
 FAST = ("--interval", "1s", "--timeout", "500ms")
 TIMING = "confirm-delay=200ms,round-slack=200ms"
-GONE = "the daemon is gone"
+GONE = "The daemon is not reachable."
 
 
 def on_a_desktop(test):

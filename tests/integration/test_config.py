@@ -115,7 +115,7 @@ def test_show_diff_apply():
         # what was shown is as it is
         document = base / "document.yaml"
         document.write_text(text)
-        assert "no mistake found: 2 checks, 2 alerts" in a.quctl("config", "check", document).stdout
+        assert "is valid: 2 checks, 2 alerts" in a.quctl("config", "check", document).stdout
         assert a.quctl("config", "diff", document).stdout == ""
         before = version(a)
         assert a.quctl("config", "apply", document).stdout == "no changes\n"
@@ -162,7 +162,7 @@ def test_show_diff_apply():
         text = shown(a)
         document.write_text(text.replace("smtp_password: {kept: true}", "smtp_password: another-secret"))
         done = a.quctl("config", "apply", document)
-        assert 'changed  alert "ops": smtp_password: another value, which is not shown' in done.stdout
+        assert 'changed  alert "ops": smtp_password: changed (value hidden)' in done.stdout
         assert "another-secret" not in done.stdout + done.stderr + a.text()
         wait_for("the file has it", lambda: in_file(a, "smtp_password") == "another-secret")
 
@@ -204,7 +204,7 @@ def test_refusals():
         base.write_text(text.replace(peer, peer + "  - {node_id: other, advertise: 'h:1'}\n"))
         refused(node, 1, 'run "quctl node add', "config", "apply", base)
         base.write_text(text.replace("peers:\n" + peer, ""))
-        refused(node, 1, "leaves out peer", "config", "apply", base)
+        refused(node, 1, "does not list node", "config", "apply", base)
         # a caller says that peers are meant, and is asked about them; quctl does
         moved = text.replace(node.advertise, "192.0.2.66:1")
         done = subprocess.run(["busctl", f"--address=unix:path={node.socket}", "call", "org.quptime1", "/org/quptime1",
@@ -213,20 +213,20 @@ def test_refusals():
         # nothing to begin from
         base.write_text("checks: []\n")
         refused(node, 1, 'has no "version:" that this node knows', "config", "apply", base)
-        refused(node, 1, "cannot read", "config", "apply", base.with_name("nowhere"))
+        refused(node, 1, "Cannot read", "config", "apply", base.with_name("nowhere"))
         base.write_bytes(b"\xff\xfe")
         refused(node, 1, "UTF-8", "config", "check", base)
         base.write_bytes(b"#" * (16 * 1024 * 1024 + 1))
-        refused(node, 1, "longer than 16 MiB", "config", "check", base)
-        refused(node, 2, "too few words", "config", "apply")
+        refused(node, 1, "longer than 16777216 bytes", "config", "check", base)
+        refused(node, 2, "Too few arguments", "config", "apply")
         assert version(node) == before
 
         # check asks nobody, and needs no daemon
         node.stop()
         base.write_text(text)
-        assert "no mistake found" in node.quctl("config", "check", base).stdout
-        refused(node, 3, "no daemon", "config", "show")
-        refused(node, 3, "no daemon", "config", "diff", base)
+        assert "is valid" in node.quctl("config", "check", base).stdout
+        refused(node, 3, "Cannot connect", "config", "show")
+        refused(node, 3, "Cannot connect", "config", "diff", base)
 
 
 def test_adopt():
@@ -273,7 +273,7 @@ def test_rejected_file_and_no_quorum():
         document = a.dir.parent / "document.yaml"
         peer = re.search(rf"(?ms)^  - node_id: {c.node_id}.*?(?=^  - |^checks:)", text).group(0)
         document.write_text(text.replace(peer, "").replace("interval: 12s", "interval: 14s"))
-        refused(a, 1, f"leaves out peer {c.node_id}", "config", "apply", document)
+        refused(a, 1, f"does not list node {c.node_id}", "config", "apply", document)
         assert version(a) == json.loads(shown(a, "--json=short"))["version"]
         done = a.quctl("config", "apply", "--yes", document)
         assert f'removed  peer "{c.node_id}"' in done.stdout, done
@@ -370,10 +370,10 @@ def test_edit():
         # a mistake, and again with what was typed; or not
         typo, right = ["interval: 15s", "intervall: 5s"], ["intervall: 5s", "interval: 5s"]
         edit = done(Edit(a, {"replace": [typo]}, {"replace": [right]}, answers=[("without saving:", "?\n"),
-                    ("without saving:", "e\n")]), 0, 'did you mean "interval"?', "edit the document again", "15s -> 5s")
+                    ("without saving:", "e\n")]), 0, 'did you mean "interval"?', "Edit again", "15s -> 5s")
         assert re.search(r"/cluster\.yaml:\d+:\d+: checks\[0\]\.intervall: ", edit.text), edit.text
         done(Edit(a, {"replace": [["interval: 5s", "intervall: 7s"]]}, answers=[("without saving:", "x\n")]), 1,
-             "nothing was changed")
+             "Nothing was changed")
         # what is removed is asked about
         removed = {"replace": [[re.search(r"(?ms)^  - id: [^\n]*\n    name: web\n.*?(?=^alerts:)", shown(a)).group(0), ""]]}
         done(Edit(a, removed, answers=[("[y/N]", "n\n"), ("without saving:", "x\n")]), 1, "Remove 1 check?")
@@ -395,7 +395,7 @@ def test_edit():
         assert in_file(b, "smtp_password") == SECRETS[0]
 
         # the editor fails, or there is none; the text stays where something was typed
-        done(Edit(a, {"status": 1}), 1, "failed, nothing was changed")
+        done(Edit(a, {"status": 1}), 1, "failed. Nothing was changed")
         before = version(a)
         for new, more, answers in (
             ("interval: 9s", {"status": 1}, ()),
@@ -404,7 +404,7 @@ def test_edit():
             ("intervall: 9s", {}, [("without saving:", signal.SIGINT)]),
         ):
             edit = Edit(a, {"replace": [["interval: 8s", new]], **more}, answers=answers)
-            kept = re.search(r"Your text is kept in (\S+):", edit.text)
+            kept = re.search(r"Your changes are saved in (\S+)\. To retry", edit.text)
             assert edit.status == 1 and kept and edit.left() == [pathlib.Path(kept.group(1))], (edit.text, edit.left())
             assert "9s" in edit.left()[0].read_text() and edit.left()[0].stat().st_mode & 0o777 == 0o600
         assert version(a) == before

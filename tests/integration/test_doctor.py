@@ -17,7 +17,7 @@ def diagnose(node, status=None):
     assert status is None or done.returncode == status, done
     rows = json.loads(done.stdout)
     failed = ", ".join(row["name"] for row in rows if row["verdict"] == "fail")
-    assert done.stderr == (f"error: failed: {failed}\n" if failed else ""), done
+    assert done.stderr == (f"error: These tests failed: {failed}.\n" if failed else ""), done
     assert all(row["verdict"] in ("ok", "warn", "fail") and row["detail"] for row in rows), rows
     assert all(bool(row["remedy"]) == (row["verdict"] != "ok") and "\n" not in row["remedy"] for row in rows), rows
     assert (done.returncode == 0) == all(row["verdict"] != "fail" for row in rows), done

@@ -54,7 +54,7 @@ def test_metrics():
             assert "\nquptime_quorum 1\n" in text and 'quptime_checks{state="down"} 1\n' in text, text
             node.stop()
             status, text = get(address)
-            assert status == 503 and "no daemon answers" in text, (status, text)
+            assert status == 503 and "Cannot connect to the daemon" in text, (status, text)
             node.start()
             wait_for("the metrics are back", lambda: get(address)[0] == 200)
     return None

@@ -124,7 +124,7 @@ def test_why():
             text = node.quctl("why", "db").stdout
             assert "2 of 2 other nodes answered" in text and "connection refused" in text and " 250 " in text, text
         refused(other, 1, "No check named", "why", "nothing")
-        refused(other, 2, "too few words", "why")
+        refused(other, 2, "Too few arguments", "why")
 
         # the master goes: what its relay said has been told to the others; one that is alone still answers
         another.stop()
@@ -230,7 +230,7 @@ def test_monitor():
         wait_for("it says so", all_of_it.saw(event="gone"))
         third.start()
         wait_for("it is back", lambda: len(all_of_it.saw(event="connected")()) == 2)
-        refused(third, 1, "no check named", "monitor", "nothing")
+        refused(third, 1, "No check named", "monitor", "nothing")
         all_of_it.stop()
         one.stop()
     smtp.stop()

@@ -80,8 +80,8 @@ def test_a_wrong_password_loses_nothing():
         wait_for("it is said", lambda: "because of the alert's settings" in node.text())
         tried = len(smtp.logins)
         for other in cluster.nodes:
-            assert "ops fails since 2" in (text := other.quctl("status", "--check=quorum").stdout) and ": authentication failed: 535" in text
-            assert "ops fails since 2" in other.quctl("alert", "list").stdout
+            assert "ops has been failing since 2" in (text := other.quctl("status", "--check=quorum").stdout) and ": authentication failed: 535" in text
+            assert "ops has been failing since 2" in other.quctl("alert", "list").stdout
             row = other.status()["alerts"][0]
             assert row["failing_since"] and "535" in row["answer"], row
             assert "535" in findings(other)["alert ops"]["detail"]
@@ -89,7 +89,7 @@ def test_a_wrong_password_loses_nothing():
         wait_for("both arrive, at once", lambda: len(smtp.mails) >= 2, 10)
         wait_for("nothing is owed", lambda: not owed(node))
         assert tried == 3, smtp.logins
-        assert "fails" not in node.quctl("status", "--check=quorum").stdout and not node.status()["alerts"][0]["failing_since"]
+        assert "failing" not in node.quctl("status", "--check=quorum").stdout and not node.status()["alerts"][0]["failing_since"]
         wait_for("doctor has nothing against it", lambda: findings(node)["alert ops"]["verdict"] == "ok")
         assert [word for s in smtp.subjects() for word in ("DOWN", "RECOVERED") if word in s] == [
             "DOWN", "RECOVERED"], smtp.subjects()

@@ -81,7 +81,7 @@ def test_metrics_over_http():
         exposure = float(re.search(r"exposure level for quptime-http.service: ([0-9.]+)", text).group(1))
         assert exposure <= 1.5, text
         node.systemctl("stop", "quptime")
-        assert "no daemon" in node.sh(get)
+        assert "Start the daemon" in node.sh(get)
         node.systemctl("stop", "quptime-http.socket", "quptime-http.service")
     return None
 

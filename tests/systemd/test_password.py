@@ -151,7 +151,7 @@ def test_the_wrong_password():
         terminal.shows(ASKED)
         terminal.types("a guess\n")
         assert terminal.ends() == 1, terminal.text
-        assert "Access denied by polkit (org.quptime1.configure); run quctl as root" in terminal.text, terminal.text
+        assert "Access denied by polkit (org.quptime1.configure). Run quctl as root" in terminal.text, terminal.text
         assert version(node) == before and "homepage" in names(node)
         wait_for("the journal says so", lambda: refusals(node, bob) == n_refused + 1)
         assert changes(node, bob) == n_changed

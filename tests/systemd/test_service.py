@@ -203,7 +203,7 @@ def test_quctl_says_at_once_why_the_daemon_does_not_start():
             assert node.show("Result") == "exit-code", node.show("Result")
             assert node.is_active("quptime-control.socket")
         done = node.quctl("doctor", check=False)
-        assert done.returncode == 3 and "node.yaml" in done.stdout and "-> correct this" in done.stdout, done
+        assert done.returncode == 3 and "node.yaml" in done.stdout and "-> Fix the cause" in done.stdout, done
         node.sh("sed -i 1d /etc/quptime/node.yaml; systemctl restart quptime")
         assert node.status()["node"] == node.node_id
 

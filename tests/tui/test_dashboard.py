@@ -229,8 +229,8 @@ def test_why_and_tests():
         terminal.wait("3/3", "oncall*").keys("Down")
         on_row(terminal, "db")
         terminal.keys("Enter").wait("─ why db ─", "VOTES", "connection refused", "r refresh  Esc close")
-        terminal.keys("End").wait("TOLD").keys("Home").wait("target    127.0.0.1:9")
-        terminal.keys("r").wait("RULE").resize(140, 40).wait("ADVERTISE", "TOLD").resize(80, 24)
+        terminal.keys("End").wait("NOTIFICATIONS").keys("Home").wait("target    127.0.0.1:9")
+        terminal.keys("r").wait("RULE").resize(140, 40).wait("ADVERTISE", "NOTIFICATIONS").resize(80, 24)
         # narrow: what does not fit goes on below, and nothing is cut; once for each vote, once for the flip
         terminal.resize(60, 60)
         wait_for("all details", lambda: terminal.screen().count("refused") >= 4)
@@ -264,11 +264,11 @@ def test_a_daemon_that_goes_away():
             terminal.wait("● down")
             for stop in (node.stop, node.kill):
                 stop()
-                terminal.wait("Last updated", "the daemon is gone", "● down")
-                terminal.keys("x").wait("the daemon is gone: nothing was asked of it")
+                terminal.wait("Last updated", "The daemon is not reachable.", "● down")
+                terminal.keys("x").wait("The daemon is not reachable. The request was not sent.")
                 terminal.keys("3").wait("ENDPOINT").keys("2").wait("db")
                 node.start()
-                terminal.gone("the daemon is gone")
+                terminal.gone("The daemon is not reachable.")
                 terminal.keys("x").wait("○ disabled").keys("x").gone("○ disabled")
                 terminal.wait("● down")
             terminal.keys("q").wait("ended with 0")
@@ -316,23 +316,23 @@ def test_on_a_message_bus():
                     for terminal in terminals:
                         terminal.wait("● down", "db", "quorum 1/1")
                 for terminal in terminals:
-                    terminal.wait("the daemon is gone", "● down")
+                    terminal.wait("The daemon is not reachable.", "● down")
                 with daemon():
                     for terminal in terminals:
-                        terminal.gone("the daemon is gone").keys("x")
+                        terminal.gone("The daemon is not reachable.").keys("x")
                         terminal.wait("○ disabled").keys("x").gone("○ disabled")
             for terminal in terminals:
-                terminal.wait("the daemon is gone")
+                terminal.wait("The daemon is not reachable.")
             with daemon(), ended(bus):
                 for terminal in terminals:
-                    terminal.gone("the daemon is gone").keys("1").wait("this node").keys("q").wait("ended with 0")
+                    terminal.gone("The daemon is not reachable.").keys("1").wait("this node").keys("q").wait("ended with 0")
 
 
 def test_a_daemon_that_waits_for_init():
     with Cluster(1) as cluster:
         node = cluster.nodes[0].start()
         with Terminal(node) as terminal:
-            terminal.wait('the daemon waits for "quctl init"')
+            terminal.wait('Run "quctl init" first')
             node.init(cluster.secret)
             terminal.gone("the daemon waits").keys("1").wait("this node", "● live")
             terminal.keys("q").wait("ended with 0")
@@ -552,7 +552,7 @@ def test_terminals_that_will_not_do():
         assert done.returncode == 1 and "needs a terminal" in done.stderr and done.stdout == "", done
         node.stop()
         with Shell(node) as shell:
-            shell.tui().wait("error: no daemon answers", "ended with 3")
+            shell.tui().wait("error: Cannot connect to the daemon", "ended with 3")
 
 
 COLOUR = re.compile(r"\x1b\[(?:[0-9;]*;)?3[0-7]m")

@@ -64,7 +64,7 @@ def test_check_forms():
             terminal.keys("Down").wait("> tcp")
             terminal.keys("Escape").gone("Add a check")
             terminal.keys("a").wait("> http")
-            terminal.keys("t").wait("Add tcp check", "what people call it", "[ ] oncall", "[ ] night")
+            terminal.keys("t").wait("Add tcp check", "Set the name of the check", "[ ] oncall", "[ ] night")
             # nothing typed: it closes without a question
             terminal.keys("Escape").gone("Add tcp check")
             terminal.keys("a", "t").wait("Add tcp check")
@@ -80,7 +80,7 @@ def test_check_forms():
             assert not rows(third, "check")
             terminal.keys("BSpace").type("s").keys("Tab", "Tab").wait("[ ] oncall")
             terminal.keys(" ").wait("[x] oncall")
-            terminal.keys("Tab").wait("default alerts that are not notified")
+            terminal.keys("Tab").wait("Do not use these default alerts")
             terminal.keys(" ").wait("[x] night")
             terminal.keys("Tab").wait("[ Save ]")
             terminal.keys("Enter").wait("Added check データ base.", "Checks (1")
@@ -192,7 +192,7 @@ def test_alert_forms():
             terminal.keys("End", "e").wait("Edit discord alert", "chat")
             terminal.paste(" two\nlines")
             terminal.wait("chat two lines")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("the body's template", ".Snapshot.OKCount")
+            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("template for the message body", ".Snapshot.OKCount")
             terminal.paste("{{if .Check}}\n\tyes\n{{end}}").wait("→ yes")
             # a terminal that does not mark what is pasted
             terminal.paste("\nas\ntyped", bracketed=False).wait("typed")
@@ -201,7 +201,7 @@ def test_alert_forms():
 
             # more than there may be is left out, and that is said
             terminal.keys("e").wait("Edit discord alert")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("the body's template", ".Snapshot.OKCount")
+            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("template for the message body", ".Snapshot.OKCount")
             terminal.paste("x" * 70000).wait("cut off at the limit of 65536 bytes", seconds=60)
             terminal.keys("Escape", "y").gone("Edit discord alert")
 
@@ -313,7 +313,7 @@ def test_messages():
             terminal.keys("Escape", "t").wait("Send a test notification")
             terminal.keys("Escape").gone("Send a test notification")
             terminal.keys("End", "t").wait("Send a test notification")
-            terminal.keys("u").wait("no alert")
+            terminal.keys("u").wait("No alert")
             terminal.keys("Escape", "3", "t").wait("Sent a test for alert oncall")
             wait_for("the mail", lambda: len(relay.mails) >= 2)
             relay.mode = "refuse"

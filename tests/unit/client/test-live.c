@@ -246,7 +246,7 @@ static void test_errors(void) {
 
         client_ask(world.client, "RemoveCheck", "{\"id_or_name\":[]}", on_done, &world);
         WAIT_FOR(&world, world.n_done == 2);
-        g_assert_nonnull(strstr(world.text, "cannot make the request: id_or_name"));
+        g_assert_nonnull(strstr(world.text, "Cannot create the request: id_or_name"));
 
         client_ask(world.client, "RemoveCheck", NULL, on_done, &world);
         client_forget(world.client, &world);
@@ -266,13 +266,13 @@ static void test_restart(void) {
         (void) sd_event_run(world.event, 0);
         server_stop(world.server);
         WAIT_FOR(&world, client_problem(world.client));
-        g_assert_cmpstr(client_problem(world.client), ==, "the daemon is gone");
+        g_assert_cmpstr(client_problem(world.client), ==, "The daemon is not reachable.");
         g_assert_cmpuint(client_checks(world.client)->len, ==, 2); /* as it was */
         WAIT_FOR(&world, world.n_done == 1);
         g_assert_cmpint(world.code, ==, -ENOTCONN);
         client_ask(world.client, "EditAlert", NULL, on_done, &world);
         WAIT_FOR(&world, world.n_done == 2);
-        g_assert_cmpstr(world.text, ==, "the daemon is gone: nothing was asked of it");
+        g_assert_cmpstr(world.text, ==, "The daemon is not reachable. The request was not sent.");
 
         world.term = 4;
         world.silent = false;

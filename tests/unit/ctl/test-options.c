@@ -103,16 +103,16 @@ static void test_wrong(void) {
                 const char *line;
                 const char *says;
         } cases[] = {
-                { "--hots a", "did you mean --host?" },
-                { "--frobnicate", "-h lists" },
-                { "-z", "unknown option -z" },
+                { "--hots a", "Did you mean --host?" },
+                { "--frobnicate", "Use -h" },
+                { "-z", "Unknown option -z" },
                 { "--host", "--host needs a value" },
-                { "--port x", "is a number" },
-                { "--port -1", "is a number" },
-                { "--port 99999999999999999999", "is a number" },
+                { "--port x", "must be a number" },
+                { "--port -1", "must be a number" },
+                { "--port 99999999999999999999", "must be a number" },
                 { "--starttls=maybe", "true or false" },
                 { "--host 123456789", "longer than 8" },
-                { "--user", "before the verb" },
+                { "--user", "before the command" },
                 { "a\xff", "UTF-8" },
                 { "--host \xff", "UTF-8" },
         };

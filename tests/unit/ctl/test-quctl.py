@@ -149,7 +149,7 @@ PEERS
 (* = this node)
 
 ALERTS
-oncall fails since 2026-05-12T15:01:32Z: status 404 Not Found
+oncall has been failing since 2026-05-12T15:01:32Z: status 404 Not Found
 
 CHECKS
 ID                                    NAME      STATE  OK/TOTAL  ALERTS       DETAIL
@@ -272,7 +272,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
     def test_no_quorum(self):
         self.daemon("--no-quorum")
         text = self.out("status", status=4)
-        self.assertIn("\nmaster      none — no quorum or election\n", text)
+        self.assertIn("\nmaster      none (no quorum, or an election is running)\n", text)
         self.assertIn("\nquorum      false (need 2)\n", text)
         document = json.loads(self.out("--json=short", "status", status=4))
         self.assertEqual((document["quorum"], document["quorum_live"], document["quorum_need"]), (False, 1, 2))
@@ -314,7 +314,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
 
     def test_wrong_answer(self):
         self.daemon("--wrong=ListPeers")
-        self.assertIn("another version", self.error("status", status=1))
+        self.assertIn("same version", self.error("status", status=1))
 
     def test_full_disk(self):
         """Nor a closed standard output: what nobody got is no success."""
@@ -326,7 +326,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
                     ["sh", "-c", f'"$@" {output}', "sh", QUCTL, *words], capture_output=True, env=self.env, timeout=WAIT
                 )
                 self.assertEqual((done.returncode, done.stdout), (1, b""), (words, output))
-                self.assertEqual(done.stderr, b"error: cannot write to standard output\n", (words, output))
+                self.assertEqual(done.stderr, b"error: Cannot write to standard output.\n", (words, output))
 
     def test_closed_pipe(self):
         """Who has seen enough closes the pipe; we end of the signal, as programs do."""
@@ -379,7 +379,7 @@ class Lists(Case):
             "aaaa  smtp     true     ops\n"
             "bbbb  discord  false    oncall\n"
             "\n"
-            "oncall fails since 2026-05-12T15:01:32Z: status 404 Not Found\n",
+            "oncall has been failing since 2026-05-12T15:01:32Z: status 404 Not Found\n",
         )
         rows = json.loads(self.out("alert", "list", "--json=pretty"))
         self.assertEqual(rows[0]["smtp_password"], {"kept": True})
@@ -500,7 +500,7 @@ class Node(Case):
     def test_no(self):
         self.daemon()
         for answer in ("n\n", "\n", "", "yep\n"):
-            self.assertEqual(self.error("node", "add", "bravo:9901", input=answer, status=1), "error: aborted\n")
+            self.assertEqual(self.error("node", "add", "bravo:9901", input=answer, status=1), "error: Aborted. Nothing was changed.\n")
         self.assertEqual({call["member"] for call in self.calls()}, {"ProbeNode"})
 
     def test_without_question(self):
@@ -541,7 +541,7 @@ class Node(Case):
                 f"updated node {OTHER}: charlie:9901 (cluster version now 8)\n",
             )
             self.assertEqual(self.last("EditNode"), [OTHER, "charlie:9901"])
-        self.assertIn("--advertise is missing", self.error("node", "edit", OTHER, status=2))
+        self.assertIn("--advertise is required", self.error("node", "edit", OTHER, status=2))
 
 
 class Check(Case):
@@ -676,7 +676,7 @@ class Alert(Case):
 
     def test_names_of_cluster_yaml(self):
         self.daemon()
-        options = "--host h --port 25 --user u --password-file - --from f@x --to a@x --starttls=false"
+        options = "--host h --port 25 --user u --password-file - --from f@x --to a@x --starttls false"
         for prefix in ("--", "--smtp-"):
             self.out("alert", "add", "smtp", "ops", *options.replace("--", prefix).split(), input="p")
         self.assertEqual(*self.calls())
@@ -722,7 +722,7 @@ class Alert(Case):
     def test_missing(self):
         self.assertIn("--smtp-host", self.error("alert", "add", "smtp", "ops", "--from=f", "--to=t", status=2))
         self.assertIn("--webhook", self.error("alert", "add", "discord", "o", status=2))
-        self.assertIn("give only one", self.error(
+        self.assertIn("Use only one", self.error(
             *"alert add discord o --webhook w --webhook-credential hook".split(), status=2))
         self.assertIn(
             "standard input",
@@ -827,7 +827,7 @@ class Alert(Case):
 
     def test_render_asks_the_daemon(self):
         self.daemon()
-        self.assertIn("error: no alert named", self.render("nobody", "--body=x", status=1).stderr)
+        self.assertIn("error: No alert named", self.render("nobody", "--body=x", status=1).stderr)
         self.assertIn("ListAlerts", [call["member"] for call in self.calls()])
 
 
@@ -872,16 +872,17 @@ class Usage(Case):
 
     def test_wrong(self):
         for args, says in (
-            (["staus"], 'did you mean "status"'),
-            (["node", "ad", "x:1"], 'did you mean "node add"'),
-            (["check", "add", "htp", "a", "b"], 'did you mean "check add http"'),
+            (["staus"], 'Did you mean "status"'),
+            (["node", "ad", "x:1"], 'Did you mean "node add"'),
+            (["check", "add", "htp", "a", "b"], 'Did you mean "check add http"'),
+            (["check", "add", "web", "u"], 'After "check add", use one of: http, tcp, icmp.'),
             (["xylophone"], "quctl help"),
             (["status", "--jsno=short"], "--json"),
-            (["doctor", "extra"], "too many"),
+            (["doctor", "extra"], "Unexpected argument"),
             (["check", "add", "tcp", "name"], "quctl check add tcp NAME HOST:PORT"),
             (["status", "--json=xml"], "short, pretty or off"),
-            (["status", "--user"], "before the verb"),
-            (["--system", "--user", "status"], "exclude"),
+            (["status", "--user"], "before the command"),
+            (["--system", "--user", "status"], "Use only one of"),
             (["init", "--port", "http"], "number"),
         ):
             self.assertIn(says, self.error(*args, status=2), args)
@@ -1015,8 +1016,8 @@ while True:
             [QUCTL, "-H", "bravo", "status"], capture_output=True, text=True, timeout=WAIT, env=self.env
         )
         self.assertEqual(done.returncode, 3, done)
-        self.assertIn("error: cannot reach the message bus of bravo: ", done.stderr)
-        self.assertIn("cannot reach", self.error("-M", "no-such-machine", "status", status=3))
+        self.assertIn("error: Cannot reach the message bus of bravo: ", done.stderr)
+        self.assertIn("Cannot reach", self.error("-M", "no-such-machine", "status", status=3))
 
     def test_places_exclude_each_other(self):
         for args in (
@@ -1146,7 +1147,7 @@ class Secrets(Terminal):
         ):
             with self.subTest(args):
                 process, master = self.terminal(*args)
-                text = self.read_until(master, "stays hidden):")
+                text = self.read_until(master, "input is hidden):")
                 self.assertFalse(self.echo())
                 os.write(master, b"hunter2\n")
                 self.assertEqual(process.wait(WAIT), 0)
@@ -1157,7 +1158,7 @@ class Secrets(Terminal):
     def test_hidden_ended(self):
         for end, status in ((b"\x04", 1), (b"\n", 2), (b"\x03", -signal.SIGINT)):
             process, master = self.terminal("init", "--secret")
-            self.read_until(master, "stays hidden):")
+            self.read_until(master, "input is hidden):")
             if end == b"\x03":
                 process.send_signal(signal.SIGINT)
             else:
@@ -1224,8 +1225,8 @@ class Pager(Terminal):
             (["node", "list"], "PEERS"),
             (["trust", "list"], "FINGERPRINT"),
             (["--json=short", "status"], '"quorum"'),
-            (["help"], "Verbs:"),
-            (["--help"], "Verbs:"),
+            (["help"], "Commands:"),
+            (["--help"], "Commands:"),
             (["status", "-h"], "quctl status"),
         ):
             process, master = self.terminal(*args, pager=f"{self.pager} -x")
@@ -1307,7 +1308,7 @@ class Beginnings(Case):
     def test_several(self):
         self.daemon("--checks=20")
         message = self.error("check", "remove", "0000", status=2)
-        self.assertIn("several ids", message)
+        self.assertIn("several IDs", message)
         self.assertIn(self.FULL, message)
         self.assertNotIn("RemoveCheck", [call["member"] for call in self.calls()])
 
@@ -1378,7 +1379,7 @@ class Monitor(Case):
         connected, delivery = self.lines(self.monitor("00000001-0000"), 2)
         self.assertIn("of db1", delivery)
         connected, transition, delivery = self.lines(self.monitor("db1", "homepage"), 3)
-        self.assertIn("no check named", self.error("monitor", "db1", "nothing", status=1))
+        self.assertIn("No check named", self.error("monitor", "db1", "nothing", status=1))
 
     def test_evil(self):
         self.daemon("--chatter", "--evil")
@@ -1391,7 +1392,7 @@ class Monitor(Case):
         process = self.monitor()
         self.assertIn("connected", self.lines(process, 1)[0])
         self.end(daemon)
-        self.assertRegex(self.lines(process, 1)[0], r" gone +the daemon; waiting for it to come back\Z")
+        self.assertRegex(self.lines(process, 1)[0], r" gone +lost the connection to the daemon; reconnecting\Z")
         os.unlink(self.socket)
         self.daemon()
         self.assertIn("connected", self.lines(process, 1)[0])
@@ -1450,13 +1451,13 @@ class Why(Case):
         self.assertEqual(self.last("ExplainCheck"), ["homepage"])
         self.assertRegex(text, r"(?m)^check +homepage \(http\)$")
         self.assertRegex(text, r"(?m)^state +down since 2026-05-12T15:01:32Z \(\d+d ago\)$")
-        self.assertRegex(text, rf"(?m)^flipped +4 times; the last time by the master {SELF} in term 0: 0 ok, 2 failing$")
-        self.assertIn("its vote counts for 1m30s", text)
-        self.assertIn("each with 2 of 2 nodes", text)
+        self.assertRegex(text, rf"(?m)^changed +4 times, last decided by master {SELF} in term 0: 0 ok, 2 failing$")
+        self.assertIn("A vote counts for 1m30s", text)
+        self.assertIn("Each round needs 2 of 2 nodes", text)
         self.assertIn("0 of 1 other node answered", text)
         self.assertRegex(text, rf"(?m)^{SELF} .* ok +4s +- +12\.3ms +- ")
         self.assertRegex(text, rf"(?m)^{OTHER} .* silent +- ")
-        self.assertIn("A round is open, for at most 1.500s; 0 of 2 agreed so far.", text)
+        self.assertIn("A round is running and ends within 1.500s. So far, 0 of 2 rounds agreed.", text)
         self.assertRegex(text, r"(?m)^3\.6 .*\(open\)$")
         self.assertRegex(text, r"(?m)DOWN +ops +ops@example\.com +refused .* 550 no$")
 
@@ -1475,8 +1476,8 @@ class Why(Case):
     def test_without_quorum(self):
         self.daemon("--no-quorum")
         text = self.out("why", "homepage")
-        self.assertIn("There is no master; this is what each node within reach saw", text)
-        self.assertIn("Only the master knows them, and none answers.", text)
+        self.assertIn("There is no master. These are the last results of the reachable nodes", text)
+        self.assertIn("Rounds are not available, because no master responds.", text)
 
     def test_evil(self):
         self.daemon("--evil")
@@ -1487,7 +1488,7 @@ class Why(Case):
 
     def test_wrong_answer(self):
         self.daemon("--wrong=ExplainCheck")
-        self.assertIn("another form", self.error("why", "homepage", status=1))
+        self.assertIn("Cannot parse", self.error("why", "homepage", status=1))
 
 
 class Config(Case):
@@ -1511,7 +1512,7 @@ class Config(Case):
         self.assertEqual(
             done.stdout,
             'changed  check "db\\x1b[31m": interval: 30s -> 1m0s\n'
-            'changed  alert "ops": discord_webhook: another value, which is not shown\n',
+            'changed  alert "ops": discord_webhook: changed (value hidden)\n',
         )
         self.assertEqual(done.stderr, f"warning: {self.dir}/document.yaml:3:5: checks[0].timeout: cut\\x1b\n")
         self.assertEqual(self.last("CheckDocument")[0], "version: 4\n")
@@ -1549,7 +1550,7 @@ class Config(Case):
     def test_check(self):
         good = "checks:\n  - {name: db, type: tcp, target: 'db:1'}\nalerts: []\n"
         self.assertEqual(self.out("config", "check", "-", input=good),
-                         "(standard input): no mistake found: 1 check, 0 alerts\n")
+                         "(standard input) is valid: 1 check, 0 alerts\n")
         for bad, says in (
             (good.replace("type: tcp", "typ: tcp"), ":2:21: checks[0].typ: no such field; did you mean \"type\"?"),
             (good.replace("db:1", "db"), ":2:35: checks[0].target: "),
@@ -1572,9 +1573,9 @@ class Doctor(Case):
     def test_verdicts(self):
         self.daemon()
         text = self.found(status=0)
-        self.assertRegex(text, r"(?m)^ok +daemon +version \S+ answers$")
+        self.assertRegex(text, r"(?m)^ok +daemon +version \S+ is running$")
         self.assertRegex(text, r"(?m)^warn +disk +nearly\\x1b full\n +-> make room$")
-        self.assertRegex(text, r"(?m)^\(0 failed, 1 to be looked at\)$")
+        self.assertRegex(text, r"(?m)^\(failures: 0, warnings: 1\)$")
         self.assertEqual(self.rows(0)["clock"], {"name": "clock", "verdict": "ok", "detail": "right", "remedy": ""})
         self.assertNotIn("(", self.found("--no-legend", status=0).splitlines()[-1])
         self.assertEqual(self.found("-q", status=0), "")
@@ -1582,7 +1583,7 @@ class Doctor(Case):
     def test_failure(self):
         self.daemon("--no-quorum")
         self.assertEqual(self.rows(1)["disk"]["verdict"], "fail")
-        self.assertEqual(self.error("doctor", "-q", status=1), "error: failed: disk\n")
+        self.assertEqual(self.error("doctor", "-q", status=1), "error: These tests failed: disk.\n")
 
     def test_without_daemon(self):
         rows = self.rows(3)

@@ -70,7 +70,7 @@ def same_options(flags, options, where):
 
 def test_help_is_the_table(table):
     text = quctl("help")
-    listed = re.findall(r"(?m)^  ([a-z]+(?: [a-z]+)*?)((?: \S*[^a-z \n]\S*)*)  +\S", text.partition("Verbs:\n")[2])
+    listed = re.findall(r"(?m)^  ([a-z]+(?: [a-z]+)*?)((?: \S*[^a-z \n]\S*)*)  +\S", text.partition("Commands:\n")[2])
     names = [name for name, _ in listed if name in table.verbs]
     assert names == list(table.verbs), (names, list(table.verbs))
     options = options_of_help(text)
@@ -111,7 +111,7 @@ def plain(text):
 
 
 class Manual:
-    """quctl(1): its verbs with the options below each, and the options outside of VERBS. "VERB also takes:" and "VERB
+    """quctl(1): its verbs with the options below each, and the options outside of COMMANDS. "VERB also takes:" and "VERB
     and VERB both take:" say whose the list is that follows; "Takes the options of VERB" spares a second one."""
 
     def __init__(self, table):
@@ -130,7 +130,7 @@ class Manual:
             elif fresh:
                 self.tag(section, plain(line), depth, current, fresh == ".TQ")
                 fresh, said = None, ""
-            elif section == "VERBS" and depth == 0 and not line.startswith((".SS", ".IP")):
+            elif section == "COMMANDS" and depth == 0 and not line.startswith((".SS", ".IP")):
                 said = f"{said} {plain(line)}"
                 refers = re.search(r"Takes the options of ([^.:]*[a-z])", said)
                 for verb in current if refers else []:
@@ -146,7 +146,7 @@ class Manual:
         return found
 
     def tag(self, section, text, depth, current, joined):
-        if section == "VERBS" and depth == 0:
+        if section == "COMMANDS" and depth == 0:
             verbs = [v for v in self.table.verbs if text.split()[: len(v.split())] == v.split()]
             assert verbs, f"quctl(1) tells of a verb that is none: {text}"
             verb = max(verbs, key=len)
@@ -160,7 +160,7 @@ class Manual:
             return
         option = re.match(r"(?:-(\w), )?--([a-z-]+)(?:[= ]+(\S.*))?$", text)
         assert option, f"quctl(1): not understood: {text}"
-        for where in [self.common] if section != "VERBS" else [self.options.setdefault(v, {}) for v in current]:
+        for where in [self.common] if section != "COMMANDS" else [self.options.setdefault(v, {}) for v in current]:
             assert option[2] not in where, f"quctl(1) tells of --{option[2]} of {current} twice"
             where[option[2]] = (option[1] or "-", option[3] or "")
 

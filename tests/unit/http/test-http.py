@@ -145,7 +145,7 @@ class Metrics(Case):
     def test_daemon_gone_and_back(self):
         status, kind, body = self.curl()
         self.assertEqual((status, kind), (503, "text/plain; charset=utf-8"))
-        self.assertIn("no daemon answers at", body)
+        self.assertIn("Cannot connect to the daemon at", body)
         daemon = self.daemon()
         self.metrics()
         self.end(daemon)
@@ -159,7 +159,7 @@ class Metrics(Case):
         begin = time.monotonic()
         status, _, body = self.curl()
         self.assertEqual(status, 503)
-        self.assertIn("did not answer within 5 s", body)
+        self.assertIn("Timed out after 5 s", body)
         self.assertGreater(time.monotonic() - begin, 4)
 
 

@@ -256,11 +256,11 @@ static void test_kinds(void) {
                 Tab tab;
                 const char *key, *line, *title;
         } cases[] = {
-                { TAB_CHECKS, "h", "http     watch what", "Add http check" },
-                { TAB_CHECKS, "t", "tcp      watch whether a port", "Add tcp check" },
-                { TAB_CHECKS, "i", "icmp     watch whether a host", "Add icmp check" },
-                { TAB_ALERTS, "s", "smtp     send mail", "Add smtp alert" },
-                { TAB_ALERTS, "d", "discord  post", "Add discord alert" },
+                { TAB_CHECKS, "h", "http     Monitor a URL", "Add http check" },
+                { TAB_CHECKS, "t", "tcp      Monitor a TCP port", "Add tcp check" },
+                { TAB_CHECKS, "i", "icmp     Monitor a host", "Add icmp check" },
+                { TAB_ALERTS, "s", "smtp     Send notifications by mail", "Add smtp alert" },
+                { TAB_ALERTS, "d", "discord  Send notifications to a Discord", "Add discord alert" },
         };
         _cleanup_(world_done) World world;
 
