@@ -13,7 +13,7 @@ int main(int argc, char *argv[]) {
 
         /* a password may be in memory */
         (void) setrlimit(RLIMIT_CORE, &(struct rlimit){ 0, 0 });
-        /* before anything else: what is secret shall not stand in a process list while we run */
+        /* hide secrets from the process list as early as possible */
         argv_blank(argv, verb_flag_is_secret);
 
         return quctl_run(argc > 0 ? arguments + 1 : arguments, dashboard_run);

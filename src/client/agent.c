@@ -15,7 +15,7 @@
 
 #include "base/cleanup.h"
 
-#define REGISTER_TIMEOUT_MSEC (30 * 1000) /* a busy machine's; its end of the pipe closes when it fails */
+#define REGISTER_TIMEOUT_MSEC (30 * 1000) /* generous: a failing agent closes the pipe earlier */
 
 G_NORETURN static void run_agent(int notify_fd, pid_t parent) {
         g_autofree char *fd_text = g_strdup_printf("%d", notify_fd);
@@ -33,7 +33,7 @@ G_NORETURN static void run_agent(int notify_fd, pid_t parent) {
         _exit(EXIT_FAILURE);
 }
 
-/* The agent closes its end of the pipe when polkit knows it, and so does its death. */
+/* The pipe closes when the agent has registered with polkit, or has died. */
 static void wait_until_registered(int fd) {
         struct pollfd pipe_end = { .fd = fd };
         int r;
@@ -54,7 +54,7 @@ pid_t agent_start(void) {
         ours = fds[0];
         its = fds[1];
 
-        /* what is waiting in a buffer is printed once */
+        /* the child must not inherit buffered output */
         (void) fflush(NULL);
         pid = fork();
         if (pid < 0)

@@ -1,11 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* pkttyagent(1), which asks on the terminal for the password that polkit wants before an action. */
+/* Runs pkttyagent(1), which prompts for polkit passwords on the terminal. */
 
 #include <sys/types.h>
 
-/* Starts it and waits until polkit knows it. 0: it cannot run; then polkit's refusal says what is
- * missing. */
+/* Waits until the agent has registered. Returns 0 if it cannot start; polkit then reports the error. */
 pid_t agent_start(void);
 void agent_stop(pid_t agent); /* 0: nothing happens */

@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A call that waits may let polkit ask for a password: pkttyagent(1) runs as long as the call. A call that
- * does not wait is first made without that, because the caller uses the terminal. If polkit then needs a
- * password, the caller gives the terminal away, pkttyagent(1) is started, and the same call is made
- * again.
+/* Method calls. During a synchronous call, pkttyagent(1) runs so that polkit can prompt. An asynchronous
+ * call first tries without the agent, because the caller is using the terminal. If polkit needs a password,
+ * the caller releases the terminal and the call is repeated with the agent.
  *
- * An election takes a moment, in which nothing can be changed. A call that does not wait is then repeated
- * for some seconds, so that people need not know about it. */
+ * An asynchronous call that fails without a quorum is retried for a few seconds, to hide elections from
+ * users. */
 
 #include <assert.h>
 #include <errno.h>
@@ -23,7 +22,7 @@
 #define TIMEOUT_USEC (30 * USEC_PER_SEC)
 #define SLOW_TIMEOUT_USEC (90 * USEC_PER_SEC)
 #define RESULT_BYTES 4096 /* few answers are longer: a secret is not copied while the text grows */
-#define PERSON_TIMEOUT_USEC (5 * USEC_PER_MINUTE) /* besides, if a person may be asked */
+#define PROMPT_TIMEOUT_USEC (5 * USEC_PER_MINUTE) /* added if polkit may prompt */
 
 #define ELECTION_USEC (5 * USEC_PER_SEC) /* for which a call without quorum is repeated … */
 #define REPEAT_USEC (USEC_PER_SEC / 4)   /* … after this pause */
@@ -67,7 +66,7 @@ static int code_of(const sd_bus_error *error, int r) {
         for (size_t i = 0; i < G_N_ELEMENTS(table); i++)
                 if (sd_bus_error_has_name(error, table[i].name))
                         return table[i].code;
-        /* -EINVAL is of the options alone */
+        /* -EINVAL is reserved for invalid ClientOptions */
         return r == -ECONNRESET || r == -EPIPE || r == -ENOTCONN ? -ENOTCONN : r == -EINVAL ? -EBADMSG : r;
 }
 
@@ -78,7 +77,7 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
 
         assert(reterr);
 
-        /* an error with a name of the daemon's own carries the sentence to show */
+        /* the daemon's own errors are shown unchanged */
         if (is_ours) {
                 (void) client_error_set(reterr, code, "%s",
                                 error->message && *error->message ? error->message : error->name);
@@ -106,7 +105,6 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
                                 "daemon is running.");
         case EACCES:
         case EPERM:
-                /* a sentence, which goes on here */
                 return client_error_set(reterr, -EACCES, "%.*s. Run quctl as root or as the daemon's user.",
                                 (int) strlen(text) - g_str_has_suffix(text, "."), text);
         default:
@@ -216,7 +214,7 @@ char *client_arguments(const char *name, const char *value, ...) {
         return g_string_free(json, /* free_segment= */ FALSE);
 }
 
-/* ---- calls that wait ---- */
+/* ---- synchronous calls ---- */
 
 int client_call(Client *client, const char *name, const char *json, Answer **ret, ClientError *reterr) {
         _cleanup_(sd_bus_error_free) sd_bus_error error = SD_BUS_ERROR_NULL;
@@ -234,7 +232,7 @@ int client_call(Client *client, const char *name, const char *json, Answer **ret
         method = method_find(name);
         assert(method);
         interactive = may_ask(client, method);
-        timeout = client_timeout(client, method) + (interactive ? PERSON_TIMEOUT_USEC : 0);
+        timeout = client_timeout(client, method) + (interactive ? PROMPT_TIMEOUT_USEC : 0);
         r = request_new(client, method, json, interactive, &request, reterr);
         if (r < 0)
                 return r;
@@ -252,7 +250,7 @@ int client_call(Client *client, const char *name, const char *json, Answer **ret
         return r;
 }
 
-/* ---- calls that do not wait ---- */
+/* ---- asynchronous calls ---- */
 
 static void call_free(void *data) {
         Call *call = data;
@@ -299,7 +297,7 @@ static int send(Call *call, bool interactive) {
         if (r < 0)
                 return r;
         call->slot = sd_bus_slot_unref(call->slot);
-        call->timeout = client_timeout(client, call->method) + (interactive ? PERSON_TIMEOUT_USEC : 0);
+        call->timeout = client_timeout(client, call->method) + (interactive ? PROMPT_TIMEOUT_USEC : 0);
         r = sd_bus_call_async(client->connection.bus, &call->slot, request, on_answer, call, call->timeout);
         return r < 0 ? client_error_set(&call->error, r, "Cannot create the request: %s.", g_strerror(-r))
                      : 0;
@@ -355,7 +353,7 @@ static int on_answer(sd_bus_message *reply, void *userdata, sd_bus_error *reterr
         if (call->error.code == 0)
                 (void) answer_read(call->method, reply, &call->answer, &call->error);
         end_asking(call);
-        /* also after an error: it may say that the live copy is old */
+        /* also refresh after an error, which an outdated live copy may have caused */
         if (!call->method->action || !call->client->live || !live_settle(call->client->live))
                 finish(call);
         return 0;

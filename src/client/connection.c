@@ -97,7 +97,7 @@ static int no_daemon(const char *where, int error, ClientError *reterr) {
         }
 }
 
-/* a question to the bus itself, which starts no service */
+/* Calls the bus driver, which starts no service. */
 static int ask_bus(sd_bus *bus, const char *member, const char *argument, sd_bus_message **ret) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *question = NULL;
         int r;
@@ -114,20 +114,19 @@ static int ask_bus(sd_bus *bus, const char *member, const char *argument, sd_bus
         return sd_bus_call(bus, question, OWNER_TIMEOUT_USEC, /* reterr_error= */ NULL, ret);
 }
 
-/* 1: the daemon's name has an owner there, 0: not */
-static int bus_has_daemon(sd_bus *bus) {
+int client_bus_has_owner(sd_bus *bus, const char *name) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *answer = NULL;
         int owned, r;
 
-        r = ask_bus(bus, "NameHasOwner", BUS_NAME, &answer);
+        r = ask_bus(bus, "NameHasOwner", name, &answer);
         if (r < 0)
                 return r;
+
         r = sd_bus_message_read(answer, "b", &owned);
         return r < 0 ? r : owned;
 }
 
-/* 1: the bus starts the daemon when something is asked of its name, 0: not */
-static int bus_can_start_daemon(sd_bus *bus) {
+int client_bus_can_start(sd_bus *bus, const char *name) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *answer = NULL;
         g_auto(GStrv) names = NULL;
         int r;
@@ -135,11 +134,12 @@ static int bus_can_start_daemon(sd_bus *bus) {
         r = ask_bus(bus, "ListActivatableNames", NULL, &answer);
         if (r < 0)
                 return r;
+
         r = sd_bus_message_read_strv(answer, &names); /* malloc is GLib's, see g_malloc(3) */
-        return r < 0 ? r : g_strv_contains((const char *const *) names, BUS_NAME);
+        return r < 0 ? r : names && g_strv_contains((const char *const *) names, name);
 }
 
-/* ---- the ways ---- */
+/* ---- types of connection ---- */
 
 static int use_private(Connection *connection, const char *address) {
         int r;
@@ -169,7 +169,7 @@ static int open_private(Connection *connection, const char *text, ClientError *r
 static int use_bus(Connection *connection, sd_bus *opened, ClientError *reterr) {
         _cleanup_(sd_bus_flush_close_unrefp) sd_bus *bus = opened;
 
-        if (connection->options.may_start && bus_has_daemon(bus) == 0) {
+        if (connection->options.may_start && client_bus_has_owner(bus, BUS_NAME) == 0) {
                 int r = service_start(bus, reterr);
 
                 if (r < 0)
@@ -185,7 +185,7 @@ static int open_bus(Connection *connection, ClientError *reterr) {
         int r;
 
         r = connection_open_again(connection);
-        if (r == -ENOMEDIUM) /* sd-bus's word for neither variable */
+        if (r == -ENOMEDIUM) /* neither variable is set */
                 return client_error_set(reterr, -ENOTCONN,
                                 "Cannot reach %s: neither $DBUS_SESSION_BUS_ADDRESS nor $XDG_RUNTIME_DIR is "
                                 "set.",
@@ -231,7 +231,7 @@ static int choose(Connection *connection, ClientError *reterr) {
         if (environment(ENV_SOCKET))
                 return open_private(connection, environment(ENV_SOCKET), reterr);
 
-        if (sd_bus_open_system(&bus) >= 0 && bus_has_daemon(bus) > 0)
+        if (sd_bus_open_system(&bus) >= 0 && client_bus_has_owner(bus, BUS_NAME) > 0)
                 return use_bus(connection, TAKE_PTR(bus), reterr);
 
         r = paths_new(&paths);
@@ -248,7 +248,7 @@ static int choose(Connection *connection, ClientError *reterr) {
                 return 0;
         /* no daemon there for this user: the system's daemon, if the bus can start it */
         if ((r == -ENOENT || r == -ECONNREFUSED || r == -EACCES) && !environment(ENV_DIR) && bus &&
-                        connection->options.may_start && bus_can_start_daemon(bus) > 0)
+                        connection->options.may_start && client_bus_can_start(bus, BUS_NAME) > 0)
                 return use_bus(connection, TAKE_PTR(bus), reterr);
         return no_daemon(paths->socket, r, reterr);
 }

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The way to the daemon: a set $QUPTIME_SOCKET, else the system bus if the daemon's name has an owner there,
- * else the private socket, and if no daemon listens there the system bus if it can start the daemon; or what
- * the options say. */
+/* Finds the daemon and connects. quctl(1), CONNECTION, describes the order. */
 
 #include "client/client.h"
 
@@ -19,15 +17,18 @@ char *address_from_text(const char *text);
 
 /* options: copied. Either way connection_done() is needed. */
 int connection_open(Connection *connection, const ClientOptions *options, ClientError *reterr);
-/* Opens another connection, the way that the first one was made, and waits for nothing: the first call shows
- * whether a daemon answers. 0 or -errno. */
+/* Reconnects to the same place without waiting. The first call shows whether a daemon is there. 0 or
+ * -errno. */
 int connection_open_again(Connection *connection);
 void connection_close(Connection *connection);
 void connection_done(Connection *connection);
 
+/* Both return 1, 0 or -errno, and start no service. */
+int client_bus_has_owner(sd_bus *bus, const char *name);
+int client_bus_can_start(sd_bus *bus, const char *name);
+
 /* fills *reterr and returns code */
 int client_error_set(ClientError *reterr, int code, const char *format, ...) G_GNUC_PRINTF(3, 4);
 
-/* One line that says how the daemon is started, for messages. */
 #define START_COMMANDS                                                                                      \
         "Start the daemon with \"systemctl start quptime\", or run \"quptimed\" in the foreground."

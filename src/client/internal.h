@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the files of the library share. */
+/* Declarations shared within the library. */
 
 #include "client/connection.h"
 #include "model/methods.h"
@@ -19,14 +19,14 @@ struct Client {
 /* ---- calls.c ---- */
 
 usec_t client_timeout(const Client *client, const Method *method);
-/* What sd_bus_call() or an answer says of an error: fills *reterr and returns its code. */
+/* Converts a D-Bus error to *reterr and returns its code. */
 int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r, usec_t timeout);
-/* The same of an answer to an asynchronous call; 0: it is none. */
+/* Converts the reply to an asynchronous call. 0: no error. */
 int client_error_from_reply(ClientError *reterr, sd_bus_message *reply, usec_t timeout);
 int client_error_not_understood(ClientError *reterr, const char *text);
-/* The live copy shows what answered calls have changed, or cannot be read: they are done. */
+/* Completes the answered calls, after the live copy was refreshed or failed. */
 void calls_settle(Client *client);
-/* The connection ends: calls that are not answered end with this sentence. */
+/* Fails all unanswered calls with this text. */
 void calls_end(Client *client, const char *text);
 
 /* json: the arguments; interactive: polkit may ask a person */
@@ -43,7 +43,6 @@ char *page_arguments(unsigned offset, unsigned limit); /* of ListChecks; caller 
 
 /* ---- live.c ---- */
 
-/* Reads what a call may have changed, then calls calls_settle(). False: there is no connection to read
- * by. */
+/* Refreshes the live copy, then calls calls_settle(). Returns false if there is no connection. */
 bool live_settle(Live *live);
 Live *live_free(Live *live);

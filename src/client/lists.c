@@ -108,7 +108,7 @@ char *page_arguments(unsigned offset, unsigned limit) {
         return g_strdup_printf("{\"offset\":%u,\"limit\":%u}", offset, limit);
 }
 
-/* One page that is asked for, so that the daemon makes it while the one before is read. */
+/* A page requested in advance: the daemon builds it while the client decodes the previous page. */
 typedef struct Page {
         sd_bus_slot *slot;
         sd_bus_message *reply; /* NULL: not there yet */

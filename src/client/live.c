@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* One connection at a time, and one reading at a time: the node, its peers, the alerts, then the checks page
- * by page, so that the loop serves others in between. What a signal says is applied at once, to the rows
- * that are shown and to those that a reading has collected so far; another reading follows. */
+/* The live copy. A refresh reads the node, the peers, the alerts and then the checks, in pages so that the
+ * event loop stays responsive. A signal is applied immediately to the visible rows and to those of a running
+ * refresh, and schedules another refresh. */
 
 #include <assert.h>
 #include <errno.h>
@@ -18,8 +18,8 @@
 #define LIVE_USEC (2 * USEC_PER_SEC)      /* between two readings of values without signals */
 #define RETRY_MIN_USEC (USEC_PER_SEC / 4) /* doubled with each failure … */
 #define RETRY_MAX_USEC (4 * USEC_PER_SEC)
-#define PAGE_ROWS 250 /* few enough that nobody notices the pause that reading them makes */
-/* a reading takes at most this share of the time: with many checks all of them are read less often */
+#define PAGE_ROWS 250 /* small enough to decode without a visible pause */
+/* Refreshing takes at most 1/COST_FACTOR of the time, so large lists are read less often. */
 #define COST_FACTOR 5
 
 typedef enum Step { READ_NODE, READ_PEERS, READ_ALERTS, READ_CHECKS } Step;
@@ -44,11 +44,11 @@ struct Live {
         GPtrArray *peers;
         GPtrArray *alerts;
         Checks checks;
-        Checks fresh; /* as far as the reading has come */
+        Checks fresh; /* collected by the running refresh */
         usec_t read_at;
         char *problem;
 
-        bool lost;   /* the connection: the timer makes another one */
+        bool lost;   /* the connection is lost; the timer reconnects */
         bool paused; /* no periodic reads */
         bool reading;
         bool again; /* another reading is wanted after this one */
@@ -73,7 +73,7 @@ static void checks_done(Checks *checks) {
         g_clear_pointer(&checks->list, g_ptr_array_unref);
 }
 
-/* PropertiesChanged of a check, after its interface; of one that is not there it is nothing */
+/* Applies PropertiesChanged. Unknown checks are ignored. */
 static void checks_apply(Checks *checks, sd_bus_message *message) {
         g_autofree char *id = NULL;
         CheckInfo *check;
@@ -89,7 +89,7 @@ static void checks_apply(Checks *checks, sd_bus_message *message) {
 
 /* ---- what is wrong ---- */
 
-static void tell(Live *live) {
+static void notify_observer(Live *live) {
         live->observer->changed(live->userdata);
 }
 
@@ -98,7 +98,7 @@ static void set_problem(Live *live, const char *problem) {
                 return;
         g_free(live->problem);
         live->problem = g_strdup(problem);
-        tell(live);
+        notify_observer(live);
 }
 
 /* ---- time ---- */
@@ -178,7 +178,7 @@ static void ask(Live *live) {
         int r;
 
         r = new_request(live, &request, &error);
-        /* whoever stops the daemon wants it stopped: looking at it shall not start it again */
+        /* following a stopped daemon must not start it */
         if (r >= 0)
                 r = sd_bus_message_set_auto_start(request, /* b= */ 0);
         live->asking = sd_bus_slot_unref(live->asking);
@@ -231,7 +231,7 @@ static void finish(Live *live) {
                 set_timer(live, pause);
         else if (!live->observer->node_only && !live->paused)
                 set_timer(live, MAX(usec_sub(LIVE_USEC, live->took_usec), pause));
-        tell(live);
+        notify_observer(live);
         calls_settle(live->client);
 }
 
@@ -239,7 +239,7 @@ static void read_next(Live *live, Step step) {
         live->step = step;
         if (step == READ_CHECKS) {
                 /* all that a call changes is read, except checks, whose changes are announced */
-                tell(live);
+                notify_observer(live);
                 calls_settle(live->client);
                 checks_init(&live->fresh);
         }
@@ -262,7 +262,7 @@ static void take_list(GPtrArray **to, GPtrArray *list) {
         *to = list;
 }
 
-/* An id that comes twice is found where it was last: checks moved between two pages. */
+/* If checks moved between pages, an ID can appear twice. The last row wins. */
 static void take_checks(Live *live, GPtrArray *page, uint64_t total) {
         Checks *fresh = &live->fresh;
         const unsigned n = page->len;
@@ -333,7 +333,7 @@ static void begin(Live *live) {
         read_next(live, READ_NODE);
 }
 
-/* soon: at once, unless the last reading was long and is hardly over */
+/* Refreshes as soon as COST_FACTOR allows. */
 static void want_reading(Live *live) {
         if (live->reading)
                 live->again = true;
@@ -362,7 +362,7 @@ static void on_changed(Live *live, sd_bus_message *message) {
                 checks_apply(&live->checks, message);
                 checks_apply(&live->fresh, message);
         }
-        tell(live);
+        notify_observer(live);
 }
 
 static void on_transition(Live *live, sd_bus_message *message) {

@@ -14,7 +14,7 @@
 #define SYSTEMD "org.freedesktop.systemd1"
 #define SERVICE "quptime_2eservice"
 #define CONTROL_SOCKET "quptime_2dcontrol_2esocket"
-#define REFUSED "refused to start: " /* how the daemon's status begins then */
+#define REFUSED "refused to start: " /* prefix of STATUS= in quptimed.c */
 #define ANSWER_USEC (5 * USEC_PER_SEC)
 #define START_USEC (15 * USEC_PER_SEC)
 #define LOOK_AGAIN_USEC (50 * USEC_PER_MSEC)
@@ -45,8 +45,7 @@ static char *unit_text(sd_bus *bus, const char *unit, const char *interface, con
         return answer && sd_bus_message_read_basic(answer, 's', &text) > 0 ? g_strdup(text) : NULL;
 }
 
-/* Why the service does not start: the daemon's own words, or systemd's. NULL: it runs, or may still
- * start. */
+/* The reason from the daemon or from systemd. NULL: the service runs or may still start. */
 static char *find_failure(sd_bus *bus) {
         g_autofree char *state = unit_text(bus, SERVICE, "Unit", "ActiveState");
         g_autofree char *detail = unit_text(bus, SERVICE, "Unit", "SubState");
@@ -65,7 +64,7 @@ static char *find_failure(sd_bus *bus) {
                         "systemd reports \"%s\". See \"systemctl status quptime\".", result ?: "failed");
 }
 
-/* root asks systemd; for other users the bus does, which is open to all */
+/* Only root may call StartUnit. Other users use bus activation. */
 static sd_bus_message *new_start_request(sd_bus *bus) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *request = NULL;
         bool is_root = geteuid() == 0;
@@ -81,7 +80,7 @@ static sd_bus_message *new_start_request(sd_bus *bus) {
         return r < 0 ? NULL : TAKE_PTR(request);
 }
 
-/* A bus that cannot start it, or no systemd: what is asked next says so. */
+/* If the service cannot be started this way, the next call reports the error. */
 static int on_answer(sd_bus_message *answer, void *userdata, sd_bus_error *reterr) {
         *(bool *) userdata = sd_bus_message_is_method_error(answer, /* name= */ NULL) > 0;
         return 0;

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The daemon as a service of systemd. If it does not run, a call starts it, by the bus or by the socket that
- * systemd listens on. If it refuses to start, such a call would wait for its time-out, and on the socket
- * cause one start after the other. So the service is started first, and watched until it runs. */
+/* Starts quptime.service before the first call. With activation alone, a daemon that fails to start would
+ * cause a timeout, and a restart loop on the socket. */
 
 #include "client/client.h"
 
@@ -13,5 +12,5 @@ int service_start(sd_bus *bus, ClientError *reterr);
 /* The same, if systemd listens on this socket for a daemon that does not run. */
 int service_start_behind(const char *socket_path, ClientError *reterr);
 
-/* What to do once the reason is gone; the sentence above ends with it. */
+/* The end of the errors of service_start(). */
 #define RESTART_COMMAND "Fix the cause, then run \"systemctl restart quptime\"."

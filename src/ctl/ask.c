@@ -16,15 +16,14 @@ bool ask_possible(void) {
         return isatty(STDIN_FILENO);
 }
 
-/* Waits for input; signals come in here and nowhere else, so none is lost just before a read that blocks. */
+/* Signals are unblocked only here, so none is lost just before a blocking read. */
 static int wait_for_input(const sigset_t *mask) {
         struct pollfd input = { .fd = STDIN_FILENO, .events = POLLIN };
 
         return ppoll(&input, 1, /* timeout= */ NULL, mask) < 0 ? -errno : 0;
 }
 
-/* One line, byte by byte: what follows it on standard input belongs to the next question. Without its line
- * end. -EINTR: a signal came; -ECANCELED: the end of input. */
+/* Reads byte by byte, to leave later lines for the next prompt. -EINTR: signal; -ECANCELED: end of input. */
 static int read_line(size_t max, const sigset_t *mask, char **ret) {
         g_autoptr(GString) line = g_string_new(NULL);
         int r = 0;
@@ -66,7 +65,7 @@ bool ask_yes(const char *question) {
         (void) fflush(stdout);
         r = read_line(/* max= */ 64, /* mask= */ NULL, &answer);
         if (r < 0 || !ask_possible())
-                (void) printf("\n"); /* nobody's Enter has ended the line */
+                (void) printf("\n"); /* no newline was echoed */
         if (r < 0)
                 return false;
 
@@ -87,7 +86,7 @@ typedef struct Signals {
         sigset_t mask;
 } Signals;
 
-/* from here on they are held back, but while we wait for input */
+/* Blocks the signals, except in wait_for_input(). */
 static void signals_hold(Signals *old) {
         struct sigaction action = { .sa_handler = on_signal };
         sigset_t held;
@@ -101,7 +100,7 @@ static void signals_hold(Signals *old) {
         (void) sigprocmask(SIG_BLOCK, &held, &old->mask);
 }
 
-/* as it was; and the signal that came does what it was meant to do */
+/* Restores the handlers, then delivers any signal that was caught. */
 static void signals_release(const Signals *old) {
         for (size_t i = 0; i < G_N_ELEMENTS(ending_signals); i++)
                 (void) sigaction(ending_signals[i], &old->actions[i], NULL);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Questions to a person, and values from files. */
+/* Prompts, and values from files. */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -11,20 +11,19 @@
 
 #define ABORTED_TEXT "Aborted. Nothing was changed."
 
-/* whether somebody sits there: standard input is a terminal */
+/* True if standard input is a terminal. */
 bool ask_possible(void);
 
-/* Prints the question on standard output and reads a line of standard input, a terminal or not, as scripts
- * written for the original do. Only y and yes (any case) are a yes; the end of input is a no. */
+/* Prints the question and reads a line, also from a pipe, because scripts for qu answer that way. Only "y"
+ * and "yes" in any case mean yes. */
 bool ask_yes(const char *question);
 
-/* Reads a line from the terminal without echo; the prompt goes to standard error. The terminal is put back
- * on every way out, signals included. -ECANCELED: the end of input; -E2BIG past max bytes; -ENOTTY. The
- * caller frees with secret_free(). */
+/* Reads a line without echo, with the prompt on standard error. Restores the terminal even after a signal.
+ * -ECANCELED: end of input; -E2BIG: more than max bytes; -ENOTTY. Free with secret_free(). */
 int ask_hidden(const char *prompt, size_t max, char **ret);
 
-/* The whole of a file, "-" being standard input (which only one option may read: -EBUSY); at most max bytes
- * (-EFBIG), without NUL and valid UTF-8 (-EBADMSG). Caller frees. */
+/* Reads a file, or standard input for "-". -EBUSY: standard input was already read; -EFBIG: more than max
+ * bytes; -EBADMSG: NUL or invalid UTF-8. Caller frees. */
 int read_value(Context *context, const char *path, size_t max, char **ret);
 /* Prints why read_value() returned r. label: what the message calls the file. */
 ExitStatus read_value_fail(int r, const char *label, size_t max);

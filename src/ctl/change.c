@@ -11,7 +11,7 @@
 /* Long enough for most objects: a secret is not copied while the text grows. */
 #define FIELDS_BYTES 16384
 
-/* The daemon names the field, a person knows the option. */
+/* Replaces the field name in the daemon's error with the name of the option. */
 static void name_option(const Verb *verb, ClientError *error) {
         for (const Flag *flag = verb->flags; flag->name; flag++) {
                 const size_t n = flag->field ? strlen(flag->field) : 0;
@@ -62,7 +62,7 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
 }
 
 /* "removed alert ops — cluster version 7" */
-static void say_done(const Context *context, const Answer *answer, const char *id_or_name) {
+static void print_done(const Context *context, const Answer *answer, const char *id_or_name) {
         const Verb *verb = context->verb;
 
         inform(context, "%s %.*s %s — cluster version %" G_GUINT64_FORMAT, verb->done,
@@ -99,7 +99,7 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         g_string_append(json, ",\"fields\":{");
         status = call_with_fields(context, json, arguments, &answer);
         if (status == STATUS_DONE)
-                say_done(context, answer, id_or_name);
+                print_done(context, answer, id_or_name);
         return status;
 }
 
@@ -111,6 +111,6 @@ ExitStatus change_simply(Context *context, const Arguments *arguments) {
 
         status = daemon_call(context, context->verb->method, json, &answer);
         if (status == STATUS_DONE)
-                say_done(context, answer, id_or_name);
+                print_done(context, answer, id_or_name);
         return status;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What verbs that change checks and alerts run. They differ only in their tables: the method that is called,
- * and the fields that are options. Each says what was done. */
+/* The shared implementation of the verbs that change checks and alerts. The Verb provides the method and the
+ * options. */
 
 #include "ctl/verbs.h"
 

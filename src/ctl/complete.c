@@ -15,12 +15,12 @@
 #include "ctl/text.h"
 #include "ctl/verbs.h"
 
-#define PATIENCE_SEC 2
+#define TIMEOUT_SEC 2
 
-/* Where in the grammar the cursor stands, and what was found for it. */
+/* The position of the cursor in the grammar. */
 typedef struct Completion {
-        Context context; /* whom to ask */
-        bool elsewhere;  /* another host or container: nobody is asked */
+        Context context;
+        bool elsewhere; /* remote host or container: names are not completed */
         bool bash;
         ShellLine *line;
         const char *word;     /* before the cursor */
@@ -43,30 +43,22 @@ static void completion_done(Completion *c) {
 
 /* ---- the grammar ---- */
 
-static const Flag *find_in(const Flag *flags, const char *name, char letter) {
-        for (; flags && flags->name; flags++)
-                if (name ? flag_has_name(flags, name) : letter && flags->letter == letter)
-                        return flags;
-        return NULL;
-}
-
-/* As the parser of ctl/run.c: after the verb its own flags come first, and of the connection's only
- * letters. */
+/* Uses the same precedence as ctl/run.c. */
 static const Flag *find_flag(const Completion *c, const char *name, char letter) {
         const Flag *flag = NULL;
 
         if (c->verb)
-                flag = find_in(c->verb->flags, name, letter);
+                flag = flag_find(c->verb->flags, name, letter);
         if (!flag)
-                flag = find_in(output_flags, name, letter);
+                flag = flag_find(output_flags, name, letter);
         if (!flag && (!c->verb || letter))
-                flag = find_in(connection_flags, name, letter);
+                flag = flag_find(connection_flags, name, letter);
         return flag;
 }
 
 static void take_flag(Completion *c, const Flag *flag, const char *value) {
         g_hash_table_add(c->given, (void *) flag->name);
-        if (!find_in(connection_flags, flag->name, 0) || find_in(connection_flags, flag->name, 0) != flag)
+        if (flag_find(connection_flags, flag->name, 0) != flag)
                 return;
 
         if (strcmp(flag->name, "system") == 0)
@@ -144,7 +136,7 @@ static void completion_read(Completion *c) {
 
 /* ---- candidates ---- */
 
-/* One that begins as the word does, of which the first n_kept bytes stay: "--alerts=a,", for example. */
+/* Prints a candidate if it matches. The first n_kept bytes, such as "--alerts=a,", are kept. */
 static void offer_part(const Completion *c, size_t n_kept, const char *text, const char *what) {
         g_autofree char *whole = g_strdup_printf("%.*s%s", (int) n_kept, c->word, text);
 
@@ -184,7 +176,7 @@ static void offer_files(const Completion *c, size_t n_kept) {
                 (void) printf("\tfiles\t%s\t%.*s\n", c->word + n_kept, (int) n_kept, c->word);
 }
 
-/* whether a name can be typed as it is: in_list, between commas */
+/* in_list: the name is part of a comma-separated list */
 static bool is_typable(const Completion *c, const char *name, bool in_list) {
         g_autofree char *escaped = text_escape(name);
 
@@ -202,7 +194,7 @@ static bool is_listed(const char *list, size_t n, const char *name) {
         return g_strv_contains((const char *const *) items, name);
 }
 
-/* By name; by id where that was begun, where there is no name, and where the name cannot be typed. */
+/* Offers names. Offers IDs if the user started one, or if there is no usable name. */
 static void offer_objects(Completion *c, const char *member, size_t n_kept, bool in_list) {
         const char *typed = c->word + n_kept;
         g_autoptr(GPtrArray) rows = NULL;
@@ -282,7 +274,7 @@ static void offer_verbs(const Completion *c, char *const *names) {
         }
 }
 
-/* what lists the objects that an argument names, or NULL */
+/* The method that lists the candidates for an argument, or NULL. */
 static const char *listed_by(const Verb *verb, unsigned i, const char *argument) {
         if (i == 0 && verb->listed_by)
                 return verb->listed_by;
@@ -366,8 +358,7 @@ static ExitStatus print_table(void) {
         return STATUS_DONE;
 }
 
-static void give_up(int number) {
-        (void) number;
+static void on_timeout(int number) {
         _exit(STATUS_DONE);
 }
 
@@ -383,9 +374,9 @@ ExitStatus complete_run(char *const *argv) {
         if (!argv[0] || !line || !g_utf8_validate(line, -1, NULL))
                 return STATUS_USAGE;
 
-        /* somebody waits for this while typing, and has asked for no explanation */
-        (void) signal(SIGALRM, give_up);
-        (void) alarm(PATIENCE_SEC);
+        /* The user is typing: return quickly and print no errors. */
+        (void) signal(SIGALRM, on_timeout);
+        (void) alarm(TIMEOUT_SEC);
         (void) freopen("/dev/null", "w", stderr);
 
         c.bash = strcmp(argv[0], "bash") == 0;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What one run of quctl knows: the options that stand before the verb, and the connection once there is one.
- * A verb answers with an exit status; scripts rely on these numbers (quctl(1), EXIT STATUS). */
+/* The state of one quctl run: global options and the connection. Scripts rely on the exit statuses; see
+ * quctl(1). */
 
 #include <stdbool.h>
 #include <sys/types.h>
@@ -13,7 +13,7 @@
 
 typedef enum ExitStatus {
         STATUS_DONE = 0,
-        STATUS_FAILED = 1, /* refused or failed; one line on standard error says what to do */
+        STATUS_FAILED = 1,
         STATUS_USAGE = 2,
         STATUS_NO_DAEMON = 3,
         STATUS_NO_QUORUM = 4,
@@ -44,7 +44,7 @@ struct Context {
         bool no_pager;
         bool stdin_taken;        /* one option has read standard input to its end */
         Client *client;          /* NULL: not connected yet (ctl/call.h) */
-        bool lookup;             /* a look for names: it starts no daemon, and nobody waits for long */
+        bool lookup;             /* for completion: short timeout, never starts the daemon */
         pid_t pager;             /* the child that shows the output (ctl/pager.h); 0: none */
         const struct Verb *verb; /* the one that runs */
         ExitStatus (*dashboard)(Context *context); /* what the verb tui runs */

@@ -33,7 +33,7 @@ static const char *truth(bool value) {
 
 static ExitStatus call_with(Context *context, const char *member, const Draft *draft, Answer **ret,
                 ClientError *reterr) {
-        /* the text once more at most, if everything in it is escaped */
+        /* large enough to avoid a reallocation, which would copy secrets */
         GString *json = g_string_sized_new(2 * strlen(draft->text) + 1024);
         _cleanup_(secret_freep) char *arguments = NULL;
 

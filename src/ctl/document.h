@@ -1,15 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The whole document, as the daemon hands it out and takes it in: the calls, and how what would change is
- * shown. */
+/* Reads, compares and applies the cluster configuration through the daemon. */
 
 #include "ctl/call.h"
 
-/* A text that is to be the document. */
+/* A configuration that is not applied yet. */
 typedef struct Draft {
         const char *text;
-        const char *label; /* what the file is called, for messages */
+        const char *label; /* file name for messages */
         bool adopt;
         /* by draft_allow_peers() */
         bool change_peers;
@@ -18,14 +17,14 @@ typedef struct Draft {
 
 /* the caller frees */
 ExitStatus draft_get(Context *context, char **ret_text, uint64_t *ret_version);
-/* An error of the daemon's own is not printed: it is in *reterr, and draft_fail() prints it. */
+/* These return org.quptime1.Error.* in *reterr. Print the error with draft_fail(). */
 ExitStatus draft_check(Context *context, const Draft *draft, GPtrArray **ret_differences,
                 GPtrArray **ret_warnings, ClientError *reterr);
 ExitStatus draft_apply(Context *context, const Draft *draft, uint64_t *ret_version, ClientError *reterr);
-/* "FILE:12:5: …" where it is about a place in the text; a way on where it is a conflict */
+/* Adds the file name to a position, and advice to a conflict. */
 ExitStatus draft_fail(ExitStatus status, const Draft *draft, const ClientError *error);
 
-/* What the differences, which are borrowed, do to peers is meant: the user has seen them. */
+/* Permits the node changes that the user has seen. differences: borrowed by the draft. */
 void draft_allow_peers(Draft *draft, const GPtrArray *differences);
 
 /* The one peer that differences remove; NULL: none. Borrowed. */

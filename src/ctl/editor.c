@@ -22,9 +22,9 @@
 struct Editor {
         char *folder;
         char *path;
-        char *program; /* as it was started last */
-        int signals;   /* signalfd of those that are held back */
-        sigset_t mask; /* before */
+        char *program;
+        int signals;   /* signalfd for the blocked signals */
+        sigset_t mask; /* to restore */
         bool interrupted;
 };
 
@@ -67,7 +67,7 @@ int editor_open(const char *name, Editor **ret) {
         return 0;
 }
 
-/* Everything, or all but the text itself: the editor's own copies of it. */
+/* Removes swap and backup files, and the edited file unless keep is set. */
 static void empty_folder(const Editor *editor, bool keep) {
         const char *kept = strrchr(editor->path, '/') + 1;
         DIR *folder = opendir(editor->folder);
@@ -91,7 +91,7 @@ Editor *editor_close(Editor *editor, bool keep) {
         if (editor->signals >= 0) {
                 struct signalfd_siginfo info;
 
-                /* a Ctrl-C that was meant for the editor, or that has been obeyed */
+                /* discard signals that were meant for the editor or are already handled */
                 while (read(editor->signals, &info, sizeof info) == sizeof info)
                         ;
                 (void) close(editor->signals);
@@ -136,13 +136,13 @@ int editor_read(Editor *editor, size_t max, char **ret) {
         Context nothing = {};
 
         assert(editor);
-        /* an editor may have made the file anew, with its own idea of who may read it: the folder is ours */
+        /* The editor may have changed the file's mode, but the directory is still private. */
         return read_value(&nothing, editor->path, max, ret);
 }
 
 /* ---- signals ---- */
 
-/* What came: true where we are to end. Where an editor runs, what its keys send is its own business. */
+/* Returns true if quctl must exit. While the editor runs, it handles keyboard signals itself. */
 static bool take_signals(Editor *editor, pid_t child) {
         struct signalfd_siginfo info;
 

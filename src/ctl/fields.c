@@ -20,7 +20,7 @@ static FlagType type_of(const Field *field) {
         case FIELD_STRV:
                 return FLAG_LIST;
         default:
-                return FLAG_TEXT; /* the daemon knows what is right, and says so */
+                return FLAG_TEXT; /* the daemon validates the value */
         }
 }
 
@@ -63,7 +63,7 @@ static void add_field(GArray *flags, const Field *field, bool is_new) {
                 .value = field->value,
                 .standard = is_new ? field->standard : NULL,
                 .field = field->name,
-                /* who names a user has a password, too */
+                /* a login needs a password */
                 .asked_with = is_new && strcmp(field->name, "smtp_password") == 0 ? "smtp-user" : NULL,
                 .max = field->type == FIELD_STRING ? field->max : 0,
                 .help = field->help,

@@ -8,11 +8,11 @@
 
 #include "ctl/text.h"
 
-#define PREFIX_LEAST 4 /* fewer are rather a mistake */
+#define PREFIX_LEAST 4 /* a shorter prefix is probably a typo */
 #define UUID_LENGTH 36
 #define ID_SHOWN_LEAST 8
 
-static bool may_be_beginning(const char *typed) {
+static bool may_be_prefix(const char *typed) {
         size_t n = strlen(typed);
 
         return n >= PREFIX_LEAST && n < UUID_LENGTH && strspn(typed, "0123456789abcdefABCDEF-") == n;
@@ -93,7 +93,7 @@ ExitStatus id_complete_in(const GPtrArray *rows, const ObjectType *type, const c
                         return STATUS_DONE;
                 }
         }
-        for (unsigned i = 0; may_be_beginning(typed) && i < rows->len; i++) {
+        for (unsigned i = 0; may_be_prefix(typed) && i < rows->len; i++) {
                 const char *id = row_id(type, g_ptr_array_index(rows, i));
 
                 if (g_ascii_strncasecmp(id, typed, strlen(typed)) != 0)
@@ -116,7 +116,7 @@ ExitStatus id_complete(Context *context, const char *member, const char *typed, 
         assert(typed);
         assert(ret);
 
-        if (!may_be_beginning(typed)) {
+        if (!may_be_prefix(typed)) {
                 *ret = g_strdup(typed);
                 return STATUS_DONE;
         }

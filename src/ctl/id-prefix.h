@@ -1,25 +1,23 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Ids by their beginnings. An id or name counts as it is; what looks like the beginning of a UUID, four
- * characters at least, stands for the one object whose id begins so, if nothing has exactly that id or
- * name. */
+/* An ID can be shortened to a unique prefix of at least four characters. An exact ID or name takes
+ * precedence over a prefix. */
 
 #include "ctl/call.h"
 
-/* a row's field as text, NULL where it has none of that name; its id */
+/* NULL if the type has no such field. */
 const char *row_text(const ObjectType *type, const char *field, const void *row);
 const char *row_id(const ObjectType *type, const void *row);
-/* an id beats a name, as in the daemon; NULL: none */
+/* An ID takes precedence over a name, as in the daemon. NULL: not found. */
 const void *row_find(const GPtrArray *rows, const ObjectType *type, const char *id_or_name);
 
-/* How many characters of the rows' ids are shown: on a terminal, which is narrow, eight or as many as tell
- * them apart, unless --full wants all; elsewhere all of them. */
+/* How many characters of an ID to show. On a terminal without --full: at least eight, and enough to be
+ * unique. */
 int ids_shown(const Context *context, const GPtrArray *rows, const ObjectType *type);
 
-/* One of these members is asked only where typed may be a beginning. *ret
- * is what to send, also where nothing was found: the daemon says that better. Caller frees. STATUS_USAGE:
- * several begin so. */
+/* Expands a prefix, calling the list method "member" only if necessary. If nothing matches, *ret is a copy
+ * of typed, so that the daemon reports the error. STATUS_USAGE: ambiguous. Caller frees. */
 ExitStatus id_complete(Context *context, const char *member, const char *typed, char **ret);
-/* The same in a list that is there already. */
+/* Like id_complete(), with a list that was already read. */
 ExitStatus id_complete_in(const GPtrArray *rows, const ObjectType *type, const char *typed, char **ret);

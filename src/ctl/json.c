@@ -27,7 +27,7 @@ static void append_value(GString *json, const Field *field, const void *object) 
                 codec_encode_field(field, object, CODEC_SHOWN, json);
 }
 
-/* Nobody looks at a disabled check, so its last state is no news. NULL: the field's own value is shown. */
+/* The state of a disabled check is out of date. NULL: show the field's own value. */
 static const char *value_of_disabled(const ObjectType *type, const Field *field, const void *object) {
         if (type != &check_info_type || !((const CheckInfo *) object)->check.disabled)
                 return NULL;

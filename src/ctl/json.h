@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* JSON for scripts: stable keys, in the order of the tables, every one always there. Instants are RFC 3339
- * texts, null for never; durations are texts ("30s"). Printed
- * text is escaped beyond what JSON asks for, so that a terminal is safe (ctl/text.h). */
+/* JSON for scripts. All keys are always present, in the order of the field tables. Times are RFC 3339 or
+ * null, and durations are strings. Extra escaping makes the output safe on a terminal. */
 
 #include "ctl/context.h"
 #include "model/field.h"
@@ -14,17 +13,16 @@ void json_append_object(GString *json, const ObjectType *type, const void *objec
 void json_append_list(
                 GString *json, const ObjectType *type, const GPtrArray *list, const char *const *names);
 
-/* A document on standard output, on one line or indented. It can be written in pieces, because it may be
- * long: a piece ends anywhere but within a string. */
+/* Writes JSON to standard output in pieces. A piece must not end inside a string. */
 typedef struct JsonOutput {
         JsonMode mode;
         unsigned depth;
-        bool opened; /* the last bracket, and nothing is in it yet */
+        bool opened; /* the last character opened an object or array */
 } JsonOutput;
 void json_write(JsonOutput *output, const char *piece);
 
 void json_end(JsonOutput *output);
 
-void json_print(const char *json, JsonMode mode); /* a whole one */
+void json_print(const char *json, JsonMode mode);
 void json_print_list(const ObjectType *type, const GPtrArray *list, JsonMode mode);
 void json_print_object(const ObjectType *type, const void *object, const char *const *names, JsonMode mode);

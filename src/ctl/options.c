@@ -52,6 +52,10 @@ Arguments *arguments_free(Arguments *arguments) {
         return NULL;
 }
 
+static bool flag_has_name(const Flag *flag, const char *name) {
+        return strcmp(flag->name, name) == 0 || g_strcmp0(flag->alias, name) == 0;
+}
+
 static Option *option_at(const Arguments *arguments, size_t i) {
         return &g_array_index(arguments->options, Option, i);
 }
@@ -100,8 +104,11 @@ char *flag_choices(const Flag *flag) {
         return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
 }
 
-bool flag_has_name(const Flag *flag, const char *name) {
-        return strcmp(flag->name, name) == 0 || g_strcmp0(flag->alias, name) == 0;
+const Flag *flag_find(const Flag *flags, const char *name, char letter) {
+        for (; flags && flags->name; flags++)
+                if (name ? flag_has_name(flags, name) : letter && flags->letter == letter)
+                        return flags;
+        return NULL;
 }
 
 bool flag_allows(const Flag *flag, const char *value) {
@@ -127,7 +134,7 @@ static int check_choice(const Flag *flag, const char *value, char **reterr_text)
         return -EINVAL;
 }
 
-/* The nearest-name search of the fields' tables serves words as well: each word stands as a field. */
+/* Wraps the words in fields to reuse object_nearest_field(). */
 const char *nearest_word(const char *const *words, const char *word) {
         size_t n = g_strv_length((char **) words);
         g_autofree Field *fields = g_new0(Field, n + 1);
@@ -256,7 +263,7 @@ static bool is_true_or_false(const char *text) {
         return g_strcmp0(text, "true") == 0 || g_strcmp0(text, "false") == 0;
 }
 
-/* The value of an option that stands before *argv[i]: attached to it, or the next word. */
+/* Reads the value of the option argv[*i]: attached, or the next argument. */
 static int take_value(
                 Option *option, const char *attached, char *const *argv, size_t *i, char **reterr_text) {
         g_autofree char *choices = NULL;
@@ -415,12 +422,12 @@ const char *arguments_text_by_letter(const Arguments *arguments, char letter) {
 }
 
 static void blank(char *text, size_t n) {
-        /* volatile: nobody reads these bytes again but the kernel */
+        /* volatile: only the kernel reads these bytes */
         for (volatile char *p = text; n > 0; n--)
                 *p++ = '*';
 }
 
-/* https://user:password@host, and the same where the scheme was forgotten */
+/* https://user:password@host, with or without the scheme */
 static void blank_user_information(char *word) {
         char *scheme = strstr(word, "://"), *start = scheme ? scheme + strlen("://") : word, *at;
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Options by table. A verb's flags are an array that ends with an entry without name; parsing, help, and
- * what is sent to the daemon all read it. Accepted are --name=value, --name value, -x value and -xvalue; a
- * bool stands alone or is --name=true; options and words may be mixed; "--" ends the options. An option
- * given twice: the last one counts, but a list grows. */
+/* The option parser. An array of Flag, terminated by an entry without name, drives parsing, help and the
+ * request to the daemon.
+ *
+ * The forms are --name=value, --name value, -x value and -xvalue. A boolean needs no value. Options and
+ * positional arguments ("words") can be mixed, and "--" ends the options. A repeated option replaces its
+ * value, but extends a list. */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -24,7 +26,7 @@ typedef enum FlagType {
 
 typedef enum FlagBits {
         FLAG_REQUIRED = 1 << 0,
-        FLAG_SECRET = 1 << 1,  /* blanked in the argument vector; asked for hidden where it is missing */
+        FLAG_SECRET = 1 << 1,  /* hidden from the process list; prompted for if missing */
         FLAG_ALERTS = 1 << 2,  /* a list of alerts, each by ID or name */
         FLAG_OPTIONAL = 1 << 3 /* the value may be omitted; the text is then "" */
 } FlagBits;
@@ -35,9 +37,9 @@ typedef struct Flag {
         char letter;       /* 0: none */
         FlagType type;
         unsigned bits;
-        const char *value;    /* what stands for the value in help; NULL for a bool */
-        const char *choices;  /* the words that it may be, separated by blanks; NULL: any text */
-        const StrTab *names;  /* the same, of an enumeration */
+        const char *value;    /* placeholder in help; NULL for a bool */
+        const char *choices;  /* allowed values, at least two, separated by spaces; NULL: any */
+        const StrTab *names;  /* allowed values from an enumeration */
         const char *standard; /* default, as text, for help: it is not sent */
         const char *field;    /* the member of the dictionary that is sent; NULL: not sent by itself */
         /* this flag names a file with the value of that flag, without its last line end; "-" is standard
@@ -49,9 +51,10 @@ typedef struct Flag {
         const char *help;
 } Flag;
 
-bool flag_has_name(const Flag *flag, const char *name); /* or that alias */
-bool flag_allows(const Flag *flag, const char *value);  /* true also if the flag has no choices */
-char *flag_choices(const Flag *flag);                   /* separated by blanks, or NULL; caller frees */
+/* By name or alias. If name is NULL, by letter. */
+const Flag *flag_find(const Flag *flags, const char *name, char letter);
+bool flag_allows(const Flag *flag, const char *value); /* true also if the flag has no choices */
+char *flag_choices(const Flag *flag);                  /* separated by blanks, or NULL; caller frees */
 /* the known word nearest to a mistyped one, or NULL; borrowed from words (NULL-terminated) */
 const char *nearest_word(const char *const *words, const char *word);
 
@@ -62,8 +65,8 @@ typedef struct Arguments Arguments;
 Arguments *arguments_new(void);
 Arguments *arguments_free(Arguments *arguments);
 DEFINE_CLEANUP(Arguments, arguments_free);
-/* More flags to accept (borrowed); the first of one name counts. refused: known, but only before the verb;
- * the letter of a refused one works all the same, also where the long name is the verb's own. */
+/* Adds flags (borrowed). The first flag with a name wins. The long form of a refused flag is an error, but
+ * its letter works. */
 void arguments_accept(Arguments *arguments, const Flag *flags);
 void arguments_refuse(Arguments *arguments, const Flag *flags);
 
@@ -71,10 +74,10 @@ void arguments_refuse(Arguments *arguments, const Flag *flags);
  * -EINVAL: wrong usage, with a sentence in reterr_text. */
 int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, size_t *ret_used,
                 char **reterr_text);
-/* Gives a flag a value that came from elsewhere: a file, a question. -EINVAL as above. */
+/* Sets a value from a file or a prompt. -EINVAL as above. */
 int arguments_set(Arguments *arguments, const char *name, const char *text, char **reterr_text);
 
-/* Another word, or item of a list, in the place of one that is there: text copied. */
+/* text: copied */
 void arguments_replace_word(Arguments *arguments, size_t i, const char *text);
 void arguments_replace_item(Arguments *arguments, const char *name, size_t i, const char *text);
 
@@ -83,7 +86,7 @@ void arguments_replace_item(Arguments *arguments, const char *name, size_t i, co
 size_t arguments_n_words(const Arguments *arguments);
 const char *arguments_word(const Arguments *arguments, size_t i); /* NULL past the end */
 bool arguments_given(const Arguments *arguments, const char *name);
-/* "--secret" as the very last word: its value is to be asked for */
+/* True if the command line ends with this secret option and no value. */
 bool arguments_wants_value(const Arguments *arguments, const char *name);
 const char *arguments_text(const Arguments *arguments, const char *name);  /* NULL when not given */
 bool arguments_bool(const Arguments *arguments, const char *name);         /* false when not given */
@@ -92,6 +95,5 @@ char *const *arguments_list(const Arguments *arguments, const char *name); /* NU
 /* the text of the option that has this letter, or NULL */
 const char *arguments_text_by_letter(const Arguments *arguments, char letter);
 
-/* Overwrites, in the process's own argument vector, the value of each option for which is_secret(name)
- * holds, and user information in URLs, so that no process list shows them. */
+/* Hides secret options and credentials in URLs from the process list. */
 void argv_blank(char **argv, bool (*is_secret)(const char *name));

@@ -20,7 +20,7 @@
 /* quit when it fits the screen, pass colours, cut lines, do not clear, show a long prompt, end at ^C */
 #define LESS_OPTIONS "FRSXMK"
 
-/* Somebody else's privileges, as with sudo(8), are no licence to run a shell out of the pager. */
+/* Under sudo(8), the pager must not offer a privileged shell. */
 static bool must_be_secure(void) {
         const char *wish = getenv("SYSTEMD_PAGERSECURE");
         bool secure;
@@ -56,7 +56,7 @@ static void set_environment(bool secure) {
                 (void) g_setenv("LESSSECURE", "1", /* overwrite= */ TRUE);
 }
 
-/* where no pager is installed, the text goes through as it is */
+/* the fallback if no pager is installed */
 static void copy_through(void) {
         char buffer[4096];
         ssize_t n;
@@ -78,7 +78,7 @@ G_NORETURN static void run_pager(int input, pid_t parent) {
                 _exit(EXIT_FAILURE);
         set_environment(secure);
 
-        /* of the others it is not known whether they keep LESSSECURE's promise */
+        /* only less is known to obey LESSSECURE */
         if (chosen && !secure) {
                 g_auto(GStrv) words = g_strsplit(chosen, " ", -1);
 
@@ -101,7 +101,7 @@ void pager_open(Context *context) {
 
         if (!is_wanted(context))
                 return;
-        (void) output_width(); /* later there is no terminal to ask */
+        (void) output_width(); /* cache the width before redirecting */
         (void) fflush(stdout);
         if (pipe2(fds, O_CLOEXEC) < 0)
                 return;
@@ -115,7 +115,7 @@ void pager_open(Context *context) {
                 run_pager(input, parent);
 
         context->pager = pid;
-        (void) signal(SIGPIPE, SIG_IGN); /* who has seen enough ends the pager, not us */
+        (void) signal(SIGPIPE, SIG_IGN); /* quitting the pager must not kill quctl */
         (void) dup2(output, STDOUT_FILENO);
 }
 

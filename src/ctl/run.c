@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* From an argument vector to a verb: options before it, the verb, its options and words. */
+/* Parses the command line and runs the verb. */
 
 #include <assert.h>
 #include <stdio.h>
@@ -63,7 +63,7 @@ static ExitStatus take_connection_options(Context *context, const Arguments *arg
         return STATUS_DONE;
 }
 
-/* -H and -M, which no verb has of its own; the connection is made when the verb first needs it. */
+/* -H and -M are also valid after the verb. */
 static ExitStatus take_place(Context *context, const Arguments *arguments) {
         const char *host = arguments_text_by_letter(arguments, 'H'),
                    *machine = arguments_text_by_letter(arguments, 'M');
@@ -231,7 +231,7 @@ ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context
                 return complete_run(argv + 1);
 
         status = run(&context, argv);
-        /* a full disk or a closed pipe shall not pass for success */
+        /* report a full disk or a closed pipe */
         if (!pager_close(&context) && (fflush(stdout) != 0 || ferror(stdout)) &&
                         (status == STATUS_DONE || status == STATUS_UNHEALTHY))
                 status = fail(STATUS_FAILED, "Cannot write to standard output.");

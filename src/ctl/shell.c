@@ -18,7 +18,7 @@ static bool is_blank(char c) {
         return c == ' ' || c == '\t' || c == '\n';
 }
 
-/* One word from *p on, which is left behind it; false: the line ends with it. */
+/* Reads one word and advances *p. Returns false at the end of the line. */
 static bool read_word(ShellLine *line, const char **p, const char *breaks) {
         g_autoptr(GString) word = g_string_new(NULL);
 
@@ -36,7 +36,7 @@ static bool read_word(ShellLine *line, const char **p, const char *breaks) {
                                 (line->quote == 0 || strchr("\\\"$`", (*p)[1]))) {
                         (*p)++;
                         g_string_append_c(word, **p);
-                        /* a last backslash: what follows is not typed */
+                        /* a trailing backslash is ignored */
                 } else if (!(c == '\\' && line->quote == 0)) {
                         g_string_append_c(word, c);
                         if (line->quote == 0 && strchr(breaks, c))
@@ -73,7 +73,7 @@ ShellLine *shell_line_new(const char *text, const char *breaks) {
         return line;
 }
 
-/* these, letters, digits and whatever is not ASCII stand for themselves outside of quotes */
+/* characters that need no quoting */
 static bool is_plain(char c) {
         return g_ascii_isalnum(c) || (unsigned char) c >= 0x80 || strchr("_-./:=@%+,", c);
 }

@@ -1,24 +1,23 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The tables that status and the list verbs share, with the original's columns and legends. */
+/* The tables of status and the list verbs. Columns and legends match those of qu. */
 
 #include "ctl/context.h"
 #include "model/info.h"
 
-/* node, term, master, quorum, config ver; and the hint, where there is one */
 void show_node(const NodeInfo *node);
 void show_peers(const Context *context, const GPtrArray *peers);
 void show_checks(const Context *context, const GPtrArray *checks, usec_t now_realtime);
 
-/* A line for each alert that fails, after the heading, if there is one; nothing where all work. */
+/* Prints nothing, not even the heading, if no alert is failing. */
 void show_failing_alerts(const GPtrArray *alerts, const char *heading);
 
-/* What came of a test message; caller frees. is_check: through all alerts that apply to a check. */
+/* Describes the results of TestAlert, or of TestCheck if is_check. Caller frees. */
 char *test_results_text(const GPtrArray *results, bool is_check, bool *ret_delivered);
 
-/* the words of two cells; caller frees */
+/* Table cells. Caller frees. */
 char *check_alerts_text(const GPtrArray *alerts); /* of NotifiedAlert: "oncall*,boss", or "-" */
 char *check_state_text(const CheckInfo *check, usec_t now_realtime);
-/* nobody looks at a disabled check, so its last state is no news */
+/* Always false for a disabled check, whose state is out of date. */
 bool check_is(const CheckInfo *check, CheckState state);

@@ -4,7 +4,7 @@
 #include <assert.h>
 
 #define GAP 2                /* blanks between columns */
-#define LAST_COLUMN_LEAST 10 /* a column cut below this says nothing; let the terminal wrap it */
+#define LAST_COLUMN_LEAST 10 /* below this width, let the terminal wrap instead */
 
 typedef struct Cell {
         char *text; /* escaped */
@@ -71,7 +71,7 @@ void table_add_start(Table *table, const char *text, int n_bytes) {
         table_add(table, start);
 }
 
-/* what is left for the last column; UINT_MAX: as much as it likes */
+/* The width available for the last column. UINT_MAX: unlimited. */
 static unsigned last_column_limit(const unsigned *widths, size_t n_columns, unsigned terminal_width) {
         unsigned used = 0;
 

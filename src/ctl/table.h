@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A table: columns padded to their widest cell by display width and two spaces apart, headers in capitals,
- * no blanks at the end of a line. Cells are escaped when they are added, so nothing in a table can break it.
- */
+/* A table, aligned by display width. Cells are escaped, so their content cannot break the layout. */
 
 #include <stdio.h>
 
@@ -20,7 +18,7 @@ DEFINE_CLEANUP(Table, table_free);
 
 /* The next cell, row after row; text copied. */
 void table_add(Table *table, const char *text);
-void table_add_start(Table *table, const char *text, int n_bytes); /* no more than these */
+void table_add_start(Table *table, const char *text, int n_bytes);
 void table_add_color(Table *table, const char *text, Color color);
 
 typedef struct TableStyle {
@@ -32,6 +30,5 @@ typedef struct TableStyle {
 void table_add_to(const Table *table, const TableStyle *style, GPtrArray *lines);
 void table_print(const Table *table, const TableStyle *style, FILE *file);
 
-/* What standard output and the options ask for; may_cut: the last column is one that can do without its end.
- */
+/* The style for standard output. may_cut: the last column may be shortened. */
 TableStyle table_style(const Context *context, bool may_cut);

@@ -236,12 +236,12 @@ const char *color_end(Color color, bool wanted) {
 }
 
 G_GNUC_PRINTF(2, 0)
-static void complain(const char *prefix, const char *format, va_list ap) {
+static void print_message(const char *prefix, const char *format, va_list ap) {
         g_autofree char *text = g_strdup_vprintf(format, ap), *escaped = NULL;
 
         g_strchomp(text);
         escaped = text_escape_lines(text);
-        /* what came before it should stand before it, also where both go to one file */
+        /* keep the order if both streams go to one file */
         (void) fflush(stdout);
         (void) fprintf(stderr, "%s: %s\n", prefix, escaped);
 }
@@ -250,7 +250,7 @@ ExitStatus fail(ExitStatus status, const char *format, ...) {
         va_list ap;
 
         va_start(ap, format);
-        complain("error", format, ap);
+        print_message("error", format, ap);
         va_end(ap);
         return status;
 }
@@ -259,8 +259,18 @@ void warn(const char *format, ...) {
         va_list ap;
 
         va_start(ap, format);
-        complain("warning", format, ap);
+        print_message("warning", format, ap);
         va_end(ap);
+}
+
+void text_print_lines(const char *text) {
+        g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+
+        for (char **line = lines; *line && (line[1] || **line); line++) {
+                g_autofree char *escaped = output_is_terminal() ? text_escape(*line) : NULL;
+
+                (void) puts(escaped ?: *line);
+        }
 }
 
 bool wants_text(const Context *context) {

@@ -10,13 +10,6 @@
 #include "ctl/ask.h"
 #include "ctl/text.h"
 
-static const Flag *flag_find(const Flag *flags, const char *name) {
-        for (; flags && flags->name; flags++)
-                if (strcmp(flags->name, name) == 0)
-                        return flags;
-        return NULL;
-}
-
 static ExitStatus set(Arguments *arguments, const Flag *flag, const char *text) {
         g_autofree char *error = NULL;
 
@@ -41,7 +34,7 @@ static ExitStatus ask(Arguments *arguments, const Flag *flag) {
         return set(arguments, flag, secret);
 }
 
-/* flag gets the value that the file holds; named: the option that the person gave, for messages */
+/* Sets flag from a file. named: the option that the user typed, for messages. */
 static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag, const Flag *named,
                 const char *path) {
         _cleanup_(secret_freep) char *text = NULL;
@@ -66,7 +59,7 @@ static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag,
 }
 
 static ExitStatus complete_file(Context *context, const Verb *verb, const Flag *file, Arguments *arguments) {
-        const Flag *flag = flag_find(verb->flags, file->file_of);
+        const Flag *flag = flag_find(verb->flags, file->file_of, /* letter= */ 0);
 
         assert(flag);
         if (!arguments_given(arguments, file->name) || arguments_given(arguments, flag->name))
@@ -116,7 +109,7 @@ ExitStatus values_complete(Context *context, const Verb *verb, Arguments *argume
                 if (flag->bits & FLAG_SECRET)
                         status = check_credential(verb, flag, arguments);
 
-        /* before anyone types a secret: is the rest there? */
+        /* report missing options before prompting for a secret */
         for (const Flag *flag = verb->flags; flag && flag->name && status == STATUS_DONE; flag++)
                 if (flag->bits & FLAG_REQUIRED && !arguments_given(arguments, flag->name) &&
                                 !credential_flag(verb, flag, arguments) &&

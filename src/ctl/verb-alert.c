@@ -62,8 +62,6 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         g_autoptr(GPtrArray) alerts = NULL;
         ExitStatus status;
 
-        (void) arguments;
-
         status = daemon_list(context, "ListAlerts", &alerts);
         if (status != STATUS_DONE)
                 return status;

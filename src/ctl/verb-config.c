@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quctl config: the whole document, shown, checked, compared and applied. */
+/* quctl config: show, validate, compare and apply the cluster configuration. */
 
 #include <errno.h>
 #include <stdio.h>
@@ -29,22 +29,6 @@
 
 /* ---- show ---- */
 
-/* On a terminal nothing that could move its cursor; into a pipe the bytes as they came. */
-static void print_document(const char *text) {
-        g_auto(GStrv) lines = NULL;
-
-        if (!output_is_terminal()) {
-                (void) fputs(text, stdout);
-                return;
-        }
-        lines = g_strsplit(text, "\n", -1);
-        for (char **line = lines; *line && (line[1] || **line); line++) {
-                g_autofree char *escaped = text_escape(*line);
-
-                (void) printf("%s\n", escaped);
-        }
-}
-
 static ExitStatus print_json(const Context *context, const char *text) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(tree_freep) Tree *tree = NULL;
@@ -63,15 +47,13 @@ static ExitStatus run_show(Context *context, const Arguments *arguments) {
         ExitStatus status;
         uint64_t version;
 
-        (void) arguments;
-
         status = draft_get(context, &text, &version);
         if (status != STATUS_DONE)
                 return status;
         pager_open(context);
         if (context->json != JSON_OFF)
                 return print_json(context, text);
-        print_document(text);
+        text_print_lines(text);
         return STATUS_DONE;
 }
 
@@ -97,7 +79,7 @@ static ExitStatus read_file(Context *context, const char *path, char **ret) {
         return r < 0 ? read_value_fail(r, label_of(path), DOCUMENT_MAX_BYTES) : STATUS_DONE;
 }
 
-/* ---- check: the text by itself, by the rules that the daemon has, too ---- */
+/* ---- check: offline, with the rules of the daemon ---- */
 
 static char *next_id(void *userdata) {
         return g_uuid_string_random();
@@ -110,7 +92,7 @@ static void assume_target_kept(Check *check) {
                 memcpy(mark, "://u:p@", strlen("://u:p@"));
 }
 
-/* Whether there is a value to keep, only the daemon knows. */
+/* Only the daemon knows the stored secrets, so substitute valid ones. */
 static void assume_kept(Document *document) {
         for (unsigned i = 0; document->checks && i < document->checks->len; i++)
                 assume_target_kept(g_ptr_array_index(document->checks, i));
@@ -271,7 +253,7 @@ static const Flag apply_flags[] = {
         {},
 };
 
-/* A node that is removed is barred for good: nobody shall do that by a file alone. */
+/* Removing a node is permanent, so it always needs a confirmation. */
 static ExitStatus confirm(
                 const Context *context, const GPtrArray *differences, const Draft *draft, bool yes) {
         g_autofree char *removed = differences_removed(differences), *question = NULL;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quctl doctor: what might keep this node from its work, and what to do about it. What only the daemon's
- * process can know (its permissions, its limits, its peers) is asked of it; the rest, and all where there is
- * no daemon, is found out here. Nothing is changed, and nobody is asked for a password. */
+/* quctl doctor. The daemon tests its own permissions, limits and peers. This file adds the tests that also
+ * work without a daemon. No test changes anything or prompts for a password. */
 
 #include <errno.h>
 #include <stdio.h>
@@ -28,7 +27,7 @@ typedef struct Doctor {
         Context *context;
         GPtrArray *findings; /* of Finding */
         sd_bus *system;      /* the bus of the daemon's machine, or NULL */
-        bool answered;       /* the daemon did */
+        bool answered;       /* the daemon replied */
 } Doctor;
 
 static void doctor_done(Doctor *doctor) {
@@ -61,7 +60,7 @@ static bool has_finding(const Doctor *doctor, const char *name) {
 
 /* ---- the daemon ---- */
 
-/* what the sentence says to do has its own place here */
+/* Moves the advice from the error text to the remedy. */
 static void no_daemon(Doctor *doctor, char *text) {
         const char *remedy = strstr(text, RESTART_COMMAND) ? RESTART_COMMAND : START_COMMANDS;
         char *way = strstr(text, remedy);
@@ -71,7 +70,7 @@ static void no_daemon(Doctor *doctor, char *text) {
         found(doctor, "daemon", "fail", remedy, "%s", text);
 }
 
-/* Prints nothing on standard error: that the daemon does not answer is a finding, too. */
+/* Prints no error, because an unreachable daemon is a finding. */
 static int ask_daemon(Doctor *doctor, ClientError *reterr) {
         const ClientOptions options = client_options(doctor->context);
         _cleanup_(answer_freep) Answer *answer = NULL;
@@ -111,29 +110,6 @@ static void open_system_bus(Doctor *doctor) {
                 (void) sd_bus_set_method_call_timeout(doctor->system, QUESTION_USEC);
 }
 
-/* 1: it has an owner, 0: not, or nobody says */
-static bool has_owner(sd_bus *bus, const char *name) {
-        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
-        int owned = 0;
-
-        if (sd_bus_call_method(bus, BUS_NAME_DRIVER, BUS_PATH_DRIVER, BUS_NAME_DRIVER, "NameHasOwner", NULL,
-                            &reply, "s", name) < 0)
-                return false;
-        (void) sd_bus_message_read(reply, "b", &owned);
-        return owned;
-}
-
-static bool can_start(sd_bus *bus, const char *name) {
-        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
-        g_auto(GStrv) names = NULL;
-
-        if (sd_bus_call_method(bus, BUS_NAME_DRIVER, BUS_PATH_DRIVER, BUS_NAME_DRIVER,
-                            "ListActivatableNames", NULL, &reply, "") < 0 ||
-                        sd_bus_message_read_strv(reply, &names) < 0)
-                return false;
-        return g_strv_contains((const char *const *) names, name);
-}
-
 static bool is_policy_installed(void) {
         static const char *const places[] = { "/usr/share/", "/usr/local/share/", "/etc/" };
 
@@ -146,7 +122,7 @@ static bool is_policy_installed(void) {
         return false;
 }
 
-static void look_at_bus(Doctor *doctor) {
+static void test_bus(Doctor *doctor) {
         const Context *context = doctor->context;
 
         if (!doctor->system)
@@ -154,7 +130,7 @@ static void look_at_bus(Doctor *doctor) {
                                 context->bus_choice == BUS_SESSION
                                                 ? "the session bus needs no access policy"
                                                 : "no system bus; the private socket works without one");
-        else if (has_owner(doctor->system, BUS_NAME))
+        else if (client_bus_has_owner(doctor->system, BUS_NAME) > 0)
                 found(doctor, "bus", "ok", "", BUS_NAME " is available on the system bus");
         else if (is_here(context) && !is_policy_installed())
                 found(doctor, "bus", "ok", "",
@@ -168,10 +144,11 @@ static void look_at_bus(Doctor *doctor) {
                                 " is missing from the system bus; only the private socket works");
 }
 
-static void look_at_polkit(Doctor *doctor) {
-        if (!doctor->system || !has_owner(doctor->system, BUS_NAME))
-                return; /* nobody would be asked */
-        if (!has_owner(doctor->system, POLKIT_NAME) && !can_start(doctor->system, POLKIT_NAME))
+static void test_polkit(Doctor *doctor) {
+        if (!doctor->system || client_bus_has_owner(doctor->system, BUS_NAME) <= 0)
+                return; /* polkit is not used */
+        if (client_bus_has_owner(doctor->system, POLKIT_NAME) <= 0 &&
+                        client_bus_can_start(doctor->system, POLKIT_NAME) <= 0)
                 found(doctor, "polkit", "warn", "Run \"apt install polkitd\", or run quctl as root.",
                                 "polkit is not installed; only root and the daemon's user can make changes");
         else if (is_here(doctor->context) && access(POLKIT_ACTIONS, F_OK) < 0)
@@ -182,7 +159,7 @@ static void look_at_polkit(Doctor *doctor) {
                 found(doctor, "polkit", "ok", "", "polkit is available");
 }
 
-/* ---- the clock, where the daemon may not ask for it ---- */
+/* ---- the clock, if the daemon's sandbox hides its status ---- */
 
 static int is_synchronized(Doctor *doctor) {
         struct timex now = { .modes = 0 };
@@ -198,7 +175,7 @@ static int is_synchronized(Doctor *doctor) {
         return r < 0 ? -errno : r != TIME_ERROR && !(now.status & STA_UNSYNC);
 }
 
-static void look_at_clock(Doctor *doctor) {
+static void test_clock(Doctor *doctor) {
         int r;
 
         if (has_finding(doctor, "clock"))
@@ -265,8 +242,8 @@ static void print(Doctor *doctor) {
                 show(doctor);
 }
 
-/* The last line names them, for who reads only that; it stands on standard error, after the list. */
-static ExitStatus say_failed(const Doctor *doctor, ExitStatus status) {
+/* Summarizes the failures on standard error, which --quiet does not suppress. */
+static ExitStatus print_failures(const Doctor *doctor, ExitStatus status) {
         g_autoptr(GString) names = g_string_new(NULL);
 
         for (unsigned i = 0; i < doctor->findings->len; i++) {
@@ -284,8 +261,6 @@ static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
         _cleanup_(doctor_done) Doctor doctor = { .context = context };
         _cleanup_(client_error_done) ClientError error = {};
 
-        (void) arguments;
-
         doctor.findings = g_ptr_array_new_with_free_func(finding_free_item);
         if (ask_daemon(&doctor, &error) < 0) {
                 if (error.code == -EINVAL || error.code == -EBADMSG)
@@ -300,14 +275,14 @@ static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
         }
 
         open_system_bus(&doctor);
-        look_at_bus(&doctor);
-        look_at_polkit(&doctor);
-        look_at_clock(&doctor);
+        test_bus(&doctor);
+        test_polkit(&doctor);
+        test_clock(&doctor);
         pager_open(context);
         print(&doctor);
         if (count(&doctor, "fail") == 0)
                 return STATUS_DONE;
-        return say_failed(&doctor, doctor.answered ? STATUS_FAILED : error_status(&error));
+        return print_failures(&doctor, doctor.answered ? STATUS_FAILED : error_status(&error));
 }
 
 const Verb verb_doctor = {

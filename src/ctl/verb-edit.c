@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* quctl edit: the cluster document in the person's editor, checked before it is sent, and as often as
- * needed, as visudo(8) does it. Nothing that was typed is lost: what could not be applied stays in its file,
- * and what somebody else changed meanwhile is merged with it. */
+/* quctl edit: edit, validate and retry, as visudo(8) does. Concurrent changes are merged. If the edit cannot
+ * be applied, the file is kept. */
 
 #include <errno.h>
 #include <stdio.h>
@@ -21,16 +20,16 @@
 typedef enum Next {
         NEXT_EDIT,    /* again */
         NEXT_DONE,    /* the file is not needed any more */
-        NEXT_GIVE_UP, /* as the person said: nor then */
-        NEXT_KEEP     /* it could not be applied: it is */
+        NEXT_DISCARD, /* the user discarded the changes */
+        NEXT_KEEP     /* not applied: keep the file */
 } Next;
 
 typedef struct Edit {
         Context *context;
         Editor *editor;
-        char *base;  /* the document that the person's changes begin from */
+        char *base;  /* the configuration before the edit */
         char *text;  /* as it was edited last */
-        bool merged; /* text has changes even where the person changes nothing more */
+        bool merged; /* text contains changes from an earlier attempt */
         bool yes;
         ExitStatus status;
 } Edit;
@@ -54,7 +53,7 @@ static Next ask_what_now(Edit *edit) {
                         return NEXT_EDIT;
                 case 'x':
                 case 'q':
-                        return NEXT_GIVE_UP;
+                        return NEXT_DISCARD;
                 default:
                         (void) printf("e  Edit again and keep your changes\n"
                                       "x  Exit and discard your changes\n");
@@ -62,7 +61,7 @@ static Next ask_what_now(Edit *edit) {
         }
 }
 
-/* ---- others were faster ---- */
+/* ---- conflicts ---- */
 
 static Document *parse(const char *text) {
         void *document = NULL;
@@ -72,7 +71,7 @@ static Document *parse(const char *text) {
         return document;
 }
 
-/* What the person changed, on the document as it is now. */
+/* Applies the user's changes to the current configuration. */
 static char *rebase(const char *base_text, const char *text, const char *now_text, GPtrArray *conflicts) {
         _cleanup_(document_freep) Document *base = parse(base_text), *edited = parse(text),
                                            *now = parse(now_text), *merged = NULL;
@@ -109,7 +108,7 @@ static Next edit_on_new_base(Edit *edit) {
         (void) printf("If you edit again, you continue with version %" G_GUINT64_FORMAT
                       " plus your changes.\n",
                         version);
-        edit->status = STATUS_FAILED; /* where the person leaves it at that */
+        edit->status = STATUS_FAILED; /* unless the user edits again */
         next = ask_what_now(edit);
         if (next != NEXT_EDIT)
                 return next;
@@ -136,7 +135,7 @@ static Next refused(Edit *edit, const Draft *draft, const ClientError *error) {
         return NEXT_KEEP;
 }
 
-/* true: go on */
+/* Returns true to apply the changes. */
 static bool confirm(Edit *edit, const GPtrArray *differences, Next *ret) {
         g_autofree char *removed = differences_removed(differences), *question = NULL;
         char letter = '\0';
@@ -203,7 +202,7 @@ static Next run_editor(Edit *edit) {
                                                               "The editor \"%s\" failed. Nothing was "
                                                               "changed.",
                                                               program);
-                return edit->text || r != -ENOENT ? NEXT_KEEP : NEXT_GIVE_UP;
+                return edit->text || r != -ENOENT ? NEXT_KEEP : NEXT_DISCARD;
         }
         return NEXT_EDIT;
 }
@@ -242,7 +241,6 @@ static Next run_once(Edit *edit) {
 
 /* ---- the verb ---- */
 
-/* Where there is nothing of the person's in it, it is not worth keeping. */
 static bool worth_keeping(Edit *edit) {
         _cleanup_(secret_freep) char *text = NULL;
 
@@ -253,7 +251,7 @@ static bool worth_keeping(Edit *edit) {
 static void finish(Edit *edit, Next last) {
         bool keep = last == NEXT_KEEP && worth_keeping(edit);
 
-        if (last == NEXT_GIVE_UP && edit->text && !edit->context->quiet)
+        if (last == NEXT_DISCARD && edit->text && !edit->context->quiet)
                 (void) printf("Nothing was changed.\n");
         if (keep) {
                 (void) fflush(stdout);

@@ -53,8 +53,7 @@ static const Flag init_flags[] = {
         {},
 };
 
-/* quctl's own environment does not move the daemon's directory; say so before somebody looks in the wrong
- * place */
+/* Users of qu expect that the variable takes effect in the client. */
 static void warn_of_directory(const char *daemon_directory) {
         const char *own = getenv(ENV_DIR);
         g_autofree char *own_path = NULL, *daemon_path = NULL;
@@ -133,8 +132,6 @@ const Verb verb_init = {
 };
 
 static ExitStatus run_serve(Context *context, const Arguments *arguments) {
-        (void) context;
-        (void) arguments;
 
         (void) printf("The daemon is a separate program, quptimed. To start it, run one of:\n"
                       "  systemctl start quptime   (as a service)\n"
@@ -152,8 +149,6 @@ static ExitStatus run_fingerprint(Context *context, const Arguments *arguments) 
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         g_autofree char *fingerprint = NULL;
         ExitStatus status;
-
-        (void) arguments;
 
         status = daemon_node(context, &node);
         if (status != STATUS_DONE)

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What happens, as it happens, a line for each event. Each line is flushed, for readers at the end of a
- * pipe. That the daemon disappears is an event, too. */
+/* quctl monitor: one line for each event. Each line is flushed, so that pipes work. */
 
 #include <errno.h>
 #include <stdio.h>
@@ -29,8 +28,7 @@ static char *now_text(void) {
         return usec_to_rfc3339((usec_t) g_get_real_time(), /* without_fraction= */ true);
 }
 
-/* As JSON: the time, the event's name, and members, which begin with a comma; one line, also if indented
- * JSON was asked for. */
+/* Always prints one line, even with --json=pretty. members: empty, or starts with a comma. */
 static void print_json(const char *time, const char *event, const char *members) {
         g_autofree char *json =
                         g_strdup_printf("{\"time\":\"%s\",\"event\":\"%s\"%s}", time, event, members);
@@ -137,7 +135,7 @@ static void on_delivery(void *userdata, const ClientDelivery *d) {
 
 /* ---- the daemon ---- */
 
-/* The names are a promise to scripts. */
+/* Scripts rely on these keys. */
 static const Field node_event_fields[] = {
         FIELD(NodeInfo, node_id, FIELD_STRING),
         FIELD(NodeInfo, master, FIELD_STRING),
@@ -168,7 +166,7 @@ static const char *text_or(const char *text, const char *otherwise) {
         return text && *text ? text : otherwise;
 }
 
-static void say_connected(const Monitor *monitor) {
+static void print_connected(const Monitor *monitor) {
         const NodeInfo *node = monitor->known;
         g_autofree char *words = g_strdup_printf("to node %s: master %s in term %" G_GUINT64_FORMAT
                                                  ", quorum %s, config version %" G_GUINT64_FORMAT,
@@ -178,7 +176,7 @@ static void say_connected(const Monitor *monitor) {
         print_node(monitor, "connected", /* names= */ NULL, COLOR_NONE, words);
 }
 
-static void say_gone(Monitor *monitor) {
+static void print_gone(Monitor *monitor) {
         g_autofree char *time = now_text();
 
         if (monitor->context->json != JSON_OFF)
@@ -189,7 +187,7 @@ static void say_gone(Monitor *monitor) {
         printed(monitor);
 }
 
-static void say_changes(const Monitor *monitor, const NodeInfo *before) {
+static void print_changes(const Monitor *monitor, const NodeInfo *before) {
         static const char *const master[] = { "master", "term", NULL };
         static const char *const quorum[] = { "quorum", NULL };
         static const char *const version[] = { "version", NULL };
@@ -218,16 +216,16 @@ static void on_changed(void *userdata) {
 
         if (client_problem(monitor->client)) {
                 if (!monitor->gone)
-                        say_gone(monitor);
+                        print_gone(monitor);
                 monitor->gone = true;
                 return;
         }
         monitor->gone = false;
         monitor->known = node_info_copy(client_node(monitor->client));
         if (!before)
-                say_connected(monitor);
+                print_connected(monitor);
         else if (!monitor->checks)
-                say_changes(monitor, before);
+                print_changes(monitor, before);
 }
 
 static const ClientObserver observer = {
@@ -239,7 +237,7 @@ static const ClientObserver observer = {
 
 /* ---- the verb ---- */
 
-/* until somebody ends it, or standard output is closed */
+/* Runs until a signal arrives or standard output is closed. */
 static ExitStatus follow(Monitor *monitor) {
         const ClientOptions options = client_options(monitor->context);
         ClientError error;

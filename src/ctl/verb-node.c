@@ -106,8 +106,6 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         g_autoptr(GPtrArray) peers = NULL;
         ExitStatus status;
 
-        (void) arguments;
-
         status = daemon_node(context, &node);
         if (status == STATUS_DONE)
                 status = daemon_list(context, "ListPeers", &peers);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* quctl alert render: what an alert would say. Rendering is a function of the template and the data, so it
- * is done here; the daemon is asked only for the alert's templates and for the master's id. */
+/* quctl alert render. Rendering is pure, so it runs in the client. The daemon provides only the templates
+ * and the master's node ID. */
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -18,7 +18,7 @@
 #include "ctl/verbs.h"
 
 #define DATA_MAX_BYTES (256 * 1024)
-#define NOBODY "00000000-0000-4000-8000-000000000000" /* a NodeID where no daemon is asked */
+#define SAMPLE_NODE_ID "00000000-0000-4000-8000-000000000000" /* used without a daemon */
 
 static const Flag render_flags[] = {
         { .name = "event",
@@ -67,7 +67,6 @@ static const Flag render_flags[] = {
         {},
 };
 
-/* What to render, and from what. */
 typedef struct Rendering {
         AlertKind type;
         char *subject, *body; /* templates; NULL for the default text */
@@ -105,7 +104,7 @@ static ExitStatus read_data(Context *context, const char *path, int event, Notic
         return STATUS_DONE;
 }
 
-/* The alert's own templates, where none is given in their place, and the id of the master. */
+/* Reads the master's node ID, and the templates that no option overrides. */
 static ExitStatus ask_daemon(Context *context, const char *id_or_name, Rendering *rendering) {
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         g_autofree char *id = NULL;
@@ -124,8 +123,7 @@ static ExitStatus ask_daemon(Context *context, const char *id_or_name, Rendering
         alert = row_find(alerts, &alert_info_type, id);
         if (!alert)
                 return fail(STATUS_FAILED,
-                                "No alert named \"%s\". Run \"quctl alert list\" to list the "
-                                "alerts.",
+                                "No alert named \"%s\". Run \"quctl alert list\" to list the alerts.",
                                 id_or_name);
 
         rendering->type = (AlertKind) alert->type;
@@ -139,25 +137,13 @@ static ExitStatus ask_daemon(Context *context, const char *id_or_name, Rendering
 
 /* ---- printing ---- */
 
-/* On a terminal nothing that could move its cursor; into a pipe the bytes that would be sent. */
-static void print_text(const char *text) {
-        g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
-
-        for (char **line = lines; *line; line++) {
-                g_autofree char *escaped = isatty(STDOUT_FILENO) ? text_escape(*line) : g_strdup(*line);
-
-                if (line[1] || *escaped)
-                        (void) printf("%s\n", escaped);
-        }
-}
-
 static void print_message(const Message *message, AlertKind type) {
         if (type == ALERT_SMTP) {
                 (void) printf("Subject: ");
-                print_text(message->subject);
+                text_print_lines(message->subject);
                 (void) printf("\n");
         }
-        print_text(message->body);
+        text_print_lines(message->body);
 }
 
 static void print_json(const Context *context, const Message *message, AlertKind type) {
@@ -198,7 +184,7 @@ static ExitStatus render_default(const Context *context, const char *word, int e
         for (AlertKind type = ALERT_SMTP; type < _ALERT_KIND_MAX; type++) {
                 Rendering rendering = { .type = type };
 
-                rendering.notice = sample_notice(sample_transition((CheckKind) kind, shown, NOBODY,
+                rendering.notice = sample_notice(sample_transition((CheckKind) kind, shown, SAMPLE_NODE_ID,
                                                                  (usec_t) g_get_real_time()),
                                 shown, "sample");
                 if (context->json == JSON_OFF)
@@ -227,7 +213,7 @@ static ExitStatus render(Context *context, const Arguments *arguments, int event
                 status = read_data(context, data, event, &rendering->notice);
         else
                 rendering->notice = sample_notice(
-                                sample_transition(CHECK_HTTP, shown, rendering->node_id ?: NOBODY,
+                                sample_transition(CHECK_HTTP, shown, rendering->node_id ?: SAMPLE_NODE_ID,
                                                 (usec_t) g_get_real_time()),
                                 shown, "sample");
         return status == STATUS_DONE ? print_rendering(context, rendering) : status;

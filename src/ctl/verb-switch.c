@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Disabling a check or an alert, and enabling it: short for the time of a known outage, and allowed to more
- * people than a change (org.quptime1.pause). What is so already is no error. */
+/* Enable and disable. These idempotent methods have their own polkit action, org.quptime1.pause, so that
+ * more users can be allowed to call them. */
 
 #include "ctl/change.h"
 

@@ -32,8 +32,6 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         g_autoptr(GPtrArray) entries = NULL;
         ExitStatus status;
 
-        (void) arguments;
-
         status = daemon_list(context, "ListTrust", &entries);
         if (status != STATUS_DONE)
                 return status;
@@ -62,7 +60,7 @@ static ExitStatus run_remove(Context *context, const Arguments *arguments) {
 
         status = daemon_try(context, "RemoveTrust", json, &answer, &error);
         if (error.code == -ENOENT) {
-                /* as the original: what was asked for is so */
+                /* as in qu, a missing entry is not an error */
                 inform(context, "no entry for %s", id);
                 if (context->json != JSON_OFF)
                         json_print("{}", context->json);

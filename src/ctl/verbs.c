@@ -173,14 +173,16 @@ void verb_count_args(const Verb *verb, size_t *ret_least, size_t *ret_most) {
 }
 
 bool verb_flag_is_secret(const char *name) {
-        for (const Verb *const *verb = verbs_all(); *verb; verb++)
-                for (const Flag *flag = (*verb)->flags; flag && flag->name; flag++)
-                        if (flag->bits & FLAG_SECRET && flag_has_name(flag, name))
-                                return true;
+        for (const Verb *const *verb = verbs_all(); *verb; verb++) {
+                const Flag *flag = flag_find((*verb)->flags, name, /* letter= */ 0);
+
+                if (flag && flag->bits & FLAG_SECRET)
+                        return true;
+        }
         return false;
 }
 
-/* words of other programs, for the sake of "did you mean" */
+/* Synonyms from other programs, for suggestions. */
 static const char *our_word(const char *word) {
         static const struct {
                 const char *theirs, *ours;
@@ -257,7 +259,7 @@ static const char *nearest_to(char *const *words) {
         return nearest;
 }
 
-/* "add check http …", "list checks": the noun comes first here. NULL: that is not what was typed */
+/* Tries the first two words swapped, as in "list checks". NULL: no match. */
 static const char *nearest_turned(char *const *words) {
         g_autofree char **turned = NULL;
 

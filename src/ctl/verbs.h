@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The verbs: one table, which drives parsing, help and whatever else must know them. A verb is a constant in
- * the file of its family and one line in verbs.c. */
+/* The table of verbs, which users know as commands. It drives parsing, help and completion. A verb is a
+ * constant in a verb-*.c file and one line in verbs.c. */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -17,10 +17,10 @@ typedef struct Verb {
         const char *help; /* one line */
         const char *more; /* printed below the options, or NULL */
         const Flag *flags;
-        const char *listed_by; /* the member that lists what the first word names by id; NULL: nothing */
+        const char *listed_by; /* the method that lists the IDs for the first argument, or NULL */
         ExitStatus (*run)(Context *context, const Arguments *arguments);
-        /* of the object that it adds or edits. Its fields are the options; a verb without listed_by adds,
-         * and becomes one verb for each kind. */
+        /* The fields of this type become the options. Without listed_by the verb adds an object, and is
+         * expanded to one verb for each kind. */
         const ObjectType *type;
         const char *kind;   /* of the object that it adds: "http" */
         const char *method; /* does the work; --json prints its results */
@@ -46,7 +46,6 @@ extern const Flag output_flags[];     /* anywhere */
 
 /* The verb that the first words name, and how many they are; NULL: none. */
 const Verb *verb_find(char *const *words, size_t *ret_n_words);
-/* how many words of a verb's args must and may be there */
 void verb_count_args(const Verb *verb, size_t *ret_least, size_t *ret_most);
 /* whether any verb has a secret option of that name */
 bool verb_flag_is_secret(const char *name);
@@ -58,6 +57,5 @@ bool verbs_have_prefix(const char *prefix);
 /* the nearest verb to mistyped words, or NULL; borrowed */
 const char *verb_nearest(char *const *words);
 
-/* quctl itself: arguments without the program's name; dashboard is what the verb tui runs, as it lives in a
- * room after this one */
+/* argv: without the program name. dashboard is a parameter because ctl/ cannot include tui/. */
 ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context));

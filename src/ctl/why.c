@@ -8,7 +8,7 @@
 
 enum {
         SHORT_ID_LEAST = 8,
-        WIDE_LEAST = 120 /* columns; where there are fewer, tables leave out what can be looked up */
+        WIDE_LEAST = 120 /* on narrower terminals, tables omit some columns */
 };
 
 typedef struct Page {
@@ -28,7 +28,7 @@ static bool is_narrow(const Page *page) {
 
 /* ---- words ---- */
 
-/* as many as tell the voters apart */
+/* The length at which the node IDs are unique. */
 static int id_chars(const Explanation *e) {
         unsigned n = SHORT_ID_LEAST;
 
@@ -253,7 +253,7 @@ static void add_phase(Page *page) {
                                 e->candidate ?: "");
 }
 
-/* The term and the number in it: next_round() of verdict/rounds.c puts them into one. */
+/* A round number contains the term in its upper 32 bits. */
 static void add_round_number(Table *table, uint64_t number) {
         g_autofree char *text = g_strdup_printf(
                         "%" G_GUINT64_FORMAT ".%" G_GUINT64_FORMAT, number >> 32, number & UINT32_MAX);

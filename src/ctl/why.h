@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Why a check is as it is: the answer of ExplainCheck() (its table is alerts/explanation.h), and its lines
- * for people, which the verb prints and the dashboard shows. */
+/* Formats the result of ExplainCheck() for "quctl why" and the dashboard. */
 
 #include "alerts/explanation.h"
 #include "ctl/styled-text.h"
 
 typedef struct WhyStyle {
         usec_t now_realtime;
-        unsigned width;  /* of the place: last columns are cut to fit; 0: nothing is cut */
-        bool is_whole;   /* last columns are not cut: whoever shows the lines breaks them */
-        bool short_ids;  /* the first characters of NodeIDs, as many as tell the nodes apart */
+        unsigned width;  /* last columns are shortened to fit; 0: unlimited */
+        bool is_whole;   /* do not shorten columns, because the caller wraps lines */
+        bool short_ids;  /* show unique prefixes of node IDs */
         bool no_headers; /* of tables */
 } WhyStyle;
 
