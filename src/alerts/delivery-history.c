@@ -66,10 +66,6 @@ static bool is_owed(const Telling *telling) {
         return g_strcmp0(telling->result, delivery_state_to_string(DELIVERY_OWED)) == 0;
 }
 
-static bool is_set(const char *text) {
-        return text && *text;
-}
-
 static void take_text(char **to, char **from) {
         g_free(*to);
         *to = TAKE_PTR(*from);
@@ -85,9 +81,9 @@ void telling_merge(Telling *telling, Telling *other) {
         if (is_newer || (other->attempts == telling->attempts && other->retry_at > 0 && is_owed(telling)))
                 telling->retry_at = other->retry_at;
         /* the words are those of the last attempt, where anybody has them */
-        if (is_set(other->answer) && (is_newer || !is_set(telling->answer)))
+        if (text_is_set(other->answer) && (is_newer || !text_is_set(telling->answer)))
                 take_text(&telling->answer, &other->answer);
-        if (is_set(other->node_id) && (is_newer || !is_set(telling->node_id)))
+        if (text_is_set(other->node_id) && (is_newer || !text_is_set(telling->node_id)))
                 take_text(&telling->node_id, &other->node_id);
         telling->attempts = MAX(telling->attempts, other->attempts);
         if (telling->at == 0 || (is_newer && other->at > 0))

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/message.h"
+#include "base/text.h"
 
 #include <assert.h>
 #include <json-glib/json-glib.h>
@@ -14,10 +15,6 @@ enum {
         NONCE_CHARS = 25       /* Discord's limit */
 };
 
-static bool is_set(const char *text) {
-        return text && *text;
-}
-
 static char *hash_of(const char *text, int n_chars) {
         g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, text, -1);
 
@@ -29,7 +26,7 @@ static char *make_message_id(const char *cluster_id, const char *notice_id) {
         g_autofree char *left = hash_of(notice_id, MESSAGE_ID_CHARS);
         g_autofree char *right = NULL;
 
-        right = g_strdup(is_set(cluster_id) ? cluster_id : "invalid");
+        right = g_strdup(text_is_set(cluster_id) ? cluster_id : "invalid");
         g_strcanon(right, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-", '-');
         return g_strdup_printf("%s.quptime@%s", left, right);
 }
@@ -89,34 +86,25 @@ static void note(GPtrArray *faults, Diagnostic *diagnostic) {
                 (void) diagnostic_free(diagnostic);
 }
 
-static char *make_subject(const Notice *notice, const char *template, unsigned *flags, GPtrArray *faults) {
+/* Returns NULL if there is no template, or if it fails. */
+static char *render_mail(const Notice *notice, const char *template, bool is_subject, unsigned *flags,
+                GPtrArray *faults) {
         _cleanup_(message_context_freep) MessageContext *context = NULL;
         Diagnostic *diagnostic = NULL;
-        char *subject = NULL;
+        char *text = NULL;
+        int r;
 
-        if (!is_set(template))
-                return text_subject(notice);
+        if (!text_is_set(template))
+                return NULL;
         context = message_context_new(notice, /* breaks_mentions= */ false);
-        if (template_render_subject(template, context, &subject, &diagnostic) >= 0)
-                return subject;
-        *flags |= MESSAGE_SUBJECT_FELL_BACK;
-        note(faults, diagnostic);
-        return text_subject(notice);
-}
+        r = is_subject ? template_render_subject(template, context, &text, &diagnostic)
+                       : template_render_body(template, context, &text, &diagnostic);
+        if (r >= 0)
+                return text;
 
-static char *make_body(const Notice *notice, const char *template, unsigned *flags, GPtrArray *faults) {
-        _cleanup_(message_context_freep) MessageContext *context = NULL;
-        Diagnostic *diagnostic = NULL;
-        char *body = NULL;
-
-        if (!is_set(template))
-                return text_body(notice);
-        context = message_context_new(notice, /* breaks_mentions= */ false);
-        if (template_render_body(template, context, &body, &diagnostic) >= 0)
-                return body;
-        *flags |= MESSAGE_BODY_FELL_BACK;
+        *flags |= is_subject ? MESSAGE_SUBJECT_FELL_BACK : MESSAGE_BODY_FELL_BACK;
         note(faults, diagnostic);
-        return text_body(notice);
+        return NULL;
 }
 
 /* Discord refuses a message without a visible character, and a refused alert reaches nobody. */
@@ -143,11 +131,11 @@ static char *render_discord(const char *template, const MessageContext *context,
 
 static void make_discord(Message *message, const Notice *notice, const char *template, unsigned *flags,
                 GPtrArray *faults) {
-        _cleanup_(mentions_freep) Mentions *literal = mentions_find(is_set(template) ? template : "");
+        _cleanup_(mentions_freep) Mentions *literal = mentions_find(text_is_set(template) ? template : "");
         _cleanup_(mentions_freep) Mentions *allowed = NULL;
         Diagnostic *diagnostic = NULL;
 
-        if (is_set(template)) {
+        if (text_is_set(template)) {
                 _cleanup_(message_context_freep) MessageContext *context =
                                 message_context_new(notice, mentions_any(literal));
 
@@ -182,8 +170,11 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
                 message->subject = text_subject(notice);
                 make_discord(message, notice, body_template, &flags, faults);
         } else {
-                message->subject = make_subject(notice, subject_template, &flags, faults);
-                message->body = make_body(notice, body_template, &flags, faults);
+                message->subject =
+                                render_mail(notice, subject_template, /* is_subject= */ true, &flags, faults)
+                                                ?: text_subject(notice);
+                message->body = render_mail(notice, body_template, /* is_subject= */ false, &flags, faults)
+                                                ?: text_body(notice);
         }
         *ret_flags = flags;
         return message;
@@ -191,9 +182,9 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
 
 /* The text that a notice was made with: it outlives an edit of the alert. A test's is the alert's own. */
 static const char *find_template(const Value *value, const char *hash, const char *of_alert) {
-        const TemplateText *template = is_set(hash) ? value_object(value, RECORD_TEMPLATE, hash) : NULL;
+        const TemplateText *template = text_is_set(hash) ? value_object(value, RECORD_TEMPLATE, hash) : NULL;
 
-        if (!is_set(hash))
+        if (!text_is_set(hash))
                 return NULL;
         return template ? template->text : of_alert;
 }

@@ -13,10 +13,6 @@ static char *hash_of(const char *text) {
         return g_compute_checksum_for_string(G_CHECKSUM_SHA256, text ? text : "", -1);
 }
 
-static bool is_set(const char *text) {
-        return text && *text;
-}
-
 char *notice_make_id(const Transition *transition, const char *alert_id) {
         g_autofree char *check_hash = NULL, *seed = NULL, *alert_hash = NULL;
 
@@ -83,9 +79,9 @@ Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeE
         notice->event = event;
         notice->transition = transition_copy(transition);
         notice->created = transition->when;
-        if (is_set(alert->subject_template))
+        if (text_is_set(alert->subject_template))
                 notice->subject_template_hash = hash_of(alert->subject_template);
-        if (is_set(alert->body_template))
+        if (text_is_set(alert->body_template))
                 notice->body_template_hash = hash_of(alert->body_template);
 
         notice->recipients = object_list_new(&recipient_type);
@@ -133,21 +129,6 @@ bool notice_has_failed(const Notice *notice) {
         return false;
 }
 
-static bool uses_template(const Notice *notice, const char *hash) {
-        return g_strcmp0(notice->subject_template_hash, hash) == 0 ||
-               g_strcmp0(notice->body_template_hash, hash) == 0;
-}
-
-static bool is_used(const Value *value, const char *hash) {
-        size_t n;
-        Record *const *records = value_slice(value, RECORD_NOTICE, &n);
-
-        for (size_t i = 0; i < n; i++)
-                if (uses_template(records[i]->object, hash))
-                        return true;
-        return false;
-}
-
 static bool may_leave_templates(const Value *value, const Delta *delta) {
         size_t n_templates;
         bool deletes = false;
@@ -163,18 +144,8 @@ static bool may_leave_templates(const Value *value, const Delta *delta) {
 }
 
 void notices_sweep_templates(const Value *value, Delta *delta) {
-        _cleanup_(value_unrefp) Value *next = NULL;
-        Record *const *templates;
-        size_t n;
-
-        if (!may_leave_templates(value, delta))
-                return;
-
-        next = value_apply(value, delta);
-        templates = value_slice(next, RECORD_TEMPLATE, &n);
-        for (size_t i = 0; i < n; i++)
-                if (!is_used(next, templates[i]->id))
-                        delta_delete(delta, RECORD_TEMPLATE, templates[i]->id);
+        if (may_leave_templates(value, delta))
+                delta_delete_unused_templates(delta, value);
 }
 
 static int compare_created(gconstpointer a, gconstpointer b) {
@@ -260,7 +231,7 @@ void notices_works_again(const Value *value, Delta *delta, const Notice *deliver
 static void put_template(const Value *value, Delta *delta, const char *text, const char *hash) {
         TemplateText *template;
 
-        if (!is_set(hash) || value_find(value, RECORD_TEMPLATE, hash))
+        if (!text_is_set(hash) || value_find(value, RECORD_TEMPLATE, hash))
                 return;
         template = template_text_new();
         template->hash = g_strdup(hash);

@@ -12,10 +12,6 @@
 #include "template/template.h"
 #include "wire/codec.h"
 
-static bool is_set(const char *text) {
-        return text && *text;
-}
-
 static Diagnostic *complain(const char *field, const TemplateError *error) {
         g_auto(GStrv) lines = g_strsplit(error->excerpt, "\n", 2);
 
@@ -41,7 +37,7 @@ static int validate(const char *field, const char *text, const char *before, Dia
         _cleanup_(notice_freep) Notice *notice = NULL;
         g_autoptr(GString) to = NULL;
 
-        if (!is_set(text) || g_strcmp0(text, before) == 0)
+        if (!text_is_set(text) || g_strcmp0(text, before) == 0)
                 return 0;
 
         notice = sample_notice(sample_transition(CHECK_HTTP, NOTICE_DOWN, "", 0), NOTICE_DOWN, "");
@@ -132,15 +128,6 @@ static void warn(const char *field, const char *text, guint index, GPtrArray *wa
                                         (int) strcspn(diagnostic->text, "\n"), diagnostic->text));
         diagnostic_prefix(warning, "alerts", index);
         g_ptr_array_add(warnings, warning);
-}
-
-char *document_templates_rule(const Document *document, const Document *before) {
-        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-
-        if (document_templates_validate(document, before, &diagnostic) >= 0)
-                return NULL;
-        return g_strdup_printf("%s: line %u, column %u of the template: %s", diagnostic->field,
-                        diagnostic->line, diagnostic->column, diagnostic->text);
 }
 
 void document_templates_warn(const Document *document, GPtrArray *warnings) {

@@ -23,8 +23,6 @@ int alert_templates_validate(const Alert *alert, const Alert *before, Diagnostic
 int change_templates_validate(const Value *value, const Change *change, Diagnostic **reterr);
 /* The same of a whole document; the diagnostic names "alerts[2].body_template". */
 int document_templates_validate(const Document *document, const Document *before, Diagnostic **reterr);
-/* The same: NULL, or a sentence that the caller frees. */
-char *document_templates_rule(const Document *document, const Document *before);
 /* For a document that is adopted: a warning for each that does not parse. Adds Diagnostics. */
 void document_templates_warn(const Document *document, GPtrArray *warnings);
 

@@ -25,10 +25,6 @@ static const struct {
         [NOTICE_TEST] = { "is now down", "\U0001f534" },
 };
 
-static bool is_set(const char *text) {
-        return text && *text;
-}
-
 /* of the alert alone, or of a check through it */
 static bool is_test(const Notice *notice) {
         const char *detail = notice->transition->detail;
@@ -101,7 +97,7 @@ static char *test_head(const Notice *notice) {
 static void append_line(GString *s, const char *label, const char *value) {
         g_autofree char *clean = NULL, *title = NULL;
 
-        if (!is_set(value))
+        if (!text_is_set(value))
                 return;
         clean = text_clean(value, BODY_MATCH_MAX_BYTES);
         title = g_strconcat(label, ":", NULL);
@@ -118,7 +114,7 @@ static void append_check(GString *s, const Transition *transition) {
                 expected = g_strdup_printf("HTTP %" G_GUINT64_FORMAT, check->expect_status);
                 append_line(s, "Expected", expected);
         }
-        if (check->type == CHECK_HTTP && is_set(check->body_match)) {
+        if (check->type == CHECK_HTTP && text_is_set(check->body_match)) {
                 match = g_strdup_printf("\"%s\"", check->body_match);
                 append_line(s, "Body match", match);
         }
@@ -202,7 +198,7 @@ static void append_discord_transition(GString *s, const Notice *notice) {
         g_string_append_printf(s, "%s **%s** %s\n%s: %s\n", events[notice->event].sign, name,
                         events[notice->event].sentence, check_kinds[transition->check->type].message.title,
                         target_code);
-        if (is_set(transition->detail))
+        if (text_is_set(transition->detail))
                 g_string_append_printf(s, "Detail: %s\n", detail_code);
         g_string_append_printf(s, "Previous: %s\nReporters: %s\nMaster: %s\nWhen: %s\n",
                         check_state_to_string(transition->from), reporters, node_code, when);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cluster/value.h"
+#include "model/notice.h"
 
 static void op_free(void *data) {
         DeltaOp *op = data;
@@ -86,4 +87,25 @@ Delta *delta_between(const Value *from, const Value *to) {
         for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
                 add_slice_difference(delta, from, to, kind);
         return delta;
+}
+
+void delta_delete_unused_templates(Delta *delta, const Value *base) {
+        _cleanup_(value_unrefp) Value *next = value_apply(base, delta);
+        g_autoptr(GHashTable) used = g_hash_table_new(g_str_hash, g_str_equal);
+        size_t n;
+        Record *const *records = value_slice(next, RECORD_NOTICE, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Notice *notice = records[i]->object;
+
+                if (notice->subject_template_hash)
+                        g_hash_table_add(used, notice->subject_template_hash);
+                if (notice->body_template_hash)
+                        g_hash_table_add(used, notice->body_template_hash);
+        }
+
+        records = value_slice(next, RECORD_TEMPLATE, &n);
+        for (size_t i = 0; i < n; i++)
+                if (!g_hash_table_contains(used, records[i]->id))
+                        delta_delete(delta, RECORD_TEMPLATE, records[i]->id);
 }

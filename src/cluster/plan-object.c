@@ -142,32 +142,44 @@ bool plan_add(Plan *plan) {
         return false;
 }
 
-/* A check that names an alert by its name follows when that changes. */
-static void follow_alert_name(Plan *plan, const char *from, const char *to) {
+static bool contains_any(char *const *references, const char *const *names) {
+        for (char *const *p = references; p && *p; p++)
+                if (g_strv_contains(names, *p))
+                        return true;
+        return false;
+}
+
+static void replace_in(char **references, const char *const *from, const char *to) {
+        char **end = references;
+
+        if (!references)
+                return;
+        for (char **p = references; *p; p++) {
+                if (g_strv_contains(from, *p)) {
+                        g_free(*p);
+                        *p = g_strdup(to);
+                }
+                if (*p)
+                        *end++ = *p;
+        }
+        *end = NULL;
+}
+
+/* Replaces references to an alert in all checks. If `to` is NULL, they are removed. */
+static void replace_references(Plan *plan, const char *const *from, const char *to) {
         size_t n;
         Record *const *checks = value_slice(plan->value, RECORD_CHECK, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Check *check = checks[i]->object;
-                Check *copy = NULL;
-                char ***lists[2];
+                Check *copy;
 
-                if (!(check->alert_ids && g_strv_contains((const char *const *) check->alert_ids, from)) &&
-                                !(check->suppress_alert_ids &&
-                                                g_strv_contains((const char *const *)
-                                                                                check->suppress_alert_ids,
-                                                                from)))
+                if (!contains_any(check->alert_ids, from) && !contains_any(check->suppress_alert_ids, from))
                         continue;
 
                 copy = check_copy(check);
-                lists[0] = &copy->alert_ids;
-                lists[1] = &copy->suppress_alert_ids;
-                for (size_t j = 0; j < G_N_ELEMENTS(lists); j++)
-                        for (char **p = *lists[j]; p && *p; p++)
-                                if (strcmp(*p, from) == 0) {
-                                        g_free(*p);
-                                        *p = g_strdup(to);
-                                }
+                replace_in(copy->alert_ids, from, to);
+                replace_in(copy->suppress_alert_ids, from, to);
                 copy->revision = plan->meta->version;
                 plan_affects(plan, copy->name);
                 delta_put_object(plan->delta, RECORD_CHECK, copy);
@@ -185,7 +197,8 @@ static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, v
         delta_put_object(plan->delta, record_kind_of(list->type), object_copy(list->type, object));
         if (list->type == &alert_type &&
                         g_strcmp0(document_list_label(list, base), document_list_label(list, object)) != 0)
-                follow_alert_name(plan, document_list_label(list, base), document_list_label(list, object));
+                replace_references(plan, (const char *[]){ document_list_label(list, base), NULL },
+                                document_list_label(list, object));
         return true;
 }
 
@@ -229,50 +242,6 @@ void plan_drop_notices(Plan *plan, const char *check_id, const char *alert_id) {
         }
 }
 
-static bool means_alert(const char *reference, const Alert *alert) {
-        return g_strcmp0(reference, alert->id) == 0 || g_strcmp0(reference, alert->name) == 0;
-}
-
-static void drop_references(char **references, const Alert *alert) {
-        char **to = references;
-
-        if (!references)
-                return;
-        for (char **p = references; *p; p++) {
-                if (means_alert(*p, alert))
-                        g_free(*p);
-                else
-                        *to++ = *p;
-        }
-        *to = NULL;
-}
-
-static bool refers_to(char *const *references, const Alert *alert) {
-        for (char *const *p = references; p && *p; p++)
-                if (means_alert(*p, alert))
-                        return true;
-        return false;
-}
-
-static void detach_alert(Plan *plan, const Alert *alert) {
-        size_t n;
-        Record *const *checks = value_slice(plan->value, RECORD_CHECK, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                const Check *check = checks[i]->object;
-                Check *copy;
-
-                if (!refers_to(check->alert_ids, alert) && !refers_to(check->suppress_alert_ids, alert))
-                        continue;
-                copy = check_copy(check);
-                drop_references(copy->alert_ids, alert);
-                drop_references(copy->suppress_alert_ids, alert);
-                copy->revision = plan->meta->version;
-                plan_affects(plan, copy->name);
-                delta_put_object(plan->delta, RECORD_CHECK, copy);
-        }
-}
-
 bool plan_remove(Plan *plan) {
         const DocumentList *list;
         const void *object;
@@ -288,8 +257,10 @@ bool plan_remove(Plan *plan) {
                 delta_delete(plan->delta, RECORD_STATUS, document_list_id(list, object));
                 plan_drop_notices(plan, document_list_id(list, object), NULL);
         } else {
-                plan_drop_notices(plan, NULL, document_list_id(list, object));
-                detach_alert(plan, object);
+                const Alert *alert = object;
+
+                plan_drop_notices(plan, NULL, alert->id);
+                replace_references(plan, (const char *[]){ alert->id, alert->name, NULL }, /* to= */ NULL);
         }
         return true;
 }

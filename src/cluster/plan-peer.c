@@ -19,20 +19,6 @@ static const Peer *find_joining(const Value *value) {
         return NULL;
 }
 
-static const Barred *find_barred(const Value *value, const Peer *peer) {
-        size_t n;
-        Record *const *records = value_slice(value, RECORD_BARRED, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                const Barred *barred = records[i]->object;
-
-                if (g_strcmp0(barred->node_id, peer->node_id) == 0 ||
-                                g_strcmp0(barred->fingerprint, peer->fingerprint) == 0)
-                        return barred;
-        }
-        return NULL;
-}
-
 /* An invitation that was interrupted before the invited adopted the cluster, and is made again. */
 static bool joins_again(const Peer *peer, const Peer *joining) {
         return joining && g_strcmp0(joining->node_id, peer->node_id) == 0 &&
@@ -40,7 +26,9 @@ static bool joins_again(const Peer *peer, const Peer *joining) {
 }
 
 static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
-        const Barred *barred = find_barred(plan->value, peer);
+        const Barred *barred =
+                        value_barred_node(plan->value, peer->node_id)
+                                        ?: value_object(plan->value, RECORD_BARRED, peer->fingerprint);
         size_t n;
 
         if (!peer->fingerprint || !*peer->fingerprint || !peer->cert_pem || !*peer->cert_pem)

@@ -148,13 +148,6 @@ bool plan_records(Plan *plan) {
         return have_texts(plan);
 }
 
-static void add_used(GHashTable *used, const Notice *notice) {
-        if (notice->subject_template_hash)
-                g_hash_table_add(used, notice->subject_template_hash);
-        if (notice->body_template_hash)
-                g_hash_table_add(used, notice->body_template_hash);
-}
-
 static bool touches_templates(const Delta *delta) {
         for (unsigned i = 0; i < delta->ops->len; i++) {
                 const DeltaOp *op = g_ptr_array_index(delta->ops, i);
@@ -167,20 +160,6 @@ static bool touches_templates(const Delta *delta) {
 
 /* A template's text lives as long as a notice is rendered from it. */
 void plan_collect_templates(Plan *plan) {
-        _cleanup_(value_unrefp) Value *next = NULL;
-        g_autoptr(GHashTable) used = g_hash_table_new(g_str_hash, g_str_equal);
-        Record *const *records;
-        size_t n;
-
-        if (!touches_templates(plan->delta))
-                return;
-
-        next = value_apply(plan->value, plan->delta);
-        records = value_slice(next, RECORD_NOTICE, &n);
-        for (size_t i = 0; i < n; i++)
-                add_used(used, records[i]->object);
-        records = value_slice(next, RECORD_TEMPLATE, &n);
-        for (size_t i = 0; i < n; i++)
-                if (!g_hash_table_contains(used, records[i]->id))
-                        delta_delete(plan->delta, RECORD_TEMPLATE, records[i]->id);
+        if (touches_templates(plan->delta))
+                delta_delete_unused_templates(plan->delta, plan->value);
 }

@@ -24,7 +24,6 @@ struct Value {
         RecordDigest hash;
         const char **voters; /* NodeIDs, borrowed from the peers, sorted */
         size_t n_voters;
-        Record **all; /* every record in one array; made when first asked for */
 };
 
 /* slices */
@@ -110,7 +109,6 @@ Value *value_unref(Value *value) {
         for (size_t i = 0; i < G_N_ELEMENTS(value->slices); i++)
                 slice_unref(value->slices[i]);
         g_free(value->voters);
-        g_free(value->all);
         g_free(value);
         return NULL;
 }
@@ -213,28 +211,12 @@ Record *const *value_slice(const Value *value, RecordKind kind, size_t *ret_n) {
         return slice ? slice->records : NULL;
 }
 
-Record *const *value_records(const Value *value, size_t *ret_n) {
-        size_t n = 0, at = 0;
-
-        assert(value);
-        assert(ret_n);
+size_t value_n_records(const Value *value) {
+        size_t n = 0;
 
         for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
                 n += value->slices[kind] ? value->slices[kind]->n : 0;
-        *ret_n = n;
-
-        if (!value->all && n > 0) {
-                Record **all = g_new(Record *, n);
-
-                for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++) {
-                        const Slice *slice = value->slices[kind];
-
-                        for (size_t i = 0; slice && i < slice->n; i++)
-                                all[at++] = slice->records[i];
-                }
-                ((Value *) value)->all = all; /* a remembered answer, not a change */
-        }
-        return value->all;
+        return n;
 }
 
 const Record *value_find(const Value *value, RecordKind kind, const char *id) {
@@ -332,6 +314,19 @@ const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprin
 
                 if (g_strcmp0(peer->fingerprint, fingerprint) == 0)
                         return peer;
+        }
+        return NULL;
+}
+
+const Barred *value_barred_node(const Value *value, const char *node_id) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_BARRED, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Barred *barred = records[i]->object;
+
+                if (g_strcmp0(barred->node_id, node_id) == 0)
+                        return barred;
         }
         return NULL;
 }

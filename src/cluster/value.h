@@ -29,7 +29,7 @@ Value *value_new(Record *const *records, size_t n);
 Value *value_apply(const Value *value, const Delta *delta);
 
 /* questions; what they return is borrowed as long as the value lives */
-Record *const *value_records(const Value *value, size_t *ret_n);
+size_t value_n_records(const Value *value);
 Record *const *value_slice(const Value *value, RecordKind kind, size_t *ret_n); /* sorted by id */
 /* NULL: none, also for NULL */
 const Record *value_find(const Value *value, RecordKind kind, const char *id);
@@ -45,6 +45,7 @@ const Check *value_check(const Value *value, const char *id_or_name);
 const Alert *value_alert(const Value *value, const char *id_or_name);
 const Peer *value_peer(const Value *value, const char *node_id);
 const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprint);
+const Barred *value_barred_node(const Value *value, const char *node_id);
 /* checks, alerts or peers in their order (order, id); elements borrowed, the array is the caller's */
 GPtrArray *value_in_order(const Value *value, RecordKind kind);
 /* the document as people see it; the caller frees it */
@@ -57,6 +58,8 @@ DEFINE_CLEANUP(Delta, delta_free);
 void delta_put(Delta *delta, Record *record);                       /* consumed */
 void delta_put_object(Delta *delta, RecordKind kind, void *object); /* consumed */
 void delta_delete(Delta *delta, RecordKind kind, const char *id);
+/* Deletes the templates that no notification uses once the delta is applied to `base`. */
+void delta_delete_unused_templates(Delta *delta, const Value *base);
 bool delta_is_empty(const Delta *delta);
 /* what turns `from` into `to` */
 Delta *delta_between(const Value *from, const Value *to);

@@ -112,13 +112,14 @@ void consensus_send(Consensus *c, const char *node, const char *method, const Ob
 /* lifecycle */
 
 Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
+        const Durable *durable = setup->durable;
         Consensus *c = g_new0(Consensus, 1);
-        Stamp accepted = { setup->accepted_term, setup->accepted_seq };
-        Stamp committed = { setup->committed_term, setup->committed_seq };
+        Stamp accepted = { durable->accepted_term, durable->accepted_seq };
+        Stamp committed = { durable->committed_term, durable->committed_seq };
 
         assert(setup->node_id);
-        assert(setup->accepted);
-        assert(setup->committed);
+        assert(durable->accepted);
+        assert(durable->committed);
 
         c->node_id = g_strdup(setup->node_id);
         c->timing = setup->timing ? *setup->timing : CLUSTER_TIMING_DEFAULT;
@@ -129,13 +130,13 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         c->peerings = g_ptr_array_new_with_free_func(peering_free);
         liveness_init(&c->liveness, &c->timing);
 
-        c->disk.term = setup->term;
-        c->disk.vote = g_strdup(setup->vote ?: "");
-        stamped_set(&c->disk.accepted, accepted, setup->accepted);
+        c->disk.term = durable->term;
+        c->disk.vote = g_strdup(durable->vote ?: "");
+        stamped_set(&c->disk.accepted, accepted, durable->accepted);
         hard_copy(&c->memory, &c->disk);
         hard_copy(&c->flight, &c->disk);
         c->disk_committed = committed;
-        stamped_set(&c->shown, committed, setup->committed);
+        stamped_set(&c->shown, committed, durable->committed);
         c->known_committed = committed;
         g_queue_init(&c->step_effects);
         g_queue_init(&c->held_effects);
@@ -143,7 +144,7 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         c->leader = g_strdup("");
         c->view_leader = g_strdup("");
         c->view_via = g_strdup("");
-        c->view_term = setup->term;
+        c->view_term = durable->term;
         g_queue_init(&c->queue);
         g_queue_init(&c->relays);
         g_queue_init(&c->refused);

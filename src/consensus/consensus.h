@@ -45,16 +45,7 @@ typedef struct ConsensusSetup {
         const ClusterTiming *timing; /* copied; NULL: CLUSTER_TIMING_DEFAULT */
 
         consensus_follow_t follow; /* NULL: nothing */
-
-        /* what is durable; values are reffed, an empty one has (0, 0) */
-        uint64_t term;
-        const char *vote; /* "" or NULL: none */
-        uint64_t accepted_term;
-        uint64_t accepted_seq;
-        Value *accepted;
-        uint64_t committed_term;
-        uint64_t committed_seq;
-        Value *committed;
+        const Durable *durable;    /* the state on disk; its values are reffed */
 } ConsensusSetup;
 
 /* lifecycle */

@@ -3,9 +3,6 @@
 
 #include <assert.h>
 
-DEFINE_STRTAB(consensus_effect, ConsensusEffectKind, "persist", "send", "answer", "committed", "leader",
-                "lease", "removed", "forgetful", "two-hosts", "disk", "implausible");
-
 ConsensusEffect *consensus_effects_take(ConsensusEffects *effects) {
         assert(effects);
         return g_queue_pop_head(&effects->queue);

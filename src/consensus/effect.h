@@ -27,7 +27,6 @@ typedef enum ConsensusEffectKind {
                                * seq: the greatest of its message, which was not heard */
         _CONSENSUS_EFFECT_MAX
 } ConsensusEffectKind;
-DECLARE_STRTAB(consensus_effect, ConsensusEffectKind);
 
 typedef struct ConsensusEffect {
         ConsensusEffectKind kind;

@@ -9,19 +9,6 @@
 
 #include "consensus/state.h"
 
-const Barred *value_barred_node(const Value *value, const char *node_id) {
-        size_t n;
-        Record *const *records = value_slice(value, RECORD_BARRED, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                const Barred *barred = records[i]->object;
-
-                if (g_strcmp0(barred->node_id, node_id) == 0)
-                        return barred;
-        }
-        return NULL;
-}
-
 static bool is_current(const Consensus *c, const char *node_id) {
         const Peering *peering = peering_find(c, node_id);
 

@@ -283,7 +283,6 @@ bool members_leave(Consensus *c); /* false: there is nobody to hand over to */
 void members_shown(Consensus *c, const Value *previous);
 void members_told_removed(Consensus *c, const char *from, const Removed *removed);
 bool members_answer_barred(Consensus *c, const char *from);
-const Barred *value_barred_node(const Value *value, const char *node_id);
 
 /* view.c */
 void view_identities_step(Consensus *c);

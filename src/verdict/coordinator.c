@@ -243,9 +243,8 @@ static void drop_overtaken(Coordinator *coordinator) {
 
 /* What was decided and is not on its way yet: as one change. */
 static void commit_decided(Coordinator *coordinator, const CoordinatorNow *now) {
-        size_t n_records;
+        size_t n_records = value_n_records(coordinator->value);
 
-        (void) value_records(coordinator->value, &n_records);
         if (coordinator->n_committing == 0)
                 drop_overtaken(coordinator);
         while (coordinator->n_committing == 0 && coordinator->decided->len > 0 &&

@@ -38,31 +38,6 @@ GPtrArray *check_view_list_new(void) {
         return g_ptr_array_new_with_free_func(check_view_free_item);
 }
 
-/* "45s", "4m", "3h", "2d": the largest unit is enough to know how far to trust it */
-static char *short_age(usec_t age) {
-        uint64_t seconds = age / USEC_PER_SEC;
-
-        if (seconds < 60)
-                return g_strdup_printf("%" G_GUINT64_FORMAT "s", seconds);
-        if (seconds < 60 * 60)
-                return g_strdup_printf("%" G_GUINT64_FORMAT "m", seconds / 60);
-        if (seconds < 48 * 60 * 60)
-                return g_strdup_printf("%" G_GUINT64_FORMAT "h", seconds / (60 * 60));
-        return g_strdup_printf("%" G_GUINT64_FORMAT "d", seconds / (24 * 60 * 60));
-}
-
-char *check_view_state_text(const CheckView *view) {
-        g_autofree char *age = NULL;
-
-        assert(view);
-
-        if (!view->stale || view->state == CHECK_UNKNOWN)
-                return g_strdup(check_state_to_string(view->state));
-
-        age = short_age(view->stale_for);
-        return g_strdup_printf("%s (stale %s)", check_state_to_string(view->state), age);
-}
-
 void check_view_age(CheckView *view, usec_t usec) {
         assert(view);
 

@@ -39,7 +39,5 @@ typedef struct RoundView {
 DECLARE_OBJECT(RoundView, round_view);
 
 GPtrArray *check_view_list_new(void); /* frees its elements */
-/* "up", "down (stale 4m)", "unknown"; caller frees. An unknown state cannot be stale. */
-char *check_view_state_text(const CheckView *view);
 /* the ages grow by usec */
 void check_view_age(CheckView *view, usec_t usec);

@@ -40,13 +40,15 @@ static void check_value(const Value *value) {
 
         PROMISE(value_meta(value) && *value_meta(value)->cluster_id && value_n_voters(value) > 0);
         PROMISE(value_peer(value, "node-1") && value_peer(value, "node-1")->joining);
-        records = value_records(value, &n);
-        for (size_t i = 0; i < n; i++) {
-                Record *back;
+        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++) {
+                records = value_slice(value, kind, &n);
+                for (size_t i = 0; i < n; i++) {
+                        Record *back;
 
-                PROMISE(record_decode(records[i]->kind, records[i]->id, records[i]->body,
-                                        records[i]->body_size, &back, NULL) == 0);
-                (void) record_unref(back);
+                        PROMISE(record_decode(records[i]->kind, records[i]->id, records[i]->body,
+                                                records[i]->body_size, &back, NULL) == 0);
+                        (void) record_unref(back);
+                }
         }
 }
 

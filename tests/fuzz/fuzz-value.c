@@ -97,9 +97,8 @@ static void judge(const Value *value) {
         }
         for (size_t i = 0; i < n; i++) {
                 CheckView *view = verdict_view(verdict, checks[i]->id, true, now);
-                g_autofree char *text = check_view_state_text(view);
 
-                promise_clean(text, 64);
+                promise_clean(check_state_to_string(view->state), 64);
                 (void) check_view_free(view);
         }
 }

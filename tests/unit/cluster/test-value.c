@@ -38,15 +38,13 @@ static Value *some_value(void) {
 
 static void test_find(void) {
         _cleanup_(value_unrefp) Value *value = some_value();
-        size_t n;
 
         g_assert_cmpstr(value_check(value, "c1")->name, ==, "one");
         g_assert_cmpstr(value_check(value, "two")->id, ==, "c2");
         g_assert_null(value_check(value, "three"));
         g_assert_null(value_alert(value, "c1"));
         g_assert_cmpstr(value_peer_by_fingerprint(value, "sha256:pb")->node_id, ==, "pb");
-        g_assert_nonnull(value_records(value, &n));
-        g_assert_cmpuint(n, ==, 5);
+        g_assert_cmpuint(value_n_records(value), ==, 5);
         g_assert_null(value_meta(value));
 }
 
@@ -97,7 +95,7 @@ static void test_hash_and_difference(void) {
         for (unsigned round = 0; round < 200; round++) {
                 _cleanup_(delta_freep) Delta *delta = delta_new(), *back = NULL;
                 _cleanup_(value_unrefp) Value *next = NULL, *anew = NULL, *again = NULL;
-                Record *const *records;
+                g_autoptr(GPtrArray) all = g_ptr_array_new();
                 size_t n;
 
                 for (int i = g_rand_int_range(rand, 0, 5); i > 0; i--) {
@@ -111,8 +109,13 @@ static void test_hash_and_difference(void) {
                 }
                 next = value_apply(value, delta);
 
-                records = value_records(next, &n);
-                anew = value_new(records, n);
+                for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++) {
+                        Record *const *records = value_slice(next, kind, &n);
+
+                        for (size_t i = 0; i < n; i++)
+                                g_ptr_array_add(all, records[i]);
+                }
+                anew = value_new((Record *const *) all->pdata, all->len);
                 g_assert_cmpmem(value_hash(anew), sizeof(RecordDigest), value_hash(next),
                                 sizeof(RecordDigest));
 

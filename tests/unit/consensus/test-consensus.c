@@ -156,13 +156,13 @@ static void start_with(Play *play, const char *node_id, Value *value) {
                 .node_id = node_id,
                 .seed = 1,
                 .incarnation = 1,
-                .term = 1,
-                .accepted_term = 1,
-                .accepted_seq = 1,
-                .accepted = value,
-                .committed_term = 1,
-                .committed_seq = 1,
-                .committed = value,
+                .durable = &(Durable){ .term = 1,
+                                .accepted_term = 1,
+                                .accepted_seq = 1,
+                                .accepted = value,
+                                .committed_term = 1,
+                                .committed_seq = 1,
+                                .committed = value },
         };
 
         *play = (Play){ .now = 100 * USEC_PER_SEC, .shown_term = 1, .shown_seq = 1 };

@@ -87,40 +87,34 @@ static void test_counts_and_votes(void) {
         sim_done(&sim);
 }
 
-static void assert_state_text(const char *expected) {
+static void assert_up_and_stale_for(usec_t expected) {
         _cleanup_(check_view_freep) CheckView *view = view_now(false);
-        g_autofree char *text = check_view_state_text(view);
 
-        g_assert_cmpstr(text, ==, expected);
+        g_assert_cmpint(view->state, ==, CHECK_UP);
+        g_assert_cmpint(view->stale, ==, expected > 0);
+        g_assert_cmpuint(view->stale_for, ==, expected);
 }
 
 static void test_stale(void) {
         sim_init(&sim, 3, I, CHECK_UP, silence);
-        assert_state_text("up"); /* it has just begun to listen */
+        assert_up_and_stale_for(0); /* it has just begun to listen */
         sim_vote(&sim, 0, OBSERVATION_OK, "", 0);
         sim_vote(&sim, 1, OBSERVATION_OK, "", 0);
         sim.now += 90 * SEC;
         sim_vote(&sim, 2, OBSERVATION_ABSTAINED, "says nothing about it", 0);
-        assert_state_text("up");
+        assert_up_and_stale_for(0);
         sim.now += 45 * SEC;
         sim_vote(&sim, 0, OBSERVATION_OK, "", 0);
-        assert_state_text("up (stale 45s)"); /* one of three is no majority */
+        assert_up_and_stale_for(45 * SEC); /* one of three is no majority */
         sim.now += 200 * SEC;
-        assert_state_text("up (stale 4m)");
+        assert_up_and_stale_for(245 * SEC);
         sim.now += 7200 * SEC;
-        assert_state_text("up (stale 2h)");
+        assert_up_and_stale_for(7445 * SEC);
         sim.now += 3 * 86400 * SEC;
-        assert_state_text("up (stale 3d)");
+        assert_up_and_stale_for((3 * 86400 + 7445) * SEC);
         sim_vote(&sim, 0, OBSERVATION_OK, "", 0);
         sim_vote(&sim, 2, OBSERVATION_FAILED, "no", 0);
-        assert_state_text("up");
-        sim_done(&sim);
-}
-
-static void test_unknown_is_not_stale(void) {
-        sim_init(&sim, 3, I, CHECK_UNKNOWN, silence);
-        sim.now += 3600 * SEC;
-        assert_state_text("unknown");
+        assert_up_and_stale_for(0);
         sim_done(&sim);
 }
 
@@ -237,7 +231,6 @@ static void test_the_follower_shows_the_same(void) {
 static void test_stale_grows_on_the_follower(void) {
         _cleanup_(verdict_freep) Verdict *follower = verdict_new("node-1", &verdict_timing_default);
         _cleanup_(check_view_freep) CheckView *shown = NULL;
-        g_autofree char *text = NULL;
         CheckView *view = check_view_new();
 
         sim_init(&sim, 3, I, CHECK_UP, silence);
@@ -248,8 +241,9 @@ static void test_stale_grows_on_the_follower(void) {
         view->stale_for = 60 * SEC;
         verdict_merge_view(follower, view, 50 * SEC);
         shown = verdict_view(follower, CHECK, true, 170 * SEC);
-        text = check_view_state_text(shown);
-        g_assert_cmpstr(text, ==, "up (stale 3m)");
+        g_assert_cmpint(shown->state, ==, CHECK_UP);
+        g_assert_true(shown->stale);
+        g_assert_cmpuint(shown->stale_for, ==, 180 * SEC);
         sim_done(&sim);
 }
 
@@ -318,7 +312,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/view/detail-is-cut", test_detail_is_cut_on_a_character);
         g_test_add_func("/verdict/view/counts-and-votes", test_counts_and_votes);
         g_test_add_func("/verdict/view/stale", test_stale);
-        g_test_add_func("/verdict/view/unknown-is-not-stale", test_unknown_is_not_stale);
         g_test_add_func("/verdict/view/only-what-changed-is-pushed", test_only_what_changed_is_pushed);
         g_test_add_func("/verdict/view/long-list-in-parts", test_a_long_list_is_pushed_in_parts);
         g_test_add_func("/verdict/view/follower-shows-the-same", test_the_follower_shows_the_same);
