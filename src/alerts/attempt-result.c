@@ -63,7 +63,7 @@ static bool refused_or_no_answer(const Recipient *recipient) {
 }
 
 /* Nothing was delivered, for certain, and the server is not busy: the next node tries at once. */
-static bool hurries(AttemptResult result) {
+static bool skips_pause(AttemptResult result) {
         return result == ATTEMPT_REFUSED || result == ATTEMPT_UNREACHED || result == ATTEMPT_NEEDS_EDIT;
 }
 
@@ -78,7 +78,7 @@ static void recipient_fail(const Notice *notice, Recipient *recipient, const Att
                 return;
         }
         if (retry_node(outcome->able, /* master= */ NULL, recipient->tried, /* master_last= */ false)) {
-                if (!hurries(outcome->result))
+                if (!skips_pause(outcome->result))
                         plan_retry(notice, recipient, outcome, pause, realtime_usec);
                 return;
         }
@@ -114,7 +114,7 @@ static void recipient_settle(const Notice *notice, Recipient *recipient, const A
         if (outcome->result == ATTEMPT_DELIVERED) {
                 recipient->state = DELIVERY_DELIVERED;
                 g_clear_pointer(&recipient->tried, g_strfreev);
-        } else if (is_edited && hurries(outcome->result))
+        } else if (is_edited && skips_pause(outcome->result))
                 (void) recipient_begin_again(recipient);
         else
                 recipient_fail(notice, recipient, outcome, realtime_usec);
@@ -123,7 +123,7 @@ static void recipient_settle(const Notice *notice, Recipient *recipient, const A
 /* A delivery or refusal stays true, however late it is told; that it did not work then is not of interest
  * any more once another master has tried. What was refused to one master may have been taken from another.
  */
-static bool is_news(const Recipient *recipient, const AttemptOutcome *outcome) {
+static bool is_new(const Recipient *recipient, const AttemptOutcome *outcome) {
         switch (outcome->result) {
         case ATTEMPT_DELIVERED:
                 return recipient->state != DELIVERY_DELIVERED;
@@ -151,15 +151,15 @@ static bool casts_doubt(const Notice *notice, const AttemptOutcome *outcome) {
 /* whether it changed anything */
 static bool recipient_learn(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 const Alert *alert, usec_t realtime_usec) {
-        bool was_in_doubt = recipient->in_doubt, news = is_news(recipient, outcome);
+        bool was_in_doubt = recipient->in_doubt, is_update = is_new(recipient, outcome);
 
-        if (news)
+        if (is_update)
                 recipient_settle(notice, recipient, outcome, alert, realtime_usec);
         if (recipient->state == DELIVERY_DELIVERED)
                 recipient->in_doubt = false; /* known */
         else if (casts_doubt(notice, outcome))
                 recipient->in_doubt = true;
-        return news || recipient->in_doubt != was_in_doubt;
+        return is_update || recipient->in_doubt != was_in_doubt;
 }
 
 Delta *alerts_on_outcome(const Value *value, const char *notice_id, const char *recipient,

@@ -8,27 +8,27 @@
 #include "base/limits.h"
 #include "base/text.h"
 
-static const Field telling_fields[] = {
-        FIELD_AS("notification_id", Telling, notice, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(Telling, event, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(Telling, number, FIELD_UINT),
-        FIELD(Telling, alert, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(Telling, alert_id, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(Telling, recipient, FIELD_STRING, .max = ADVERTISE_MAX_BYTES + NAME_MAX_BYTES),
-        FIELD(Telling, result, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(Telling, attempts, FIELD_UINT),
-        FIELD(Telling, answer, FIELD_STRING, .max = DETAIL_MAX_BYTES),
-        FIELD(Telling, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(Telling, created, FIELD_TIME),
-        FIELD(Telling, at, FIELD_TIME),
-        FIELD(Telling, retry_at, FIELD_TIME),
-        FIELD(Telling, kept, FIELD_BOOL),
+static const Field delivery_report_fields[] = {
+        FIELD_AS("notification_id", DeliveryReport, notice, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(DeliveryReport, event, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(DeliveryReport, number, FIELD_UINT),
+        FIELD(DeliveryReport, alert, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(DeliveryReport, alert_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(DeliveryReport, recipient, FIELD_STRING, .max = ADVERTISE_MAX_BYTES + NAME_MAX_BYTES),
+        FIELD(DeliveryReport, result, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(DeliveryReport, attempts, FIELD_UINT),
+        FIELD(DeliveryReport, answer, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(DeliveryReport, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(DeliveryReport, created, FIELD_TIME),
+        FIELD(DeliveryReport, at, FIELD_TIME),
+        FIELD(DeliveryReport, retry_at, FIELD_TIME),
+        FIELD(DeliveryReport, kept, FIELD_BOOL),
 };
-const ObjectType telling_type = OBJECT_TYPE(Telling, "delivery", telling_fields);
+const ObjectType delivery_report_type = OBJECT_TYPE(DeliveryReport, "delivery", delivery_report_fields);
 
 typedef struct Entry {
         char *check_id;
-        Telling *telling;
+        DeliveryReport *report;
 } Entry;
 
 struct DeliveryHistory {
@@ -36,34 +36,35 @@ struct DeliveryHistory {
         GHashTable *links; /* "notice\nrecipient" -> link */
 };
 
-Telling *telling_new_of(const Notice *notice, const Recipient *recipient, const char *node_id) {
-        Telling *telling = telling_new();
+DeliveryReport *delivery_report_new_of(
+                const Notice *notice, const Recipient *recipient, const char *node_id) {
+        DeliveryReport *report = delivery_report_new();
 
         assert(notice);
         assert(recipient);
 
-        telling->notice = g_strdup(notice->id);
-        telling->event = g_strdup(notice_event_to_string(notice->event));
-        telling->number = notice->sequence;
-        telling->alert = g_strdup(notice->alert_name);
-        telling->alert_id = g_strdup(notice->alert_id);
-        telling->recipient = g_strdup(recipient->address);
-        telling->result = g_strdup(delivery_state_to_string(recipient->state));
-        telling->attempts = recipient->attempts;
-        telling->answer = text_clean(recipient->answer, DETAIL_MAX_BYTES);
-        telling->node_id = g_strdup(node_id);
-        telling->created = notice->created;
-        telling->at = recipient->at;
-        telling->retry_at = recipient->retry_at;
-        return telling;
+        report->notice = g_strdup(notice->id);
+        report->event = g_strdup(notice_event_to_string(notice->event));
+        report->number = notice->sequence;
+        report->alert = g_strdup(notice->alert_name);
+        report->alert_id = g_strdup(notice->alert_id);
+        report->recipient = g_strdup(recipient->address);
+        report->result = g_strdup(delivery_state_to_string(recipient->state));
+        report->attempts = recipient->attempts;
+        report->answer = text_clean(recipient->answer, DETAIL_MAX_BYTES);
+        report->node_id = g_strdup(node_id);
+        report->created = notice->created;
+        report->at = recipient->at;
+        report->retry_at = recipient->retry_at;
+        return report;
 }
 
-bool telling_is_same(const Telling *a, const Telling *b) {
+bool delivery_report_is_same(const DeliveryReport *a, const DeliveryReport *b) {
         return g_strcmp0(a->notice, b->notice) == 0 && g_strcmp0(a->recipient, b->recipient) == 0;
 }
 
-static bool is_owed(const Telling *telling) {
-        return g_strcmp0(telling->result, delivery_state_to_string(DELIVERY_OWED)) == 0;
+static bool is_owed(const DeliveryReport *report) {
+        return g_strcmp0(report->result, delivery_state_to_string(DELIVERY_OWED)) == 0;
 }
 
 static void take_text(char **to, char **from) {
@@ -71,24 +72,24 @@ static void take_text(char **to, char **from) {
         *to = TAKE_PTR(*from);
 }
 
-void telling_merge(Telling *telling, Telling *other) {
-        bool is_newer = is_owed(telling) && !is_owed(other);
+void delivery_report_merge(DeliveryReport *report, DeliveryReport *other) {
+        bool is_newer = is_owed(report) && !is_owed(other);
 
-        if (is_owed(telling) == is_owed(other))
-                is_newer = other->attempts > telling->attempts;
+        if (is_owed(report) == is_owed(other))
+                is_newer = other->attempts > report->attempts;
         if (is_newer)
-                take_text(&telling->result, &other->result);
-        if (is_newer || (other->attempts == telling->attempts && other->retry_at > 0 && is_owed(telling)))
-                telling->retry_at = other->retry_at;
+                take_text(&report->result, &other->result);
+        if (is_newer || (other->attempts == report->attempts && other->retry_at > 0 && is_owed(report)))
+                report->retry_at = other->retry_at;
         /* the words are those of the last attempt, where anybody has them */
-        if (text_is_set(other->answer) && (is_newer || !text_is_set(telling->answer)))
-                take_text(&telling->answer, &other->answer);
-        if (text_is_set(other->node_id) && (is_newer || !text_is_set(telling->node_id)))
-                take_text(&telling->node_id, &other->node_id);
-        telling->attempts = MAX(telling->attempts, other->attempts);
-        if (telling->at == 0 || (is_newer && other->at > 0))
-                telling->at = other->at;
-        telling->kept = telling->kept || other->kept;
+        if (text_is_set(other->answer) && (is_newer || !text_is_set(report->answer)))
+                take_text(&report->answer, &other->answer);
+        if (text_is_set(other->node_id) && (is_newer || !text_is_set(report->node_id)))
+                take_text(&report->node_id, &other->node_id);
+        report->attempts = MAX(report->attempts, other->attempts);
+        if (report->at == 0 || (is_newer && other->at > 0))
+                report->at = other->at;
+        report->kept = report->kept || other->kept;
 }
 
 /* ---- the memory ---- */
@@ -96,7 +97,7 @@ void telling_merge(Telling *telling, Telling *other) {
 static void entry_free(gpointer p) {
         Entry *entry = p;
 
-        (void) telling_free(entry->telling);
+        (void) delivery_report_free(entry->report);
         g_free(entry->check_id);
         g_free(entry);
 }
@@ -123,73 +124,73 @@ static char *make_key(const char *notice_id, const char *recipient) {
         return g_strdup_printf("%s\n%s", notice_id ?: "", recipient ?: "");
 }
 
-static char *key_of(const Telling *telling) {
-        return make_key(telling->notice, telling->recipient);
+static char *key_of(const DeliveryReport *report) {
+        return make_key(report->notice, report->recipient);
 }
 
 static void forget_oldest(DeliveryHistory *history) {
         Entry *oldest = g_queue_peek_head(&history->entries);
-        g_autofree char *key = key_of(oldest->telling);
+        g_autofree char *key = key_of(oldest->report);
 
         g_hash_table_remove(history->links, key);
         entry_free(g_queue_pop_head(&history->entries));
 }
 
 /* consumed */
-static void take(DeliveryHistory *history, const char *check_id, Telling *telling) {
-        g_autofree char *key = key_of(telling);
+static void take(DeliveryHistory *history, const char *check_id, DeliveryReport *report) {
+        g_autofree char *key = key_of(report);
         GList *link = g_hash_table_lookup(history->links, key);
         Entry *entry;
 
         if (link) {
-                telling_merge(((Entry *) link->data)->telling, telling);
-                (void) telling_free(telling);
+                delivery_report_merge(((Entry *) link->data)->report, report);
+                (void) delivery_report_free(report);
                 g_queue_unlink(&history->entries, link);
                 g_queue_push_tail_link(&history->entries, link);
                 return;
         }
 
-        if (history->entries.length >= TELLINGS_MAX)
+        if (history->entries.length >= DELIVERY_REPORTS_MAX)
                 forget_oldest(history);
         entry = g_new0(Entry, 1);
         entry->check_id = g_strdup(check_id);
-        entry->telling = telling;
+        entry->report = report;
         g_queue_push_tail(&history->entries, entry);
         g_hash_table_insert(history->links, TAKE_PTR(key), history->entries.tail);
 }
 
 void delivery_history_add(DeliveryHistory *history, const Notice *notice, const Recipient *recipient,
                 const char *node_id, usec_t at) {
-        Telling *telling;
+        DeliveryReport *report;
 
         assert(history);
 
-        telling = telling_new_of(notice, recipient, node_id);
-        if (telling->at == 0)
-                telling->at = at;
-        take(history, notice->check_id, telling);
+        report = delivery_report_new_of(notice, recipient, node_id);
+        if (report->at == 0)
+                report->at = at;
+        take(history, notice->check_id, report);
 }
 
-bool telling_is_sound(const Telling *telling) {
-        assert(telling);
-        return delivery_state_from_string(telling->result) >= 0 &&
-               notice_event_from_string(telling->event) >= 0;
+bool delivery_report_is_valid(const DeliveryReport *report) {
+        assert(report);
+        return delivery_state_from_string(report->result) >= 0 &&
+               notice_event_from_string(report->event) >= 0;
 }
 
-void delivery_history_hear(DeliveryHistory *history, const char *check_id, Telling *telling) {
+void delivery_history_receive(DeliveryHistory *history, const char *check_id, DeliveryReport *report) {
         assert(history);
-        assert(telling);
+        assert(report);
 
-        if (!telling_is_sound(telling)) {
-                (void) telling_free(telling);
+        if (!delivery_report_is_valid(report)) {
+                (void) delivery_report_free(report);
                 return;
         }
-        telling->kept = false; /* which our own copy of the register says */
-        object_clean(&telling_type, telling);
-        take(history, check_id, telling);
+        report->kept = false; /* which our own copy of the register says */
+        object_clean(&delivery_report_type, report);
+        take(history, check_id, report);
 }
 
-const Telling *delivery_history_find(
+const DeliveryReport *delivery_history_find(
                 const DeliveryHistory *history, const char *notice_id, const char *recipient) {
         g_autofree char *key = make_key(notice_id, recipient);
         const GList *link;
@@ -197,18 +198,18 @@ const Telling *delivery_history_find(
         assert(history);
 
         link = g_hash_table_lookup(history->links, key);
-        return link ? ((const Entry *) link->data)->telling : NULL;
+        return link ? ((const Entry *) link->data)->report : NULL;
 }
 
-void delivery_history_list(const DeliveryHistory *history, const char *check_id, GPtrArray *tellings) {
+void delivery_history_list(const DeliveryHistory *history, const char *check_id, GPtrArray *reports) {
         assert(history);
-        assert(tellings);
+        assert(reports);
 
         for (const GList *link = history->entries.head; link; link = link->next) {
                 const Entry *entry = link->data;
 
                 if (g_strcmp0(entry->check_id, check_id) == 0)
-                        g_ptr_array_add(tellings, telling_copy(entry->telling));
+                        g_ptr_array_add(reports, delivery_report_copy(entry->report));
         }
 }
 

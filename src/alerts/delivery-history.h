@@ -9,7 +9,7 @@
 #include "cluster/value.h"
 #include "model/notice.h"
 
-typedef struct Telling {
+typedef struct DeliveryReport {
         char *notice;    /* its id */
         char *event;     /* notice_event_to_string() */
         uint64_t number; /* of the transition */
@@ -24,16 +24,17 @@ typedef struct Telling {
         usec_t at;       /* of the last attempt, 0: none yet, or not known */
         usec_t retry_at; /* before which the next is not made, 0: at once, or never */
         bool kept;       /* in the register */
-} Telling;
-DECLARE_OBJECT(Telling, telling);
+} DeliveryReport;
+DECLARE_OBJECT(DeliveryReport, delivery_report);
 
 /* node_id: may be NULL; copied. Consumes nothing. */
-Telling *telling_new_of(const Notice *notice, const Recipient *recipient, const char *node_id);
+DeliveryReport *delivery_report_new_of(
+                const Notice *notice, const Recipient *recipient, const char *node_id);
 /* What is the same delivery: what is newer there, and what is not known here, is taken over (moved). */
-void telling_merge(Telling *telling, Telling *other);
-bool telling_is_same(const Telling *a, const Telling *b);
+void delivery_report_merge(DeliveryReport *report, DeliveryReport *other);
+bool delivery_report_is_same(const DeliveryReport *a, const DeliveryReport *b);
 /* whether it is about an event, and in a state, that there is: of one that another node made */
-bool telling_is_sound(const Telling *telling);
+bool delivery_report_is_valid(const DeliveryReport *report);
 
 typedef struct DeliveryHistory DeliveryHistory;
 
@@ -46,10 +47,10 @@ DEFINE_CLEANUP(DeliveryHistory, delivery_history_free);
 void delivery_history_add(DeliveryHistory *history, const Notice *notice, const Recipient *recipient,
                 const char *node_id, usec_t at);
 /* Another node says so; consumed. What is not sound is not taken. */
-void delivery_history_hear(DeliveryHistory *history, const char *check_id, Telling *telling);
+void delivery_history_receive(DeliveryHistory *history, const char *check_id, DeliveryReport *report);
 /* NULL: nothing is remembered; borrowed until the next step */
-const Telling *delivery_history_find(
+const DeliveryReport *delivery_history_find(
                 const DeliveryHistory *history, const char *notice_id, const char *recipient);
 /* Appends copies of what is remembered about the check, oldest first. */
-void delivery_history_list(const DeliveryHistory *history, const char *check_id, GPtrArray *tellings);
+void delivery_history_list(const DeliveryHistory *history, const char *check_id, GPtrArray *reports);
 size_t delivery_history_length(const DeliveryHistory *history);

@@ -67,7 +67,8 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, agreed, FIELD_UINT),
         FIELD(Explanation, due_in, FIELD_DURATION),
         FIELD(Explanation, rounds, FIELD_LIST, .object = &round_view_type, .max = EXPLAINED_ROUNDS_MAX),
-        FIELD(Explanation, deliveries, FIELD_LIST, .object = &telling_type, .max = EXPLAINED_TELLINGS_MAX),
+        FIELD(Explanation, deliveries, FIELD_LIST, .object = &delivery_report_type,
+                        .max = EXPLAINED_DELIVERIES_MAX),
 };
 const ObjectType explanation_type = OBJECT_TYPE(Explanation, "explanation", explanation_fields);
 
@@ -197,38 +198,39 @@ static void fill_judgement(Explanation *e, const ExplanationSources *from) {
 
 /* ---- deliveries ---- */
 
-static guint hash_telling(gconstpointer p) {
-        const Telling *telling = p;
+static guint hash_report(gconstpointer p) {
+        const DeliveryReport *report = p;
 
-        return g_str_hash(telling->notice ?: "") ^ g_str_hash(telling->recipient ?: "");
+        return g_str_hash(report->notice ?: "") ^ g_str_hash(report->recipient ?: "");
 }
 
-static gboolean equal_tellings(gconstpointer a, gconstpointer b) {
-        return telling_is_same(a, b);
+static gboolean equal_reports(gconstpointer a, gconstpointer b) {
+        return delivery_report_is_same(a, b);
 }
 
 /* The others, which are consumed. There may be thousands on either side, some of them another node's. */
-static void add_tellings(GPtrArray *tellings, GPtrArray *others) {
-        g_autoptr(GHashTable) known = g_hash_table_new(hash_telling, equal_tellings);
+static void add_reports(GPtrArray *reports, GPtrArray *others) {
+        g_autoptr(GHashTable) known = g_hash_table_new(hash_report, equal_reports);
 
-        for (guint i = 0; i < tellings->len; i++)
-                (void) g_hash_table_add(known, g_ptr_array_index(tellings, i));
+        for (guint i = 0; i < reports->len; i++)
+                (void) g_hash_table_add(known, g_ptr_array_index(reports, i));
         while (others->len > 0) {
-                Telling *telling = g_ptr_array_steal_index(others, others->len - 1);
-                Telling *same = g_hash_table_lookup(known, telling);
+                DeliveryReport *report = g_ptr_array_steal_index(others, others->len - 1);
+                DeliveryReport *same = g_hash_table_lookup(known, report);
 
                 if (same) {
-                        telling_merge(same, telling);
-                        (void) telling_free(telling);
+                        delivery_report_merge(same, report);
+                        (void) delivery_report_free(report);
                         continue;
                 }
-                g_ptr_array_add(tellings, telling);
-                (void) g_hash_table_add(known, telling);
+                g_ptr_array_add(reports, report);
+                (void) g_hash_table_add(known, report);
         }
 }
 
-static int compare_tellings(gconstpointer a, gconstpointer b) {
-        const Telling *x = *(const Telling *const *) a, *y = *(const Telling *const *) b;
+static int compare_reports(gconstpointer a, gconstpointer b) {
+        const DeliveryReport *x = *(const DeliveryReport *const *) a,
+                             *y = *(const DeliveryReport *const *) b;
 
         if (x->number != y->number)
                 return x->number > y->number ? -1 : 1;
@@ -237,33 +239,34 @@ static int compare_tellings(gconstpointer a, gconstpointer b) {
         return g_strcmp0(x->alert, y->alert) ?: g_strcmp0(x->recipient, y->recipient);
 }
 
-static void sort_and_cut(GPtrArray *tellings) {
-        g_ptr_array_sort(tellings, compare_tellings);
-        while (tellings->len > EXPLAINED_TELLINGS_MAX)
-                (void) telling_free(g_ptr_array_remove_index(tellings, tellings->len - 1));
+static void sort_and_cut(GPtrArray *reports) {
+        g_ptr_array_sort(reports, compare_reports);
+        while (reports->len > EXPLAINED_DELIVERIES_MAX)
+                (void) delivery_report_free(g_ptr_array_remove_index(reports, reports->len - 1));
 }
 
 static void fill_deliveries(Explanation *e, const ExplanationSources *from) {
         size_t n;
         Record *const *records = notices_of_check(from->value, from->check->id, &n);
 
-        e->deliveries = object_list_new(&telling_type);
+        e->deliveries = object_list_new(&delivery_report_type);
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
                 for (guint j = 0; j < notice_n_recipients(notice); j++) {
-                        Telling *telling = telling_new_of(notice, g_ptr_array_index(notice->recipients, j),
+                        DeliveryReport *report = delivery_report_new_of(notice,
+                                        g_ptr_array_index(notice->recipients, j),
                                         /* node_id= */ NULL);
 
-                        telling->kept = true;
-                        g_ptr_array_add(e->deliveries, telling);
+                        report->kept = true;
+                        g_ptr_array_add(e->deliveries, report);
                 }
         }
         if (from->history) {
                 g_autoptr(GPtrArray) remembered = g_ptr_array_new();
 
                 delivery_history_list(from->history, from->check->id, remembered);
-                add_tellings(e->deliveries, remembered);
+                add_reports(e->deliveries, remembered);
         }
         sort_and_cut(e->deliveries);
 }
@@ -375,7 +378,7 @@ static bool is_state(const char *state) {
 }
 
 /* A member may lie about what it saw, but not in words that there are not, nor to a terminal. */
-static void vet(Explanation *other) {
+static void sanitize(Explanation *other) {
         object_clean(&explanation_type, other);
         if (!is_phase(other->phase))
                 blank(&other->phase);
@@ -396,8 +399,8 @@ static void vet(Explanation *other) {
                         blank(&round->said);
         }
         for (guint i = other->deliveries ? other->deliveries->len : 0; i > 0; i--)
-                if (!telling_is_sound(g_ptr_array_index(other->deliveries, i - 1)))
-                        (void) telling_free(g_ptr_array_remove_index(other->deliveries, i - 1));
+                if (!delivery_report_is_valid(g_ptr_array_index(other->deliveries, i - 1)))
+                        (void) delivery_report_free(g_ptr_array_remove_index(other->deliveries, i - 1));
 }
 
 void explanation_merge(Explanation *explanation, Explanation *other) {
@@ -409,15 +412,15 @@ void explanation_merge(Explanation *explanation, Explanation *other) {
         if (g_strcmp0(explanation->id, other->id) != 0)
                 return;
 
-        vet(other);
+        sanitize(other);
         if (is_by(other, EXPLAINED_BY_MASTER))
                 take_judgement(explanation, other);
         else if (!is_by(explanation, EXPLAINED_BY_MASTER))
                 take_own_vote(explanation, other);
 
         if (!explanation->deliveries)
-                explanation->deliveries = object_list_new(&telling_type);
+                explanation->deliveries = object_list_new(&delivery_report_type);
         if (given->deliveries)
-                add_tellings(explanation->deliveries, given->deliveries);
+                add_reports(explanation->deliveries, given->deliveries);
         sort_and_cut(explanation->deliveries);
 }

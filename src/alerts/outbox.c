@@ -204,13 +204,13 @@ static void find_refused(Outbox *outbox) {
 
 /* Where the password was refused, this one finds out whether it is right now. */
 static void go_alone(Outbox *outbox, Item *item, usec_t now_usec) {
-        bool is_refused = item->alone > 0, is_trial = is_refused;
+        bool is_refused = item->alone > 0, tests_login = is_refused;
 
-        for (guint i = 0; i < outbox->refused->len && !is_trial; i++)
-                is_trial = goes_same_way(g_ptr_array_index(outbox->refused, i), item);
-        if (is_trial)
+        for (guint i = 0; i < outbox->refused->len && !tests_login; i++)
+                tests_login = goes_same_way(g_ptr_array_index(outbox->refused, i), item);
+        if (tests_login)
                 item->alone = usec_add(now_usec, LOGIN_REFUSED_USEC);
-        if (is_trial && !is_refused)
+        if (tests_login && !is_refused)
                 g_ptr_array_add(outbox->refused, item);
 }
 
@@ -302,14 +302,14 @@ static Item *find_recipient(GPtrArray *items, guint first, guint end, const char
 static void item_update(Item *item, Record *record, const Recipient *recipient, usec_t now_usec,
                 usec_t realtime_usec) {
         Record *old = item->record;
-        bool is_news = !item->recipient || recipient->attempts != item->recipient->attempts ||
-                       recipient->retry_at != item->recipient->retry_at ||
-                       recipient->met != item->recipient->met;
+        bool is_new = !item->recipient || recipient->attempts != item->recipient->attempts ||
+                      recipient->retry_at != item->recipient->retry_at ||
+                      recipient->met != item->recipient->met;
 
         item->record = record_ref(record);
         item->notice = record->object;
         item->recipient = recipient;
-        if (is_news) {
+        if (is_new) {
                 item->due = due_of(recipient, now_usec, realtime_usec);
                 item->alone = alone_of(recipient, now_usec, realtime_usec);
         }
@@ -443,7 +443,7 @@ void outbox_hold(Outbox *outbox, const char *notice_id, usec_t until_usec) {
 }
 
 void outbox_wake(Outbox *outbox, const char *alert_id, usec_t now_usec) {
-        bool is_news = false;
+        bool is_new = false;
 
         assert(outbox);
         assert(alert_id);
@@ -456,9 +456,9 @@ void outbox_wake(Outbox *outbox, const char *alert_id, usec_t now_usec) {
                         continue;
                 item->due = MIN(item->due, now_usec);
                 item->alone = 0;
-                is_news = true;
+                is_new = true;
         }
-        if (is_news)
+        if (is_new)
                 start_what_may(outbox, now_usec);
 }
 
@@ -522,7 +522,7 @@ static Value *apply_all(const Outbox *outbox, const Value *committed, uint64_t t
 }
 
 /* the first n are committed, or say nothing new */
-static void let_go(Outbox *outbox, unsigned n, usec_t now_usec) {
+static void drop_finished(Outbox *outbox, unsigned n, usec_t now_usec) {
         for (unsigned i = 0; i < n; i++) {
                 const Finished *finished = g_ptr_array_index(outbox->finished, i);
 
@@ -553,7 +553,7 @@ Change *outbox_plan(Outbox *outbox, const Value *committed, uint64_t term, usec_
         working = apply_all(outbox, committed, term, realtime_usec);
         all = delta_between(committed, working);
         if (delta_is_empty(all)) {
-                let_go(outbox, outbox->finished->len, now_usec);
+                drop_finished(outbox, outbox->finished->len, now_usec);
                 return NULL;
         }
         outbox->n_committing = outbox->finished->len;
@@ -564,7 +564,7 @@ void outbox_answered(Outbox *outbox, ChangeOutcome outcome, usec_t now_usec) {
         assert(outbox);
 
         if (outcome == CHANGE_DONE)
-                let_go(outbox, outbox->n_committing, now_usec);
+                drop_finished(outbox, outbox->n_committing, now_usec);
         else
                 outbox->commit_again = usec_add(now_usec, COMMIT_AGAIN_USEC);
         outbox->n_committing = 0;

@@ -19,7 +19,7 @@ static const usec_t plan[] = {
 
 enum {
         PAUSES_MAX = G_N_ELEMENTS(plan) + GIVE_UP_USEC / (15 * USEC_PER_MINUTE),
-        PLAN_BEATS_RELAY = 4 /* from this pause on the server's wish cannot shorten the plan */
+        PLAN_BEATS_SERVER = 4 /* from this pause on the server's wish cannot shorten the plan */
 };
 
 static bool has(char *const *node_ids, const char *node_id) {
@@ -44,7 +44,7 @@ usec_t retry_delay(uint64_t pauses, usec_t retry_after_usec, uint64_t seed) {
 
         if (wished == 0)
                 delay = planned;
-        else if (pauses < PLAN_BEATS_RELAY)
+        else if (pauses < PLAN_BEATS_SERVER)
                 delay = MAX(wished, USEC_PER_SEC);
         else
                 delay = MAX(wished, planned);

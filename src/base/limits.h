@@ -121,18 +121,18 @@
 #define DISCORD_MAX_CHARS 2000
 #define DISCORD_MENTIONS_MAX 100 /* users, and roles, that one message may ping */
 #define DISCORD_ID_MAX_CHARS 20
-#define RELAY_ANSWER_MAX_BYTES 65536          /* what a relay or webhook may answer */
-#define DELIVERIES_PER_ALERT 4                /* attempts in flight */
-#define DELIVERIES_AT_ONCE 32                 /* attempts in flight, of all alerts together */
-#define ERRANDS_MAX 256                       /* attempts that this node makes for one master */
-#define ERRAND_MAX_USEC (2 * USEC_PER_MINUTE) /* whatever time it gives */
-#define NOTICES_FAILED_KEPT 16                /* refused or given up, per alert, kept to be seen */
-#define TELLINGS_MAX 4096                     /* deliveries that a node remembers */
-#define TEST_ALERTS_AT_ONCE 8                 /* of one `check test` */
-#define TESTS_PER_NODE 8                      /* test messages under way that one node asked for */
-#define TESTS_AT_ONCE 32                      /* and all nodes together */
-#define TEST_TEXT_MAX_BYTES 65536             /* what is said about all of them */
-#define EXPLAINED_TELLINGS_MAX 256            /* of one check, in one answer; the newest */
+#define RELAY_ANSWER_MAX_BYTES 65536                    /* what a relay or webhook may answer */
+#define DELIVERIES_PER_ALERT 4                          /* attempts in flight */
+#define DELIVERIES_AT_ONCE 32                           /* attempts in flight, of all alerts together */
+#define DELIVERY_REQUESTS_MAX 256                       /* attempts that this node makes for one master */
+#define DELIVERY_REQUEST_MAX_USEC (2 * USEC_PER_MINUTE) /* whatever time it gives */
+#define NOTICES_FAILED_KEPT 16                          /* refused or given up, per alert, kept to be seen */
+#define DELIVERY_REPORTS_MAX 4096                       /* deliveries that a node remembers */
+#define TEST_ALERTS_AT_ONCE 8                           /* of one `check test` */
+#define TESTS_PER_NODE 8                                /* test messages under way that one node asked for */
+#define TESTS_AT_ONCE 32                                /* and all nodes together */
+#define TEST_TEXT_MAX_BYTES 65536                       /* what is said about all of them */
+#define EXPLAINED_DELIVERIES_MAX 256                    /* of one check, in one answer; the newest */
 #define EXPLAINED_ROUNDS_MAX 64
 #define EXPLAIN_AT_ONCE 16                       /* of which the other nodes are asked; others do without */
 #define EXPLAIN_ASK_USEC (3 * USEC_PER_SEC)      /* for the other nodes to say what they know */

@@ -84,7 +84,7 @@ void change_plan(const Value *value, const Change *change, usec_t now_realtime_u
 /* Whether a CHANGE_RECORDS only tells what came of attempts to deliver notices of `value` that a node could
  * make whose last lead was in term `led` (0: none). Such a node may be the only one that knows. What the
  * notices say, and to whom, stays. */
-bool change_tells_outcomes(const Value *value, const Change *change, uint64_t led);
+bool change_reports_outcomes(const Value *value, const Change *change, uint64_t led);
 
 /* A CHANGE_RECORDS that makes the delta, each record against what `base` has; id, cause and asked_at are the
  * caller's to fill. Templates are named by their content, so whoever put one first, it is the same. */

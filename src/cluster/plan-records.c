@@ -129,7 +129,7 @@ static bool is_outcome(const Value *value, const ChangeOp *op, uint64_t led) {
         return fits;
 }
 
-bool change_tells_outcomes(const Value *value, const Change *change, uint64_t led) {
+bool change_reports_outcomes(const Value *value, const Change *change, uint64_t led) {
         assert(value);
         assert(change);
 

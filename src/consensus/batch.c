@@ -30,9 +30,9 @@ static void reply(Consensus *c, const char *to, const char *id, const ChangeAnsw
 
         if (!to) {
                 if (answer)
-                        request_answer_locally(c, id, answer, at);
+                        forwarding_answer_locally(c, id, answer, at);
                 else
-                        request_retry(c, id);
+                        forwarding_retry(c, id);
                 return;
         }
         consensus_send(c, to, CONSENSUS_METHOD_ANSWER, &forward_answer_type, &message,
@@ -191,7 +191,7 @@ static Planned plan(Consensus *c, Queued *queued, Value **value) {
                         &answer);
         if (delta && !delta_is_empty(delta)) {
                 next = apply_with_what_follows(c, *value, queued->change, delta);
-                if (value_voter_rank(next, c->node_id) < 0 && members_leave(c))
+                if (value_voter_rank(next, c->node_id) < 0 && membership_leave(c))
                         return PLANNED_LEAVING;
                 if (value_voter_rank(next, c->node_id) < 0) {
                         answer->outcome = CHANGE_REFUSED;
@@ -221,7 +221,7 @@ static void plan_queue(Consensus *c, Value **value) {
                 switch (plan(c, queued, value)) {
                 case PLANNED:
                         if (!queued->reply_to)
-                                request_proposed(c, queued->change->id);
+                                forwarding_proposed(c, queued->change->id);
                         g_ptr_array_add(c->proposed, queued);
                         break;
                 case PLANNED_LATER:
@@ -251,7 +251,7 @@ static void answer_proposed(Consensus *c) {
 void batch_step(Consensus *c) {
         _cleanup_(value_unrefp) Value *value = NULL;
 
-        if (g_queue_is_empty(&c->queue) || !offer_is_ready(c) || !consensus_acts(c, c->now))
+        if (g_queue_is_empty(&c->queue) || !replication_is_ready(c) || !consensus_acts(c, c->now))
                 return;
 
         value = value_ref(c->memory.accepted.value);
@@ -259,7 +259,7 @@ void batch_step(Consensus *c) {
         if (value == c->memory.accepted.value)
                 answer_proposed(c); /* nothing to propose; what they were planned on is committed */
         else
-                offer_propose(c, value);
+                replication_propose(c, value);
 }
 
 void batch_committed(Consensus *c) {

@@ -150,8 +150,8 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         g_queue_init(&c->refused);
         c->proposed = g_ptr_array_new_with_free_func(queued_free);
         c->requests = g_ptr_array_new_with_free_func(request_free);
-        offer_remember(c, &c->shown);
-        offer_remember(c, &c->memory.accepted);
+        replication_remember(c, &c->shown);
+        replication_remember(c, &c->memory.accepted);
 
         election_arm(c);
         if (value_n_voters(c->memory.accepted.value) == 1 && consensus_is_voter(c))
@@ -163,7 +163,7 @@ Consensus *consensus_free(Consensus *c) {
         if (!c)
                 return NULL;
 
-        disk_release(c);
+        storage_release(c);
         hard_done(&c->memory);
         hard_done(&c->disk);
         hard_done(&c->flight);
@@ -223,18 +223,18 @@ static void end(Consensus *c) {
         view_identities_step(c);
         election_timeout(c);
         lease_step(c);
-        offer_commit_step(c);
+        replication_commit_step(c);
         view_step(c);
-        request_step(c);
+        forwarding_step(c);
         batch_step(c);
-        members_step(c);
+        membership_step(c);
         batch_step(c);
-        request_step(c);
-        offer_step(c);
-        if (c->role == ROLE_LEADER && !c->commit_told)
+        forwarding_step(c);
+        replication_step(c);
+        if (c->role == ROLE_LEADER && !c->commit_announced)
                 lease_ping_all(c);
         view_step(c);
-        disk_step(c);
+        storage_step(c);
         c->effects = NULL;
 }
 
@@ -245,7 +245,7 @@ void consensus_tick(Consensus *c, usec_t now, ConsensusEffects *effects) {
 
 void consensus_persisted(Consensus *c, usec_t now, uint64_t number, int error, ConsensusEffects *effects) {
         begin(c, now, effects);
-        disk_persisted(c, number, error);
+        storage_persisted(c, number, error);
         end(c);
 }
 
@@ -256,7 +256,7 @@ void consensus_connected(Consensus *c, usec_t now, const char *node, ConsensusEf
         peering = peering_find(c, node);
         if (peering)
                 peering->offered = (Stamp){};
-        request_connected(c, node);
+        forwarding_connected(c, node);
         end(c);
 }
 
@@ -268,13 +268,13 @@ HANDLER(lease_pinged, Ping)
 HANDLER(lease_ponged, Pong)
 HANDLER(election_requested, VoteRequest)
 HANDLER(election_answered, VoteAnswer)
-HANDLER(offer_received, Offer)
+HANDLER(replication_received, Offer)
 HANDLER(election_handed_over, Handover)
-HANDLER(request_forwarded, Forward)
-HANDLER(request_answered, ForwardAnswer)
+HANDLER(forwarding_received, Forward)
+HANDLER(forwarding_answered, ForwardAnswer)
 HANDLER(view_fetched, Fetch)
 HANDLER(view_value, Offer)
-HANDLER(members_told_removed, Removed)
+HANDLER(membership_receive_removed, Removed)
 
 static void handle_heartbeat(Consensus *c, const char *from, void *message) {
         view_heartbeat(c, from, heartbeat_copy(message));
@@ -290,18 +290,18 @@ static const struct {
         { CONSENSUS_METHOD_PONG, &pong_type, handle_lease_ponged, .binds = true },
         { CONSENSUS_METHOD_VOTE, &vote_request_type, handle_election_requested, .binds = true },
         { CONSENSUS_METHOD_VOTED, &vote_answer_type, handle_election_answered, .binds = true },
-        { CONSENSUS_METHOD_OFFER, &offer_type, handle_offer_received, .binds = true },
+        { CONSENSUS_METHOD_OFFER, &offer_type, handle_replication_received, .binds = true },
         { CONSENSUS_METHOD_HANDOVER, &handover_type, handle_election_handed_over },
-        { CONSENSUS_METHOD_CHANGE, &forward_type, handle_request_forwarded },
-        { CONSENSUS_METHOD_ANSWER, &forward_answer_type, handle_request_answered },
+        { CONSENSUS_METHOD_CHANGE, &forward_type, handle_forwarding_received },
+        { CONSENSUS_METHOD_ANSWER, &forward_answer_type, handle_forwarding_answered },
         { CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type, handle_heartbeat },
         { CONSENSUS_METHOD_FETCH, &fetch_type, handle_view_fetched },
         { CONSENSUS_METHOD_VALUE, &offer_type, handle_view_value, .binds = true },
-        { CONSENSUS_METHOD_REMOVED, &removed_type, handle_members_told_removed },
+        { CONSENSUS_METHOD_REMOVED, &removed_type, handle_membership_receive_removed },
 };
 
 static void dispatch(Consensus *c, const char *from, size_t handler, void *message) {
-        if (strcmp(from, c->node_id) == 0 || members_answer_barred(c, from))
+        if (strcmp(from, c->node_id) == 0 || membership_answer_barred(c, from))
                 return;
         /* a node that has no value yet knows nobody and listens to all whom its door lets in */
         if (consensus_is_member(c, from) || c->shown.at.seq == 0)
@@ -310,7 +310,7 @@ static void dispatch(Consensus *c, const char *from, size_t handler, void *messa
         if (view_seen_twice(c, c->now, from) && handlers[handler].binds &&
                         handlers[handler].handle != handle_lease_ponged) /* which does not count */
                 return;
-        if (claim_is_believed(c, from, handlers[handler].type, message, handlers[handler].binds))
+        if (plausibility_check(c, from, handlers[handler].type, message, handlers[handler].binds))
                 handlers[handler].handle(c, from, message);
 }
 
@@ -355,7 +355,7 @@ usec_t consensus_deadline(const Consensus *c) {
 
         assert(c);
 
-        deadline = MIN(disk_deadline(c), request_deadline(c));
+        deadline = MIN(storage_deadline(c), forwarding_deadline(c));
         if (!is_alone(c))
                 deadline = MIN(deadline, c->heartbeat_next);
         if (c->role == ROLE_LEADER) {
@@ -414,7 +414,7 @@ void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerL
         };
 }
 
-const char *consensus_objects(const Consensus *c, usec_t now, const char *node, uint64_t term) {
+const char *consensus_check_leader(const Consensus *c, usec_t now, const char *node, uint64_t term) {
         PeerLife life;
 
         if (term < consensus_term(c))

@@ -96,4 +96,4 @@ void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerL
 /* Why this node does nothing on behalf of a peer that says that it leads in this term; NULL: it does. The
  * peer must lead as far as this node knows, and have been heard within E: otherwise another may lead by
  * now. */
-const char *consensus_objects(const Consensus *c, usec_t now, const char *node, uint64_t term);
+const char *consensus_check_leader(const Consensus *c, usec_t now, const char *node, uint64_t term);

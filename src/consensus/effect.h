@@ -19,8 +19,8 @@ typedef enum ConsensusEffectKind {
                           * the  master's name consensus_acts() is asked again. */
         CONSENSUS_REMOVED, /* node, seq: `node` says that the document's version `seq` barred us; gained: so
                            * say more than half of the others, and this node takes no part any more */
-        CONSENSUS_FORGETFUL, /* node has less on its disk than it once acknowledged: no longer counted */
-        CONSENSUS_TWO_HOSTS, /* node's identity is used by two hosts, `via`: not counted any more */
+        CONSENSUS_LOST_STATE, /* node has less on its disk than it once acknowledged: no longer counted */
+        CONSENSUS_TWO_HOSTS,  /* node's identity is used by two hosts, `via`: not counted any more */
         /* gained: writing works again, or has failed: the node takes no part until it does */
         CONSENSUS_DISK,
         CONSENSUS_IMPLAUSIBLE, /* node names a term or seq further ahead than an honest one can be; term,

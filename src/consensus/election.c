@@ -102,16 +102,16 @@ static void become_leader(Consensus *c) {
                 peering->durable = peering->held = peering->offered = (Stamp){};
                 peering->echo = 0;
         }
-        offer_contact(c, c->memory.accepted.at);
+        replication_contact(c, c->memory.accepted.at);
         /* our own stamp on what we hold is committed before anything else: what was acknowledged in earlier
          * terms is committed with it, and no change of voters rests on a value that may still be lost */
-        offer_propose(c, value);
+        replication_propose(c, value);
 }
 
 static void ask_for_vote(Consensus *c, const Peer *peer) {
         VoteRequest request = {
-                .term = c->memory.term + (c->role == ROLE_TRIAL),
-                .trial = c->role == ROLE_TRIAL,
+                .term = c->memory.term + (c->role == ROLE_PRE_CANDIDATE),
+                .trial = c->role == ROLE_PRE_CANDIDATE,
                 .accepted_term = c->memory.accepted.at.term,
                 .accepted_seq = c->memory.accepted.at.seq,
                 .handover = c->handover,
@@ -124,7 +124,7 @@ static void ask_for_vote(Consensus *c, const Peer *peer) {
 }
 
 static void stand(Consensus *c, bool trial) {
-        c->role = trial ? ROLE_TRIAL : ROLE_CANDIDATE;
+        c->role = trial ? ROLE_PRE_CANDIDATE : ROLE_CANDIDATE;
         set_leader(c, "");
         g_clear_pointer(&c->unanswered,
                         ping_free); /* the next leader must not get it for an echo of its own */
@@ -153,7 +153,7 @@ void election_stand(Consensus *c, uint64_t handover) {
 
 /* In the first E of a process nobody knows what the one before it promised. A sole voter promised nothing.
  */
-static bool is_newborn(const Consensus *c) {
+static bool has_just_started(const Consensus *c) {
         return value_n_voters(c->disk.accepted.value) > 1 &&
                c->now - c->started < value_election_timeout(c, c->disk.accepted.value);
 }
@@ -164,7 +164,7 @@ void election_timeout(Consensus *c) {
 
         set_leader(c, "");
         /* nobody stands on what is not yet written: neither on a vote nor on a value */
-        if (consensus_is_voter(c) && !c->disk_failed && !c->removed && !is_newborn(c) &&
+        if (consensus_is_voter(c) && !c->disk_failed && !c->removed && !has_just_started(c) &&
                         hard_equal(&c->memory, &c->disk))
                 election_stand(c, 0);
         else
@@ -218,7 +218,7 @@ void election_answered(Consensus *c, const char *from, const VoteAnswer *answer)
                 election_adopt_term(c, answer->own_term);
                 return;
         }
-        if (answer->trial ? c->role != ROLE_TRIAL || answer->term != c->memory.term + 1
+        if (answer->trial ? c->role != ROLE_PRE_CANDIDATE || answer->term != c->memory.term + 1
                           : c->role != ROLE_CANDIDATE || answer->term != c->memory.term)
                 return;
 
@@ -232,7 +232,7 @@ void election_answered(Consensus *c, const char *from, const VoteAnswer *answer)
 }
 
 void election_handed_over(Consensus *c, const char *from, const Handover *handover) {
-        if (c->role == ROLE_LEADER || c->disk_failed || c->removed || is_newborn(c) ||
+        if (c->role == ROLE_LEADER || c->disk_failed || c->removed || has_just_started(c) ||
                         !consensus_is_voter(c) || handover->term == 0 || handover->term != c->memory.term ||
                         strcmp(c->leader, from) != 0 || !hard_equal(&c->memory, &c->disk))
                 return;

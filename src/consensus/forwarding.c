@@ -86,7 +86,7 @@ void consensus_submit(
         consensus_tick(c, now, effects);
 }
 
-void request_answer_locally(Consensus *c, const char *id, const ChangeAnswer *answer, Stamp at) {
+void forwarding_answer_locally(Consensus *c, const char *id, const ChangeAnswer *answer, Stamp at) {
         Request *request = find_request(c, id);
 
         if (!request)
@@ -98,7 +98,7 @@ void request_answer_locally(Consensus *c, const char *id, const ChangeAnswer *an
         request->answer->value_seq = at.seq;
 }
 
-void request_proposed(Consensus *c, const char *id) {
+void forwarding_proposed(Consensus *c, const char *id) {
         Request *request = find_request(c, id);
 
         if (request)
@@ -106,7 +106,7 @@ void request_proposed(Consensus *c, const char *id) {
 }
 
 /* not taken; soon again, or at once when another leads */
-void request_retry(Consensus *c, const char *id) {
+void forwarding_retry(Consensus *c, const char *id) {
         Request *request = find_request(c, id);
 
         if (request)
@@ -171,7 +171,7 @@ static void pursue(Consensus *c, Request *request) {
                 forward(c, request, to);
 }
 
-void request_step(Consensus *c) {
+void forwarding_step(Consensus *c) {
         for (unsigned i = 0; i < c->requests->len;) {
                 Request *request = g_ptr_array_index(c->requests, i);
                 ChangeAnswer *answer = settled(c, request);
@@ -188,7 +188,7 @@ void request_step(Consensus *c) {
 }
 
 /* what was sent on the old connection may be lost */
-void request_connected(Consensus *c, const char *node) {
+void forwarding_connected(Consensus *c, const char *node) {
         for (unsigned i = 0; i < c->requests->len; i++) {
                 Request *request = g_ptr_array_index(c->requests, i);
 
@@ -201,7 +201,7 @@ static bool waits_for_leader(const Consensus *c, const Request *request) {
         return !request->answer && (c->role == ROLE_LEADER || *c->view_leader);
 }
 
-usec_t request_deadline(const Consensus *c) {
+usec_t forwarding_deadline(const Consensus *c) {
         usec_t deadline = USEC_INFINITY;
 
         for (unsigned i = 0; i < c->requests->len; i++) {
@@ -251,7 +251,7 @@ static const char *objection(const Consensus *c, const char *from, const Forward
         if (forward->change->kind == CHANGE_PROMOTE)
                 return "only the master makes a voter of a peer, once that has the cluster's state";
         if (forward->change->kind == CHANGE_RECORDS &&
-                        (forward->relayed || !change_tells_outcomes(c->memory.accepted.value,
+                        (forward->relayed || !change_reports_outcomes(c->memory.accepted.value,
                                                              forward->change, peering ? peering->led : 0)))
                 return "only the master changes states and notifications; other nodes tell what came of "
                        "their own attempts";
@@ -270,7 +270,7 @@ static void set_origin(const Consensus *c, const char *from, const Forward *forw
                                 g_strdup_printf("%s via %s", is_member ? claimed : "unknown", from);
 }
 
-void request_forwarded(Consensus *c, const char *from, const Forward *forward) {
+void forwarding_received(Consensus *c, const char *from, const Forward *forward) {
         Change *change = forward->change;
         const char *text;
 
@@ -305,7 +305,7 @@ static char *take_relay(Consensus *c, const char *id) {
         return NULL;
 }
 
-void request_answered(Consensus *c, const char *from, const ForwardAnswer *answer) {
+void forwarding_answered(Consensus *c, const char *from, const ForwardAnswer *answer) {
         Request *request = find_request(c, answer->id);
         g_autofree char *relayed_for = NULL;
         Stamp at = { answer->value_term, answer->value_seq };
@@ -324,7 +324,7 @@ void request_answered(Consensus *c, const char *from, const ForwardAnswer *answe
         if (answer->answer && answer->answer->outcome != CHANGE_DONE && at.term != request->sent_term)
                 return;
         if (answer->answer && strcmp(answer->answer->id, answer->id) == 0)
-                request_answer_locally(c, answer->id, answer->answer, at);
+                forwarding_answer_locally(c, answer->id, answer->answer, at);
         else
-                request_retry(c, answer->id);
+                forwarding_retry(c, answer->id);
 }

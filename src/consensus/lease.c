@@ -37,9 +37,9 @@ static void ping_peer(Consensus *c, const Peer *peer) {
 
 void lease_ping_all(Consensus *c) {
         c->ping_next = c->now + value_election_timeout(c, c->memory.accepted.value) / 10;
-        if (!disk_has_term(c)) /* a sole voter elects itself before its term is on the disk */
+        if (!storage_has_term(c)) /* a sole voter elects itself before its term is on the disk */
                 return;
-        c->commit_told = true;
+        c->commit_announced = true;
         consensus_each_peer(c, ping_peer);
 }
 
@@ -69,12 +69,12 @@ void lease_pong(Consensus *c, const char *to, const Ping *ping, bool wants_whole
         }
         consensus_send(c, to, CONSENSUS_METHOD_PONG, &pong_type, &pong,
                         /* urgent= */ true,
-                        /* immediate= */ disk_has_term(c));
+                        /* immediate= */ storage_has_term(c));
 }
 
 /* after a write: the leader's waiting ping, or at least what we hold now */
 void lease_answer_waiting(Consensus *c) {
-        if (c->role != ROLE_FOLLOWER || !*c->leader || !disk_has_term(c))
+        if (c->role != ROLE_FOLLOWER || !*c->leader || !storage_has_term(c))
                 return;
         lease_pong(c, c->leader, c->unanswered, false);
         g_clear_pointer(&c->unanswered, ping_free);
@@ -100,9 +100,9 @@ void lease_pinged(Consensus *c, const char *from, const Ping *ping) {
         /* nothing is committed ahead of its term; believing it would hide all that is to come */
         if (committed.term <= ping->term && stamp_compare(committed, c->known_committed) > 0)
                 c->known_committed = committed;
-        offer_contact(c, c->known_committed);
+        replication_contact(c, c->known_committed);
 
-        if (disk_has_term(c)) {
+        if (storage_has_term(c)) {
                 lease_pong(c, from, ping, false);
         } else {
                 (void) ping_free(c->unanswered);
@@ -113,13 +113,13 @@ void lease_pinged(Consensus *c, const char *from, const Ping *ping) {
 
 /* the leader's side */
 
-static void forget(Consensus *c, Peering *peering) {
+static void mark_rolled_back(Consensus *c, Peering *peering) {
         ConsensusEffect *effect;
 
         if (peering->uncounted)
                 return;
         peering->uncounted = PEER_PROBLEM_ROLLED_BACK;
-        effect = consensus_effect_new(CONSENSUS_FORGETFUL);
+        effect = consensus_effect_new(CONSENSUS_LOST_STATE);
         effect->node = g_strdup(peering->node_id);
         effect->term = c->memory.term;
         consensus_emit(c, effect, /* immediate= */ true);
@@ -131,7 +131,7 @@ static void take_echo(Consensus *c, Peering *peering, const Pong *pong) {
 
         /* the ping was sent after the peer had acknowledged `told`, so what it says now cannot be older */
         if (stamp_compare(durable, told) < 0 && stamp_compare(told, peering->durable) <= 0)
-                forget(c, peering);
+                mark_rolled_back(c, peering);
         if (pong->sent < c->lead_since || pong->sent > c->now || pong->sent <= peering->echo)
                 return;
         peering->echo = pong->sent;
@@ -215,7 +215,7 @@ bool lease_is_fresh(const Consensus *c, const char *node_id, usec_t within) {
 }
 
 usec_t consensus_acts_until(const Consensus *c) {
-        if (c->role != ROLE_LEADER || c->disk_failed || !disk_has_term(c) ||
+        if (c->role != ROLE_LEADER || c->disk_failed || !storage_has_term(c) ||
                         c->shown.at.term != c->memory.term)
                 return 0;
         return majority_of(c, lease_end);
@@ -232,7 +232,7 @@ void lease_step(Consensus *c) {
                 election_step_down(c);
                 return;
         }
-        if (c->now >= c->ping_next || !c->commit_told)
+        if (c->now >= c->ping_next || !c->commit_announced)
                 lease_ping_all(c);
         view_refute(c, c->known_committed);
 }

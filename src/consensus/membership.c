@@ -21,7 +21,7 @@ static bool is_leaving(const Consensus *c) {
         return c->now < c->leaving_until;
 }
 
-bool members_leave(Consensus *c) {
+bool membership_leave(Consensus *c) {
         const Value *value = c->memory.accepted.value;
 
         for (size_t i = 0; i < value_n_voters(value); i++)
@@ -88,10 +88,10 @@ static void hand_over(Consensus *c, const char *successor) {
                         /* immediate= */ true);
 }
 
-void members_step(Consensus *c) {
+void membership_step(Consensus *c) {
         const char *successor;
 
-        if (!offer_is_ready(c) || !g_queue_is_empty(&c->queue) || !consensus_acts(c, c->now))
+        if (!replication_is_ready(c) || !g_queue_is_empty(&c->queue) || !consensus_acts(c, c->now))
                 return;
 
         consensus_each_peer(c, promote);
@@ -109,7 +109,7 @@ void members_step(Consensus *c) {
 
 /* removal */
 
-static void tell_removed(Consensus *c, const char *node, uint64_t version) {
+static void send_removed(Consensus *c, const char *node, uint64_t version) {
         Removed message = { .version = version };
 
         consensus_send(c, node, CONSENSUS_METHOD_REMOVED, &removed_type, &message,
@@ -118,7 +118,7 @@ static void tell_removed(Consensus *c, const char *node, uint64_t version) {
 }
 
 /* After a commit: those who are gone are told. */
-void members_shown(Consensus *c, const Value *previous) {
+void membership_shown(Consensus *c, const Value *previous) {
         size_t n;
         Record *const *peers = value_slice(previous, RECORD_PEER, &n);
 
@@ -128,7 +128,7 @@ void members_shown(Consensus *c, const Value *previous) {
                                                        : value_barred_node(c->shown.value, peers[i]->id);
 
                 if (barred)
-                        tell_removed(c, barred->node_id, barred->version);
+                        send_removed(c, barred->node_id, barred->version);
         }
         liveness_prune(&c->liveness, c->shown.value, c->memory.accepted.value);
 }
@@ -149,7 +149,7 @@ static bool is_removal_confirmed(const Consensus *c) {
         return n * 2 > n_others;
 }
 
-void members_told_removed(Consensus *c, const char *from, const Removed *removed) {
+void membership_receive_removed(Consensus *c, const char *from, const Removed *removed) {
         Peering *peering;
         ConsensusEffect *effect;
 
@@ -171,11 +171,11 @@ void members_told_removed(Consensus *c, const char *from, const Removed *removed
 }
 
 /* A barred node gets one answer, whatever it says. */
-bool members_answer_barred(Consensus *c, const char *from) {
+bool membership_answer_barred(Consensus *c, const char *from) {
         const Barred *barred = value_barred_node(c->shown.value, from);
 
         if (!barred || value_peer(c->shown.value, from))
                 return false;
-        tell_removed(c, from, barred->version);
+        send_removed(c, from, barred->version);
         return true;
 }

@@ -10,8 +10,8 @@
 
 #include "consensus/state.h"
 
-#define CLAIM_LAST (UINT64_MAX / 4)                 /* of any number: ours can still grow from there */
-#define CLAIM_TOLD_AGAIN_USEC (1 * USEC_PER_MINUTE) /* of one peer */
+#define CLAIM_LAST (UINT64_MAX / 4)             /* of any number: ours can still grow from there */
+#define REPORT_AGAIN_USEC (1 * USEC_PER_MINUTE) /* of one peer */
 
 typedef struct Claim {
         uint64_t term; /* the greatest of each that the message names */
@@ -64,14 +64,14 @@ static bool is_plausible(Consensus *c, Claim claim, bool binds) {
         return true;
 }
 
-static void tell(Consensus *c, const char *from, Claim claim) {
+static void report(Consensus *c, const char *from, Claim claim) {
         Peering *peering;
         ConsensusEffect *effect;
 
         if (!consensus_is_member(c, from))
                 return;
         peering = peering_get(c, from);
-        if (peering->implausible_at > 0 && c->now - peering->implausible_at < CLAIM_TOLD_AGAIN_USEC)
+        if (peering->implausible_at > 0 && c->now - peering->implausible_at < REPORT_AGAIN_USEC)
                 return;
         peering->implausible_at = c->now;
 
@@ -82,7 +82,7 @@ static void tell(Consensus *c, const char *from, Claim claim) {
         consensus_emit(c, effect, /* immediate= */ true);
 }
 
-bool claim_is_believed(
+bool plausibility_check(
                 Consensus *c, const char *from, const ObjectType *type, const void *message, bool binds) {
         Claim claim = claim_of(type, message);
 
@@ -90,6 +90,6 @@ bool claim_is_believed(
                 binds = false;
         if (is_plausible(c, claim, binds))
                 return true;
-        tell(c, from, claim);
+        report(c, from, claim);
         return false;
 }

@@ -17,14 +17,14 @@
 
 /* values that deltas can start from */
 
-void offer_remember(Consensus *c, const Stamped *stamped) {
-        if (stamped->at.seq == 0 || offer_recall(c, stamped->at))
+void replication_remember(Consensus *c, const Stamped *stamped) {
+        if (stamped->at.seq == 0 || replication_recall(c, stamped->at))
                 return;
         stamped_set(&c->history[c->history_next], stamped->at, stamped->value);
         c->history_next = (c->history_next + 1) % HISTORY_SIZE;
 }
 
-const Value *offer_recall(const Consensus *c, Stamp at) {
+const Value *replication_recall(const Consensus *c, Stamp at) {
         for (size_t i = 0; i < HISTORY_SIZE; i++)
                 if (c->history[i].value && stamp_equal(c->history[i].at, at))
                         return c->history[i].value;
@@ -68,7 +68,7 @@ int offer_to_value(const Offer *offer, const Value *base, Value **ret) {
 
 /* the leader's side */
 
-void offer_propose(Consensus *c, Value *value) {
+void replication_propose(Consensus *c, Value *value) {
         Stamp at = { c->memory.term, c->memory.accepted.at.seq + 1 };
         usec_t election = value_election_timeout(c, c->memory.accepted.value);
 
@@ -76,10 +76,10 @@ void offer_propose(Consensus *c, Value *value) {
                 c->short_at = c->memory.accepted.at;
                 c->short_election = MIN(c->short_election, election);
         }
-        offer_remember(c, &c->memory.accepted);
+        replication_remember(c, &c->memory.accepted);
         c->proposed_on = c->memory.accepted.at;
         stamped_set(&c->memory.accepted, at, value);
-        offer_remember(c, &c->memory.accepted);
+        replication_remember(c, &c->memory.accepted);
 }
 
 /* Most peers hold the same: what a large change says is written once per step, not once per peer. */
@@ -107,9 +107,9 @@ static void send_offer(Consensus *c, Peering *peering) {
         if (!peering->known) {
                 /* not heard yet: most likely it holds what we held before our stamp */
                 base_at = c->proposed_on;
-                base = offer_recall(c, base_at);
+                base = replication_recall(c, base_at);
         } else if (!peering->wants_whole) {
-                base = offer_recall(c, base_at);
+                base = replication_recall(c, base_at);
         }
 
         peering->offered = accepted->at;
@@ -136,7 +136,7 @@ static void offer_to_peer(Consensus *c, const Peer *peer) {
         send_offer(c, peering);
 }
 
-void offer_step(Consensus *c) {
+void replication_step(Consensus *c) {
         /* on our own disk first */
         if (c->role == ROLE_LEADER && hard_equal(&c->memory, &c->disk))
                 consensus_each_peer(c, offer_to_peer);
@@ -145,7 +145,7 @@ void offer_step(Consensus *c) {
 
 /* the follower's side */
 
-void offer_received(Consensus *c, const char *from, const Offer *offer) {
+void replication_received(Consensus *c, const char *from, const Offer *offer) {
         Stamp at = { offer->value_term, offer->value_seq }, base_at = { offer->base_term, offer->base_seq };
         _cleanup_(value_unrefp) Value *empty = value_new_empty(), *value = NULL;
 
@@ -191,44 +191,44 @@ static bool is_on_majority(const Consensus *c) {
         return n * 2 > value_n_voters(value);
 }
 
-bool offer_is_ready(const Consensus *c) {
+bool replication_is_ready(const Consensus *c) {
         return c->role == ROLE_LEADER && !c->disk_failed && c->shown.at.term == c->memory.term &&
                stamp_equal(c->shown.at, c->memory.accepted.at);
 }
 
 /* A node that was away tells people how things stand, and does not report old events as new ones. */
-void offer_contact(Consensus *c, Stamp committed) {
+void replication_contact(Consensus *c, Stamp committed) {
         if (c->contact_at == 0 || c->now - c->contact_at > c->timing.dead_after)
                 c->missed_to = committed;
         c->contact_at = c->now;
 }
 
-void show(Consensus *c, const Stamped *stamped) {
+void replication_show(Consensus *c, const Stamped *stamped) {
         _cleanup_(value_unrefp) Value *previous = value_ref(c->shown.value);
         ConsensusEffect *effect = consensus_effect_new(CONSENSUS_COMMITTED);
 
         effect->missed = stamp_compare(c->shown.at, c->missed_to) < 0;
         stamped_set(&c->shown, stamped->at, stamped->value);
-        c->hearsay = false;
-        offer_remember(c, &c->shown);
+        c->shown_is_fetched = false;
+        replication_remember(c, &c->shown);
         effect->value = value_ref(stamped->value);
         effect->previous = value_ref(previous);
         effect->term = stamped->at.term;
         effect->seq = stamped->at.seq;
         consensus_emit(c, effect, /* immediate= */ true);
-        members_shown(c, previous);
+        membership_shown(c, previous);
 }
 
-void offer_commit_step(Consensus *c) {
+void replication_commit_step(Consensus *c) {
         if (c->role == ROLE_LEADER && c->disk.accepted.at.term == c->memory.term &&
                         stamp_compare(c->memory.accepted.at, c->known_committed) > 0 && is_on_majority(c)) {
                 c->known_committed = c->memory.accepted.at;
-                c->commit_told = false;
+                c->commit_announced = false;
         }
         if (!stamp_equal(c->known_committed, c->disk.accepted.at) ||
                         stamp_compare(c->known_committed, c->shown.at) <= 0)
                 return;
-        show(c, &c->disk.accepted);
+        replication_show(c, &c->disk.accepted);
         if (c->role == ROLE_LEADER)
                 batch_committed(c);
 }

@@ -42,23 +42,23 @@ typedef struct Hard {
 
 typedef enum Role {
         ROLE_FOLLOWER,
-        ROLE_TRIAL,     /* asks whether an election would be won */
-        ROLE_CANDIDATE, /* asks for votes in its term */
+        ROLE_PRE_CANDIDATE, /* asks whether an election would be won */
+        ROLE_CANDIDATE,     /* asks for votes in its term */
         ROLE_LEADER
 } Role;
 
 /* Another node, as the protocol sees it. What is a leader's knowledge begins anew with each term. */
 typedef struct Peering {
         char *node_id;
-        bool granted;          /* its vote, or trial vote, in our present candidacy */
-        bool known;            /* leader: it has said what it holds */
-        bool wants_whole;      /* leader: the last offer did not fit */
-        PeerProblem uncounted; /* leader: why it does not count */
-        Sightings sightings;   /* of its identity */
-        usec_t hosts_told;     /* to the journal; 0: never */
-        Stamp durable;         /* leader: newest it said to have on its disk */
-        Stamp held;            /* leader: what it said last to hold */
-        Stamp offered;         /* leader: what we sent it last */
+        bool granted;             /* its vote, or trial vote, in our present candidacy */
+        bool known;               /* leader: it has said what it holds */
+        bool wants_whole;         /* leader: the last offer did not fit */
+        PeerProblem uncounted;    /* leader: why it does not count */
+        Sightings sightings;      /* of its identity */
+        usec_t hosts_reported_at; /* to the journal; 0: never */
+        Stamp durable;            /* leader: newest it said to have on its disk */
+        Stamp held;               /* leader: what it said last to hold */
+        Stamp offered;            /* leader: what we sent it last */
         usec_t offered_at;
         bool offered_whole;
         usec_t echo;          /* leader: our send time of the newest ping it answered; 0: none */
@@ -147,8 +147,8 @@ struct Consensus {
         Ping *unanswered;     /* a ping that waits until our term is on the disk */
 
         /* commit */
-        Stamped shown; /* what people see */
-        bool hearsay;  /* `shown` was fetched: one node alone says that it is committed */
+        Stamped shown;         /* what people see */
+        bool shown_is_fetched; /* `shown` was fetched: one node alone says that it is committed */
         Stamp known_committed;
         usec_t contact_at; /* a leader was last known, directly or through another node; 0: never */
         Stamp missed_to;   /* what was committed when contact began again */
@@ -160,13 +160,13 @@ struct Consensus {
         Stamp short_at;        /* the newest value of this lead that a greater E replaced */
         usec_t short_election; /* the least E up to it */
         usec_t ping_next;
-        bool commit_told;     /* the last ping had the newest commit */
-        usec_t leaving_until; /* a change waits that removes us: hand over first */
-        GQueue queue;         /* of Queued */
-        GPtrArray *proposed;  /* of Queued, in the proposal under way */
-        GQueue refused;       /* of ForwardAnswer: what this lead refused, oldest first */
-        Stamp proposed_on;    /* what the newest proposal was made from */
-        char *offer_text;     /* of this step, against offer_base (seq 0: whole); NULL: none yet */
+        bool commit_announced; /* the last ping had the newest commit */
+        usec_t leaving_until;  /* a change waits that removes us: hand over first */
+        GQueue queue;          /* of Queued */
+        GPtrArray *proposed;   /* of Queued, in the proposal under way */
+        GQueue refused;        /* of ForwardAnswer: what this lead refused, oldest first */
+        Stamp proposed_on;     /* what the newest proposal was made from */
+        char *offer_text;      /* of this step, against offer_base (seq 0: whole); NULL: none yet */
         Stamp offer_base;
 
         /* requests */
@@ -207,15 +207,15 @@ void hard_done(Hard *hard);
 void hard_copy(Hard *to, const Hard *from);
 bool hard_equal(const Hard *a, const Hard *b);
 void stamped_set(Stamped *stamped, Stamp at, Value *value); /* reffed */
-void disk_step(Consensus *c); /* at the end of each step: starts a write, holds or lets go */
-void disk_persisted(Consensus *c, uint64_t number, int error);
-void disk_release(Consensus *c); /* frees what is held */
-bool disk_has_term(const Consensus *c);
-usec_t disk_deadline(const Consensus *c);
+void storage_step(Consensus *c); /* at the end of each step: starts a write, holds or lets go */
+void storage_persisted(Consensus *c, uint64_t number, int error);
+void storage_release(Consensus *c); /* frees what is held */
+bool storage_has_term(const Consensus *c);
+usec_t storage_deadline(const Consensus *c);
 
 /* plausibility.c: whether a message is heard at all; reports what is not. binds: its numbers may become
  * ours. */
-bool claim_is_believed(
+bool plausibility_check(
                 Consensus *c, const char *from, const ObjectType *type, const void *message, bool binds);
 
 /* election.c */
@@ -242,18 +242,19 @@ bool lease_is_fresh(const Consensus *c, const char *node_id, usec_t within);
 usec_t lease_quorum_at(const Consensus *c);
 
 /* replication.c */
-void offer_remember(Consensus *c, const Stamped *stamped);
-const Value *offer_recall(const Consensus *c, Stamp at);
-void offer_propose(Consensus *c, Value *value);
-void offer_step(Consensus *c); /* leader: sends what a peer lacks */
-void offer_received(Consensus *c, const char *from, const Offer *offer);
-void offer_commit_step(Consensus *c);
-bool offer_is_ready(const Consensus *c); /* leads, and all that was accepted is committed in its own term */
+void replication_remember(Consensus *c, const Stamped *stamped);
+const Value *replication_recall(const Consensus *c, Stamp at);
+void replication_propose(Consensus *c, Value *value);
+void replication_step(Consensus *c); /* leader: sends what a peer lacks */
+void replication_received(Consensus *c, const char *from, const Offer *offer);
+void replication_commit_step(Consensus *c);
+bool replication_is_ready(
+                const Consensus *c); /* leads, and all that was accepted is committed in its own term */
 int offer_to_value(const Offer *offer, const Value *base, Value **ret);
 Offer *offer_from_values(const Value *base, Stamp base_at, const Stamped *to);
-void show(Consensus *c, const Stamped *stamped);
+void replication_show(Consensus *c, const Stamped *stamped);
 /* a leader is known, and this is committed or was before it led */
-void offer_contact(Consensus *c, Stamp committed);
+void replication_contact(Consensus *c, Stamp committed);
 
 /* batch.c */
 void queued_free(void *data);
@@ -268,21 +269,21 @@ void batch_forget_refusals(Consensus *c);
 /* forwarding.c */
 void request_free(void *data);
 void relay_free(void *data);
-void request_step(Consensus *c);
-void request_forwarded(Consensus *c, const char *from, const Forward *forward);
-void request_answered(Consensus *c, const char *from, const ForwardAnswer *answer);
-void request_answer_locally(Consensus *c, const char *id, const ChangeAnswer *answer, Stamp at);
-void request_retry(Consensus *c, const char *id);
-void request_proposed(Consensus *c, const char *id);
-void request_connected(Consensus *c, const char *node);
-usec_t request_deadline(const Consensus *c);
+void forwarding_step(Consensus *c);
+void forwarding_received(Consensus *c, const char *from, const Forward *forward);
+void forwarding_answered(Consensus *c, const char *from, const ForwardAnswer *answer);
+void forwarding_answer_locally(Consensus *c, const char *id, const ChangeAnswer *answer, Stamp at);
+void forwarding_retry(Consensus *c, const char *id);
+void forwarding_proposed(Consensus *c, const char *id);
+void forwarding_connected(Consensus *c, const char *node);
+usec_t forwarding_deadline(const Consensus *c);
 
 /* membership.c */
-void members_step(Consensus *c);
-bool members_leave(Consensus *c); /* false: there is nobody to hand over to */
-void members_shown(Consensus *c, const Value *previous);
-void members_told_removed(Consensus *c, const char *from, const Removed *removed);
-bool members_answer_barred(Consensus *c, const char *from);
+void membership_step(Consensus *c);
+bool membership_leave(Consensus *c); /* false: there is nobody to hand over to */
+void membership_shown(Consensus *c, const Value *previous);
+void membership_receive_removed(Consensus *c, const char *from, const Removed *removed);
+bool membership_answer_barred(Consensus *c, const char *from);
 
 /* view.c */
 void view_identities_step(Consensus *c);

@@ -47,7 +47,7 @@ bool consensus_disk_failed(const Consensus *c) {
         return c->disk_failed || (c->flight_write.number > 0 && c->now - c->flight_since > STUCK_USEC);
 }
 
-bool disk_has_term(const Consensus *c) {
+bool storage_has_term(const Consensus *c) {
         return c->memory.term == c->disk.term;
 }
 
@@ -112,7 +112,7 @@ static void hold(Consensus *c, ConsensusEffect *effect, uint64_t number) {
         g_queue_push_tail(&c->held_effects, held);
 }
 
-void disk_step(Consensus *c) {
+void storage_step(Consensus *c) {
         bool dirty = !hard_equal(&c->memory, &c->disk);
         bool flying = c->flight_write.number > 0;
         uint64_t number = 0;
@@ -142,7 +142,7 @@ static void release_up_to(Consensus *c, uint64_t number) {
         }
 }
 
-void disk_release(Consensus *c) {
+void storage_release(Consensus *c) {
         HeldEffect *held;
         ConsensusEffect *effect;
 
@@ -163,8 +163,8 @@ static void report_disk(Consensus *c, bool works) {
 
 static void write_failed(Consensus *c) {
         election_step_down(c);
-        disk_release(c);
-        if (!disk_has_term(c)) /* whom we heard leads in a term that we do not have any more */
+        storage_release(c);
+        if (!storage_has_term(c)) /* whom we heard leads in a term that we do not have any more */
                 election_forget_leader(c);
         hard_copy(&c->memory, &c->disk);
         g_clear_pointer(&c->unanswered, ping_free);
@@ -192,7 +192,7 @@ static void write_succeeded(Consensus *c) {
         c->disk_failed = false;
 }
 
-void disk_persisted(Consensus *c, uint64_t number, int error) {
+void storage_persisted(Consensus *c, uint64_t number, int error) {
         if (number == 0 || number != c->flight_write.number)
                 return;
 
@@ -208,7 +208,7 @@ void disk_persisted(Consensus *c, uint64_t number, int error) {
         lease_answer_waiting(c);
 }
 
-usec_t disk_deadline(const Consensus *c) {
+usec_t storage_deadline(const Consensus *c) {
         if (c->flight_write.number > 0)
                 return USEC_INFINITY;
         if (c->disk_failed)

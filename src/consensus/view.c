@@ -10,7 +10,7 @@
 #include "base/limits.h"
 #include "consensus/state.h"
 
-#define TELL_AGAIN_USEC (10 * USEC_PER_MINUTE) /* that two hosts use one identity */
+#define REPORT_AGAIN_USEC (10 * USEC_PER_MINUTE) /* that two hosts use one identity */
 
 bool view_hears_majority(const Consensus *c) {
         const Value *value = c->memory.accepted.value;
@@ -120,7 +120,7 @@ static void send_heartbeat(Consensus *c, const Peer *peer) {
         Heartbeat heartbeat = {
                 .incarnation = c->incarnation,
                 .term = c->disk.term,
-                .leader = disk_has_term(c) ? c->leader : (char *) "", /* who leads in the term above */
+                .leader = storage_has_term(c) ? c->leader : (char *) "", /* who leads in the term above */
                 .committed_term = c->shown.at.term,
                 .committed_seq = c->shown.at.seq,
                 .hears_majority = view_hears_majority(c),
@@ -155,8 +155,9 @@ static void look_for_two_hosts(Consensus *c, const Peer *peer) {
                 peering->uncounted = PEER_PROBLEM_NONE;
 
         hosts = view_two_hosts(c, c->now, peer->node_id);
-        if (hosts && (peering->hosts_told == 0 || c->now - peering->hosts_told >= TELL_AGAIN_USEC)) {
-                peering->hosts_told = c->now;
+        if (hosts && (peering->hosts_reported_at == 0 ||
+                                     c->now - peering->hosts_reported_at >= REPORT_AGAIN_USEC)) {
+                peering->hosts_reported_at = c->now;
                 effect = consensus_effect_new(CONSENSUS_TWO_HOSTS);
                 effect->node = g_strdup(peer->node_id);
                 effect->via = g_strdup(hosts);
@@ -255,11 +256,11 @@ void view_step(Consensus *c) {
 
         if (c->role == ROLE_LEADER)
                 c->contact_at = c->now;
-        if (*c->leader && !c->disk_failed && disk_has_term(c)) {
+        if (*c->leader && !c->disk_failed && storage_has_term(c)) {
                 set_view(c, c->disk.term, c->leader, "");
         } else if ((witness = find_witness(c, &said)) && !c->removed) {
                 set_view(c, said->term, said->leader, strcmp(said->leader, witness) == 0 ? "" : witness);
-                offer_contact(c, (Stamp){ said->committed_term, said->committed_seq });
+                replication_contact(c, (Stamp){ said->committed_term, said->committed_seq });
                 fetch(c, witness, said);
         } else {
                 set_view(c, c->disk.term, "", "");
@@ -285,7 +286,7 @@ void view_fetched(Consensus *c, const char *from, const Fetch *fetch) {
                 return;
         peering->served_at = c->now;
 
-        offer = offer_from_values(offer_recall(c, theirs), theirs, &c->shown);
+        offer = offer_from_values(replication_recall(c, theirs), theirs, &c->shown);
         consensus_send(c, from, CONSENSUS_METHOD_VALUE, &offer_type, offer,
                         /* urgent= */ false,
                         /* immediate= */ true);
@@ -295,7 +296,8 @@ void view_fetched(Consensus *c, const char *from, const Fetch *fetch) {
  * all that the leader commits. What is shown never goes back, so the cluster must get past it: in a new
  * term. */
 void view_refute(Consensus *c, Stamp committed) {
-        if (c->hearsay && committed.term == c->memory.term && stamp_compare(committed, c->shown.at) < 0 &&
+        if (c->shown_is_fetched && committed.term == c->memory.term &&
+                        stamp_compare(committed, c->shown.at) < 0 &&
                         c->now - c->leader_since > c->timing.dead_after)
                 election_adopt_term(c, MAX(c->memory.term, c->shown.at.term) + 1);
 }
@@ -315,6 +317,6 @@ void view_value(Consensus *c, const char *from, const Offer *offer) {
 
         g_clear_pointer(&c->fetch_from, g_free);
         stamped = (Stamped){ at, value };
-        show(c, &stamped);
-        c->hearsay = true;
+        replication_show(c, &stamped);
+        c->shown_is_fetched = true;
 }

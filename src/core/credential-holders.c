@@ -72,7 +72,7 @@ bool holders_look(Core *core, Instant now) {
         return true;
 }
 
-void holders_tell(Core *core, const char *node_id) {
+void holders_announce(Core *core, const char *node_id) {
         g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
         g_auto(GStrv) held = NULL;
 
@@ -85,14 +85,14 @@ void holders_tell(Core *core, const char *node_id) {
 }
 
 void core_holds(Core *core, Instant now, char *const *names) {
-        bool is_news = set_held(core, core->node_id, names);
+        bool is_new = set_held(core, core->node_id, names);
         size_t n;
         Record *const *peers = value_slice(core->value, RECORD_PEER, &n);
 
         core_happened(core, now);
-        for (size_t i = 0; i < n && (is_news || *core->wanted); i++)
+        for (size_t i = 0; i < n && (is_new || *core->wanted); i++)
                 if (strcmp(peers[i]->id, core->node_id) != 0)
-                        holders_tell(core, peers[i]->id);
+                        holders_announce(core, peers[i]->id);
 }
 
 /* ---- what the others hold ---- */

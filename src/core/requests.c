@@ -71,9 +71,9 @@ int requests_receive(
         delivery->params = TAKE_PTR(decoded);
         delivery->master = g_strdup(from);
         delivery->sender = g_strdup(core->node_id);
-        delivery->deadline = now.boottime + MIN(delivery->params->within, ERRAND_MAX_USEC);
+        delivery->deadline = now.boottime + MIN(delivery->params->within, DELIVERY_REQUEST_MAX_USEC);
         delivery->patience = now.boottime + CATCH_UP_USEC;
-        if (n < ERRANDS_MAX) {
+        if (n < DELIVERY_REQUESTS_MAX) {
                 g_ptr_array_add(core->deliveries, delivery);
                 return 0;
         }
@@ -109,7 +109,8 @@ const char *requests_objection(const Core *core, Instant now, const Delivery *de
                 return "it is too late";
         if (delivery->number > 0 && !delivery->params->is_test && !is_owed(core, delivery->params))
                 return "it is not owed any more";
-        return consensus_objects(core->consensus, now.boottime, delivery->master, delivery->params->term);
+        return consensus_check_leader(
+                        core->consensus, now.boottime, delivery->master, delivery->params->term);
 }
 
 static bool start(Core *core, Instant now, Delivery *delivery) {

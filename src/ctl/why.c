@@ -299,7 +299,7 @@ static void add_rounds(Page *page) {
 
 /* ---- deliveries ---- */
 
-static char *result_text(const Page *page, const Telling *telling) {
+static char *result_text(const Page *page, const DeliveryReport *telling) {
         usec_t now = page->style->now_realtime;
         g_autofree char *pause = NULL;
 
@@ -313,19 +313,19 @@ static char *result_text(const Page *page, const Telling *telling) {
         return g_strdup_printf("pending, retry in %s", pause);
 }
 
-static Color result_color(const Telling *telling) {
+static Color result_color(const DeliveryReport *telling) {
         return g_strcmp0(telling->result, "delivered") == 0 ? COLOR_GOOD
                : g_strcmp0(telling->result, "pending") == 0 ? COLOR_NOTICE
                                                             : COLOR_BAD;
 }
 
-static char *when_text(const Page *page, const Telling *telling) {
+static char *when_text(const Page *page, const DeliveryReport *telling) {
         usec_t when = telling->at > 0 ? telling->at : telling->created;
 
         return is_narrow(page) ? text_age(usec_sub(page->style->now_realtime, when)) : text_time(when);
 }
 
-static void add_telling(const Page *page, Table *table, const Telling *telling) {
+static void add_telling(const Page *page, Table *table, const DeliveryReport *telling) {
         g_autofree char *when = when_text(page, telling), *result = result_text(page, telling);
         g_autofree char *node = node_text(page, telling->node_id);
         g_autofree char *tries = g_strdup_printf("%" G_GUINT64_FORMAT, telling->attempts);

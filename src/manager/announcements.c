@@ -350,7 +350,7 @@ static void tell_left(Manager *m, const Notice *old, const Value *before, const 
         for (unsigned i = 0; old->recipients && i < old->recipients->len; i++) {
                 Recipient recipient = *(const Recipient *) g_ptr_array_index(old->recipients, i);
                 g_autofree char *answer = NULL;
-                const Telling *telling;
+                const DeliveryReport *telling;
 
                 if (recipient.state != DELIVERY_OWED || !alert_has_recipient(alert, recipient.address))
                         continue;

@@ -74,7 +74,7 @@ void explain_sent(Manager *m, const CoreEffect *effect) {
         size_t n;
 
         delivery_history_add(m->history, notice, &outcome, effect->node, now_realtime());
-        params.telling = (Telling *) delivery_history_find(m->history, notice->id, outcome.address);
+        params.telling = (DeliveryReport *) delivery_history_find(m->history, notice->id, outcome.address);
         text = codec_encode_text(&told_params_type, &params);
         peers = value_slice(m->value, RECORD_PEER, &n);
         for (size_t i = 0; i < n; i++)
@@ -94,7 +94,7 @@ int explain_heard(Manager *m, const char *from, const char *params, char **reter
         if (r < 0)
                 return r;
         if (value_find(m->value, RECORD_CHECK, decoded->check)) /* of others nobody can ask */
-                delivery_history_hear(m->history, decoded->check, TAKE_PTR(decoded->telling));
+                delivery_history_receive(m->history, decoded->check, TAKE_PTR(decoded->telling));
         return 0;
 }
 

@@ -26,7 +26,7 @@ const ObjectType explain_params_type = OBJECT_TYPE(ExplainParams, "question", ex
 
 static const Field told_params_fields[] = {
         FIELD(ToldParams, check, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
-        FIELD(ToldParams, telling, FIELD_OBJECT, .object = &telling_type, .flags = FIELD_REQUIRED),
+        FIELD(ToldParams, telling, FIELD_OBJECT, .object = &delivery_report_type, .flags = FIELD_REQUIRED),
 };
 const ObjectType told_params_type = OBJECT_TYPE(ToldParams, "delivery", told_params_fields);
 

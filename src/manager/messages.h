@@ -36,7 +36,7 @@ DECLARE_OBJECT(ExplainParams, explain_params);
 /* What came of an attempt: alerts/delivery-history.h. */
 typedef struct ToldParams {
         char *check; /* its id */
-        Telling *telling;
+        DeliveryReport *telling;
 } ToldParams;
 DECLARE_OBJECT(ToldParams, told_params);
 

@@ -180,13 +180,13 @@ const char *ballot_failing_answer(const Ballot *ballot) {
 }
 
 /* What fresh votes with this result say: how many with each text, in the order of the first that says so. */
-typedef struct Saying {
+typedef struct DetailCount {
         const char *text;
         size_t n;
-} Saying;
+} DetailCount;
 
-static GArray *gather_sayings(const Ballot *ballot, ObservationResult result, usec_t fresh_after) {
-        GArray *sayings = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Saying));
+static GArray *count_details(const Ballot *ballot, ObservationResult result, usec_t fresh_after) {
+        GArray *counts = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(DetailCount));
 
         for (size_t i = 0; i < ballot->n; i++) {
                 const Observation *observation = ballot->slots[i].observation;
@@ -196,35 +196,34 @@ static GArray *gather_sayings(const Ballot *ballot, ObservationResult result, us
                 if (!ballot_is_fresh(ballot, i, fresh_after) || observation->result != result)
                         continue;
                 text = observation->detail ? observation->detail : "";
-                for (j = 0; j < sayings->len; j++)
-                        if (strcmp(g_array_index(sayings, Saying, j).text, text) == 0)
+                for (j = 0; j < counts->len; j++)
+                        if (strcmp(g_array_index(counts, DetailCount, j).text, text) == 0)
                                 break;
-                if (j == sayings->len)
-                        g_array_append_val(sayings, ((Saying){ .text = text }));
-                g_array_index(sayings, Saying, j).n++;
+                if (j == counts->len)
+                        g_array_append_val(counts, ((DetailCount){ .text = text }));
+                g_array_index(counts, DetailCount, j).n++;
         }
-        return sayings;
+        return counts;
 }
 
-static void append_failures(GString *s, const GArray *sayings) {
-        for (guint i = 0; i < sayings->len; i++) {
-                const Saying *saying = &g_array_index(sayings, Saying, i);
+static void append_failures(GString *s, const GArray *counts) {
+        for (guint i = 0; i < counts->len; i++) {
+                const DetailCount *count = &g_array_index(counts, DetailCount, i);
 
-                g_string_append_printf(
-                                s, "%s%s", i > 0 ? ", " : "", *saying->text ? saying->text : "failed");
-                if (sayings->len > 1)
-                        g_string_append_printf(s, " (%zu)", saying->n);
+                g_string_append_printf(s, "%s%s", i > 0 ? ", " : "", *count->text ? count->text : "failed");
+                if (counts->len > 1)
+                        g_string_append_printf(s, " (%zu)", count->n);
         }
 }
 
-static void append_abstentions(GString *s, const GArray *sayings) {
-        for (guint i = 0; i < sayings->len; i++) {
-                const Saying *saying = &g_array_index(sayings, Saying, i);
+static void append_abstentions(GString *s, const GArray *counts) {
+        for (guint i = 0; i < counts->len; i++) {
+                const DetailCount *count = &g_array_index(counts, DetailCount, i);
 
-                g_string_append_printf(s, "%s%zu abstain%s", s->len > 0 ? "; " : "", saying->n,
-                                saying->n == 1 ? "s" : "");
-                if (*saying->text)
-                        g_string_append_printf(s, ": %s", saying->text);
+                g_string_append_printf(s, "%s%zu abstain%s", s->len > 0 ? "; " : "", count->n,
+                                count->n == 1 ? "s" : "");
+                if (*count->text)
+                        g_string_append_printf(s, ": %s", count->text);
         }
 }
 
@@ -240,8 +239,8 @@ static void cut_utf8(GString *s, size_t max) {
 }
 
 char *ballot_detail(const Ballot *ballot, usec_t fresh_after) {
-        g_autoptr(GArray) failures = gather_sayings(ballot, OBSERVATION_FAILED, fresh_after);
-        g_autoptr(GArray) abstentions = gather_sayings(ballot, OBSERVATION_ABSTAINED, fresh_after);
+        g_autoptr(GArray) failures = count_details(ballot, OBSERVATION_FAILED, fresh_after);
+        g_autoptr(GArray) abstentions = count_details(ballot, OBSERVATION_ABSTAINED, fresh_after);
         GString *s = g_string_new(NULL);
 
         append_failures(s, failures);

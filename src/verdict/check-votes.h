@@ -44,7 +44,7 @@ typedef struct CheckVotes {
         GSequenceIter *place;   /* in a queue of the verdict, NULL: no deadline */
         bool forced;            /* rounds without a suspicion: it was edited */
         usec_t suspected_at;    /* first vote of this suspicion that no round has refuted */
-        bool suspected_anew;    /* there is such a vote */
+        bool has_unrefuted;     /* there is such a vote */
         bool suspected_by_many; /* a majority contradicts */
         bool limited;           /* a minority has opened a round before, */
         usec_t limited_at;      /* then */
@@ -55,7 +55,7 @@ typedef struct CheckVotes {
         CheckState candidate; /* what the last rounds agreed on */
         unsigned n_agreed;    /* rounds in a row */
         /* first vote of this sequence that no round has refuted; USEC_INFINITY: none yet */
-        usec_t news_at;
+        usec_t first_unrefuted_at;
         uint64_t refuted_round; /* answers to this one that come late and contradict are refuted too */
 
         uint64_t changed; /* number of the last change of its view */
@@ -81,7 +81,7 @@ struct Verdict {
         usec_t span_ends;
         uint64_t n_changes;
         usec_t led_since;
-        usec_t blind_since; /* when the last view of a master was lost; 0: not yet */
+        usec_t no_master_since; /* when the last view of a master was lost; 0: not yet */
 };
 
 /* check-votes.c */

@@ -5,7 +5,7 @@ room_sources = files(
         'coordinator.c',
         'messages.c',
         'rounds.c',
-        'show.c',
+        'status.c',
         'verdict.c',
         'view.c',
 )

@@ -48,10 +48,10 @@ static bool look_for_suspicion(Verdict *verdict, CheckVotes *votes, usec_t now_u
         by_many = majority != CHECK_UNKNOWN && majority != state;
 
         /* the delay runs from the first sight that is news, not from a voter's standing complaint */
-        if (!was_suspect || (n_unrefuted > 0 && !votes->suspected_anew) ||
-                        (by_many && !votes->suspected_by_many && !votes->suspected_anew))
+        if (!was_suspect || (n_unrefuted > 0 && !votes->has_unrefuted) ||
+                        (by_many && !votes->suspected_by_many && !votes->has_unrefuted))
                 votes->suspected_at = now_usec;
-        votes->suspected_anew = n_unrefuted > 0;
+        votes->has_unrefuted = n_unrefuted > 0;
         votes->suspected_by_many = by_many;
         return n > 0 || votes->forced;
 }
@@ -97,9 +97,9 @@ static void open_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
 
 static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         votes->n_agreed = 0;
-        votes->news_at = votes->forced || votes->suspected_by_many || votes->suspected_anew
-                                         ? votes->suspected_at
-                                         : USEC_INFINITY;
+        votes->first_unrefuted_at = votes->forced || votes->suspected_by_many || votes->has_unrefuted
+                                                    ? votes->suspected_at
+                                                    : USEC_INFINITY;
         if (!votes->forced && !votes->suspected_by_many) {
                 votes->limited = true;
                 votes->limited_at = now_usec;
@@ -138,9 +138,9 @@ static void round_agreed(
                 propose(verdict, votes, tally);
                 return;
         }
-        votes->news_at = MIN(votes->news_at, now_usec);
+        votes->first_unrefuted_at = MIN(votes->first_unrefuted_at, now_usec);
         check_votes_set_phase(verdict, votes, CHECK_PHASE_BETWEEN,
-                        MAX(usec_add(now_usec, delay), usec_add(votes->news_at, 2 * delay)));
+                        MAX(usec_add(now_usec, delay), usec_add(votes->first_unrefuted_at, 2 * delay)));
 }
 
 static void remember(CheckVotes *votes, const Tally *tally, CheckState said) {

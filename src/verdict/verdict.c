@@ -178,8 +178,8 @@ void verdict_configure(Verdict *verdict, const Value *value, usec_t now_usec) {
         assert(verdict);
         assert(value);
 
-        if (verdict->blind_since == 0)
-                verdict->blind_since = now_usec;
+        if (verdict->no_master_since == 0)
+                verdict->no_master_since = now_usec;
         if (!same_voters(verdict, value))
                 change_voters(verdict, value, now_usec);
         merge_checks(verdict, value, now_usec);
@@ -216,7 +216,7 @@ void verdict_follow(Verdict *verdict, usec_t now_usec) {
                 return;
 
         verdict->leading = false;
-        verdict->blind_since = now_usec;
+        verdict->no_master_since = now_usec;
         for (guint i = 0; i < verdict->checks->len; i++) {
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
 
@@ -249,7 +249,7 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
 
         slot->refuted = contradicts && (slot->refuted || to_refuted);
         if (contradicts && !slot->refuted)
-                votes->news_at = MIN(votes->news_at, now_usec);
+                votes->first_unrefuted_at = MIN(votes->first_unrefuted_at, now_usec);
         if (ballot_vote(&votes->ballot, voter, observation, at, fresh_after) ||
                         now_usec >= usec_add(votes->changed_at, verdict->timing.view_refresh))
                 check_votes_changed(verdict, votes, now_usec);

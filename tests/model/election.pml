@@ -174,7 +174,7 @@ inline check_committed(v) {
         granted[i] = 0;                                                                                     \
         role[i] = CANDIDATE
 
-/* start_write(), disk_persisted(), then what was held until then: release_up_to(), offer_step(),
+/* start_write(), storage_persisted(), then what was held until then: release_up_to(), replication_step(),
  * lease_answer_waiting() */
 #define WRITE(i)                                                                                            \
         !IS_WRITTEN(i) ->                                                                                   \
@@ -213,7 +213,7 @@ inline check_committed(v) {
         fi;                                                                                                 \
         STAMP(i)
 
-/* offer_received() */
+/* replication_received() */
 #define TAKE(i, t, v)                                                                                       \
         HAS(offered[t], v) && t >= term[i] && !(role[i] == LEADER && t == term[i]) &&                       \
         (IS_NEWER(v, acc[i]) || t > term[i]) ->                                                             \
@@ -224,7 +224,7 @@ inline check_committed(v) {
         :: else -> skip                                                                                     \
         fi
 
-/* offer_commit_step(), is_on_majority(), batch_committed(); known_committed and shown in one */
+/* replication_commit_step(), is_on_majority(), batch_committed(); known_committed and shown in one */
 #define COMMIT(i)                                                                                           \
         role[i] == LEADER && MAY_COMMIT(i) && !settled[i] && disk_acc[i] == acc[i] &&                       \
         ENOUGH_COPIES(told[i] | BIT(i)) ->                                                                  \
@@ -238,7 +238,7 @@ inline check_committed(v) {
         fi;                                                                                                 \
         check_committed(acc[i])
 
-/* batch_step(), offer_is_ready(), offer_propose() */
+/* batch_step(), replication_is_ready(), replication_propose() */
 #define PROPOSE(i)                                                                                          \
         role[i] == LEADER && settled[i] && TERM_OF(acc[i]) == term[i] && NTH(acc[i]) < K ->                 \
         settled[i] = false;                                                                                 \

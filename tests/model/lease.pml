@@ -2,7 +2,7 @@
 
 /* The lease: no two act at one instant, with clocks that run 10 % apart, with E raised and lowered on the
  * way, with restarts and with the lead handed over. src/consensus/lease.c, election.c
- * (is_silent(), is_newborn(), election_handed_over()), membership.c (hand_over()), replication.c
+ * (is_silent(), has_just_started(), election_handed_over()), membership.c (hand_over()), replication.c
  * (short_at).
  *
  * Time is in ticks of true time; things happen between two ticks, as many as like. All clocks are the worst
@@ -250,7 +250,7 @@ inline stand(i, t, for_term) {
         offered[term[i]] = BIT(acc[i]);                                                                     \
         check_leases()
 
-/* offer_propose(): E is changed on what is committed; short_at */
+/* replication_propose(): E is changed on what is committed; short_at */
 #define PROPOSE(i)                                                                                          \
         LEADS(i) && NTH(acc[i]) < K && COUNT(told[i] | BIT(i)) * 2 > N ->                          \
         if                                                                                                  \
@@ -263,7 +263,7 @@ inline stand(i, t, for_term) {
         offered[term[i]] = offered[term[i]] | BIT(acc[i]);                                                  \
         check_leases()
 
-/* offer_received(): any, however late, that is newer than what we hold */
+/* replication_received(): any, however late, that is newer than what we hold */
 #define TAKE(i, t, v)                                                                                       \
         HAS(offered[t], v) && t >= term[i] && !(role[i] == LEADER && t == term[i]) && v > acc[i] ->         \
         adopt_term(i, t);                                                                                   \

@@ -6,7 +6,7 @@
  * election.pml stands for; names of values, network and disks are as there.
  *
  * Wider than the code: besides what election.pml leaves out, nobody is ever told that it was removed, and a
- * removed node's messages are taken like any other's (members_answer_barred(), be_removed() are fences
+ * removed node's messages are taken like any other's (membership_answer_barred(), be_removed() are fences
  * behind what is shown here). A node becomes a voter as soon as it has the value, in one step; that it was a
  * joining peer before is no part of any rule here. */
 
@@ -133,7 +133,7 @@ inline say_copy(i) {
         fi
 }
 
-/* A leader counts from when its term is on its disk: disk_has_term() stands before all that it says. The
+/* A leader counts from when its term is on its disk: storage_has_term() stands before all that it says. The
  * votes of an earlier term may reach a node late that was removed meanwhile, in a later one; a majority of
  * its voters is there, so it neither acts nor commits. */
 inline check_leader(i) {
@@ -240,7 +240,7 @@ inline check_committed(v) {
         check_committed(acc[i])
 
 /* batch_step() and plan(): a change rests on a committed value of our own term, and one voter comes or goes;
- * members_leave(): a leader hands over instead of removing itself; promote(): who comes has the value;
+ * membership_leave(): a leader hands over instead of removing itself; promote(): who comes has the value;
  * may_join(): who is barred never comes again */
 #define CHANGE(i, x)                                                                                        \
         role[i] == LEADER && MAY_CHANGE(i) && NTH(acc[i]) < K && MAY_GO(i, x) &&                            \

@@ -213,7 +213,7 @@ MUTANTS = {
     "a lost sender is waited for": (
         "core/core.c", "deliveries_lose(core, now, node_id);", ""),
     "a node sends for any master": (
-        "core/requests.c", "return consensus_objects(", "return false ? \"\" : NULL; consensus_objects("),
+        "core/requests.c", "return consensus_check_leader(", "return false ? \"\" : NULL; consensus_check_leader("),
     "a node sends what is not owed any more": (
         "core/requests.c", "if (params->is_test || is_owed(core, params)) {", "if (true) {"),
     "a node sends with the alert as it was": (

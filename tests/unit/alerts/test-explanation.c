@@ -32,18 +32,18 @@ static void add(DeliveryHistory *history, const char *id, DeliveryState state, u
         delivery_history_add(history, &notice, &recipient, node, WALL + attempts * SEC);
 }
 
-static void tellings_free(GPtrArray *tellings) {
-        for (guint i = 0; i < tellings->len; i++)
-                (void) telling_free(g_ptr_array_index(tellings, i));
-        g_ptr_array_unref(tellings);
+static void tellings_free(GPtrArray *reports) {
+        for (guint i = 0; i < reports->len; i++)
+                (void) delivery_report_free(g_ptr_array_index(reports, i));
+        g_ptr_array_unref(reports);
 }
 
 /* ---- what was told ---- */
 
 static void test_told_keeps_the_words(void) {
         _cleanup_(delivery_history_freep) DeliveryHistory *history = delivery_history_new();
-        GPtrArray *tellings = g_ptr_array_new();
-        const Telling *telling;
+        GPtrArray *reports = g_ptr_array_new();
+        const DeliveryReport *report;
 
         add(history, "n", DELIVERY_OWED, 1, "450 busy", "node-0");
         add(history, "n", DELIVERY_DELIVERED, 2, "250 ok\r\nqueued", "node-1");
@@ -51,75 +51,76 @@ static void test_told_keeps_the_words(void) {
         add(history, "n", DELIVERY_DELIVERED, 0, NULL, NULL);
         add(history, "n", DELIVERY_OWED, 1, "450 busy", "node-0"); /* late news */
         g_assert_cmpuint(delivery_history_length(history), ==, 1);
-        delivery_history_list(history, CHECK, tellings);
-        g_assert_cmpuint(tellings->len, ==, 1);
-        telling = g_ptr_array_index(tellings, 0);
-        g_assert_cmpstr(telling->result, ==, "delivered");
-        g_assert_cmpstr(telling->answer, ==, "250 ok  queued");
-        g_assert_cmpstr(telling->node_id, ==, "node-1");
-        g_assert_cmpuint(telling->attempts, ==, 2);
-        g_assert_cmpuint(telling->at, ==, WALL + 2 * SEC);
-        delivery_history_list(history, "another", tellings);
-        g_assert_cmpuint(tellings->len, ==, 1);
-        tellings_free(tellings);
+        delivery_history_list(history, CHECK, reports);
+        g_assert_cmpuint(reports->len, ==, 1);
+        report = g_ptr_array_index(reports, 0);
+        g_assert_cmpstr(report->result, ==, "delivered");
+        g_assert_cmpstr(report->answer, ==, "250 ok  queued");
+        g_assert_cmpstr(report->node_id, ==, "node-1");
+        g_assert_cmpuint(report->attempts, ==, 2);
+        g_assert_cmpuint(report->at, ==, WALL + 2 * SEC);
+        delivery_history_list(history, "another", reports);
+        g_assert_cmpuint(reports->len, ==, 1);
+        tellings_free(reports);
 }
 
 static void test_told_gives_up_after_a_retry(void) {
         _cleanup_(delivery_history_freep) DeliveryHistory *history = delivery_history_new();
-        GPtrArray *tellings = g_ptr_array_new();
+        GPtrArray *reports = g_ptr_array_new();
 
         add(history, "n", DELIVERY_OWED, 9, "450 busy", "node-0"); /* the attempt */
         add(history, "n", DELIVERY_GAVE_UP, 9, "450 busy", NULL);  /* what the commit made of it */
-        delivery_history_list(history, CHECK, tellings);
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(tellings, 0))->result, ==, "expired");
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(tellings, 0))->node_id, ==, "node-0");
-        tellings_free(tellings);
+        delivery_history_list(history, CHECK, reports);
+        g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(reports, 0))->result, ==, "expired");
+        g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(reports, 0))->node_id, ==, "node-0");
+        tellings_free(reports);
 }
 
 static void test_told_by_another(void) {
         _cleanup_(delivery_history_freep) DeliveryHistory *history = delivery_history_new();
-        Telling *telling = telling_new();
+        DeliveryReport *report = delivery_report_new();
 
-        telling->notice = g_strdup("n");
-        telling->event = g_strdup("DOWN");
-        telling->alert = g_strdup("o\033[31mps");
-        telling->recipient = g_strdup("a@x");
-        telling->result = g_strdup("delivered");
-        telling->answer = g_strdup("250\nok");
-        telling->kept = true;
-        delivery_history_hear(history, CHECK, telling_copy(telling));
+        report->notice = g_strdup("n");
+        report->event = g_strdup("DOWN");
+        report->alert = g_strdup("o\033[31mps");
+        report->recipient = g_strdup("a@x");
+        report->result = g_strdup("delivered");
+        report->answer = g_strdup("250\nok");
+        report->kept = true;
+        delivery_history_receive(history, CHECK, delivery_report_copy(report));
         g_assert_cmpstr(delivery_history_find(history, "n", "a@x")->answer, ==, "250 ok");
         g_assert_cmpstr(delivery_history_find(history, "n", "a@x")->alert, ==, "o [31mps");
         g_assert_false(delivery_history_find(history, "n", "a@x")->kept);
         g_assert_null(delivery_history_find(history, "n", "b@x"));
-        g_free(telling->result);
-        telling->result = g_strdup("eaten");
-        g_free(telling->recipient);
-        telling->recipient = g_strdup("b@x");
-        delivery_history_hear(history, CHECK, telling_copy(telling));
-        g_free(telling->result);
-        telling->result = g_strdup("pending");
-        g_free(telling->event);
-        telling->event = g_strdup("PARTY");
-        delivery_history_hear(history, CHECK, telling);
+        g_free(report->result);
+        report->result = g_strdup("eaten");
+        g_free(report->recipient);
+        report->recipient = g_strdup("b@x");
+        delivery_history_receive(history, CHECK, delivery_report_copy(report));
+        g_free(report->result);
+        report->result = g_strdup("pending");
+        g_free(report->event);
+        report->event = g_strdup("PARTY");
+        delivery_history_receive(history, CHECK, report);
         g_assert_cmpuint(delivery_history_length(history), ==, 1);
 }
 
 static void test_told_is_bounded(void) {
         _cleanup_(delivery_history_freep) DeliveryHistory *history = delivery_history_new();
-        GPtrArray *tellings = g_ptr_array_new();
+        GPtrArray *reports = g_ptr_array_new();
 
-        for (unsigned i = 0; i < TELLINGS_MAX + 10; i++) {
+        for (unsigned i = 0; i < DELIVERY_REPORTS_MAX + 10; i++) {
                 g_autofree char *id = g_strdup_printf("%u", i);
 
                 add(history, id, DELIVERY_DELIVERED, 1, "ok", "node-0");
                 add(history, "often", DELIVERY_DELIVERED, 1, "ok", "node-0");
         }
-        g_assert_cmpuint(delivery_history_length(history), ==, TELLINGS_MAX);
-        delivery_history_list(history, CHECK, tellings);
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(tellings, tellings->len - 1))->notice, ==, "often");
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(tellings, 0))->notice, ==, "11");
-        tellings_free(tellings);
+        g_assert_cmpuint(delivery_history_length(history), ==, DELIVERY_REPORTS_MAX);
+        delivery_history_list(history, CHECK, reports);
+        g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(reports, reports->len - 1))->notice, ==,
+                        "often");
+        g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(reports, 0))->notice, ==, "11");
+        tellings_free(reports);
 }
 
 /* ---- what one node knows ---- */
@@ -207,10 +208,10 @@ static void test_master(void) {
         g_assert_true(vote(e, 1)->counts);
         g_assert_cmpstr(vote(e, 2)->result, ==, "silent");
         g_assert_cmpuint(e->deliveries->len, ==, 4); /* UP and DOWN to two */
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(e->deliveries, 0))->event, ==, "DOWN");
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(e->deliveries, 0))->recipient, ==, "a@x");
-        g_assert_cmpstr(((Telling *) g_ptr_array_index(e->deliveries, 0))->result, ==, "pending");
-        g_assert_true(((Telling *) g_ptr_array_index(e->deliveries, 0))->kept);
+        g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(e->deliveries, 0))->event, ==, "DOWN");
+        g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(e->deliveries, 0))->recipient, ==, "a@x");
+        g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(e->deliveries, 0))->result, ==, "pending");
+        g_assert_true(((DeliveryReport *) g_ptr_array_index(e->deliveries, 0))->kept);
 
         /* over the wire */
         text = codec_encode_text(&explanation_type, e);
@@ -271,20 +272,20 @@ static void test_deliveries_are_merged(void) {
         _cleanup_(explanation_freep) Explanation *e = NULL;
         const Notice *down = fixture_find(value, "mail", NOTICE_DOWN);
         Recipient sent = recipient_of(DELIVERY_DELIVERED, 1, "250 ok");
-        const Telling *telling;
+        const DeliveryReport *report;
 
         delivery_history_add(history, down, &sent, "node-0", WALL + 2 * SEC);
         e = explain(value, 1, false, 0, NULL);
         explanation_merge(e, explain(value, 0, true, 0, history));
         g_assert_cmpuint(e->deliveries->len, ==, 4);
-        telling = g_ptr_array_index(e->deliveries, 0);
-        g_assert_cmpstr(telling->recipient, ==, "a@x");
-        g_assert_cmpstr(telling->result, ==, "delivered");
-        g_assert_cmpstr(telling->answer, ==, "250 ok");
-        g_assert_cmpstr(telling->node_id, ==, "node-0");
-        g_assert_true(telling->kept);
-        telling = g_ptr_array_index(e->deliveries, 1);
-        g_assert_cmpstr(telling->result, ==, "pending");
+        report = g_ptr_array_index(e->deliveries, 0);
+        g_assert_cmpstr(report->recipient, ==, "a@x");
+        g_assert_cmpstr(report->result, ==, "delivered");
+        g_assert_cmpstr(report->answer, ==, "250 ok");
+        g_assert_cmpstr(report->node_id, ==, "node-0");
+        g_assert_true(report->kept);
+        report = g_ptr_array_index(e->deliveries, 1);
+        g_assert_cmpstr(report->result, ==, "pending");
 }
 
 static void test_deliveries_are_cut(void) {
@@ -293,16 +294,16 @@ static void test_deliveries_are_cut(void) {
         _cleanup_(explanation_freep) Explanation *e = NULL;
         Recipient sent = recipient_of(DELIVERY_DELIVERED, 1, "250 ok");
 
-        for (unsigned i = 0; i < EXPLAINED_TELLINGS_MAX; i++) {
+        for (unsigned i = 0; i < EXPLAINED_DELIVERIES_MAX; i++) {
                 g_autofree char *id = g_strdup_printf("%u", i);
                 Notice notice = notice_of(id, 100 + i);
 
                 delivery_history_add(history, &notice, &sent, "node-0", WALL);
         }
         e = explain(value, 1, false, 0, history);
-        g_assert_cmpuint(e->deliveries->len, ==, EXPLAINED_TELLINGS_MAX);
-        g_assert_cmpuint(((Telling *) g_ptr_array_index(e->deliveries, 0))->number, ==,
-                        100 + EXPLAINED_TELLINGS_MAX - 1);
+        g_assert_cmpuint(e->deliveries->len, ==, EXPLAINED_DELIVERIES_MAX);
+        g_assert_cmpuint(((DeliveryReport *) g_ptr_array_index(e->deliveries, 0))->number, ==,
+                        100 + EXPLAINED_DELIVERIES_MAX - 1);
 }
 
 /* A memory full of one check, by chance or by a lying leader, and everybody may ask: it is not a matter of
@@ -315,25 +316,25 @@ static void test_a_full_memory(void) {
         _cleanup_(explanation_freep) Explanation *e = NULL;
         unsigned n_same = 0;
 
-        for (unsigned i = 1; i < TELLINGS_MAX; i++) {
+        for (unsigned i = 1; i < DELIVERY_REPORTS_MAX; i++) {
                 g_autofree char *id = g_strdup_printf("%u", i);
                 Notice notice = notice_of(id, 0);
 
                 delivery_history_add(history, &notice, &sent, "node-0", WALL);
         }
         delivery_history_add(history, down, &sent, "node-0", WALL + 2 * SEC);
-        g_assert_cmpuint(delivery_history_length(history), ==, TELLINGS_MAX);
+        g_assert_cmpuint(delivery_history_length(history), ==, DELIVERY_REPORTS_MAX);
         e = explain(value, 1, false, 0, history);
         explanation_merge(e, explain(value, 2, false, 0, history));
-        g_assert_cmpuint(e->deliveries->len, ==, EXPLAINED_TELLINGS_MAX);
+        g_assert_cmpuint(e->deliveries->len, ==, EXPLAINED_DELIVERIES_MAX);
         for (guint i = 0; i < e->deliveries->len; i++) {
-                const Telling *telling = g_ptr_array_index(e->deliveries, i);
+                const DeliveryReport *report = g_ptr_array_index(e->deliveries, i);
 
-                if (g_strcmp0(telling->notice, down->id) != 0 || g_strcmp0(telling->recipient, "a@x") != 0)
+                if (g_strcmp0(report->notice, down->id) != 0 || g_strcmp0(report->recipient, "a@x") != 0)
                         continue;
                 n_same++;
-                g_assert_true(telling->kept);
-                g_assert_cmpstr(telling->result, ==, "delivered");
+                g_assert_true(report->kept);
+                g_assert_cmpstr(report->result, ==, "delivered");
         }
         g_assert_cmpuint(n_same, ==, 1);
 }
@@ -363,7 +364,7 @@ static void test_lies_are_made_fit_to_be_shown(void) {
         unsigned n_voters = e->votes->len, n_told = e->deliveries->len;
         g_autofree char *advertise = g_strdup(vote(e, 0)->advertise);
         RoundView *round = round_view_new();
-        Telling *telling = telling_new();
+        DeliveryReport *report = delivery_report_new();
         ExplainedVote *twin;
 
         liar->term = UINT64_C(1) << 62;
@@ -380,10 +381,10 @@ static void test_lies_are_made_fit_to_be_shown(void) {
         g_ptr_array_add(liar->votes, twin);
         round->said = g_strdup("\033");
         g_ptr_array_add(liar->rounds, round);
-        telling->notice = g_strdup("x");
-        telling->event = g_strdup("DOWN");
-        telling->result = g_strdup("eaten");
-        g_ptr_array_add(liar->deliveries, telling);
+        report->notice = g_strdup("x");
+        report->event = g_strdup("DOWN");
+        report->result = g_strdup("eaten");
+        g_ptr_array_add(liar->deliveries, report);
         explanation_merge(e, liar);
 
         g_assert_cmpstr(e->source, ==, EXPLAINED_BY_MASTER);

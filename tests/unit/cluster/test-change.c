@@ -409,7 +409,7 @@ static bool tells_outcomes(Fixture *f, uint64_t led, const char *kind, const cha
         Change change = { .id = (char *) "told", .kind = CHANGE_RECORDS, .ops = ops };
 
         g_ptr_array_add(ops, &op);
-        return change_tells_outcomes(f->value, &change, led);
+        return change_reports_outcomes(f->value, &change, led);
 }
 
 /* What a node that led once may have the leader commit: what came of its own attempts, and no other word. */

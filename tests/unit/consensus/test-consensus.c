@@ -82,7 +82,7 @@ static void take(Play *play, ConsensusEffects *effects) {
                         play->n_committed++;
                         play->missed = effect->missed;
                         break;
-                case CONSENSUS_FORGETFUL:
+                case CONSENSUS_LOST_STATE:
                         play->n_forgetful++;
                         break;
                 case CONSENSUS_TWO_HOSTS:

@@ -409,7 +409,7 @@ static void test_flood(void) {
         hold(1, "");
         hold(2, "mail");
         begin(3, "mail");
-        for (params.attempt = 1; params.attempt <= 2 * ERRANDS_MAX; params.attempt++)
+        for (params.attempt = 1; params.attempt <= 2 * DELIVERY_REQUESTS_MAX; params.attempt++)
                 ask_to_deliver(2, "node-1", &params);
         (void) core_test(nodes[0].core, instant(), &(CoreTest){ .alert = "oncall" });
         play(SEC);

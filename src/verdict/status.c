@@ -190,7 +190,7 @@ CheckView *verdict_view(const Verdict *verdict, const char *check_id, bool with_
                 return view_from_push(votes, with_votes, now_usec);
 
         view = view_new(verdict, votes);
-        view->stale_for = usec_sub(now_usec, verdict->blind_since);
+        view->stale_for = usec_sub(now_usec, verdict->no_master_since);
         view->stale = view->state != CHECK_UNKNOWN && view->stale_for > VIEW_PATIENCE_USEC;
         if (!view->stale)
                 view->stale_for = 0;
@@ -263,7 +263,7 @@ void verdict_forget_views(Verdict *verdict, usec_t now_usec) {
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
 
                 if (votes->pushed)
-                        verdict->blind_since = now_usec;
+                        verdict->no_master_since = now_usec;
                 votes->pushed = check_view_free(votes->pushed);
         }
 }
