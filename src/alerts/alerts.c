@@ -262,7 +262,8 @@ static bool drop_unwanted(Notice *notice, const Alert *alert, const CheckStatus 
                 dropped = true;
                 if (recipient->in_doubt && notice_is_current_down(notice, status)) {
                         g_free(recipient->answer);
-                        recipient->answer = g_strdup("not wanted any more; an attempt may have arrived");
+                        recipient->answer = g_strdup("recipient removed or alert disabled; an earlier "
+                                                     "attempt may have arrived");
                         recipient->state = DELIVERY_GAVE_UP;
                         recipient->retry_at = 0;
                 } else

@@ -124,8 +124,8 @@ static char *render_discord(const char *template, const MessageContext *context,
                 return NULL;
         if (!is_blank(body))
                 return text_shorten(body, DISCORD_MAX_CHARS);
-        *reterr = diagnostic_new(
-                        1, 1, FIELD_BODY_TEMPLATE, g_strdup("it renders to nothing, which Discord refuses"));
+        *reterr = diagnostic_new(1, 1, FIELD_BODY_TEMPLATE,
+                        g_strdup("the result is empty, and Discord rejects empty messages"));
         return NULL;
 }
 

@@ -122,8 +122,8 @@ static void warn(const char *field, const char *text, guint index, GPtrArray *wa
                 return;
         /* its place in the file is found by the field's name */
         warning = diagnostic_new(0, 0, field,
-                        g_strdup_printf("line %u, column %u: %.*s; it is kept, and the default text is sent "
-                                        "until it is put right",
+                        g_strdup_printf("line %u, column %u: %.*s; the default text is sent until the "
+                                        "template is fixed",
                                         diagnostic->line, diagnostic->column,
                                         (int) strcspn(diagnostic->text, "\n"), diagnostic->text));
         diagnostic_prefix(warning, "alerts", index);

@@ -89,8 +89,8 @@ static char *test_head(const Notice *notice) {
         g_autofree char *name = text_clean(notice->alert_name, NAME_MAX_BYTES);
         g_autofree char *when = when_text(notice);
 
-        return g_strdup_printf("This is a test of the alert \"%s\", sent by node %s at %s. What follows is "
-                               "invented; messages about real outages come the same way.",
+        return g_strdup_printf("This is a test of the alert \"%s\", sent by node %s at %s. The event below "
+                               "is not real. Real notifications are sent the same way.",
                         name, notice->transition->node_id, when);
 }
 
@@ -149,9 +149,8 @@ char *text_body(const Notice *notice) {
         g_string_append_printf(s, "%s \"%s\" %s.\n", check_kinds[check->type].message.noun, name,
                         events[notice->event].sentence);
         if (notice->event == NOTICE_UNWATCHED)
-                g_string_append(s,
-                                "The check was removed while it was down; nothing more will be said about "
-                                "it.\n");
+                g_string_append(s, "The check was removed while it was down. No further notifications will "
+                                   "be sent.\n");
         g_string_append_c(s, '\n');
         append_check(s, notice->transition);
         append_circumstances(s, notice);
@@ -223,7 +222,7 @@ char *text_discord(const Notice *notice) {
         }
 
         /* small print; a message that comes twice carries the same */
-        footer = g_strdup_printf("-# notice %s", notice->id);
+        footer = g_strdup_printf("-# notification %s", notice->id);
         g_strchomp(s->str);
         head = text_shorten(s->str, DISCORD_MAX_CHARS - 1 - g_utf8_strlen(footer, -1));
         return g_strdup_printf("%s\n%s", head, footer);

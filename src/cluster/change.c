@@ -140,7 +140,7 @@ static bool plan_kind(Plan *plan) {
         case CHANGE_RECORDS:
                 return plan_records(plan);
         default:
-                return plan_refuse(plan, CHANGE_INVALID, "no such kind of change");
+                return plan_refuse(plan, CHANGE_INVALID, "Unknown kind of change.");
         }
 }
 
@@ -180,7 +180,7 @@ void change_plan(const Value *value, const Change *change, usec_t now_realtime_u
         };
 
         if (!meta) {
-                (void) plan_refuse(&plan, CHANGE_REFUSED, "this node is not part of a cluster yet");
+                (void) plan_refuse(&plan, CHANGE_REFUSED, "This node is not part of a cluster yet.");
         } else {
                 meta->version++;
                 if (plan_kind(&plan)) {

@@ -34,7 +34,8 @@ static bool complete_list(Plan *plan, const DocumentList *list, const GPtrArray 
                 old = value_object(plan->value, record_kind_of(list->type), document_list_id(list, object));
                 if (!old && list->type == &peer_type)
                         return plan_refuse(plan, CHANGE_INVALID,
-                                        "peer %s is not a member; use \"quctl node add\" to add one",
+                                        "Node %s is not a member of the cluster. Add it with \"quctl node "
+                                        "add\".",
                                         document_list_id(list, object));
                 if (secret_resolve(list->type, object, old, &field) < 0)
                         return plan_refuse(plan, CHANGE_INVALID, "%s[%u].%s: %s", list->name, i, field->name,
@@ -125,7 +126,8 @@ static bool remove_missing_peer(Plan *plan, const GPtrArray *objects) {
                 return true;
         if (missing->len > 1)
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "%u peers are missing in it; peers are removed one at a time", missing->len);
+                                "The configuration leaves out %u nodes. Remove one node at a time.",
+                                missing->len);
         return plan_remove_peer(plan, ((const Record *) g_ptr_array_index(missing, 0))->object);
 }
 
@@ -192,8 +194,8 @@ bool plan_document(Plan *plan) {
 
         if (change->base_version > 0 && change->base_version != plan->current->version)
                 return plan_refuse(plan, CHANGE_CONFLICT,
-                                "the document is at version %" G_GUINT64_FORMAT
-                                ", this change was made for version %" G_GUINT64_FORMAT,
+                                "The cluster configuration is at version %" G_GUINT64_FORMAT
+                                ", but this change is based on version %" G_GUINT64_FORMAT ".",
                                 plan->current->version, change->base_version);
         if (!read_document(plan, &document) || !plan_lists(plan, document))
                 return false;

@@ -24,7 +24,7 @@ bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object,
                 const void *other = plan_find(plan, list, texts[i]);
 
                 if (other && g_strcmp0(document_list_id(list, other), own_id) != 0)
-                        return plan_refuse(plan, CHANGE_EXISTS, "there is already %s %s named \"%s\" (%s)",
+                        return plan_refuse(plan, CHANGE_EXISTS, "There is already %s %s named \"%s\" (%s).",
                                         list->type == &alert_type ? "an" : "a", list->type->name,
                                         document_list_label(list, other), document_list_id(list, other));
         }
@@ -65,15 +65,15 @@ static bool is_acceptable(Plan *plan, const DocumentList *list, const void *obje
 static bool find_list(Plan *plan, const DocumentList **ret) {
         *ret = document_list_of(plan->change->object_kind);
         if (!*ret)
-                return plan_refuse(plan, CHANGE_INVALID, "no such kind of object: \"%s\"",
+                return plan_refuse(plan, CHANGE_INVALID, "Unknown kind of object \"%s\".",
                                 plan->change->object_kind ?: "");
         return true;
 }
 
 static bool refuse_outdated(Plan *plan, const DocumentList *list, const void *object) {
         return plan_refuse(plan, CHANGE_CONFLICT,
-                        "%s \"%s\" was changed meanwhile; look at it and try again", list->type->name,
-                        document_list_label(list, object));
+                        "The %s \"%s\" was changed in the meantime. Review it and try again.",
+                        list->type->name, document_list_label(list, object));
 }
 
 /* the object a change names, at the revision it names */
@@ -82,7 +82,7 @@ static bool find_target(Plan *plan, const DocumentList *list, const void **ret) 
         const void *object = plan_find(plan, list, change->target);
 
         if (!object)
-                return plan_refuse(plan, CHANGE_NOT_FOUND, "there is no %s \"%s\"", list->type->name,
+                return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no %s \"%s\".", list->type->name,
                                 change->target ?: "");
         if (change->base_revision > 0 && change->base_revision != *document_list_revision(list, object))
                 return refuse_outdated(plan, list, object);
@@ -96,7 +96,8 @@ bool plan_keeps_fixed(Plan *plan, const DocumentList *list, const void *now, con
 
                 if (field->flags & FIELD_FIXED && !object_field_equal(field, now, then))
                         return plan_refuse(plan, CHANGE_INVALID,
-                                        "the %s of %s \"%s\" cannot be changed; remove it and add another",
+                                        "The %s of %s \"%s\" cannot be changed. Remove it and add a new "
+                                        "one.",
                                         field->name, list->type->name, document_list_label(list, then));
         }
         return true;
@@ -128,8 +129,8 @@ bool plan_add(Plan *plan) {
                 document_list_set_id(list, object, plan->next_id(plan->userdata));
         (void) value_slice(plan->value, record_kind_of(list->type), &n);
         if (n >= list->max)
-                (void) plan_refuse(plan, CHANGE_REFUSED, "there are already %zu %ss, the most possible", n,
-                                list->type->name);
+                (void) plan_refuse(plan, CHANGE_REFUSED, "The cluster already has the maximum of %zu %ss.",
+                                n, list->type->name);
         else if (keep_secrets(plan, list, object, /* base= */ NULL) &&
                         is_acceptable(plan, list, object, NULL)) {
                 *document_list_order(list, object) = plan->meta->next_order++;

@@ -32,34 +32,36 @@ static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
         size_t n;
 
         if (!peer->fingerprint || !*peer->fingerprint || !peer->cert_pem || !*peer->cert_pem)
-                return plan_refuse(plan, CHANGE_INVALID, "a new peer needs its fingerprint and certificate");
+                return plan_refuse(
+                                plan, CHANGE_INVALID, "A new node needs a fingerprint and a certificate.");
         if (!plan_is_valid(plan, &peer_type, peer))
                 return false;
         if (barred)
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "this node was removed at version %" G_GUINT64_FORMAT
-                                " and its key is barred; run \"quctl node reset\" there first",
+                                "The node was removed at version %" G_GUINT64_FORMAT
+                                " and its key is banned. Run \"quctl node reset\" on that node first.",
                                 barred->version);
         if (joins_again(peer, joining))
                 return true;
         if (value_peer(plan->value, peer->node_id))
-                return plan_refuse(plan, CHANGE_EXISTS, "%s is already a peer", peer->node_id);
+                return plan_refuse(plan, CHANGE_EXISTS, "Node %s is already a member of the cluster.",
+                                peer->node_id);
         if (value_peer_by_fingerprint(plan->value, peer->fingerprint))
-                return plan_refuse(plan, CHANGE_EXISTS, "a peer with the key %s is already there",
+                return plan_refuse(plan, CHANGE_EXISTS,
+                                "A node with the key %s is already a member of the cluster.",
                                 peer->fingerprint);
         if (joining) {
                 plan_name_object(plan, &document_lists[DOCUMENT_PEERS],
                                 joining); /* for whom it has to wait */
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "%s at %s is joining just now; one at a time, try again when it is a "
-                                "member. If it "
-                                "never becomes one, add it again or remove it",
+                                "Node %s at %s is joining, and only one node can join at a time. Try again "
+                                "later. If that node never finishes joining, add it again or remove it.",
                                 joining->node_id, joining->advertise);
         }
         (void) value_slice(plan->value, RECORD_PEER, &n);
         if (n >= PEERS_MAX)
-                return plan_refuse(
-                                plan, CHANGE_REFUSED, "there are already %zu peers, the most possible", n);
+                return plan_refuse(plan, CHANGE_REFUSED, "The cluster already has the maximum of %zu nodes.",
+                                n);
         return true;
 }
 
@@ -82,7 +84,7 @@ bool plan_promote(Plan *plan) {
         Peer *voter;
 
         if (!peer)
-                return plan_refuse(plan, CHANGE_NOT_FOUND, "there is no peer \"%s\"",
+                return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no node \"%s\".",
                                 plan->change->target ?: "");
         plan_name_object(plan, &document_lists[DOCUMENT_PEERS], peer);
         if (!peer->joining)
@@ -102,7 +104,8 @@ bool plan_withdraw(Plan *plan) {
                 return true; /* never came in, or is out again */
         plan_name_object(plan, &document_lists[DOCUMENT_PEERS], peer);
         if (!peer->joining)
-                return plan_refuse(plan, CHANGE_REFUSED, "%s is a member already", peer->node_id);
+                return plan_refuse(plan, CHANGE_REFUSED, "Node %s is already a member of the cluster.",
+                                peer->node_id);
         delta_delete(plan->delta, RECORD_PEER, peer->node_id);
         return true;
 }
@@ -112,7 +115,8 @@ bool plan_remove_peer(Plan *plan, const Peer *peer) {
 
         if (!peer->joining && value_n_voters(plan->value) <= 1)
                 return plan_refuse(plan, CHANGE_REFUSED,
-                                "%s is the last peer; \"quctl node reset\" on it ends the cluster",
+                                "Cannot remove %s, the last node of the cluster. To delete the cluster, run "
+                                "\"quctl node reset\" on that node.",
                                 peer->node_id);
 
         barred = barred_new();

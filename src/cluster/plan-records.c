@@ -35,10 +35,11 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
         Record *record = NULL;
 
         if (kind != RECORD_STATUS && kind != RECORD_NOTICE && kind != RECORD_TEMPLATE)
-                return plan_refuse(plan, CHANGE_INVALID, "\"%s\" is no record of the daemon's own",
-                                op->kind ?: "");
+                return plan_refuse(plan, CHANGE_INVALID,
+                                "Records of kind \"%s\" cannot be changed directly.", op->kind ?: "");
         if (!is_expected(value_find(plan->value, (RecordKind) kind, id), op->expect))
-                return plan_refuse(plan, CHANGE_CONFLICT, "%s %s was changed meanwhile", op->kind, id);
+                return plan_refuse(plan, CHANGE_CONFLICT, "The %s record %s was changed in the meantime.",
+                                op->kind, id);
         if (!op->body || !*op->body) {
                 /* whether a text is used is seen here alone: plan_collect_templates() */
                 if (kind != RECORD_TEMPLATE && value_find(plan->value, (RecordKind) kind, id))
@@ -51,7 +52,8 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
                                 plan, CHANGE_INVALID, "%s %s: %s", op->kind, id, error ?: "cannot be read");
         if (!has_owner(plan, record)) {
                 (void) record_unref(record);
-                return plan_refuse(plan, CHANGE_CONFLICT, "what %s %s belongs to was removed", op->kind, id);
+                return plan_refuse(plan, CHANGE_CONFLICT,
+                                "The check or alert of the %s record %s was removed.", op->kind, id);
         }
         delta_put(plan->delta, record);
         return true;
@@ -78,7 +80,8 @@ static bool have_texts(Plan *plan) {
                 if (notice && notice_is_owed(notice) &&
                                 (!has_text(plan, notice->subject_template_hash) ||
                                                 !has_text(plan, notice->body_template_hash)))
-                        return plan_refuse(plan, CHANGE_CONFLICT, "the text of notice %s has left meanwhile",
+                        return plan_refuse(plan, CHANGE_CONFLICT,
+                                        "The template of notification %s was removed in the meantime.",
                                         op->id);
         }
         return true;

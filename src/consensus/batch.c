@@ -196,9 +196,8 @@ static Planned plan(Consensus *c, Queued *queued, Value **value) {
                 if (value_voter_rank(next, c->node_id) < 0) {
                         answer->outcome = CHANGE_REFUSED;
                         answer->version = value_meta(*value)->version;
-                        answer->text = g_strdup("the master cannot be removed now: there is no other peer, "
-                                                "alive and "
-                                                "up to date, to hand over to");
+                        answer->text = g_strdup("The master cannot be removed now: no other node is live "
+                                                "and up to date. Check the nodes with \"quctl status\".");
                         queued->answer = TAKE_PTR(answer);
                         return PLANNED;
                 }

@@ -420,9 +420,9 @@ const char *consensus_check_leader(const Consensus *c, usec_t now, const char *n
         if (term < consensus_term(c))
                 return "the term is over";
         if (term > consensus_term(c) || strcmp(consensus_leader(c), node) != 0 || *consensus_via(c))
-                return "this node follows another leader, or none";
+                return "this node follows another master, or none";
         consensus_peer_life(c, now, node, &life);
         if (life.last_heard + consensus_election_timeout(c) < now)
-                return "this node has lost contact with the leader";
+                return "this node has lost contact with the master";
         return NULL;
 }

@@ -69,12 +69,13 @@ void consensus_submit(
         c->now = MAX(c->now, now);
         if (find_request(c, change->id)) {
                 emit_answer(c, make_answer(c, change->id, CHANGE_REFUSED,
-                                               "this change is already under way"));
+                                               "This change is already in progress."));
                 return;
         }
         if (c->requests->len >= CHANGES_QUEUED_MAX) {
                 emit_answer(c, make_answer(c, change->id, CHANGE_REFUSED,
-                                               "too many changes are waiting on this node"));
+                                               "Too many changes are waiting on this node. Try again "
+                                               "later."));
                 return;
         }
         request = g_new0(Request, 1);
@@ -129,11 +130,10 @@ static ChangeAnswer *settled(const Consensus *c, const Request *request) {
                 return NULL;
         if (request->maybe_done)
                 return make_answer(c, request->change->id, CHANGE_UNKNOWN_OUTCOME,
-                                "the master was lost on the way, the change may or may not have been made; "
-                                "asking "
-                                "again is safe");
+                                "The master did not confirm the change in time. The change may or may not "
+                                "have been applied. It is safe to try again.");
         return make_answer(c, request->change->id, CHANGE_NO_QUORUM,
-                        "no master: too few nodes of the cluster hear each other; nothing was changed");
+                        "No quorum: not enough nodes can reach each other. Nothing was changed.");
 }
 
 static void forward(Consensus *c, Request *request, const char *to) {
@@ -249,12 +249,12 @@ static const char *objection(const Consensus *c, const char *from, const Forward
         const Peering *peering = peering_find(c, from);
 
         if (forward->change->kind == CHANGE_PROMOTE)
-                return "only the master makes a voter of a peer, once that has the cluster's state";
+                return "Only the master can make a joining node a voter.";
         if (forward->change->kind == CHANGE_RECORDS &&
                         (forward->relayed || !change_reports_outcomes(c->memory.accepted.value,
                                                              forward->change, peering ? peering->led : 0)))
-                return "only the master changes states and notifications; other nodes tell what came of "
-                       "their own attempts";
+                return "Only the master can change check states and notifications. Other nodes can only "
+                       "report their own delivery attempts.";
         return NULL;
 }
 

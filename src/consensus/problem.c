@@ -13,14 +13,15 @@ void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hos
 
         switch (problem) {
         case PEER_PROBLEM_DISK:
-                *ret_text = g_strdup("its disk is full or fails, so it neither votes nor leads");
+                *ret_text = g_strdup("its disk is full or failing, so it cannot confirm changes or become "
+                                     "master");
                 *ret_remedy = g_strdup_printf(
                                 "free space on %s or replace its disk; the node then votes again",
                                 peer->advertise);
                 break;
         case PEER_PROBLEM_ROLLED_BACK:
-                *ret_text = g_strdup("its state is older than what it had confirmed, as after a restored "
-                                     "backup or snapshot");
+                *ret_text = g_strdup("it has lost changes that it had confirmed, for example because a "
+                                     "backup or snapshot was restored");
                 *ret_remedy = g_strdup_printf("run \"quctl node remove %s\" on another node, \"quctl node "
                                               "reset\" on %s, then \"quctl node add %s\"",
                                 peer->node_id, peer->advertise, peer->advertise);

@@ -26,7 +26,7 @@ void requests_answer(Core *core, const Delivery *delivery, const AttemptOutcome 
 }
 
 static void refuse(Core *core, const Delivery *delivery, const char *why) {
-        g_autofree char *answer = g_strdup_printf("the node that was to send it did not: %s", why);
+        g_autofree char *answer = g_strdup_printf("the sending node rejected the request: %s", why);
 
         requests_answer(core, delivery, &(AttemptOutcome){ .result = ATTEMPT_UNREACHED, .answer = answer });
 }
@@ -77,7 +77,7 @@ int requests_receive(
                 g_ptr_array_add(core->deliveries, delivery);
                 return 0;
         }
-        refuse(core, delivery, "it is busy");
+        refuse(core, delivery, "too many deliveries are in progress");
         delivery_free(delivery);
         return 0;
 }
@@ -106,9 +106,9 @@ static bool is_owed(const Core *core, const DeliverParams *params) {
 
 const char *requests_objection(const Core *core, Instant now, const Delivery *delivery) {
         if (now.boottime >= delivery->deadline)
-                return "it is too late";
+                return "the deadline has passed";
         if (delivery->number > 0 && !delivery->params->is_test && !is_owed(core, delivery->params))
-                return "it is not owed any more";
+                return "the notification is no longer pending";
         return consensus_check_leader(
                         core->consensus, now.boottime, delivery->master, delivery->params->term);
 }
@@ -124,12 +124,12 @@ static bool start(Core *core, Instant now, Delivery *delivery) {
                         deliveries_start(core, now, delivery);
                         return true;
                 }
-                why = "it is not owed any more";
+                why = "the notification is no longer pending";
                 is_final = true;
         }
         if (!is_final)
                 return false;
-        refuse(core, delivery, why ?: "it does not know what it is to send");
+        refuse(core, delivery, why ?: "the notification or the current alert is not known there");
         (void) g_ptr_array_remove_fast(core->deliveries, delivery);
         return true;
 }

@@ -8,7 +8,7 @@ import re
 from records import DELIVERED, GAVE_UP, MASTER_NO_MORE, REFUSED
 from rules_verdicts import spans, transitions
 
-NOTICE = re.compile(r"-# notice ([0-9a-f]{16})-(\d{10})-([0-9a-f]{16})$")
+NOTICE = re.compile(r"-# notification ([0-9a-f]{16})-(\d{10})-([0-9a-f]{16})$")
 WATCHED = ("web", "port", "ping")
 # what can keep an answer, or the news of it, from being known
 TROUBLE = ("kill", "kill-all", "stop", "disk-full", "disk-refuses", "disk-sync-fails", "disk-slow", "cut-pair",

@@ -106,7 +106,7 @@ class Story:
                  answered=answered)
 
     def hook(self, at, node, number, word, answered=True):
-        content = f"web {word}\n-# notice {notice(number)}"
+        content = f"web {word}\n-# notification {notice(number)}"
         self.add("hook", t=at, node=node, recipient="webhook", how=None, begin=at - 0.1, dot=at, end=at, bytes=content,
                  content=content, status=204, taken=True, answered=answered)
 

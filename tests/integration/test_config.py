@@ -209,7 +209,7 @@ def test_refusals():
         moved = text.replace(node.advertise, "192.0.2.66:1")
         done = subprocess.run(["busctl", f"--address=unix:path={node.socket}", "call", "org.quptime1", "/org/quptime1",
                                "org.quptime1.Manager", "ApplyDocument", "sa{sv}", moved, "0"], capture_output=True, text=True)
-        assert "the text changes peer" in done.stderr, done
+        assert "The configuration changes peer" in done.stderr, done
         # nothing to begin from
         base.write_text("checks: []\n")
         refused(node, 1, 'has no "version:" that this node knows', "config", "apply", base)
@@ -286,7 +286,7 @@ def test_rejected_file_and_no_quorum():
         wait_for("no quorum", lambda: not a.status()["quorum"])
         document.write_text(text.replace("interval: 14s", "interval: 16s"))
         assert a.quctl("config", "diff", document, check=False).returncode == 5
-        refused(a, 4, "nothing was changed", "config", "apply", document)
+        refused(a, 4, "Nothing was changed", "config", "apply", document)
         assert check(a, "db")["interval"] == "14s"
 
 

@@ -167,7 +167,7 @@ def gives_up_the_lead(cluster, ill, spoil, mend):
     wait_for("status says so", lambda: HINT in hint(ill))
     wait_for("the bus says so", lambda: HINT in hint_on_the_bus(ill) and HINT in signalled())
     assert all(HINT not in hint(n) for n in others)
-    all_show(cluster, ill, "its disk is full or fails", f"free space on {ill.advertise}")
+    all_show(cluster, ill, "its disk is full or failing", f"free space on {ill.advertise}")
 
     # it acknowledges nothing, so nothing committed since is on its disk or shown as its own
     for i in range(5):
@@ -405,7 +405,7 @@ def test_an_older_image_of_all_is_noticed_by_the_leader():
         last.start()
         wait_for("the leader says so", lambda: "lost data that it had acknowledged" in leader.text())
         assert last.node_id in leader.text()
-        all_show(cluster, last, "its state is older than what it had confirmed", f"quctl node remove {last.node_id}")
+        all_show(cluster, last, "it has lost changes that it had confirmed", f"quctl node remove {last.node_id}")
 
 
 def test_an_old_text_put_back_before_the_new_one_is_synced():

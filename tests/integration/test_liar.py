@@ -464,7 +464,7 @@ def test_who_does_not_lead_has_nothing_delivered():
         term = holder.status()["term"]
         with Liar(liar, holder, cluster_id) as connection:
             said = refusals(connection, {**test, "term": term - 1}, {**test, "term": term}, {**test, "term": term + 1})
-            for answer, words in zip(said, ("the term is over", "follows another leader", "follows another leader")):
+            for answer, words in zip(said, ("the term is over", "follows another master", "follows another master")):
                 assert words in answer, said
         assert holder.status()["term"] == term, "a call moved the term"
         # the leader's own key, while the leader itself is not heard, and nobody is left to elect another
@@ -472,7 +472,7 @@ def test_who_does_not_lead_has_nothing_delivered():
         wait_for("contact is lost", lambda: not holder.status()["master"])
         with Liar(leader, holder, cluster_id) as connection:
             said = refusals(connection, {**test, "term": term})
-            assert "lost contact with the leader" in said[0] or "follows another leader, or none" in said[0], said
+            assert "lost contact with the master" in said[0] or "follows another master, or none" in said[0], said
         assert not hook.begun, hook.requests
         for node in (leader, liar):
             node.start()

@@ -43,7 +43,7 @@ def test_edits_are_seen_elsewhere():
         assert row(third, "check", "database")["id"] == check_id
         cluster.all_see("database", "up")
 
-        refused(first, 1, "there is already a check named", "check", "add", "tcp", "database", target)
+        refused(first, 1, "There is already a check named", "check", "add", "tcp", "database", target)
         assert len(rows(first, "check")) == 1
         refused(first, 1, "is not a duration", "check", "edit", "database", "--interval", "soon")
         refused(first, 1, "no alert", "check", "edit", "database", "--alerts", "nobody")

@@ -47,7 +47,7 @@ def test_of_two_both_must_agree():
         assert first.quctl("status", check=False).returncode == 4
         http.stop()
         refused = first.quctl("check", "remove", "homepage", check=False)
-        assert refused.returncode == 4 and "no master" in refused.stderr, refused
+        assert refused.returncode == 4 and "No quorum" in refused.stderr, refused
         assert first.check_state("homepage")["state"] == "up", "one of two never flips anything"
         second.start()
         cluster.all_see("homepage", "down")

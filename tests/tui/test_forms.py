@@ -90,7 +90,7 @@ def test_check_forms():
             # a name that is taken: refused by the daemon, and nothing that was typed is lost
             terminal.keys("a", "i").wait("Add icmp check")
             terminal.type("データ base").keys("Tab").type("127.0.0.1").keys("C-s")
-            terminal.wait("there is already a check named", "127.0.0.1")
+            terminal.wait("There is already a check named", "127.0.0.1")
             terminal.keys("Escape").wait("Discard your changes? [y/N]")
             terminal.keys("n").gone("Discard your")
             # so does Ctrl-C, which leaves the question as well
@@ -266,7 +266,7 @@ def test_refusals_and_waiting():
             first.stop()
             third.stop()
             wait_for("no quorum", lambda: second.quctl("-q", "status", check=False).returncode == 4)
-            terminal.keys("C-s").wait("too few nodes of the cluster", "127.0.0.1:5432", "Add tcp check")
+            terminal.keys("C-s").wait("No quorum: not enough nodes", "127.0.0.1:5432", "Add tcp check")
             first.start()
             third.start()
             cluster.settled()

@@ -242,7 +242,7 @@ static void test_discord(void) {
                                    "Reporters: 1/3 OK, 2 failing\n"
                                    "Master: `node-0`\n"
                                    "When: 2026-05-12T15:01:32Z\n"
-                                   "-# notice %s",
+                                   "-# notification %s",
                         fixture_find(value, "oncall", NOTICE_DOWN)->id);
         g_assert_cmpstr(json_object_get_string_member(object, "content"), ==, expected);
         mentions = json_object_get_object_member(object, "allowed_mentions");
@@ -500,7 +500,7 @@ static void test_adopted_with_a_warning(void) {
         g_assert_cmpuint(warnings->len, ==, 1);
         warning = g_ptr_array_index(warnings, 0);
         g_assert_cmpstr(warning->field, ==, "alerts[1].subject_template");
-        g_assert_nonnull(strstr(warning->text, "line 1, column 5: missing value for if; it is kept"));
+        g_assert_nonnull(strstr(warning->text, "line 1, column 5: missing value for if; the default text"));
 
         g_assert_cmpint(document_templates_validate(document, NULL, &diagnostic), ==, -EINVAL);
         g_assert_cmpstr(diagnostic->field, ==, "alerts[1].subject_template");

@@ -284,9 +284,9 @@ static void test_refused(void) {
         type(&world, "db");
         press(&world, special(TYPED_TAB));
         type(&world, "192.0.2.7:25");
-        world.refusal = g_strdup("there is already a check named \"db\"");
+        world.refusal = g_strdup("There is already a check named \"db\"");
         press(&world, control('s'));
-        WAIT_FOR(&world, sees(&world, "there is already a check named"));
+        WAIT_FOR(&world, sees(&world, "There is already a check named"));
         g_assert_true(sees(&world, "192.0.2.7:25"));
         g_assert_null(world.status);
 
