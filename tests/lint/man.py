@@ -1,16 +1,14 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Every manual renders without a warning of groff(1) and mandoc(1), and begins and ends as man(7) wants it.
+"""Every manual is installed, renders without a warning of groff(1) and mandoc(1), and has the sections of man(7).
 
     man.py ROOT [GENERATED_PAGE…]
 """
 
-import glob
 import os
 import re
 import subprocess
 import sys
-import tempfile
 
 from rooms import report
 
@@ -43,26 +41,19 @@ def complaints_of(root, path):
     return found
 
 
-def made(root, place):
-    """The manual that the build makes."""
-    path = os.path.join(place, "org.quptime1.5")
-    sources = sorted(glob.glob(os.path.join(root, "dbus", "*.xml")))
-    with open(path, "w", encoding="utf-8") as f:
-        run = subprocess.run(
-            ["/usr/bin/python3", "-B", os.path.join(root, "man", "interfaces.py"), "0", *sources],
-            stdout=f, stderr=subprocess.PIPE, text=True, check=False,
-        )
-    return run.stderr.splitlines() or complaints_of(place, "org.quptime1.5")
+def not_installed(root, pages):
+    with open(os.path.join(root, "man", "meson.build"), encoding="utf-8") as f:
+        rules = f.read()
+    return [f"{page}: man/meson.build does not install it" for page in pages if f"'{os.path.basename(page)}'" not in rules]
 
 
 def main():
     root = sys.argv[1]
     pages = sorted(os.path.join("man", name) for name in os.listdir(os.path.join(root, "man")) if name[-1].isdigit())
+    complaints = not_installed(root, pages)
     pages += map(os.path.abspath, sys.argv[2:])
-    complaints = [one for page in pages for one in complaints_of(root, page)]
-    with tempfile.TemporaryDirectory() as place:
-        complaints += made(root, place)
-    return report(complaints, f"{len(pages) + 1} manuals")
+    complaints += [one for page in pages for one in complaints_of(root, page)]
+    return report(complaints, f"{len(pages)} manuals")
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ foreach lint : [
         ['length', 'length.py', []],
         ['journal', 'journal.py', []],
         ['bus', 'bus.py', []],
-        ['man', 'man.py', yaml_manuals + page_manuals],
+        ['man', 'man.py', [interfaces_manual] + yaml_manuals + page_manuals],
         ['named-tests', 'named_tests.py', []],
 ]
         test('lint-' + lint[0], python, args: [files(lint[1]), lint_root] + lint[2], suite: ['lint', 'plain'], timeout: 120)
