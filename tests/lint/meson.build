@@ -12,6 +12,7 @@ foreach lint : [
         ['bus', 'bus.py', []],
         ['man', 'man.py', [interfaces_manual] + yaml_manuals + page_manuals],
         ['named-tests', 'named_tests.py', []],
+        ['words', 'words.py', []],
 ]
         test('lint-' + lint[0], python, args: [files(lint[1]), lint_root] + lint[2], suite: ['lint', 'plain'], timeout: 120)
 endforeach
