@@ -108,11 +108,7 @@ static int on_signal(sd_event_source *source, const struct signalfd_siginfo *inf
 
 /* What Type=notify-reload of later systemds asks for (systemd.service(5)), and 252 understands as well. */
 static int on_hangup(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
-        struct timespec now = { 0 };
-
-        (void) clock_gettime(CLOCK_MONOTONIC, &now);
-        (void) sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%" PRIu64,
-                        (uint64_t) now.tv_sec * USEC_PER_SEC + (uint64_t) now.tv_nsec / 1000);
+        (void) sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%" PRIi64, g_get_monotonic_time());
         manager_reload(userdata);
         (void) sd_notify(0, "READY=1");
         return 0;
@@ -136,7 +132,7 @@ static void on_alive(void *userdata) {
         (void) sd_notify(0, "WATCHDOG=1");
 }
 
-static int feed_watchdog(Loop *loop) {
+static int start_watchdog(Loop *loop) {
         uint64_t usec = 0;
         int r;
 
@@ -191,7 +187,7 @@ static void on_ready(void *userdata) {
 }
 
 /* What the next start would find again, until a person does something; all else is worth another try. */
-static bool needs_a_person(int r) {
+static bool is_permanent(int r) {
         switch (-r) {
         case EINVAL: /* a file that cannot be understood, */
         case EBADMSG:
@@ -214,7 +210,7 @@ static int refuse(const char *text, int r) {
         journal_event(EVENT_START_REFUSED, NULL, "%s", why);
         /* its first line: what follows would be read as another field */
         (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=refused to start: %.*s", -r, (int) strcspn(why, "\n"), why);
-        return needs_a_person(r) ? EXIT_CONFIG : EXIT_FAILURE;
+        return is_permanent(r) ? EXIT_CONFIG : EXIT_FAILURE;
 }
 
 static int run(const Arguments *arguments) {
@@ -264,7 +260,7 @@ static int run(const Arguments *arguments) {
                 return refuse(error, r);
         r = watch_hangup(loop, manager);
         if (r >= 0)
-                r = feed_watchdog(loop);
+                r = start_watchdog(loop);
         if (r < 0)
                 return refuse(NULL, r);
 
@@ -290,12 +286,12 @@ static int reset(void) {
                                 lock);
         if (lock < 0)
                 return refuse(NULL, lock);
-        r = identity_files_set_aside(paths, &where);
+        r = identity_files_archive(paths, &where);
         if (r < 0)
                 return refuse(NULL, r);
         (void) printf("This node was reset. The old files were moved to %s and %s.old.\nStart quptimed and "
                       "run \"quctl init\".\n",
-                        where, paths->register_db);
+                        where, paths->database);
         return EXIT_SUCCESS;
 }
 

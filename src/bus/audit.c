@@ -136,13 +136,6 @@ Audit *audit_free(Audit *audit) {
 
 /* ---- who may not ---- */
 
-static usec_t now_usec(const Bus *bus) {
-        uint64_t now = 0;
-
-        (void) sd_event_now(bus->event, CLOCK_MONOTONIC, &now);
-        return now;
-}
-
 /* The user's place; where as many others were refused within the minute, that of all the rest. */
 static Refusals *refusals_of(Bus *bus, uid_t uid, usec_t now) {
         Refusals *r, *unused = NULL, *over = NULL;
@@ -162,7 +155,7 @@ static Refusals *refusals_of(Bus *bus, uid_t uid, usec_t now) {
 /* false: this user had its share of entries, and this one is only counted. ret_more: what to say of those
  * that were, NULL for none; the caller frees. */
 static bool count_refusal(Bus *bus, uid_t uid, char **ret_more) {
-        usec_t now = now_usec(bus);
+        usec_t now = (usec_t) g_get_monotonic_time();
         Refusals *refusals = refusals_of(bus, uid, now);
 
         *ret_more = NULL;
@@ -175,8 +168,7 @@ static bool count_refusal(Bus *bus, uid_t uid, char **ret_more) {
         return ++refusals->n <= AUDIT_REFUSALS_MAX;
 }
 
-void audit_turned_down(
-                Connection *connection, sd_bus_message *m, const char *member, ChangeOutcome outcome) {
+void audit_rejected(Connection *connection, sd_bus_message *m, const char *member, ChangeOutcome outcome) {
         Audit *audit;
         char *more;
 

@@ -19,6 +19,6 @@ Audit *audit_free(Audit *audit);
 /* The connection's present caller may do this, but the manager is not asked: the arguments are wrong, or it
  * is not the time. The reason is left out, because it can quote a secret that stands in the wrong place.
  * Many refusals of one user in a short time are one entry. */
-void audit_turned_down(Connection *connection, sd_bus_message *m, const char *member, ChangeOutcome outcome);
+void audit_rejected(Connection *connection, sd_bus_message *m, const char *member, ChangeOutcome outcome);
 /* This caller may not; uid -1: it is not known. Many are one entry, as above. */
 void audit_refused(Bus *bus, uid_t uid, const char *member, const char *action);

@@ -35,7 +35,7 @@ unsigned bus_share(const Bus *bus) {
 
 /* By a timer, never by the deferred source: that is pending for ever, so it would be older than all that
  * comes in and go before it each time. */
-static void look_again(Bus *bus, uint64_t usec) {
+static void schedule_at(Bus *bus, uint64_t usec) {
         (void) sd_event_source_set_time(bus->later, usec);
         (void) sd_event_source_set_enabled(bus->later, SD_EVENT_ONESHOT);
 }
@@ -47,23 +47,23 @@ static int send_portion(Bus *bus) {
         (void) sd_event_source_set_enabled(bus->turn, SD_EVENT_OFF);
         again = bus_observe_more(bus, bus_share(bus));
         for (unsigned i = 0; i < bus->connections->len; i++)
-                switch (connection_pump(g_ptr_array_index(bus->connections, i), bus_share(bus))) {
-                case PUMP_AGAIN:
+                switch (connection_flush(g_ptr_array_index(bus->connections, i), bus_share(bus))) {
+                case FLUSH_AGAIN:
                         again = true;
                         break;
-                case PUMP_WAIT:
+                case FLUSH_WAIT:
                         wait = true;
                         break;
-                case PUMP_DONE:
+                case FLUSH_DONE:
                         break;
                 }
         free_dead(bus);
 
         if (again)
-                look_again(bus, /* usec= */ 0);
+                schedule_at(bus, /* usec= */ 0);
         else if (wait) {
                 (void) sd_event_now(bus->event, CLOCK_MONOTONIC, &now);
-                look_again(bus, now + LATER_USEC);
+                schedule_at(bus, now + LATER_USEC);
         }
         return 0;
 }
@@ -156,7 +156,7 @@ int bus_new(sd_event *event, Manager *manager, const BusOptions *options, Bus **
         bus_observe(bus);
         if (options->kind != BUS_NONE)
                 bus->shared = shared_bus_new(
-                                bus, options->kind, options->retry_usec, options->patience_usec);
+                                bus, options->kind, options->retry_usec, options->start_timeout_usec);
         bus_check_ready(bus);
         *ret = TAKE_PTR(bus);
         return 0;

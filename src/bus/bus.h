@@ -21,8 +21,9 @@ typedef struct BusOptions {
         int control_fd; /* the listening private socket handed over by systemd, consumed; -1: none */
         const char *socket_path; /* where to listen when none was handed over; NULL: nowhere */
         BusKind kind;
-        usec_t retry_usec;    /* first pause before the bus is tried again; 0: one second */
-        usec_t patience_usec; /* how long one that does not answer is waited for at start; 0: five seconds */
+        usec_t retry_usec; /* first pause before the bus is tried again; 0: one second */
+        /* how long one that does not answer is waited for at start; 0: five seconds */
+        usec_t start_timeout_usec;
         void (*ready)(void *userdata); /* called once, from the loop: the moment for READY=1; may be NULL */
         void *userdata;
 } BusOptions;

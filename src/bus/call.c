@@ -34,7 +34,7 @@ static int too_many(unsigned n, sd_bus_error *reterr) {
 }
 
 /* sender: NULL on a private connection, which is one caller's */
-static int check_room(const Connection *c, const char *sender, uid_t uid, sd_bus_error *reterr) {
+static int check_limits(const Connection *c, const char *sender, uid_t uid, sd_bus_error *reterr) {
         unsigned of_caller = 0, of_user = 0;
 
         for (unsigned i = 0; i < c->calls->len; i++) {
@@ -60,7 +60,7 @@ int bus_call_new(Connection *connection, sd_bus_message *message, const Method *
         assert(ret);
 
         uid = connection->private || connection->granted == message ? connection->uid : (uid_t) -1;
-        r = check_room(connection, sd_bus_message_get_sender(message), uid, reterr);
+        r = check_limits(connection, sd_bus_message_get_sender(message), uid, reterr);
         if (r < 0)
                 return r;
 
@@ -96,24 +96,17 @@ BusCall *bus_call_free(BusCall *call) {
 }
 
 static const char *error_name(ChangeOutcome outcome) {
-        switch (outcome) {
-        case CHANGE_INVALID:
-                return BUS_ERROR_INVALID;
-        case CHANGE_EXISTS:
-                return BUS_ERROR_EXISTS;
-        case CHANGE_NOT_FOUND:
-                return BUS_ERROR_NOT_FOUND;
-        case CHANGE_CONFLICT:
-                return BUS_ERROR_CONFLICT;
-        case CHANGE_REFUSED:
-                return BUS_ERROR_REFUSED;
-        case CHANGE_NO_QUORUM:
-                return BUS_ERROR_NO_QUORUM;
-        case CHANGE_UNKNOWN_OUTCOME:
-                return BUS_ERROR_UNKNOWN_OUTCOME;
-        default:
-                return BUS_ERROR_FAILED;
-        }
+        static const char *const names[] = {
+                [CHANGE_INVALID] = BUS_ERROR_INVALID,
+                [CHANGE_EXISTS] = BUS_ERROR_EXISTS,
+                [CHANGE_NOT_FOUND] = BUS_ERROR_NOT_FOUND,
+                [CHANGE_CONFLICT] = BUS_ERROR_CONFLICT,
+                [CHANGE_REFUSED] = BUS_ERROR_REFUSED,
+                [CHANGE_NO_QUORUM] = BUS_ERROR_NO_QUORUM,
+                [CHANGE_UNKNOWN_OUTCOME] = BUS_ERROR_UNKNOWN_OUTCOME,
+        };
+
+        return (size_t) outcome < G_N_ELEMENTS(names) && names[outcome] ? names[outcome] : BUS_ERROR_FAILED;
 }
 
 /* ---- results ---- */
@@ -220,7 +213,7 @@ void bus_call_answered(void *userdata, const ManagerAnswer *answer) {
         call->answered = true;
         (void) make_reply(call, answer, &reply);
         /* what the answer is about is announced before it, where there is room */
-        (void) connection_pump(call->connection, BUS_QUEUE_LOW);
+        (void) connection_flush(call->connection, BUS_QUEUE_LOW);
         audit_answered(TAKE_PTR(call->audit), answer);
         if (reply)
                 (void) sd_bus_send(NULL, reply, NULL);

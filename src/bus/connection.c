@@ -7,10 +7,10 @@
 
 #include "base/limits.h"
 #include "base/names.h"
+#include "bus/access.h"
 #include "bus/call.h"
 #include "bus/internal.h"
 #include "bus/objects.h"
-#include "bus/permission.h"
 #include "manager/journal.h"
 #include "model/methods.h"
 
@@ -86,9 +86,9 @@ int connection_new(Bus *bus, sd_bus *sd, bool private, uid_t uid, pid_t pid, Con
         *c = (Connection){
                 .bus = bus, .private = private, .uid = uid, .pid = pid, .number = ++bus->n_connections_ever
         };
-        outbox_init(&c->outbox);
+        signal_queue_init(&c->queue);
         c->calls = g_ptr_array_new();
-        c->questions = g_ptr_array_new();
+        c->access_requests = g_ptr_array_new();
 
         r = sd_bus_add_filter(sd, NULL, on_message, c);
         if (r >= 0)
@@ -118,13 +118,13 @@ Connection *connection_free(Connection *connection) {
 
         (void) sd_event_source_disable_unref(connection->greeting);
         /* both remove themselves */
-        while (connection->questions->len > 0)
-                (void) question_free(g_ptr_array_index(connection->questions, 0));
+        while (connection->access_requests->len > 0)
+                (void) access_request_free(g_ptr_array_index(connection->access_requests, 0));
         while (connection->calls->len > 0)
                 (void) bus_call_free(g_ptr_array_index(connection->calls, 0));
-        g_ptr_array_unref(connection->questions);
+        g_ptr_array_unref(connection->access_requests);
         g_ptr_array_unref(connection->calls);
-        outbox_done(&connection->outbox);
+        signal_queue_done(&connection->queue);
         (void) sd_bus_close_unref(connection->sd);
         g_free(connection);
         return NULL;
@@ -173,7 +173,7 @@ void connection_removed(Connection *connection, RecordKind kind, const char *id)
         if (connection->dead)
                 return;
         room = unread(connection) < BUS_QUEUE_LOW;
-        outbox_remove_object(&connection->outbox, kind, id, room ? connection->sd : NULL);
+        signal_queue_remove_object(&connection->queue, kind, id, room ? connection->sd : NULL);
 }
 
 /* To be looked at before anything is sent: afterwards one who reads as fast as we send has as many unread
@@ -181,45 +181,45 @@ void connection_removed(Connection *connection, RecordKind kind, const char *id)
 static void note_progress(Connection *c) {
         uint64_t n = unread(c);
 
-        if (!c->pumping || n == 0 || n < c->n_unread)
+        if (!c->flushing || n == 0 || n < c->n_unread)
                 c->progress_usec = now_usec(c);
-        c->pumping = true;
+        c->flushing = true;
 }
 
 /* whether it is over its limit and has taken nothing for a while */
 static bool has_stalled(Connection *c) {
         if (c->n_unread > BUS_QUEUE_MAX)
                 return true;
-        return c->n_unread + outbox_length(&c->outbox) > BUS_QUEUE_MAX &&
+        return c->n_unread + signal_queue_length(&c->queue) > BUS_QUEUE_MAX &&
                now_usec(c) > usec_add(c->progress_usec, BUS_STALL_USEC);
 }
 
-PumpResult connection_pump(Connection *connection, unsigned n) {
+FlushResult connection_flush(Connection *connection, unsigned n) {
         assert(connection);
 
-        if (connection->dead || outbox_length(&connection->outbox) == 0)
-                return PUMP_DONE;
+        if (connection->dead || signal_queue_length(&connection->queue) == 0)
+                return FLUSH_DONE;
         if (connection->private && !connection->greeted)
-                return PUMP_WAIT;
+                return FLUSH_WAIT;
 
         note_progress(connection);
-        while (n > 0 && outbox_length(&connection->outbox) > 0 && unread(connection) < BUS_QUEUE_LOW) {
+        while (n > 0 && signal_queue_length(&connection->queue) > 0 && unread(connection) < BUS_QUEUE_LOW) {
                 int r;
 
-                r = outbox_send_first(&connection->outbox, connection->sd);
+                r = signal_queue_send_first(&connection->queue, connection->sd);
                 if (r < 0) {
                         connection_close(connection, strerror(-r));
-                        return PUMP_DONE;
+                        return FLUSH_DONE;
                 }
                 n--;
         }
         connection->n_unread = unread(connection);
         if (has_stalled(connection)) {
                 connection_close(connection, "too many unread signals");
-                return PUMP_DONE;
+                return FLUSH_DONE;
         }
-        connection->pumping = outbox_length(&connection->outbox) > 0;
-        if (!connection->pumping)
-                return PUMP_DONE;
-        return unread(connection) < BUS_QUEUE_LOW ? PUMP_AGAIN : PUMP_WAIT;
+        connection->flushing = signal_queue_length(&connection->queue) > 0;
+        if (!connection->flushing)
+                return FLUSH_DONE;
+        return unread(connection) < BUS_QUEUE_LOW ? FLUSH_AGAIN : FLUSH_WAIT;
 }

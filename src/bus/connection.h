@@ -7,7 +7,7 @@
 #include <sys/types.h>
 #include <systemd/sd-bus.h>
 
-#include "bus/outbox.h"
+#include "bus/signal-queue.h"
 #include "manager/manager.h"
 
 typedef struct Bus Bus;
@@ -22,12 +22,12 @@ typedef struct Connection {
         uid_t uid;                 /* of the client, or of the last caller who was granted something */
         pid_t pid;                 /* likewise; 0: not known */
         sd_event_source *greeting; /* until a private client is through with authentication */
-        Outbox outbox;
-        bool pumping;               /* notes waited when it was last looked at */
+        SignalQueue queue;
+        bool flushing;              /* notes waited when it was last looked at */
         uint64_t n_unread;          /* likewise, after sending */
         usec_t progress_usec;       /* CLOCK_MONOTONIC: when it last took something, or had taken all */
         GPtrArray *calls;           /* of BusCall */
-        GPtrArray *questions;       /* of Question, see permission.c */
+        GPtrArray *access_requests; /* of Question, see permission.c */
         const void *granted;        /* the message that is being handled again, permission given */
         const char *granted_action; /* for this */
 } Connection;
@@ -46,10 +46,10 @@ void connection_close(Connection *connection, const char *reason);
 
 void connection_removed(Connection *connection, RecordKind kind, const char *id);
 
-typedef enum PumpResult {
-        PUMP_DONE,  /* nothing waits */
-        PUMP_AGAIN, /* more can go at once */
-        PUMP_WAIT   /* the other side reads slowly */
-} PumpResult;
+typedef enum FlushResult {
+        FLUSH_DONE,  /* nothing waits */
+        FLUSH_AGAIN, /* more can go at once */
+        FLUSH_WAIT   /* the other side reads slowly */
+} FlushResult;
 /* Sends what waits, at most n notes, and closes the connection when the other side has stopped reading. */
-PumpResult connection_pump(Connection *connection, unsigned n);
+FlushResult connection_flush(Connection *connection, unsigned n);

@@ -6,7 +6,6 @@
 #include <systemd/sd-bus.h>
 
 #include "base/limits.h"
-#include "bus/backlog.h"
 #include "bus/bus.h"
 #include "bus/connection.h"
 #include "bus/properties.h"
@@ -35,7 +34,7 @@ struct Bus {
         sd_event_source *later; /* the next portion, or another look at those who read slowly */
         NodeInfo *announced;    /* the manager's properties as they were last announced */
         GHashTable *alerts;     /* id -> what of it the checks' effective alerts show */
-        Backlog backlog;        /* with alerts */
+        GTree *backlog;         /* IDs of checks whose changed alerts are not queued yet */
         void (*ready)(void *userdata);
         void *userdata;
         sd_event_source *ready_source;

@@ -10,15 +10,11 @@
 
 #include "base/loglevel.h"
 #include "base/names.h"
+#include "bus/access.h"
 #include "bus/audit.h"
 #include "bus/error.h"
 #include "bus/objects.h"
-#include "bus/permission.h"
 #include "manager/journal.h"
-
-static void tell(Connection *c) {
-        audit_answered(audit_new(c, /* m= */ NULL, "LogLevel"), &(ManagerAnswer){ .outcome = CHANGE_DONE });
-}
 
 static int set_level(const char *name, sd_bus_error *reterr) {
         int level = log_level_from_string(name);
@@ -38,23 +34,10 @@ static int log_level_get(sd_bus *sd, const char *path, const char *interface, co
                         reply, 's', log_level_to_string((LogLevel) journal_level()) ?: "info");
 }
 
-/* only reached on the private socket, whose clients may do all */
+/* Only marks the property as writable. on_set() handles the call. */
 static int log_level_set(sd_bus *sd, const char *path, const char *interface, const char *property,
                 sd_bus_message *value, void *userdata, sd_bus_error *reterr) {
-        const char *name;
-        int r;
-
-        if (!((Connection *) userdata)->private)
-                return -EPERM;
-        r = sd_bus_message_read_basic(value, 's', &name);
-        if (r < 0)
-                return r;
-        r = set_level(name, reterr);
-        if (r < 0)
-                audit_turned_down(userdata, /* m= */ NULL, "LogLevel", CHANGE_INVALID);
-        else
-                tell(userdata);
-        return r;
+        return -EPERM;
 }
 
 static int log_target_get(sd_bus *sd, const char *path, const char *interface, const char *property,
@@ -71,11 +54,10 @@ static int on_set(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         const char *interface, *property, *name;
         int r;
 
-        if (((Connection *) userdata)->private ||
-                        !sd_bus_message_is_method_call(m, "org.freedesktop.DBus.Properties", "Set"))
+        if (!sd_bus_message_is_method_call(m, "org.freedesktop.DBus.Properties", "Set"))
                 return 0;
 
-        r = permission_check(userdata, m, "LogLevel", BUS_ACTION_CONFIGURE, on_set, reterr);
+        r = access_check(userdata, m, "LogLevel", BUS_ACTION_CONFIGURE, on_set, reterr);
         if (r <= 0)
                 return r < 0 ? r : 1;
         r = sd_bus_message_read(m, "ss", &interface, &property);
@@ -90,7 +72,8 @@ static int on_set(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         r = set_level(name, reterr);
         if (r < 0)
                 return r;
-        tell(userdata);
+        audit_answered(audit_new(userdata, /* m= */ NULL, "LogLevel"),
+                        &(ManagerAnswer){ .outcome = CHANGE_DONE });
         return sd_bus_reply_method_return(m, NULL);
 }
 

@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 bus_sources = files(
+        'access.c',
         'answer.c',
         'audit.c',
-        'backlog.c',
         'bus.c',
         'call.c',
         'changes.c',
@@ -11,16 +11,15 @@ bus_sources = files(
         'error.c',
         'json.c',
         'log-control.c',
+        'message-size.c',
         'methods.c',
         'objects.c',
-        'observer.c',
-        'outbox.c',
-        'permission.c',
         'polkit.c',
         'private-socket.c',
         'properties.c',
         'shared-bus.c',
+        'signal-queue.c',
+        'signals.c',
         'snapshot.c',
-        'weight.c',
 )
 room_sources = bus_sources

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/names.h"
+#include "bus/access.h"
 #include "bus/answer.h"
 #include "bus/call.h"
 #include "bus/changes.h"
@@ -13,7 +14,6 @@
 #include "bus/internal.h"
 #include "bus/json.h"
 #include "bus/objects.h"
-#include "bus/permission.h"
 #include "model/methods.h"
 #include "wire/codec.h"
 
@@ -51,16 +51,6 @@ static int begin(const Request *r, BusCall **ret, sd_bus_error *reterr) {
         return bus_call_new(r->connection, r->message, r->method, ret, reterr);
 }
 
-static int call_alone(const Request *request, sd_bus_error *reterr) {
-        BusCall *call;
-        int r;
-
-        r = begin(request, &call, reterr);
-        if (r >= 0)
-                request->verb->alone(request->connection->bus->manager, bus_call_answered, call);
-        return r;
-}
-
 static int call_with_texts(const Request *request, sd_bus_error *reterr) {
         Manager *manager = request->connection->bus->manager;
         BusCall *call;
@@ -72,7 +62,9 @@ static int call_with_texts(const Request *request, sd_bus_error *reterr) {
         r = begin(request, &call, reterr);
         if (r < 0)
                 return r;
-        if (request->verb->with_text)
+        if (request->verb->alone)
+                request->verb->alone(manager, bus_call_answered, call);
+        else if (request->verb->with_text)
                 request->verb->with_text(manager, request->texts[0], bus_call_answered, call);
         else
                 request->verb->with_texts(
@@ -179,15 +171,15 @@ static int call_init(const Request *request, sd_bus_error *reterr) {
 
 static int on_call_with_peers(sd_bus_message *m, void *userdata, sd_bus_error *reterr);
 
-/* > 0: go on; else as permission_check() */
+/* > 0: go on; else as access_check() */
 static int may_change_peers(const Request *r, const DocumentOptions *options, sd_bus_error *reterr) {
         bool removes = options->remove_node && *options->remove_node;
 
         if (r->may_change_peers || r->verb->with_document != manager_document_apply ||
                         (!removes && !options->change_peers))
                 return 1;
-        return permission_check(r->connection, r->message, removes ? "RemoveNode" : "EditNode",
-                        BUS_ACTION_PEERS, on_call_with_peers, reterr);
+        return access_check(r->connection, r->message, removes ? "RemoveNode" : "EditNode", BUS_ACTION_PEERS,
+                        on_call_with_peers, reterr);
 }
 
 static int call_with_document(const Request *request, sd_bus_error *reterr) {
@@ -301,7 +293,7 @@ static const Verb verbs[] = {
         { "EnableAlert", change_object, .read_change = read_enable, .type = &alert_type },
         { "DisableAlert", change_object, .read_change = read_disable, .type = &alert_type },
         { "TestAlert", call_with_texts, .with_text = manager_alert_test },
-        { "GetDocument", call_alone, .alone = manager_document_read },
+        { "GetDocument", call_with_texts, .alone = manager_document_read },
         { "CheckDocument", call_with_document, .with_document = manager_document_check },
         { "ApplyDocument", call_with_document, .with_document = manager_document_apply },
         { "ProbeNode", call_with_texts, .with_text = manager_node_probe },
@@ -310,7 +302,7 @@ static const Verb verbs[] = {
         { "RemoveNode", call_with_texts, .with_text = manager_node_remove },
         { "RemoveTrust", call_with_texts, .with_text = manager_trust_remove },
         { "ResetNode", call_with_texts, .with_text = manager_node_reset },
-        { "Diagnose", call_alone, .alone = manager_diagnose },
+        { "Diagnose", call_with_texts, .alone = manager_diagnose },
 };
 
 static const Verb *verb_find(const Method *method) {
@@ -358,7 +350,7 @@ static int refuse_before_init(const Request *request, sd_bus_error *reterr) {
 }
 
 /* The caller may make this call. */
-static int carry_out(Request *request, sd_bus_error *reterr) {
+static int execute(Request *request, sd_bus_error *reterr) {
         int r;
 
         request->verb = verb_find(request->method);
@@ -380,10 +372,10 @@ static int on_call(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
 
         assert(method);
 
-        r = permission_check(userdata, m, method->name, method->action, on_call, reterr);
+        r = access_check(userdata, m, method->name, method->action, on_call, reterr);
         if (r <= 0)
                 return r < 0 ? r : 1;
-        return carry_out(&(Request){ .connection = userdata, .message = m, .method = method }, reterr);
+        return execute(&(Request){ .connection = userdata, .message = m, .method = method }, reterr);
 }
 
 /* ApplyDocument() again: the caller may change or remove nodes, too. */
@@ -393,10 +385,10 @@ static int on_call_with_peers(sd_bus_message *m, void *userdata, sd_bus_error *r
         r = sd_bus_message_rewind(m, /* complete= */ true);
         if (r < 0)
                 return r;
-        return carry_out(&(Request){ .connection = userdata,
-                                         .message = m,
-                                         .method = method_find(sd_bus_message_get_member(m)),
-                                         .may_change_peers = true },
+        return execute(&(Request){ .connection = userdata,
+                                       .message = m,
+                                       .method = method_find(sd_bus_message_get_member(m)),
+                                       .may_change_peers = true },
                         reterr);
 }
 
@@ -420,7 +412,7 @@ void add_methods(GArray *vtable) {
         for (const Method *method = methods; method->name; method++) {
                 GString *arguments = g_string_new(NULL), *results = g_string_new(NULL),
                         *names = g_string_new(NULL);
-                uint64_t flags = SD_BUS_VTABLE_UNPRIVILEGED | /* permission_check() decides */
+                uint64_t flags = SD_BUS_VTABLE_UNPRIVILEGED | /* access_check() decides */
                                  (method->flags & METHOD_SENSITIVE ? SD_BUS_VTABLE_SENSITIVE : 0);
                 sd_bus_vtable row;
 

@@ -14,6 +14,7 @@
 #include "base/limits.h"
 #include "bus/objects.h"
 #include "manager/journal.h"
+#include "store/error.h"
 
 #define LISTEN_BACKLOG 64
 
@@ -104,16 +105,6 @@ static int on_connect(sd_event_source *source, int listen_fd, uint32_t events, v
 
 /* ---- listening ---- */
 
-static int fail(int r, char **reterr_text, const char *format, ...) __attribute__((format(printf, 3, 4)));
-static int fail(int r, char **reterr_text, const char *format, ...) {
-        va_list arguments;
-
-        va_start(arguments, format);
-        *reterr_text = g_strdup_vprintf(format, arguments);
-        va_end(arguments);
-        return r;
-}
-
 /* Two daemons that start at one moment must not remove each other's socket: the look and the replacement are
  * done under a lock on the folder. Who cannot get it goes on without. */
 static int lock_folder(const char *folder) {
@@ -149,22 +140,22 @@ static int remove_stale(
 
         if (lstat(path, &st) < 0)
                 return errno == ENOENT ? 0
-                                       : fail(-errno, reterr_text, "Cannot use %s: %s.", path,
+                                       : FAIL(-errno, reterr_text, "Cannot use %s: %s.", path,
                                                          strerror(errno));
         if (!S_ISSOCK(st.st_mode))
-                return fail(-EEXIST, reterr_text,
+                return FAIL(-EEXIST, reterr_text,
                                 "%s exists and is not a socket. Move it, or set QUPTIME_SOCKET.", path);
         r = is_answered(address, size);
         if (r < 0)
-                return fail(r, reterr_text, "Cannot check whether another daemon is listening on %s: %s.",
+                return FAIL(r, reterr_text, "Cannot check whether another daemon is listening on %s: %s.",
                                 path, strerror(-r));
         if (r > 0)
-                return fail(-EADDRINUSE, reterr_text,
+                return FAIL(-EADDRINUSE, reterr_text,
                                 "Another daemon is listening on %s. Stop it, or set QUPTIME_SOCKET to "
                                 "another path.",
                                 path);
         if (unlink(path) < 0 && errno != ENOENT)
-                return fail(-errno, reterr_text, "Cannot remove the old socket %s: %s.", path,
+                return FAIL(-errno, reterr_text, "Cannot remove the old socket %s: %s.", path,
                                 strerror(errno));
         return 0;
 }
@@ -177,7 +168,7 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
         int r;
 
         if (strlen(path) >= sizeof(address.sun_path))
-                return fail(-ENAMETOOLONG, reterr_text,
+                return FAIL(-ENAMETOOLONG, reterr_text,
                                 "The socket path %s is longer than %zu bytes. Set QUPTIME_SOCKET to a "
                                 "shorter path.",
                                 path, sizeof(address.sun_path) - 1);
@@ -185,7 +176,7 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
         size = (socklen_t) (offsetof(struct sockaddr_un, sun_path) + strlen(path) + 1);
 
         if (g_mkdir_with_parents(folder, 0700) < 0)
-                return fail(-errno, reterr_text, "Cannot create the directory %s: %s.", folder,
+                return FAIL(-errno, reterr_text, "Cannot create the directory %s: %s.", folder,
                                 strerror(errno));
         folder_fd = lock_folder(folder);
         r = remove_stale(path, &address, size, reterr_text);
@@ -194,11 +185,11 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
 
         fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
         if (fd < 0)
-                return fail(-errno, reterr_text, "Cannot use %s: %s.", path, strerror(errno));
+                return FAIL(-errno, reterr_text, "Cannot use %s: %s.", path, strerror(errno));
         /* nobody gets in between: until listen() every connect() is refused */
         if (bind(fd, (const struct sockaddr *) &address, size) < 0 || chmod(path, 0600) < 0 ||
                         listen(fd, LISTEN_BACKLOG) < 0)
-                return fail(-errno, reterr_text, "Cannot listen on %s: %s.", path, strerror(errno));
+                return FAIL(-errno, reterr_text, "Cannot listen on %s: %s.", path, strerror(errno));
         *ret = TAKE_FD(fd);
         return 0;
 }
@@ -232,7 +223,7 @@ int private_socket_new(Bus *bus, int control_fd, const char *path, PrivateSocket
         r = sd_event_add_io(bus->event, &s->source, s->fd, EPOLLIN, on_connect, s);
         if (r < 0) {
                 (void) private_socket_free(s);
-                return fail(r, reterr_text, "Cannot watch the private socket: %s.", strerror(-r));
+                return FAIL(r, reterr_text, "Cannot watch the private socket: %s.", strerror(-r));
         }
         (void) sd_event_source_set_description(s->source, "private-socket");
         *ret = s;

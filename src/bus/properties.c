@@ -53,14 +53,6 @@ static GPtrArray *notified_alerts(Bus *bus, const Check *check) {
         return list;
 }
 
-/* the view has an age */
-static usec_t instant_before(usec_t age) {
-        struct timespec now;
-
-        (void) clock_gettime(CLOCK_REALTIME, &now);
-        return usec_sub((usec_t) now.tv_sec * USEC_PER_SEC + (usec_t) now.tv_nsec / 1000, age);
-}
-
 void *show_check(Bus *bus, const void *object) {
         const Check *check = object;
         const CheckStatus *status = value_object(snapshot_value(bus->snapshot), RECORD_STATUS, check->id);
@@ -83,7 +75,7 @@ void *show_check(Bus *bus, const void *object) {
                 info->total = view->total;
                 info->detail = g_strdup(view->detail);
                 if (view->stale && !check->disabled) /* nobody asks for the votes of a disabled one */
-                        info->stale_since = instant_before(view->stale_for);
+                        info->stale_since = usec_sub((usec_t) g_get_real_time(), view->stale_for);
         }
         return info;
 }
@@ -186,35 +178,21 @@ static bool is_property(const Field *field) {
                (field->flags & FIELD_SHOWN || !(field->flags & FIELD_INTERNAL));
 }
 
-/* "stale_since" -> "StaleSince": the next character, and 0 at the end */
-static char next_of_name(const char **p, bool *begins) {
-        char c;
-
-        for (; **p == '_'; (*p)++)
-                *begins = true;
-        c = *begins ? g_ascii_toupper(**p) : **p;
-        *begins = false;
-        *p += c != '\0';
-        return c;
-}
-
+/* "stale_since" -> "StaleSince" */
 static char *property_name(const Field *field) {
-        char *name = g_strdup(field->name), *to = name;
-        const char *from = field->name;
-        bool begins = true;
+        char *name = g_malloc0(strlen(field->name) + 1), *to = name;
 
-        while ((*to++ = next_of_name(&from, &begins)))
-                ;
+        for (const char *p = field->name; *p; p++)
+                if (*p != '_')
+                        *to++ = p == field->name || p[-1] == '_' ? g_ascii_toupper(*p) : *p;
         return name;
 }
 
 static bool is_named(const Field *field, const char *property) {
-        const char *from = field->name;
-        bool begins = true;
-
-        while (*property && *property == next_of_name(&from, &begins))
-                property++;
-        return !*property && !*from;
+        for (const char *p = field->name; *p; p++)
+                if (*p != '_' && *p != g_ascii_tolower(*property++))
+                        return false;
+        return !*property;
 }
 
 static int append_property(sd_bus_message *reply, const Shown *shown, const char *property) {

@@ -11,7 +11,8 @@
 
 #define RETRY_MAX_USEC (30 * USEC_PER_SEC)
 #define RETRY_ACCURACY_USEC (100 * USEC_PER_MSEC)
-#define PATIENCE_USEC (5 * USEC_PER_SEC) /* with a bus that lets us connect and says nothing, at start */
+#define START_TIMEOUT_USEC                                                                                  \
+        (5 * USEC_PER_SEC) /* with a bus that lets us connect and says nothing, at start */
 
 struct SharedBus {
         Bus *bus;
@@ -19,12 +20,12 @@ struct SharedBus {
         Connection *connection; /* NULL: none now */
         sd_bus_slot *request;
         sd_event_source *retry;
-        sd_event_source *patience; /* until settled */
+        sd_event_source *start_timeout; /* until settled */
         usec_t first_usec;
         usec_t pause_usec; /* the next pause */
         bool owned;
         bool settled;
-        bool told; /* that it is missing; said once until it is found */
+        bool logged; /* that it is missing; said once until it is found */
 };
 
 static int on_retry(sd_event_source *source, uint64_t usec, void *userdata);
@@ -35,7 +36,7 @@ static const char *kind_text(const SharedBus *s) {
 
 static void settle(SharedBus *s) {
         s->settled = true;
-        s->patience = sd_event_source_disable_unref(s->patience);
+        s->start_timeout = sd_event_source_disable_unref(s->start_timeout);
         bus_check_ready(s->bus);
 }
 
@@ -56,26 +57,26 @@ static void schedule_retry(SharedBus *s) {
 }
 
 static void missing(SharedBus *s, const char *reason) {
-        if (!s->told)
+        if (!s->logged)
                 journal_event(EVENT_BUS_LOST, NULL,
                                 "Not connected to the %s bus: %s. Retrying. The private socket remains "
                                 "available.",
                                 kind_text(s), reason);
-        s->told = true;
+        s->logged = true;
         schedule_retry(s);
         settle(s);
 }
 
 /* A bus that is listened for, but not there (its daemon hangs, or cannot be started), keeps no start
  * waiting: once it answers, the name is ours all the same. */
-static int on_impatient(sd_event_source *source, uint64_t usec, void *userdata) {
+static int on_start_timeout(sd_event_source *source, uint64_t usec, void *userdata) {
         SharedBus *s = userdata;
 
         journal_event(EVENT_BUS_LOST, NULL,
                         "Not connected to the %s bus: the bus does not answer. The private socket remains "
                         "available.",
                         kind_text(s));
-        s->told = true;
+        s->logged = true;
         settle(s);
         return 0;
 }
@@ -89,10 +90,10 @@ static int on_name(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
                         (answer == 1 || answer == 4)) { /* primary owner, or already owner */
                 s->owned = true;
                 s->pause_usec = s->first_usec;
-                if (s->told)
+                if (s->logged)
                         journal_event(EVENT_BUS_FOUND, NULL, "Reconnected to the %s bus as %s.",
                                         kind_text(s), BUS_NAME);
-                s->told = false;
+                s->logged = false;
                 settle(s);
                 return 0;
         }
@@ -147,7 +148,7 @@ static int on_retry(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
-SharedBus *shared_bus_new(Bus *bus, BusKind kind, usec_t retry_usec, usec_t patience_usec) {
+SharedBus *shared_bus_new(Bus *bus, BusKind kind, usec_t retry_usec, usec_t start_timeout_usec) {
         SharedBus *s;
 
         assert(bus);
@@ -161,9 +162,9 @@ SharedBus *shared_bus_new(Bus *bus, BusKind kind, usec_t retry_usec, usec_t pati
         bus->shared = s; /* settling looks for it there */
         connect_or_wait(s);
         if (!s->settled)
-                (void) sd_event_add_time_relative(bus->event, &s->patience, CLOCK_MONOTONIC,
-                                patience_usec > 0 ? patience_usec : PATIENCE_USEC, RETRY_ACCURACY_USEC,
-                                on_impatient, s);
+                (void) sd_event_add_time_relative(bus->event, &s->start_timeout, CLOCK_MONOTONIC,
+                                start_timeout_usec > 0 ? start_timeout_usec : START_TIMEOUT_USEC,
+                                RETRY_ACCURACY_USEC, on_start_timeout, s);
         return s;
 }
 
@@ -173,7 +174,7 @@ SharedBus *shared_bus_free(SharedBus *shared) {
 
         (void) sd_bus_slot_unref(shared->request);
         (void) sd_event_source_disable_unref(shared->retry);
-        (void) sd_event_source_disable_unref(shared->patience);
+        (void) sd_event_source_disable_unref(shared->start_timeout);
         g_free(shared);
         return NULL;
 }

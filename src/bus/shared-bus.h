@@ -5,7 +5,7 @@
 
 #include "bus/internal.h"
 
-SharedBus *shared_bus_new(Bus *bus, BusKind kind, usec_t retry_usec, usec_t patience_usec);
+SharedBus *shared_bus_new(Bus *bus, BusKind kind, usec_t retry_usec, usec_t start_timeout_usec);
 SharedBus *shared_bus_free(SharedBus *shared);
 
 /* where polkit can be asked; NULL: not on the system bus, or not there now */

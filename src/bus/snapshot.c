@@ -55,7 +55,7 @@ const GPtrArray *snapshot_list(Snapshot *snapshot, RecordKind kind) {
 }
 
 /* One walk over all notices: an alert may have thousands, and there are a thousand alerts. */
-static GHashTable *look_at_notices(const Value *value) {
+static GHashTable *collect_alert_states(const Value *value) {
         GHashTable *states = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
         Record *const *notices;
         size_t n;
@@ -84,6 +84,6 @@ const AlertState *snapshot_alert_state(Snapshot *snapshot, const char *alert_id)
         const Value *value = snapshot_value(snapshot); /* may clear the table */
 
         if (!snapshot->alert_states)
-                snapshot->alert_states = look_at_notices(value);
+                snapshot->alert_states = collect_alert_states(value);
         return g_hash_table_lookup(snapshot->alert_states, alert_id) ?: &none;
 }

@@ -6,13 +6,8 @@
 #include <string.h>
 
 #include "config/validate.h"
+#include "store/error.h"
 #include "transport/identity.h"
-
-static int refuse(char **reterr_text, const char *text) {
-        if (reterr_text)
-                *reterr_text = g_strdup(text);
-        return -EBADMSG;
-}
 
 /* the key that is pinned is the certificate's */
 static bool has_its_certificate(const Peer *peer) {
@@ -34,8 +29,9 @@ static int check_members(const GPtrArray *peers, char **reterr_text) {
         }
         for (unsigned i = 0; i < peers->len; i++)
                 if (!has_its_certificate(g_ptr_array_index(peers, i)))
-                        return refuse(reterr_text, "The list of nodes contains a certificate that does not "
-                                                   "match its fingerprint.");
+                        return FAIL(-EBADMSG, reterr_text,
+                                        "The list of nodes contains a certificate that does not "
+                                        "match its fingerprint.");
         return 0;
 }
 
@@ -82,12 +78,12 @@ int adoption_value(const JoinOffer *offer, const char *node_id, const char *fing
         assert(ret);
 
         if (!offer->peers)
-                return refuse(reterr_text, "The list of nodes is empty.");
+                return FAIL(-EBADMSG, reterr_text, "The list of nodes is empty.");
         r = check_members(offer->peers, reterr_text);
         if (r < 0)
                 return r;
         if (!names_us(offer->peers, node_id, fingerprint))
-                return refuse(reterr_text,
+                return FAIL(-EBADMSG, reterr_text,
                                 "The list of nodes must contain the new node with its key, and one voter.");
         *ret = make_value(offer, node_id);
         return 0;

@@ -5,14 +5,13 @@
 #include <limits.h>
 #include <string.h>
 
-#include "alerts/alerts.h"
 #include "base/names.h"
 #include "config/merge.h"
 #include "manager/internal.h"
 #include "manager/journal.h"
 
 /* One commit may bring ten thousand entries, and the journal takes its time for each. */
-#define TOLD_AT_ONCE 256
+#define ENTRIES_PER_TURN 256
 /* Entries about single checks after this node was away. "quctl status" has the others. */
 #define MISSED_LISTED_MAX 100
 
@@ -29,19 +28,6 @@ struct Announcements {
 
 static bool is_object(RecordKind kind) {
         return kind == RECORD_CHECK || kind == RECORD_ALERT || kind == RECORD_PEER;
-}
-
-static const char *object_name(RecordKind kind, const void *object) {
-        switch (kind) {
-        case RECORD_CHECK:
-                return ((const Check *) object)->name;
-        case RECORD_ALERT:
-                return ((const Alert *) object)->name;
-        case RECORD_PEER:
-                return ((const Peer *) object)->node_id;
-        default:
-                return "";
-        }
 }
 
 /* ---- the document ---- */
@@ -71,10 +57,10 @@ static const char *find_origin(const Value *before, const Value *after, const De
         return found;
 }
 
-static void tell_member(
+static void log_member(
                 const char *id, const Peer *old, const Peer *new, const char *version, const char *origin) {
         static const struct {
-                const char *change, *words;
+                const char *change, *text;
         } kinds[] = {
                 { "removed", "was removed" },
                 { "joining", "is joining" },
@@ -92,7 +78,7 @@ static void tell_member(
                         JOURNAL_FIELDS({ JOURNAL_NODE, id }, { JOURNAL_CHANGE, kinds[kind].change },
                                         { JOURNAL_ADDRESS, (new ?: old)->advertise },
                                         { JOURNAL_VERSION, version }, { JOURNAL_ORIGIN, origin }),
-                        "Node %s %s (version %s%s%s)", id, kinds[kind].words, version,
+                        "Node %s %s (version %s%s%s)", id, kinds[kind].text, version,
                         origin ? ", by node " : "", origin ?: "");
 }
 
@@ -124,19 +110,21 @@ static char *differences(RecordKind kind, const void *before, const void *after)
         return g_string_free(g_steal_pointer(&text), /* free_segment= */ FALSE);
 }
 
-static void tell_change(const DeltaOp *op, const void *before, const void *after, uint64_t version,
+static void log_change(const DeltaOp *op, const void *before, const void *after, uint64_t version,
                 const char *origin) {
         g_autofree char *version_text = g_strdup_printf("%" G_GUINT64_FORMAT, version);
-        const char *kind = op->kind == RECORD_CHECK ? "Check" : "Alert",
-                   *name = object_name(op->kind, after ?: before);
+        const char *kind = op->kind == RECORD_CHECK ? "Check" : "Alert";
         const char *change = !after ? "removed" : !before ? "added" : "changed";
         bool is_check = op->kind == RECORD_CHECK;
+        const void *object = after ?: before;
         g_autofree char *detail = NULL;
+        const char *name;
 
         if (op->kind == RECORD_PEER) {
-                tell_member(op->id, before, after, version_text, origin);
+                log_member(op->id, before, after, version_text, origin);
                 return;
         }
+        name = is_check ? ((const Check *) object)->name : ((const Alert *) object)->name;
         detail = differences(op->kind, before, after);
         journal_event(EVENT_CHANGE,
                         JOURNAL_FIELDS({ is_check ? JOURNAL_CHECK : JOURNAL_ALERT, op->id },
@@ -151,7 +139,7 @@ static void tell_change(const DeltaOp *op, const void *before, const void *after
 /* ---- transitions ---- */
 
 /* the check whose state it changes; NULL: none, or its state stays */
-static const Check *find_flipped(const Value *after, const CheckStatus *old, const CheckStatus *new) {
+static const Check *find_changed(const Value *after, const CheckStatus *old, const CheckStatus *new) {
         const Check *check = value_object(after, RECORD_CHECK, new->check_id);
 
         if ((old && old->transitions == new->transitions) ||
@@ -161,20 +149,20 @@ static const Check *find_flipped(const Value *after, const CheckStatus *old, con
 }
 
 /* missed: how many changes of state this node has not seen; -1: it was there */
-static void tell_state(const Check *check, CheckState from, const CheckStatus *new, int64_t missed) {
+static void log_state(const Check *check, CheckState from, const CheckStatus *new, int64_t missed) {
         g_autofree char *term = g_strdup_printf("%" G_GUINT64_FORMAT, new->decided_term);
         g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, new->transitions);
         g_autofree char *ok = g_strdup_printf("%" G_GUINT64_FORMAT, new->ok);
         g_autofree char *not_ok = g_strdup_printf("%" G_GUINT64_FORMAT, new->not_ok);
         g_autofree char *since = usec_to_rfc3339(new->since, /* without_fraction= */ true);
-        g_autofree char *n_missed = g_strdup_printf("%" G_GINT64_FORMAT, missed), *words = NULL;
+        g_autofree char *n_missed = g_strdup_printf("%" G_GINT64_FORMAT, missed), *text = NULL;
         const char *to = check_state_to_string(new->state);
         bool was_away = missed >= 0;
 
         if (was_away)
-                words = g_strdup_printf("%s since %s, changes missed: %s", to, since, n_missed);
+                text = g_strdup_printf("%s since %s, changes missed: %s", to, since, n_missed);
         else
-                words = g_strdup_printf(
+                text = g_strdup_printf(
                                 "%s -> %s (%s ok, %s failing)", check_state_to_string(from), to, ok, not_ok);
         journal_event(was_away ? EVENT_MISSED : EVENT_TRANSITION,
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
@@ -184,15 +172,15 @@ static void tell_state(const Check *check, CheckState from, const CheckStatus *n
                                         { JOURNAL_NODE, new->decided_by }, { JOURNAL_TERM, term },
                                         { JOURNAL_TRANSITION, number }, { JOURNAL_OK, ok },
                                         { JOURNAL_NOT_OK, not_ok }, { JOURNAL_DETAIL, new->detail }),
-                        "Check %s: %s%s%s", check->name, words, new->detail &&*new->detail ? ": " : "",
+                        "Check %s: %s%s%s", check->name, text, new->detail &&*new->detail ? ": " : "",
                         new->detail ?: "");
 }
 
-static void tell_transition(const Value *after, const CheckStatus *old, const CheckStatus *new) {
-        const Check *check = find_flipped(after, old, new);
+static void log_transition(const Value *after, const CheckStatus *old, const CheckStatus *new) {
+        const Check *check = find_changed(after, old, new);
 
         if (check)
-                tell_state(check, old ? old->state : CHECK_UNKNOWN, new, /* missed= */ -1);
+                log_state(check, old ? old->state : CHECK_UNKNOWN, new, /* missed= */ -1);
 }
 
 /* ---- after an absence ---- */
@@ -216,12 +204,12 @@ static void list_missed(const Value *before, const Value *after) {
 
                 if (!check || check->disabled || (i < n ? !is_down : is_down || missed == 0))
                         continue;
-                tell_state(check, CHECK_UNKNOWN, new, (int64_t) missed);
+                log_state(check, CHECK_UNKNOWN, new, (int64_t) missed);
                 n_listed++;
         }
 }
 
-static void tell_missed(const Value *before, const Value *after) {
+static void log_missed(const Value *before, const Value *after) {
         const ClusterMeta *old = value_meta(before), *new = value_meta(after);
         g_autofree char *missed_text = NULL, *version = g_strdup_printf("%" G_GUINT64_FORMAT, new->version);
         size_t n, n_in[CHECK_DOWN + 1] = { 0 };
@@ -254,7 +242,7 @@ static void tell_missed(const Value *before, const Value *after) {
 
 static void announce_transition(
                 Manager *m, const Value *after, const CheckStatus *old, const CheckStatus *new) {
-        const Check *check = find_flipped(after, old, new);
+        const Check *check = find_changed(after, old, new);
         Transition transition;
 
         if (!check)
@@ -272,108 +260,6 @@ static void announce_transition(
                 .when = new->since,
         };
         m->observer->transition(m->observer_userdata, &transition);
-}
-
-/* ---- deliveries ---- */
-
-static const struct {
-        Event event;
-        const char *words;
-} delivery_words[] = {
-        [DELIVERY_OWED] = { EVENT_DELIVERY_RETRY, "was not delivered and will be retried" },
-        [DELIVERY_DELIVERED] = { EVENT_DELIVERED, "was delivered" },
-        [DELIVERY_REFUSED] = { EVENT_DELIVERY_REFUSED, "failed permanently" },
-        [DELIVERY_GAVE_UP] = { EVENT_DELIVERY_GAVE_UP, "expired" },
-};
-
-static void tell_delivery(Manager *m, const Notice *notice, const Recipient *recipient) {
-        g_autofree char *attempt = g_strdup_printf("%" G_GUINT64_FORMAT, recipient->attempts);
-        const Check *check = notice->transition->check;
-        bool needs_edit = recipient->state == DELIVERY_OWED && recipient_needs_edit(recipient);
-
-        journal_event(delivery_words[recipient->state].event,
-                        JOURNAL_FIELDS({ JOURNAL_CHECK, notice->check_id },
-                                        { JOURNAL_CHECK_NAME, check->name },
-                                        { JOURNAL_ALERT, notice->alert_id },
-                                        { JOURNAL_ALERT_NAME, notice->alert_name },
-                                        { JOURNAL_EVENT, notice_event_to_string(notice->event) },
-                                        { JOURNAL_RECIPIENT, recipient->address },
-                                        { JOURNAL_ATTEMPT, recipient->attempts > 0 ? attempt : NULL },
-                                        { JOURNAL_NOTIFICATION, notice->id },
-                                        { JOURNAL_DETAIL, recipient->answer }),
-                        "Alert %s: %s of %s to %s %s%s%s", notice->alert_name,
-                        notice_event_to_string(notice->event), check->name, recipient->address,
-                        needs_edit ? "was rejected because of the alert's settings"
-                                   : delivery_words[recipient->state].words,
-                        recipient->answer && *recipient->answer ? ": " : "", recipient->answer ?: "");
-        if (m->history)
-                delivery_history_add(m->history, notice, recipient, /* node_id= */ NULL, now_realtime());
-        if (m->observer)
-                m->observer->delivery(m->observer_userdata, notice, recipient);
-}
-
-static const Recipient *find_recipient(const Notice *notice, const char *address) {
-        for (unsigned i = 0; notice && notice->recipients && i < notice->recipients->len; i++) {
-                const Recipient *recipient = g_ptr_array_index(notice->recipients, i);
-
-                if (strcmp(recipient->address, address) == 0)
-                        return recipient;
-        }
-        return NULL;
-}
-
-/* A settled notice that nobody needs any more leaves in the same commit that settles it; the notice into
- * which it collapsed, or the removal of its alert or recipients, are the only other reasons. */
-static bool left_delivered(const Notice *notice, const Value *before, const Value *after) {
-        size_t n;
-        Record *const *notices = value_slice(after, RECORD_NOTICE, &n);
-
-        if (!value_object(after, RECORD_ALERT, notice->alert_id))
-                return false;
-        for (size_t i = 0; i < n; i++) {
-                const Notice *other = notices[i]->object;
-                const Notice *was = value_object(before, RECORD_NOTICE, other->id);
-
-                if (g_strcmp0(other->check_id, notice->check_id) == 0 &&
-                                g_strcmp0(other->alert_id, notice->alert_id) == 0 &&
-                                other->collapsed > (was ? was->collapsed : 0))
-                        return false;
-        }
-        return true;
-}
-
-static void tell_left(Manager *m, const Notice *old, const Value *before, const Value *after) {
-        const Alert *alert = value_object(after, RECORD_ALERT, old->alert_id);
-
-        if (!left_delivered(old, before, after))
-                return;
-        for (unsigned i = 0; old->recipients && i < old->recipients->len; i++) {
-                Recipient recipient = *(const Recipient *) g_ptr_array_index(old->recipients, i);
-                g_autofree char *answer = NULL;
-                const DeliveryReport *telling;
-
-                if (recipient.state != DELIVERY_OWED || !alert_has_recipient(alert, recipient.address))
-                        continue;
-                recipient.state = DELIVERY_DELIVERED;
-                /* the register's words are older, and telling it moves those that are remembered */
-                telling = m->history ? delivery_history_find(m->history, old->id, recipient.address) : NULL;
-                recipient.answer = answer = g_strdup(telling ? telling->answer : NULL);
-                recipient.attempts = telling ? telling->attempts : recipient.attempts;
-                tell_delivery(m, old, &recipient);
-        }
-}
-
-/* Commits may come as one: a notice that is new here may have been tried, and taken, already. Who has just
- * joined does not tell what was before its time. */
-static void tell_notice(Manager *m, const Notice *old, const Notice *new, const Value *before) {
-        for (unsigned i = 0; value_meta(before) && new->recipients &&i < new->recipients->len; i++) {
-                const Recipient *recipient = g_ptr_array_index(new->recipients, i);
-                const Recipient *was = find_recipient(old, recipient->address);
-
-                if (recipient->state != (was ? was->state : DELIVERY_OWED) ||
-                                recipient->attempts != (was ? was->attempts : 0))
-                        tell_delivery(m, new, recipient);
-        }
 }
 
 /* ---- both ---- */
@@ -404,28 +290,27 @@ static void announce(Manager *m, const DeltaOp *op, const Value *before, const V
                 m->observer->object_changed(m->observer_userdata, RECORD_STATUS, op->id);
 }
 
-static void tell(Announcements *announcements, const DeltaOp *op) {
+static void log_op(Announcements *announcements, const DeltaOp *op) {
         const void *old = value_object(announcements->before, op->kind, op->id);
         const void *new = op->record ? op->record->object : NULL;
         const ClusterMeta *meta = value_meta(announcements->after);
 
         if (is_object(op->kind))
-                tell_change(op, old, new, meta ? meta->version : 0,
+                log_change(op, old, new, meta ? meta->version : 0,
                                 find_origin(announcements->before, announcements->after, op));
         else if (op->kind == RECORD_STATUS && new)
-                tell_transition(announcements->after, old, new);
-        else if (op->kind == RECORD_NOTICE && new)
-                tell_notice(announcements->manager, old, new, announcements->before);
-        else if (op->kind == RECORD_NOTICE && old)
-                tell_left(announcements->manager, old, announcements->before, announcements->after);
+                log_transition(announcements->after, old, new);
+        else if (op->kind == RECORD_NOTICE)
+                announce_deliveries(announcements->manager, old, new, announcements->before,
+                                announcements->after);
 }
 
 /* true: there is more */
-static bool tell_some(Announcements *announcements, unsigned n) {
+static bool log_some(Announcements *announcements, unsigned n) {
         if (!announcements->delta)
                 return false;
         for (; n > 0 && announcements->next < announcements->delta->ops->len; n--)
-                tell(announcements, g_ptr_array_index(announcements->delta->ops, announcements->next++));
+                log_op(announcements, g_ptr_array_index(announcements->delta->ops, announcements->next++));
         if (announcements->next < announcements->delta->ops->len)
                 return true;
         announcements->delta = delta_free(announcements->delta);
@@ -437,7 +322,7 @@ static bool tell_some(Announcements *announcements, unsigned n) {
 static int on_rest(sd_event_source *source, void *userdata) {
         Announcements *announcements = userdata;
 
-        if (tell_some(announcements, TOLD_AT_ONCE))
+        if (log_some(announcements, ENTRIES_PER_TURN))
                 (void) end_of_turn(
                                 announcements->manager->event, &announcements->rest, on_rest, announcements);
         return 0;
@@ -450,17 +335,17 @@ void announcements_after(Announcements *announcements, Delta *delta_consumed, co
         for (unsigned i = 0; m->observer && i < delta_consumed->ops->len; i++)
                 announce(m, g_ptr_array_index(delta_consumed->ops, i), before, after);
 
-        (void) tell_some(announcements, UINT_MAX); /* of an earlier commit: in order */
+        (void) log_some(announcements, UINT_MAX); /* of an earlier commit: in order */
         if (missed && value_meta(after)) {
                 (void) delta_free(delta_consumed);
-                tell_missed(before, after);
+                log_missed(before, after);
                 return;
         }
         announcements->delta = delta_consumed;
         announcements->before = value_ref((Value *) before);
         announcements->after = value_ref((Value *) after);
         announcements->next = 0;
-        if (tell_some(announcements, TOLD_AT_ONCE))
+        if (log_some(announcements, ENTRIES_PER_TURN))
                 (void) end_of_turn(m->event, &announcements->rest, on_rest, announcements);
 }
 
@@ -479,7 +364,7 @@ Announcements *announcements_free(Announcements *announcements) {
         if (!announcements)
                 return NULL;
 
-        (void) tell_some(announcements, UINT_MAX);
+        (void) log_some(announcements, UINT_MAX);
         sd_event_source_disable_unref(announcements->rest);
         g_free(announcements);
         return NULL;

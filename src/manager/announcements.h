@@ -19,3 +19,7 @@ void announcements_before(Manager *manager, const Delta *delta);
  * so its journal gets the present state of the checks and no entry for each event. */
 void announcements_after(Announcements *announcements, Delta *delta_consumed, const Value *before,
                 const Value *after, bool missed);
+
+/* For announcements.c. Either notification may be NULL. */
+void announce_deliveries(Manager *manager, const Notice *old, const Notice *new, const Value *before,
+                const Value *after);

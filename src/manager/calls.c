@@ -99,7 +99,7 @@ Call *calls_waiting_for(Calls *calls, const char *name) {
         return NULL;
 }
 
-void calls_give_up(Calls *calls) {
+void calls_abort(Calls *calls) {
         assert(calls);
 
         for (unsigned i = 0; i < calls->list->len; i++) {

@@ -20,7 +20,7 @@ Call *call_new(Calls *calls, manager_answer_t done, void *userdata);
 void call_wait_for(Call *call, const char *name);
 Call *calls_waiting_for(Calls *calls, const char *name); /* borrowed; NULL: none does */
 /* the core has gone: all that wait for it get to know that the outcome is unknown */
-void calls_give_up(Calls *calls);
+void calls_abort(Calls *calls);
 void call_answer(Call *call, const ManagerAnswer *answer);
 void call_fail(Call *call, ChangeOutcome outcome, const char *format, ...)
                 __attribute__((format(printf, 3, 4)));

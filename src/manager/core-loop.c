@@ -55,7 +55,7 @@ static void on_written(void *userdata, int error) {
         core_loop_run(m);
 }
 
-static void write_down(Manager *m, ConsensusWrite *write_consumed) {
+static void start_write(Manager *m, ConsensusWrite *write_consumed) {
         Writing *writing = g_new0(Writing, 1);
 
         *writing = (Writing){ .manager = m, .number = write_consumed->number };
@@ -94,17 +94,17 @@ static void show(Manager *m, const CoreEffect *effect) {
 
 /* ---- effects ---- */
 
-static void tell_credentials(Manager *m, char *const *names) {
+static void report_credentials(Manager *m, char *const *names) {
         g_auto(GStrv) readable = credentials_readable(names);
 
         core_holds(m->core, instant_now(), readable);
 }
 
-static void carry_out(Manager *m, CoreEffect *effect) {
+static void run_effect(Manager *m, CoreEffect *effect) {
         node_journal_effect(m, effect);
         switch (effect->kind) {
         case CORE_WRITE:
-                write_down(m, TAKE_PTR(effect->write));
+                start_write(m, TAKE_PTR(effect->write));
                 return;
         case CORE_SEND:
                 /* a lost message is the receiver's to survive: without a connection it is dropped */
@@ -122,7 +122,7 @@ static void carry_out(Manager *m, CoreEffect *effect) {
                 message_sender_cancel(m->sender, effect->number);
                 return;
         case CORE_CREDENTIALS:
-                tell_credentials(m, effect->names);
+                report_credentials(m, effect->names);
                 return;
         case CORE_ANSWER:
                 verbs_answered(m, effect->answer);
@@ -160,18 +160,18 @@ static void carry_out(Manager *m, CoreEffect *effect) {
 static int on_timer(sd_event_source *source, uint64_t usec, void *userdata);
 
 /* Some effects take a while, such as those that render a message: others have their turn in between. */
-static void carry_out_all(Manager *m) {
+static void run_effects(Manager *m) {
         Instant now = instant_now();
         usec_t pause = now.boottime + TURN_USEC;
         CoreEffect *effect;
 
-        m->carrying = true;
+        m->in_effects = true;
         while (now.boottime < pause && (effect = core_next(m->core, now))) {
-                carry_out(m, effect);
+                run_effect(m, effect);
                 (void) core_effect_free(effect);
                 now = instant_now();
         }
-        m->carrying = false;
+        m->in_effects = false;
 
         (void) timer_arm(m->event, &m->tick_timer,
                         now.boottime < pause ? core_deadline(m->core) : now.boottime + PAUSE_USEC,
@@ -185,7 +185,7 @@ static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
         Manager *m = userdata;
 
         core_tick(m->core, instant_now());
-        carry_out_all(m);
+        run_effects(m);
         return 0;
 }
 
@@ -196,9 +196,9 @@ static int on_turn(sd_event_source *source, void *userdata) {
 void core_loop_run(Manager *m) {
         assert(m);
 
-        if (m->carrying)
+        if (m->in_effects)
                 return;
-        carry_out_all(m);
+        run_effects(m);
         (void) end_of_turn(m->event, &m->turn, on_turn, m);
 }
 
@@ -220,12 +220,12 @@ void core_loop_start(Manager *m, Store *store, const Durable *durable) {
 
 void core_loop_stop(Manager *m) {
         assert(m);
-        assert(!m->carrying);
+        assert(!m->in_effects);
 
         m->tick_timer = sd_event_source_disable_unref(m->tick_timer);
         m->turn = sd_event_source_disable_unref(m->turn);
         m->core = core_free(m->core); /* first: what the store still has to say is not for the next one */
         m->store = store_free(m->store);
-        calls_give_up(m->calls);
+        calls_abort(m->calls);
         m->n_edits = 0;
 }

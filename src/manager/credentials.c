@@ -8,6 +8,7 @@
 #include "config/validate.h"
 #include "model/credential.h"
 #include "store/credential.h"
+#include "store/error.h"
 
 static const char *directory(void) {
         return g_getenv(ENV_CREDENTIALS); /* NULL: systemd gave us none */
@@ -44,10 +45,8 @@ int credentials_resolve(const Alert *alert, Alert **ret, char **reterr_text) {
                 *FIELD_AT(char *, field, copy) = secret;
                 /* it is whatever somebody put into a file; the diagnostic does not repeat it */
                 r = alert_validate(copy, &diagnostic);
-                if (r < 0) {
-                        *reterr_text = g_strdup_printf("the credential \"%s\": %s", name, diagnostic->text);
-                        return r;
-                }
+                if (r < 0)
+                        return FAIL(r, reterr_text, "the credential \"%s\": %s", name, diagnostic->text);
         }
         *ret = TAKE_PTR(copy);
         return 0;

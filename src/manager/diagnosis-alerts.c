@@ -59,7 +59,7 @@ static char *list_problems(const GArray *reports, const char *alert_id, unsigned
         for (unsigned i = 0; i < reports->len; i++) {
                 const Report *report = &g_array_index(reports, Report, i);
                 const Reached *reached = find(report->result, alert_id);
-                g_autofree char *words = NULL;
+                g_autofree char *text = NULL;
 
                 if (!reached)
                         continue;
@@ -67,14 +67,14 @@ static char *list_problems(const GArray *reports, const char *alert_id, unsigned
                         (*ret_reached)++;
                         continue;
                 }
-                words = detail_clean(reached->problem, strlen(reached->problem));
+                text = detail_clean(reached->problem, strlen(reached->problem));
                 g_string_append_printf(problems, "%snode %.8s: %s", problems->len > 0 ? "; " : "",
-                                report->node_id, words);
+                                report->node_id, text);
         }
         return g_string_free(problems, /* free_segment= */ FALSE);
 }
 
-static void look_at(const Manager *m, const Alert *alert, const GArray *reports, GPtrArray *findings) {
+static void check_alert(const Manager *m, const Alert *alert, const GArray *reports, GPtrArray *findings) {
         unsigned reached = 0;
         g_autofree char *problems = list_problems(reports, alert->id, &reached);
         g_autofree char *name = g_strdup_printf("alert %s", alert->name), *since = NULL, *remedy = NULL;
@@ -105,12 +105,12 @@ static void look_at(const Manager *m, const Alert *alert, const GArray *reports,
                                 reached == 1 ? "" : "s");
 }
 
-void diagnosis_look_at_alerts(
+void diagnosis_check_alerts(
                 const Manager *m, const ReachResult *own, const GPtrArray *answers, GPtrArray *findings) {
         g_autoptr(GPtrArray) alerts = value_in_order(m->value, RECORD_ALERT);
         g_autoptr(GArray) reports = read_reports(m, own, answers);
 
         for (unsigned i = 0; i < alerts->len; i++)
                 if (!((const Alert *) g_ptr_array_index(alerts, i))->disabled)
-                        look_at(m, g_ptr_array_index(alerts, i), reports, findings);
+                        check_alert(m, g_ptr_array_index(alerts, i), reports, findings);
 }

@@ -24,7 +24,7 @@
 #define JOURNAL_SOCKET "/run/systemd/journal/socket"
 
 /* In a unit with ProtectClock= the question itself is refused; the client asks timedate1 then. */
-static void look_at_clock(const Manager *m, GPtrArray *findings) {
+static void check_clock(const Manager *m, GPtrArray *findings) {
         struct timex now = { .modes = 0 };
         int r = adjtimex(&now);
 
@@ -63,7 +63,7 @@ static int try_ping(int family) {
         return r == -EACCES || r == -EPERM ? try_socket(family, SOCK_RAW, protocol) : r;
 }
 
-static void look_at_icmp(const Manager *m, GPtrArray *findings) {
+static void check_icmp(const Manager *m, GPtrArray *findings) {
         int r = try_ping(AF_INET), r6 = try_ping(AF_INET6);
         bool needed = has_check_of_kind(m, CHECK_ICMP);
 
@@ -98,7 +98,7 @@ static int try_route(int family, const char *address) {
 }
 
 /* Documentation addresses (RFC 5737, RFC 3849) are as far away as any. A host without IPv6 is no rarity. */
-static void look_at_networks(const Manager *m, GPtrArray *findings) {
+static void check_networks(const Manager *m, GPtrArray *findings) {
         int r4 = try_route(AF_INET, "192.0.2.1"), r6 = try_route(AF_INET6, "2001:db8::1");
 
         if (r4 >= 0)
@@ -126,16 +126,13 @@ static unsigned count_descriptors(void) {
         return n > 3 ? n - 3 : 0; /* ".", "..", and that of the folder */
 }
 
-static void look_at_limits(const Manager *m, GPtrArray *findings) {
-        size_t n_checks, n_peers;
+static void check_limits(const Manager *m, GPtrArray *findings) {
         struct rlimit limit = { 0 };
         uint64_t wanted;
 
-        (void) value_slice(m->value, RECORD_CHECK, &n_checks);
-        (void) value_slice(m->value, RECORD_PEER, &n_peers);
         if (getrlimit(RLIMIT_NOFILE, &limit) < 0)
                 return;
-        wanted = n_checks + 4 * n_peers + DESCRIPTORS_SPARE;
+        wanted = manager_count(m, RECORD_CHECK) + 4 * manager_count(m, RECORD_PEER) + DESCRIPTORS_SPARE;
         finding_add(findings, "files", limit.rlim_cur < wanted ? GRADE_WARN : GRADE_OK,
                         limit.rlim_cur < wanted ? "raise LimitNOFILE= of quptime.service, or ulimit -n"
                                                 : NULL,
@@ -144,14 +141,14 @@ static void look_at_limits(const Manager *m, GPtrArray *findings) {
                         count_descriptors(), (uint64_t) limit.rlim_cur, wanted);
 }
 
-static void look_at_load(const Manager *m, GPtrArray *findings) {
+static void check_load(const Manager *m, GPtrArray *findings) {
         if (prober_is_overloaded(m->prober))
                 finding_add(findings, "load", GRADE_WARN,
                                 "use longer intervals, fewer checks or a faster host",
                                 "this node cannot keep up with its checks, and abstains from some");
 }
 
-static void look_at_disk(const Manager *m, GPtrArray *findings) {
+static void check_disk(const Manager *m, GPtrArray *findings) {
         const char *place = m->files->paths->state_dir;
         struct statvfs st;
         uint64_t left;
@@ -169,7 +166,7 @@ static void look_at_disk(const Manager *m, GPtrArray *findings) {
                         "%" G_GUINT64_FORMAT " MiB free in %s", left / (1024 * 1024), place);
 }
 
-static void look_at_journal(const Manager *m, GPtrArray *findings) {
+static void check_journal(const Manager *m, GPtrArray *findings) {
         if (access(JOURNAL_SOCKET, W_OK) >= 0)
                 finding_add(findings, "journal", GRADE_OK, NULL, "logging to the journal");
         else
@@ -178,7 +175,7 @@ static void look_at_journal(const Manager *m, GPtrArray *findings) {
                                 "no journal: logging to standard error only");
 }
 
-static void look_at_watchdog(const Manager *m, GPtrArray *findings) {
+static void check_watchdog(const Manager *m, GPtrArray *findings) {
         usec_t every = loop_watched(m->loop);
         g_autofree char *text = every > 0 ? usec_to_duration(every) : NULL;
 
@@ -192,7 +189,7 @@ static void look_at_watchdog(const Manager *m, GPtrArray *findings) {
                                 "not used: the daemon was not started by systemd");
 }
 
-static void look_at_rejected_edit(const Manager *m, GPtrArray *findings) {
+static void check_rejected_edit(const Manager *m, GPtrArray *findings) {
         g_autofree char *path = paths_config(m->files->paths, FILE_CLUSTER_REJECTED);
         g_autofree char *remedy =
                         g_strdup_printf("run \"quctl config diff %s\", then apply or delete the file", path);
@@ -202,7 +199,7 @@ static void look_at_rejected_edit(const Manager *m, GPtrArray *findings) {
                                 "an edit of " FILE_CLUSTER " was rejected");
 }
 
-static void look_at_cluster(Manager *m, GPtrArray *findings) {
+static void check_cluster(Manager *m, GPtrArray *findings) {
         ManagerStatus status;
 
         manager_status(m, &status);
@@ -231,15 +228,15 @@ static void look_at_cluster(Manager *m, GPtrArray *findings) {
                                 *status.hint ? "; " : "", status.live, status.n_voters);
 }
 
-void diagnosis_look_around(Manager *m, GPtrArray *findings) {
-        look_at_cluster(m, findings);
-        look_at_clock(m, findings);
-        look_at_icmp(m, findings);
-        look_at_networks(m, findings);
-        look_at_limits(m, findings);
-        look_at_load(m, findings);
-        look_at_disk(m, findings);
-        look_at_journal(m, findings);
-        look_at_watchdog(m, findings);
-        look_at_rejected_edit(m, findings);
+void diagnosis_check_host(Manager *m, GPtrArray *findings) {
+        check_cluster(m, findings);
+        check_clock(m, findings);
+        check_icmp(m, findings);
+        check_networks(m, findings);
+        check_limits(m, findings);
+        check_load(m, findings);
+        check_disk(m, findings);
+        check_journal(m, findings);
+        check_watchdog(m, findings);
+        check_rejected_edit(m, findings);
 }

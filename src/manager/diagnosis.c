@@ -24,7 +24,7 @@ struct Diagnosis {
         Poll *clocks;
         Poll *servers; /* of alerts, as the other nodes reach them, */
         ReachResult *own_servers;
-        bool looks; /* and as this one does, which is not known yet */
+        bool awaits_own; /* and as this one does, which is not known yet */
         Resolve *resolve;
         char *name; /* that is looked up */
         char *resolve_detail;
@@ -68,7 +68,7 @@ static int64_t skew_of(const PollAnswer *answer) {
         return (int64_t) decoded->realtime - (int64_t) usec_sub(answer->received, answer->round_trip / 2);
 }
 
-static bool tell_problem(Diagnosis *diagnosis, const char *name, const char *node_id) {
+static bool report_problem(Diagnosis *diagnosis, const char *name, const char *node_id) {
         g_autofree char *problem = NULL, *remedy = NULL;
         PeerView view;
 
@@ -79,7 +79,7 @@ static bool tell_problem(Diagnosis *diagnosis, const char *name, const char *nod
         return true;
 }
 
-static void tell_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
+static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
         const Manager *m = diagnosis->manager;
         const Peer *peer = value_peer(m->value, answer->node_id);
         const char *address = peer ? peer->advertise : "";
@@ -88,9 +88,9 @@ static void tell_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
         double round_trip = (double) answer->round_trip / USEC_PER_MSEC;
         int64_t skew = skew_of(answer);
 
-        if (tell_problem(diagnosis, name, answer->node_id))
+        if (report_problem(diagnosis, name, answer->node_id))
                 return;
-        if (!answer->is_there) {
+        if (!answer->answered) {
                 remedy = g_strdup_printf("check that quptimed is running on that node, and that no firewall "
                                          "blocks %s",
                                 address);
@@ -114,12 +114,28 @@ static void tell_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
 
 /* ---- the end ---- */
 
-static void tell_resolver(Diagnosis *diagnosis);
+static void report_resolver(Diagnosis *diagnosis) {
+        bool unable = diagnosis->resolve || diagnosis->resolve_result == RESOLVE_UNABLE;
 
-static void let_go(Diagnosis *diagnosis) {
-        if (diagnosis->looks && diagnosis->manager->reach)
+        if (!diagnosis->name)
+                finding_add(diagnosis->findings, "resolver", GRADE_OK, NULL,
+                                "not needed: no host names are configured");
+        else if (unable)
+                finding_add(diagnosis->findings, "resolver", GRADE_FAIL,
+                                "check /etc/resolv.conf and its name servers: resolvectl status",
+                                "no name server answers for %s%s%s", diagnosis->name,
+                                diagnosis->resolve_detail ? ": " : "", diagnosis->resolve_detail ?: "");
+        else
+                finding_add(diagnosis->findings, "resolver", GRADE_OK, NULL,
+                                diagnosis->resolve_result == RESOLVE_FOUND ? "working (looked up %s)"
+                                                                           : "working, but %s was not found",
+                                diagnosis->name);
+}
+
+static void release(Diagnosis *diagnosis) {
+        if (diagnosis->awaits_own && diagnosis->manager->reach)
                 reach_forget(diagnosis->manager->reach, diagnosis);
-        diagnosis->looks = false;
+        diagnosis->awaits_own = false;
         diagnosis->own_servers = reach_result_free(diagnosis->own_servers);
         diagnosis->clocks = poll_free(diagnosis->clocks);
         diagnosis->servers = poll_free(diagnosis->servers);
@@ -134,14 +150,14 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         const Manager *m = diagnosis->manager;
         const GPtrArray *clocks = diagnosis->clocks ? poll_answers(diagnosis->clocks) : NULL;
 
-        tell_resolver(diagnosis);
-        (void) tell_problem(diagnosis, "this node", manager_node_id(m));
+        report_resolver(diagnosis);
+        (void) report_problem(diagnosis, "this node", manager_node_id(m));
         for (unsigned i = 0; m->core && clocks && i < clocks->len; i++)
-                tell_peer(diagnosis, g_ptr_array_index(clocks, i));
+                report_peer(diagnosis, g_ptr_array_index(clocks, i));
         if (m->core && diagnosis->servers)
-                diagnosis_look_at_alerts(m, diagnosis->own_servers, poll_answers(diagnosis->servers),
+                diagnosis_check_alerts(m, diagnosis->own_servers, poll_answers(diagnosis->servers),
                                 diagnosis->findings);
-        let_go(diagnosis);
+        release(diagnosis);
         diagnosis->done_usec = now_boottime();
         diagnosis->waiting = g_ptr_array_new();
         for (unsigned i = 0; i < waiting->len; i++)
@@ -159,30 +175,12 @@ static void end_at(Diagnosis *diagnosis, usec_t when) {
 static void end_if_complete(void *userdata) {
         Diagnosis *diagnosis = userdata;
 
-        if (!diagnosis->resolve && !diagnosis->looks && poll_is_complete(diagnosis->clocks) &&
+        if (!diagnosis->resolve && !diagnosis->awaits_own && poll_is_complete(diagnosis->clocks) &&
                         poll_is_complete(diagnosis->servers))
                 end_at(diagnosis, now_boottime());
 }
 
 /* ---- the resolver ---- */
-
-static void tell_resolver(Diagnosis *diagnosis) {
-        bool unable = diagnosis->resolve || diagnosis->resolve_result == RESOLVE_UNABLE;
-
-        if (!diagnosis->name)
-                finding_add(diagnosis->findings, "resolver", GRADE_OK, NULL,
-                                "not needed: no host names are configured");
-        else if (unable)
-                finding_add(diagnosis->findings, "resolver", GRADE_FAIL,
-                                "check /etc/resolv.conf and its name servers: resolvectl status",
-                                "no name server answers for %s%s%s", diagnosis->name,
-                                diagnosis->resolve_detail ? ": " : "", diagnosis->resolve_detail ?: "");
-        else
-                finding_add(diagnosis->findings, "resolver", GRADE_OK, NULL,
-                                diagnosis->resolve_result == RESOLVE_FOUND ? "working (looked up %s)"
-                                                                           : "working, but %s was not found",
-                                diagnosis->name);
-}
 
 static char *host_of_check(const Check *check) {
         const char *target = check->target ?: "", *problem;
@@ -250,14 +248,13 @@ static void ask_resolver(Diagnosis *diagnosis) {
 static void on_own_servers(void *userdata, const ReachResult *result) {
         Diagnosis *diagnosis = userdata;
 
-        diagnosis->looks = false;
+        diagnosis->awaits_own = false;
         diagnosis->own_servers = reach_result_copy(result);
         end_if_complete(diagnosis);
 }
 
 static void ask_members(Diagnosis *diagnosis) {
         Manager *m = diagnosis->manager;
-        size_t n_alerts;
 
         if (!m->core || core_is_removed(m->core))
                 return;
@@ -267,14 +264,13 @@ static void ask_members(Diagnosis *diagnosis) {
                                         .urgent = true,
                                         .within = DIAGNOSIS_USEC },
                         end_if_complete, diagnosis);
-        (void) value_slice(m->value, RECORD_ALERT, &n_alerts);
-        if (n_alerts == 0)
+        if (manager_count(m, RECORD_ALERT) == 0)
                 return;
         diagnosis->servers = poll_new(m,
                         &(PollQuestion){ .method = METHOD_REACH, .params = "{}", .within = SURVEY_USEC },
                         end_if_complete, diagnosis);
-        diagnosis->looks = true;
-        reach_look(m->reach, on_own_servers, diagnosis);
+        diagnosis->awaits_own = true;
+        reach_query(m->reach, on_own_servers, diagnosis);
 }
 
 void diagnosis_ask(Diagnosis *diagnosis, Call *call) {
@@ -292,7 +288,7 @@ void diagnosis_ask(Diagnosis *diagnosis, Call *call) {
         diagnosis->done_usec = 0;
         g_ptr_array_unref(diagnosis->findings);
         diagnosis->findings = g_ptr_array_new_with_free_func(finding_free_item);
-        diagnosis_look_around(diagnosis->manager, diagnosis->findings);
+        diagnosis_check_host(diagnosis->manager, diagnosis->findings);
         ask_resolver(diagnosis);
         ask_members(diagnosis);
         end_at(diagnosis, now_boottime() + (diagnosis->servers ? SURVEY_USEC : DIAGNOSIS_USEC));
@@ -317,7 +313,7 @@ Diagnosis *diagnosis_free(Diagnosis *diagnosis) {
         for (unsigned i = 0; i < diagnosis->waiting->len; i++)
                 call_fail(g_ptr_array_index(diagnosis->waiting, i), CHANGE_REFUSED,
                                 "The daemon is stopping.");
-        let_go(diagnosis);
+        release(diagnosis);
         sd_event_source_disable_unref(diagnosis->deadline);
         g_ptr_array_unref(diagnosis->waiting);
         g_ptr_array_unref(diagnosis->findings);

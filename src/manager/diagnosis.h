@@ -28,8 +28,8 @@ typedef enum Grade { GRADE_OK, GRADE_WARN, GRADE_FAIL } Grade;
 void finding_add(GPtrArray *findings, const char *name, Grade grade, const char *remedy, const char *format,
                 ...) __attribute__((format(printf, 5, 6)));
 
-void diagnosis_look_around(Manager *manager, GPtrArray *findings); /* the host */
+void diagnosis_check_host(Manager *manager, GPtrArray *findings); /* the host */
 /* The mail servers and webhooks of alerts, as the nodes reach them. own: this node's result, NULL: none;
  * answers: of PollAnswer, the others' */
-void diagnosis_look_at_alerts(const Manager *manager, const ReachResult *own, const GPtrArray *answers,
+void diagnosis_check_alerts(const Manager *manager, const ReachResult *own, const GPtrArray *answers,
                 GPtrArray *findings);

@@ -38,7 +38,7 @@ struct DocumentFile {
         char *last_text;  /* what we wrote last */
         Writing *writing; /* under way */
         bool write_again;
-        bool look_again;        /* what stands in the file can be told once the writing is through */
+        bool read_again;        /* what stands in the file can be told once the writing is through */
         int write_error;        /* of the last writing, told once; 0: it succeeded */
         sd_event_source *retry; /* of a writing that failed */
         uint64_t edit;          /* number of the edit under way; 0: none */
@@ -125,7 +125,7 @@ static void take_edit(DocumentFile *file, EditSource source, char *text_consumed
 
 /* ---- reading ---- */
 
-static char *describe_misfit(const char *path) {
+static char *describe_file(const char *path) {
         g_autofree char *owner = file_describe(path);
         struct stat st;
         const char *kind = lstat(path, &st) < 0  ? "a file"
@@ -139,7 +139,7 @@ static char *describe_misfit(const char *path) {
 
 /* It may hold secrets all the same, and what is put aside stays for long. The directory is ours alone, so
  * nobody exchanges the name meanwhile; a file of somebody else's stays as it is. */
-static void close_to_others(const char *path) {
+static void restrict_mode(const char *path) {
         struct stat st;
 
         if (lstat(path, &st) >= 0 && S_ISREG(st.st_mode) && (st.st_mode & 0077) != 0)
@@ -147,13 +147,13 @@ static void close_to_others(const char *path) {
 }
 
 /* What is no file of ours, or cannot be read, is named and moved aside, not overwritten. */
-static void put_aside(DocumentFile *file, const char *why) {
-        g_autofree char *what = describe_misfit(file->path), *where = NULL;
+static void move_to_rejected(DocumentFile *file, const char *why) {
+        g_autofree char *what = describe_file(file->path), *where = NULL;
         int r = 0;
 
-        close_to_others(file->path);
+        restrict_mode(file->path);
         if (rename(file->path, file->rejected_path) < 0) /* a directory does not go over a file */
-                r = file_move_aside(file->path, ".rejected", &where);
+                r = file_archive(file->path, ".rejected", &where);
         if (r < 0) {
                 journal_event(EVENT_EDIT_REJECTED, NULL,
                                 "manual-edit: %s is %s and was ignored%s%s. Cannot rename it: %s.",
@@ -180,7 +180,7 @@ static bool wrote(DocumentFile *file, const char *text) {
         bool new_one = file->writing && g_strcmp0(text, file->writing->text) == 0;
         bool last_one = g_strcmp0(text, file->last_text) == 0;
 
-        file->look_again = file->writing && last_one && !new_one;
+        file->read_again = file->writing && last_one && !new_one;
         return new_one || last_one;
 }
 
@@ -190,7 +190,7 @@ static void read_file(DocumentFile *file, EditSource source) {
         int r;
 
         if (!is_ours(file)) {
-                put_aside(file, NULL);
+                move_to_rejected(file, NULL);
                 return;
         }
         r = file_read(file->path, DOCUMENT_MAX_BYTES, &text, &size);
@@ -199,10 +199,12 @@ static void read_file(DocumentFile *file, EditSource source) {
                 return;
         }
         if (r < 0) {
-                put_aside(file, g_strerror(-r));
+                move_to_rejected(file, g_strerror(-r));
                 return;
         }
-        if (!wrote(file, text))
+        if (source == EDIT_FOUND && (!file->last_text || wrote(file, text)))
+                write_file(file);
+        else if (!wrote(file, text))
                 take_edit(file, source, TAKE_PTR(text), size);
 }
 
@@ -267,8 +269,8 @@ static void on_written(void *userdata, int error) {
         else
                 was_written(file, writing);
         writing_free(writing);
-        if (file->look_again) {
-                file->look_again = false;
+        if (file->read_again) {
+                file->read_again = false;
                 read_file(file, EDIT_SAVED);
         }
         if (file->write_again) {
@@ -314,35 +316,10 @@ void document_file_committed(DocumentFile *file) {
 
 /* ---- start ---- */
 
-/* What stands in the file before anything was written by this process: our own text of some version, or an
- * edit made while the daemon was stopped. */
-static void look_at_start(DocumentFile *file) {
-        const Manager *m = file->manager;
-        const ClusterMeta *meta = value_meta(m->value);
-        g_autofree char *text = NULL;
-        size_t size;
-        int r;
-
-        if (meta)
-                (void) store_get_document(m->store, meta->version, &file->last_text);
-        if (!is_ours(file)) {
-                put_aside(file, NULL);
-                return;
-        }
-        r = file_read(file->path, DOCUMENT_MAX_BYTES, &text, &size);
-        if (r < 0 && r != -ENOENT)
-                put_aside(file, g_strerror(-r));
-        else if (r < 0 || !file->last_text || strcmp(text, file->last_text) == 0)
-                write_file(file);
-        else
-                take_edit(file, EDIT_FOUND, TAKE_PTR(text), size);
-}
-
 int document_file_new(Manager *manager, DocumentFile **ret) {
         _cleanup_(document_file_freep) DocumentFile *file = NULL;
+        const ClusterMeta *meta = value_meta(manager->value);
         int r;
-
-        assert(manager);
 
         file = g_new0(DocumentFile, 1);
         file->manager = manager;
@@ -351,7 +328,10 @@ int document_file_new(Manager *manager, DocumentFile **ret) {
         r = watch_new(manager->event, file->path, on_changed, file, &file->watch);
         if (r < 0)
                 return r;
-        look_at_start(file);
+        /* The file may have been edited while the daemon was stopped. */
+        if (meta)
+                (void) store_get_document(manager->store, meta->version, &file->last_text);
+        read_file(file, EDIT_FOUND);
 
         *ret = TAKE_PTR(file);
         return 0;

@@ -83,7 +83,7 @@ void explain_sent(Manager *m, const CoreEffect *effect) {
                                         m->transport, peers[i]->id, METHOD_TOLD, text, /* urgent= */ false);
 }
 
-int explain_heard(Manager *m, const char *from, const char *params, char **reterr_text) {
+int explain_received(Manager *m, const char *from, const char *params, char **reterr_text) {
         _cleanup_(told_params_freep) ToldParams *decoded = NULL;
         int r;
 
@@ -148,7 +148,6 @@ void manager_check_explain(Manager *m, const char *id_or_name, manager_answer_t 
         Explanation *explanation = check && m->core ? explain_here(m, check) : NULL;
         g_autofree char *params = NULL;
         Inquiry *inquiry;
-        size_t n_peers;
 
         if (!explanation) {
                 call_fail(call, CHANGE_NOT_FOUND,
@@ -159,8 +158,7 @@ void manager_check_explain(Manager *m, const char *id_or_name, manager_answer_t 
         inquiry = g_new0(Inquiry, 1);
         *inquiry = (Inquiry){ .manager = m, .call = call, .explanation = explanation };
         g_ptr_array_add(m->inquiries, inquiry);
-        (void) value_slice(m->value, RECORD_PEER, &n_peers);
-        explanation->asked = n_peers - 1;
+        explanation->asked = manager_count(m, RECORD_PEER) - 1;
         if (m->inquiries->len > EXPLAIN_AT_ONCE) {
                 /* everybody may ask, and a connection carries so many calls: the register's must get
                  * through */
@@ -171,7 +169,7 @@ void manager_check_explain(Manager *m, const char *id_or_name, manager_answer_t 
         inquiry->poll = poll_new(m,
                         &(PollQuestion){ .method = METHOD_EXPLAIN,
                                         .params = params,
-                                        .only_near = true,
+                                        .only_live = true,
                                         .within = EXPLAIN_ASK_USEC },
                         on_answers, inquiry);
 }

@@ -13,7 +13,7 @@ typedef struct TransportCall TransportCall;
 
 void explain_sent(Manager *manager, const CoreEffect *effect); /* CORE_ATTEMPTED */
 /* what another node has sent; only of who leads, as far as this node knows, is it remembered */
-int explain_heard(Manager *manager, const char *from, const char *params, char **reterr_text);
+int explain_received(Manager *manager, const char *from, const char *params, char **reterr_text);
 void explain_inquiry_free(void *inquiry); /* which is answered with what is known by then */
 /* another node's question */
 void explain_call(Manager *manager, const char *params, TransportCall *call);

@@ -14,7 +14,6 @@
 #include "manager/timer.h"
 #include "store/error.h"
 #include "store/file.h"
-#include "store/mark.h"
 #include "store/nodefile.h"
 #include "store/store.h"
 
@@ -24,15 +23,15 @@
 
 /* What an interrupted init leaves is no past: node.yaml is written last. cluster.yaml comes only after it,
  * so with that and a register beside it node.yaml is lost. */
-static int check_no_past(const Paths *paths, char **reterr_text) {
+static int check_never_initialized(const Paths *paths, char **reterr_text) {
         g_autofree char *cluster = paths_config(paths, FILE_CLUSTER);
 
-        if (access(cluster, F_OK) < 0 || access(paths->register_db, F_OK) < 0)
+        if (access(cluster, F_OK) < 0 || access(paths->database, F_OK) < 0)
                 return 0;
-        *reterr_text = g_strdup_printf("%s/" FILE_NODE " is missing, but the database and " FILE_CLUSTER
-                                       " exist. " RESTORE_ADVICE,
+        return FAIL(-ENOENT, reterr_text,
+                        "%s/" FILE_NODE " is missing, but the database and " FILE_CLUSTER
+                        " exist. " RESTORE_ADVICE,
                         paths->config_dir);
-        return -ENOENT;
 }
 
 /* adds the way out to a sentence that names the file */
@@ -45,9 +44,8 @@ static int fail_file(int r, const char *advice, char **reterr_text) {
         }
         if (!why)
                 why = g_strdup(g_strerror(-r));
-        *reterr_text = g_strdup_printf("%s%s %s", why,
+        return FAIL(r, reterr_text, "%s%s %s", why,
                         g_str_has_suffix(why, "?") || g_str_has_suffix(why, ".") ? "" : ".", advice);
-        return r;
 }
 
 /* Without a state id it is the original's, and its register is begun anew: never where ours has run, for
@@ -57,11 +55,10 @@ static int check_state_id(const IdentityFiles *files, char **reterr_text) {
 
         if ((files->config->state_id && *files->config->state_id) || access(mark, F_OK) < 0)
                 return 0;
-        *reterr_text = g_strdup_printf(
+        return FAIL(-EBADMSG, reterr_text,
                         "%s/" FILE_NODE
                         ": state_id: missing, but %s shows that this node had one. " RESTORE_ADVICE,
                         files->paths->config_dir, mark);
-        return -EBADMSG;
 }
 
 /* The derived key as node.yaml keeps it, with an HMAC of the secret: after cluster_secret was edited the two
@@ -103,12 +100,10 @@ static int load_identity(IdentityFiles *files, char **reterr_text) {
 
         if (!restore_join_key(files->config, &files->join_key)) {
                 r = join_key_derive(files->config->cluster_secret ?: "", &files->join_key);
-                if (r < 0) {
-                        *reterr_text = g_strdup_printf("%s/" FILE_NODE
-                                                       ": cluster_secret must have at least %d characters.",
+                if (r < 0)
+                        return FAIL(r, reterr_text,
+                                        "%s/" FILE_NODE ": cluster_secret must have at least %d characters.",
                                         files->paths->config_dir, SECRET_MIN_CHARS);
-                        return r;
-                }
         }
         return 0;
 }
@@ -143,11 +138,10 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
         files->trust = trust_file_new();
 
         r = paths_new(&files->paths);
-        if (r < 0) {
-                *reterr_text = g_strdup_printf("A path in the environment (" ENV_DIR ", " ENV_SOCKET
-                                               ", XDG_…) is not absolute.");
-                return r;
-        }
+        if (r < 0)
+                return FAIL(r, reterr_text,
+                                "A path in the environment (" ENV_DIR ", " ENV_SOCKET
+                                ", XDG_…) is not absolute.");
 
         r = lock_directory(files, reterr_text);
         if (r < 0)
@@ -156,7 +150,7 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
         r = node_load(files->paths, &files->config, reterr_text);
         if (r == -ENOENT) {
                 g_clear_pointer(reterr_text, g_free);
-                r = check_no_past(files->paths, reterr_text);
+                r = check_never_initialized(files->paths, reterr_text);
                 if (r < 0)
                         return r;
                 *ret = TAKE_PTR(files);
@@ -216,80 +210,6 @@ uint16_t identity_files_bind_port(const IdentityFiles *files) {
                                                          : PORT_DEFAULT;
 }
 
-static int fail_exchanged(const IdentityFiles *files, char **reterr_text) {
-        *reterr_text = g_strdup_printf("%s has another state ID than %s/" FILE_NODE
-                                       ": one of them was restored or replaced. " RESET_ADVICE,
-                        files->paths->register_db, files->paths->config_dir);
-        return -ESTALE;
-}
-
-static int fail_no_register(const IdentityFiles *files, char **reterr_text) {
-        g_free(*reterr_text);
-        *reterr_text = g_strdup_printf("%s is missing or empty, but %s/" FILE_NODE
-                                       " shows that this node had a database. " RESET_ADVICE,
-                        files->paths->register_db, files->paths->config_dir);
-        return -ENOENT;
-}
-
-void identity_files_keep_mark(const IdentityFiles *files, Store *store) {
-        g_autofree char *mark = paths_config(files->paths, FILE_MARK);
-
-        store_keep_mark(store, mark);
-}
-
-/* With another id the node would stand outside its own cluster, and dial itself. */
-static int check_own_id(const IdentityFiles *files, const Value *value, char **reterr_text) {
-        const char *fingerprint = identity_fingerprint_text(files->identity);
-        size_t n;
-        Record *const *peers = value_slice(value, RECORD_PEER, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                const Peer *peer = peers[i]->object;
-
-                if (strcmp(peer->fingerprint, fingerprint) != 0 ||
-                                strcmp(peer->node_id, files->config->node_id) == 0)
-                        continue;
-                *reterr_text = g_strdup_printf("%s/" FILE_NODE " contains node_id: %s, but the cluster "
-                                               "knows this node as %s. Change node_id back.",
-                                files->paths->config_dir, files->config->node_id, peer->node_id);
-                return -EUCLEAN;
-        }
-        return 0;
-}
-
-int identity_files_open_register(const IdentityFiles *files, sd_event *event, Store **ret,
-                Durable **ret_durable, char **reterr_text) {
-        _cleanup_(store_freep) Store *store = NULL;
-        _cleanup_(durable_freep) Durable *durable = NULL;
-        g_autofree char *mark = NULL;
-        int r;
-
-        assert(files);
-        assert(files->config);
-
-        r = store_open(event, files->paths->register_db, NULL, &store, &durable, reterr_text);
-        if (r == -ENOENT)
-                return fail_no_register(files, reterr_text);
-        if (r < 0)
-                return r;
-
-        /* a lost or rolled-back disk never votes twice: node.yaml, mark and register belong together */
-        if (g_strcmp0(durable->state_id, files->config->state_id) != 0)
-                return fail_exchanged(files, reterr_text);
-        r = check_own_id(files, durable->committed, reterr_text);
-        if (r < 0)
-                return r;
-        mark = paths_config(files->paths, FILE_MARK);
-        r = mark_check(mark, files->paths->register_db, durable->state_id, durable->generation, reterr_text);
-        if (r < 0)
-                return r;
-        identity_files_keep_mark(files, store);
-
-        *ret = TAKE_PTR(store);
-        *ret_durable = TAKE_PTR(durable);
-        return 0;
-}
-
 /* ---- making one ---- */
 
 /* what others dial when nobody said: an unspecified address is not one that can be dialled */
@@ -300,23 +220,18 @@ static char *default_advertise(const char *bind, uint16_t port) {
 }
 
 static int check_init(const char *advertise, const char *secret, const char *key_type, char **reterr_text) {
-        if (advertise && *advertise && address_split(advertise, NULL, NULL) < 0) {
-                *reterr_text = g_strdup_printf(
+        if (advertise && *advertise && address_split(advertise, NULL, NULL) < 0)
+                return FAIL(-EINVAL, reterr_text,
                                 "Invalid --advertise \"%s\". Use host:port, such as alpha.example.com:9901.",
                                 advertise);
-                return -EINVAL;
-        }
-        if (secret && *secret && g_utf8_strlen(secret, -1) < SECRET_MIN_CHARS) {
-                *reterr_text = g_strdup_printf("The cluster secret is too short. Use at least %d "
-                                               "characters, or omit the secret to generate one.",
+        if (secret && *secret && g_utf8_strlen(secret, -1) < SECRET_MIN_CHARS)
+                return FAIL(-EINVAL, reterr_text,
+                                "The cluster secret is too short. Use at least %d "
+                                "characters, or omit the secret to generate one.",
                                 SECRET_MIN_CHARS);
-                return -EINVAL;
-        }
-        if (key_type && *key_type && key_type_from_string(key_type) < 0) {
-                *reterr_text = g_strdup_printf(
-                                "Invalid --key-type \"%s\". Use ed25519 or rsa3072.", key_type);
-                return -EINVAL;
-        }
+        if (key_type && *key_type && key_type_from_string(key_type) < 0)
+                return FAIL(-EINVAL, reterr_text, "Invalid --key-type \"%s\". Use ed25519 or rsa3072.",
+                                key_type);
         return 0;
 }
 
@@ -391,11 +306,9 @@ int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **r
                 r = trust_save(files->paths, files->trust);
         if (r >= 0)
                 r = node_save(files->paths, new_node->config);
-        if (r < 0) {
-                *reterr_text = g_strdup_printf("Cannot write this node's files in %s: %s.",
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot write this node's files in %s: %s.",
                                 files->paths->config_dir, g_strerror(-r));
-                return r;
-        }
 
         files->config = TAKE_PTR(new_node->config);
         files->identity = TAKE_PTR(new_node->identity);
@@ -423,7 +336,7 @@ int identity_files_adopt(IdentityFiles *files, char **reterr_text) {
 
 /* ---- giving it up ---- */
 
-int identity_files_set_aside(const Paths *paths, char **ret_where) {
+int identity_files_archive(const Paths *paths, char **ret_where) {
         static const char *const names[] = { FILE_NODE, FILE_CLUSTER, FILE_CLUSTER_REJECTED, FILE_TRUST,
                 FILE_MARK, DIR_KEYS };
         g_autofree char *when = usec_to_rfc3339(now_realtime(), /* without_fraction= */ false);
@@ -447,7 +360,7 @@ int identity_files_set_aside(const Paths *paths, char **ret_where) {
         if (r >= 0)
                 r = directory_sync(paths->config_dir);
         if (r >= 0)
-                r = store_set_aside(paths->register_db);
+                r = store_archive(paths->database);
         if (r >= 0)
                 r = directory_sync(paths->state_dir);
         if (r < 0 && r != -ENOENT)

@@ -31,11 +31,11 @@ uint16_t identity_files_bind_port(const IdentityFiles *files);
 /* Opens this node's register: 0, or -errno with a sentence. Refused, because it could vote twice: a register
  * of another state id than node.yaml's (-ESTALE), one that is older than the mark beside node.yaml says
  * (-ESTALE), one that is not there (-ENOENT) or damaged (-EBADMSG). */
-int identity_files_open_register(const IdentityFiles *files, sd_event *event, Store **ret,
+int identity_files_open_database(const IdentityFiles *files, sd_event *event, Store **ret,
                 Durable **ret_durable, char **reterr_text);
 
 void identity_files_keep_mark(const IdentityFiles *files,
-                Store *store); /* which identity_files_open_register() has done */
+                Store *store); /* which identity_files_open_database() has done */
 
 /* Makes an identity in memory; identity_files_commit_init() writes it, node.yaml last: without that file
  * nothing of it counts. Either all of it is there or none. */
@@ -58,8 +58,8 @@ int identity_files_adopt(IdentityFiles *files, char **reterr_text);
 
 /* Puts all that this node is (keys, files, register) aside, node.yaml first: without it nothing of the rest
  * counts. *ret_where: the folder below the configuration directory. The caller holds the lock. */
-int identity_files_set_aside(const Paths *paths, char **ret_where);
-/* after identity_files_set_aside(): nothing of it is in memory any more */
+int identity_files_archive(const Paths *paths, char **ret_where);
+/* after identity_files_archive(): nothing of it is in memory any more */
 void identity_files_forget(IdentityFiles *files);
 
 /* Makes trust.yaml say what the members are; true: it changed and the file is to be written. */

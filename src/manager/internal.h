@@ -49,7 +49,7 @@ struct Manager {
         DocumentTexts *texts;
 
         /* of core-loop.c */
-        bool carrying; /* effects are being carried out */
+        bool in_effects; /* effects are being carried out */
         sd_event_source *tick_timer;
         sd_event_source *turn;
 
@@ -62,7 +62,7 @@ struct Manager {
         Diagnosis *diagnosis; /* never NULL */
         Calls *calls;         /* verbs not answered yet */
         int *peer_fds;
-        GPtrArray *turned_away; /* before init: see socket-activation.h */
+        GPtrArray *rejecting; /* before init: see socket-activation.h */
         size_t n_peer_fds;
         Network *network;     /* of all but the probes */
         Value *value;         /* committed, as it has been shown; never NULL */
@@ -84,8 +84,6 @@ uint64_t manager_term(const Manager *manager);
 /* CORE_ANSWER, CORE_EDITED: who asked for it on this node is answered */
 void verbs_answered(Manager *manager, const ChangeAnswer *answer);
 void verbs_edited(Manager *manager, const CoreEffect *effect);
-/* Replaces this node's state by the one of the cluster that invited it, in a turn of its own, and answers
- * the call: with an error only if the node surely is as it was. peers: all members, with this node. */
-void manager_adopt(Manager *m, Value *value, TransportCall *call);
+size_t manager_count(const Manager *manager, RecordKind kind);
 /* something of ManagerStatus may have changed: told at the end of the turn */
 void manager_touch_status(Manager *manager);

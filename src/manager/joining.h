@@ -22,9 +22,11 @@ void joining_add(Joining *joining, const char *address, const char *fingerprint,
 
 /* events */
 void joining_committed(Joining *joining, const Value *value);
-/* the invited side, for strangers and for those who have proven the secret */
-void joining_join_state(Joining *joining, JoinState *state);
-void joining_join_call(Joining *joining, const Joiner *joiner, const char *method, const char *params,
+
+/* Whether a node can be added, as a fragment of a sentence. The caller frees it. */
+char *join_state_describe(const JoinState *state);
+
+/* The side of the new node, in join-request.c. Only the state is available without the cluster secret. */
+void join_request_state(const Manager *manager, JoinState *state);
+void join_request_call(Manager *manager, const Joiner *joiner, const char *method, const char *params,
                 TransportCall *call);
-/* whether this node may be invited: alone and empty */
-bool joining_is_free(const Joining *joining);

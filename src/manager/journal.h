@@ -9,7 +9,6 @@
  * Every event has an entry in units/quptime.catalog and a row in quptime-journal(7), every field a row
  * there; a lint holds the four together. */
 
-#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -20,7 +19,7 @@ typedef enum Event {
         EVENT_INITIALIZED,
         EVENT_LEADER, /* who leads changed */
         EVENT_MASTER, /* this node became the master */
-        EVENT_MASTER_NO_MORE,
+        EVENT_MASTER_ENDED,
         EVENT_PEER_UP,
         EVENT_PEER_DOWN,
         EVENT_PEER_BEHIND, /* reports less than it has acknowledged: a lost disk */
@@ -29,16 +28,16 @@ typedef enum Event {
         EVENT_REMOVED,     /* this node was removed from its cluster */
         EVENT_JOIN,        /* a join succeeded, either side */
         EVENT_JOIN_FAILED,
-        EVENT_STRANGER,       /* someone without trust was turned away, in bulk */
-        EVENT_CHANGE,         /* a committed change of the document */
-        EVENT_CHANGE_REFUSED, /* a caller may not, or what it asked for is wrong */
-        EVENT_CALL,           /* who asked for what over the bus, and what came of it */
+        EVENT_UNAUTHENTICATED, /* someone without trust was turned away, in bulk */
+        EVENT_CHANGE,          /* a committed change of the document */
+        EVENT_CHANGE_REFUSED,  /* a caller may not, or what it asked for is wrong */
+        EVENT_CALL,            /* who asked for what over the bus, and what came of it */
         EVENT_TRANSITION,
         EVENT_MISSED, /* how things stand after this node was away */
         EVENT_DELIVERED,
         EVENT_DELIVERY_RETRY,
         EVENT_DELIVERY_REFUSED,
-        EVENT_DELIVERY_GAVE_UP,
+        EVENT_DELIVERY_EXPIRED,
         EVENT_TEMPLATE, /* a field fell back to the default text */
         EVENT_MANUAL_EDIT,
         EVENT_EDIT_REJECTED,

@@ -25,6 +25,8 @@
 #include "manager/socket-activation.h"
 #include "manager/test-messages.h"
 #include "senders/sender.h"
+#include "store/error.h"
+#include "store/nodefile.h"
 
 /* All that depends on the core; the transport and what it listens on stay. */
 int manager_start_parts(Manager *m, Store *store, const Durable *durable, char **reterr_text) {
@@ -43,10 +45,8 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         r = prober_new(m, &m->prober);
         if (r >= 0)
                 r = sender_context_new(m->network, /* options= */ NULL, &m->senders);
-        if (r < 0) {
-                *reterr_text = g_strdup_printf("Cannot set up probing and sending: %s.", g_strerror(-r));
-                return r;
-        }
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot set up probing and sending: %s.", g_strerror(-r));
         m->reach = reach_new(m, m->senders);
 
         if (value_meta(m->value))
@@ -56,11 +56,9 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         core_loop_run(m);
 
         r = document_file_new(m, &m->file);
-        if (r < 0) {
-                *reterr_text = g_strdup_printf(
-                                "Cannot watch %s: %s.", m->files->paths->config_dir, g_strerror(-r));
-                return r;
-        }
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot watch %s: %s.", m->files->paths->config_dir,
+                                g_strerror(-r));
         manager_touch_status(m);
         return 0;
 }
@@ -83,7 +81,7 @@ void manager_stop_parts(Manager *m) {
 int manager_listen(Manager *m, char **reterr_text) {
         int r;
 
-        g_clear_pointer(&m->turned_away, g_ptr_array_unref);
+        g_clear_pointer(&m->rejecting, g_ptr_array_unref);
         r = activation_check(m->peer_fds, m->n_peer_fds, identity_files_bind_address(m->files),
                         identity_files_bind_port(m->files), m->files->paths->config_dir, reterr_text);
         if (r < 0)
@@ -93,10 +91,8 @@ int manager_listen(Manager *m, char **reterr_text) {
                                           .value_format = WIRE_PROTOCOL_VERSION,
                                           .incarnation = m->incarnation },
                         &peers_callbacks, m, &m->transport);
-        if (r < 0) {
-                *reterr_text = g_strdup_printf("Cannot set up the peer port: %s.", g_strerror(-r));
-                return r;
-        }
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot set up the peer port: %s.", g_strerror(-r));
         for (size_t i = 0; i < m->n_peer_fds; i++) {
                 /* what was handed over is needed again after a reset */
                 int fd = fcntl(m->peer_fds[i], F_DUPFD_CLOEXEC, 3);
@@ -147,10 +143,8 @@ int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char *
         m->n_peer_fds = options->n_peer_fds;
 
         r = network_new(m->event, /* options= */ NULL, &m->network);
-        if (r < 0) {
-                *reterr_text = g_strdup_printf("Cannot set up the network: %s.", g_strerror(-r));
-                return r;
-        }
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot set up the network: %s.", g_strerror(-r));
         r = identity_files_open(&m->files, reterr_text);
         if (r < 0)
                 return r;
@@ -170,17 +164,17 @@ int manager_start(Manager *m, char **reterr_text) {
                 journal_event(EVENT_STARTED, NULL,
                                 "Waiting for \"quctl init\": %s contains no " FILE_NODE ".",
                                 m->files->paths->config_dir);
-                m->turned_away = activation_turn_away(m->event, m->peer_fds, m->n_peer_fds);
+                m->rejecting = activation_reject_all(m->event, m->peer_fds, m->n_peer_fds);
                 manager_touch_status(m);
                 return 0;
         }
 
         if (!m->files->config->state_id || !*m->files->config->state_id) {
-                r = manager_adopt_original(m, reterr_text);
+                r = manager_import_qu(m, reterr_text);
                 if (r < 0)
                         return r;
         }
-        r = identity_files_open_register(m->files, m->event, &store, &durable, reterr_text);
+        r = identity_files_open_database(m->files, m->event, &store, &durable, reterr_text);
         if (r < 0)
                 return r;
 
@@ -198,6 +192,37 @@ int manager_start(Manager *m, char **reterr_text) {
         return 0;
 }
 
+/* It says who this node is and where it listens: nothing to be changed under a running cluster. */
+static void compare_node(const IdentityFiles *files) {
+        _cleanup_(node_config_freep) NodeConfig *config = NULL;
+        g_autofree char *error = NULL;
+        int r;
+
+        r = node_load(files->paths, &config, &error);
+        if (r < 0)
+                journal_event(EVENT_WARNING, NULL, "The next start will fail: %s",
+                                error ?: FILE_NODE " is missing.");
+        else if (!node_config_equal(config, files->config))
+                journal_event(EVENT_WARNING, NULL,
+                                "%s/" FILE_NODE
+                                " has changed. To apply it, run \"systemctl restart quptime\".",
+                                files->paths->config_dir);
+}
+
+void manager_reload(Manager *m) {
+        assert(m);
+
+        if (identity_files_is_initialized(m->files))
+                compare_node(m->files);
+        if (m->prober)
+                prober_reload(m->prober);
+        network_reload(m->network);
+        if (m->file)
+                document_file_reload(m->file);
+        journal_event(EVENT_RELOADED, NULL, "Reloaded the configuration.");
+        manager_touch_status(m);
+}
+
 Manager *manager_free(Manager *m) {
         if (!m)
                 return NULL;
@@ -210,7 +235,7 @@ Manager *manager_free(Manager *m) {
         g_ptr_array_unref(m->inquiries);
         (void) calls_free(m->calls);
         sd_event_source_disable_unref(m->status_source);
-        g_clear_pointer(&m->turned_away, g_ptr_array_unref);
+        g_clear_pointer(&m->rejecting, g_ptr_array_unref);
         for (size_t i = 0; i < m->n_peer_fds; i++)
                 (void) close_fd(m->peer_fds[i]);
         g_free(m->peer_fds);

@@ -98,7 +98,7 @@ char **manager_alert_lacking(Manager *manager, const char *alert_id);
 /* trust.yaml as it is; entries borrowed */
 const TrustFile *manager_trust(Manager *manager);
 
-/* ---- verbs ---- */
+/* ---- verbs: all but manager_init() and manager_diagnose() need an initialized node ---- */
 
 typedef struct ManagerAnswer {
         ChangeOutcome outcome;

@@ -13,7 +13,7 @@
 
 /* ---- leader and lease ---- */
 
-static void tell_leader(const CoreEffect *effect) {
+static void log_leader(const CoreEffect *effect) {
         g_autofree char *term = g_strdup_printf("%" G_GUINT64_FORMAT, effect->term);
         const char *leader = effect->node ?: "", *via = effect->via ?: "";
 
@@ -23,10 +23,10 @@ static void tell_leader(const CoreEffect *effect) {
                         term, leader, *via ? ", reachable via " : "", via);
 }
 
-static void tell_lease(const Manager *m, const CoreEffect *effect) {
+static void log_lease(const Manager *m, const CoreEffect *effect) {
         g_autofree char *term = g_strdup_printf("%" G_GUINT64_FORMAT, manager_term(m));
 
-        journal_event(effect->gained ? EVENT_MASTER : EVENT_MASTER_NO_MORE,
+        journal_event(effect->gained ? EVENT_MASTER : EVENT_MASTER_ENDED,
                         JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }, { JOURNAL_TERM, term }),
                         effect->gained ? "This node is master in term %s."
                                        : "This node is no longer master (term %s).",
@@ -35,7 +35,7 @@ static void tell_lease(const Manager *m, const CoreEffect *effect) {
 
 /* ---- trouble ---- */
 
-static void tell_removal(const CoreEffect *effect) {
+static void log_removal(const CoreEffect *effect) {
         const JournalField *fields = JOURNAL_FIELDS({ JOURNAL_NODE, effect->node });
 
         if (effect->gained)
@@ -52,7 +52,7 @@ static void tell_removal(const CoreEffect *effect) {
                                 effect->node, effect->seq);
 }
 
-static void tell_two_hosts(const CoreEffect *effect) {
+static void log_two_hosts(const CoreEffect *effect) {
         g_autofree char *hosts = text_clean(effect->via, DETAIL_MAX_BYTES); /* a peer may have named them */
 
         journal_event(EVENT_TWO_HOSTS,
@@ -65,7 +65,7 @@ static void tell_two_hosts(const CoreEffect *effect) {
 /* ---- probes ---- */
 
 /* The master's own probe is part of every round that it opens. */
-static void tell_round(const Manager *m, const CoreEffect *effect) {
+static void log_round(const Manager *m, const CoreEffect *effect) {
         g_autofree char *round = NULL;
 
         if (effect->round == 0 || !manager_is_master(m))
@@ -107,7 +107,7 @@ void node_journal_overload(bool overloaded) {
 
 /* ---- deliveries ---- */
 
-static void tell_faults(const CoreEffect *effect) {
+static void log_faults(const CoreEffect *effect) {
         const Notice *notice = effect->notice->object;
 
         for (unsigned i = 0; i < effect->faults->len; i++) {
@@ -130,19 +130,19 @@ static void tell_faults(const CoreEffect *effect) {
 void node_journal_effect(const Manager *m, const CoreEffect *effect) {
         switch (effect->kind) {
         case CORE_PROBE:
-                tell_round(m, effect);
+                log_round(m, effect);
                 break;
         case CORE_TEMPLATE:
-                tell_faults(effect);
+                log_faults(effect);
                 break;
         case CORE_LEADER:
-                tell_leader(effect);
+                log_leader(effect);
                 break;
         case CORE_MASTER:
-                tell_lease(m, effect);
+                log_lease(m, effect);
                 break;
         case CORE_REMOVED:
-                tell_removal(effect);
+                log_removal(effect);
                 break;
         case CORE_DISK:
                 journal_event(effect->gained ? EVENT_DISK_RECOVERED : EVENT_DISK_FAILED, NULL,
@@ -159,7 +159,7 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
                                 effect->node, effect->node);
                 break;
         case CORE_TWO_HOSTS:
-                tell_two_hosts(effect);
+                log_two_hosts(effect);
                 break;
         case CORE_IMPOSSIBLE:
                 journal_event(EVENT_WARNING, JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }),

@@ -47,7 +47,7 @@ static void on_message(void *userdata, const char *from, const char *method, con
         if (!m->core)
                 return;
         if (strcmp(method, METHOD_TOLD) == 0)
-                r = explain_heard(m, from, params, &error);
+                r = explain_received(m, from, params, &error);
         else
                 r = core_receive(m->core, instant_now(), from, method, params, strlen(params), &error);
         if (r < 0)
@@ -122,11 +122,11 @@ static void on_barred(void *userdata, const char *node_id, const char *cluster_i
 
 static void on_event(void *userdata, const TransportEvent *event) {
         static const Event events[_TRANSPORT_EVENT_KIND_MAX] = {
-                [TRANSPORT_EVENT_STRANGER] = EVENT_STRANGER,
-                [TRANSPORT_EVENT_FLOOD] = EVENT_STRANGER,
+                [TRANSPORT_EVENT_STRANGER] = EVENT_UNAUTHENTICATED,
+                [TRANSPORT_EVENT_FLOOD] = EVENT_UNAUTHENTICATED,
                 [TRANSPORT_EVENT_JOIN_FAILED] = EVENT_JOIN_FAILED,
                 [TRANSPORT_EVENT_JOIN_PROVEN] = EVENT_JOIN,
-                [TRANSPORT_EVENT_BARRED] = EVENT_STRANGER,
+                [TRANSPORT_EVENT_BARRED] = EVENT_UNAUTHENTICATED,
                 [TRANSPORT_EVENT_WRONG_KEY] = EVENT_WARNING,
                 [TRANSPORT_EVENT_REFUSED] = EVENT_WARNING,
                 [TRANSPORT_EVENT_UNREACHABLE] = EVENT_PEER_DOWN,
@@ -137,7 +137,7 @@ static void on_event(void *userdata, const TransportEvent *event) {
                                                       : NULL;
 
         /* EVENT_WARNING is about this cluster; a client without a pinned key is not */
-        journal_event(event->kind == TRANSPORT_EVENT_PROTOCOL && !*event->node_id ? EVENT_STRANGER
+        journal_event(event->kind == TRANSPORT_EVENT_PROTOCOL && !*event->node_id ? EVENT_UNAUTHENTICATED
                                                                                   : events[event->kind],
                         JOURNAL_FIELDS({ JOURNAL_ADDRESS, event->address },
                                         { JOURNAL_NODE, *event->node_id ? event->node_id : NULL }),
@@ -150,7 +150,7 @@ static void on_join_state(void *userdata, JoinState *state) {
         Manager *m = userdata;
 
         if (m->joining)
-                joining_join_state(m->joining, state);
+                join_request_state(m, state);
 }
 
 static void on_join_call(void *userdata, const Joiner *joiner, const char *method, const char *params,
@@ -158,7 +158,7 @@ static void on_join_call(void *userdata, const Joiner *joiner, const char *metho
         Manager *m = userdata;
 
         if (m->joining)
-                joining_join_call(m->joining, joiner, method, params, call);
+                join_request_call(m, joiner, method, params, call);
         else
                 transport_call_fail(call, "not initialized");
 }

@@ -52,8 +52,7 @@ static void on_answer(void *userdata, int error, const char *result, const char 
 
         if (!poll)
                 return;
-        answer->ended = true;
-        answer->is_there = error >= 0 || error == -EREMOTE;
+        answer->answered = error >= 0 || error == -EREMOTE;
         answer->result = error >= 0 ? g_strdup(result) : NULL;
         answer->round_trip = usec_sub(now_boottime(), asked->sent);
         answer->received = now_realtime();
@@ -61,7 +60,7 @@ static void on_answer(void *userdata, int error, const char *result, const char 
         end_if_complete(poll);
 }
 
-static bool is_near(const Manager *m, const char *node_id) {
+static bool is_live(const Manager *m, const char *node_id) {
         return transport_is_up(m->transport, node_id) &&
                transport_silence(m->transport, node_id) < timing()->cluster.dead_after;
 }
@@ -72,9 +71,8 @@ static void ask(Poll *poll, const PollQuestion *question, const char *node_id) {
         Asked *asked;
 
         answer->node_id = g_strdup(node_id);
-        answer->ended = true;
         g_ptr_array_add(poll->answers, answer);
-        if (question->only_near && !is_near(m, node_id))
+        if (question->only_live && !is_live(m, node_id))
                 return;
 
         asked = g_new0(Asked, 1);
@@ -84,7 +82,6 @@ static void ask(Poll *poll, const PollQuestion *question, const char *node_id) {
                 g_free(asked);
                 return;
         }
-        answer->ended = false;
         g_ptr_array_add(poll->asked, asked);
 }
 

@@ -11,17 +11,16 @@ typedef struct PollQuestion {
         const char *method;
         const char *params;
         bool urgent;
-        bool only_near; /* nodes that have not been heard lately are not asked */
+        bool only_live; /* nodes that have not been heard lately are not asked */
         usec_t within;
 } PollQuestion;
 
 typedef struct PollAnswer {
         char *node_id;
-        bool ended;        /* there is an answer, or there will be none */
-        bool is_there;     /* the node has answered, maybe that it does not know the question */
+        bool answered;     /* the node has answered, maybe that it does not know the question */
         char *result;      /* JSON; NULL: none */
-        usec_t round_trip; /* if is_there */
-        usec_t received;   /* if is_there: CLOCK_REALTIME */
+        usec_t round_trip; /* if answered */
+        usec_t received;   /* if answered: CLOCK_REALTIME */
 } PollAnswer;
 
 /* done: called once when all have ended, never from within, and not after poll_free(), which it may call */

@@ -87,7 +87,7 @@ bool prober_is_overloaded(const Prober *prober) {
         return last > 0 && now_boottime() < usec_add(last, OVERLOAD_USEC);
 }
 
-static void tell_overload(Prober *prober) {
+static void log_overload(Prober *prober) {
         bool overloaded = prober_is_overloaded(prober);
 
         if (overloaded == prober->overloaded)
@@ -97,7 +97,7 @@ static void tell_overload(Prober *prober) {
         manager_touch_status(prober->manager);
 }
 
-static void tell_abstention(Prober *prober, const Check *check, const Observation *observation) {
+static void log_abstention(Prober *prober, const Check *check, const Observation *observation) {
         bool abstains = observation->result == OBSERVATION_ABSTAINED;
 
         if (prober->overloaded) /* one entry is enough for thousands of checks */
@@ -119,8 +119,8 @@ static void on_probe_done(void *userdata, const Observation *observation) {
         const Check *check = running->check->object;
 
         running->probe = NULL; /* frees itself after this call */
-        tell_overload(prober);
-        tell_abstention(prober, check, observation);
+        log_overload(prober);
+        log_abstention(prober, check, observation);
         if (observation->round != 0)
                 node_journal_vote(check, observation);
         core_probed(m->core, instant_now(), running->number, observation_copy(observation));

@@ -171,7 +171,7 @@ static void wait_for(Reach *reach, Waiting waiting) {
                 begin(reach);
 }
 
-void reach_look(Reach *reach, reach_done_t done, void *userdata) {
+void reach_query(Reach *reach, reach_done_t done, void *userdata) {
         assert(reach);
         assert(done);
         wait_for(reach, (Waiting){ .done = done, .userdata = userdata });

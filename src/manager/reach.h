@@ -20,7 +20,7 @@ DEFINE_CLEANUP(Reach, reach_free);
  * from within, and not after reach_forget(). What was found less than DIAGNOSIS_KEPT_USEC ago is given
  * again. */
 typedef void (*reach_done_t)(void *userdata, const ReachResult *result);
-void reach_look(Reach *reach, reach_done_t done, void *userdata);
+void reach_query(Reach *reach, reach_done_t done, void *userdata);
 void reach_forget(Reach *reach, void *userdata);
 
 /* another node asks */

@@ -15,6 +15,7 @@
 #include "base/names.h"
 #include "model/peer.h"
 #include "net/address.h"
+#include "store/error.h"
 
 static bool address_of(int fd, Address *ret) {
         Address address = { .length = sizeof address.in6 };
@@ -61,10 +62,9 @@ static int differs(const char *what, const char *bind, uint16_t port, const char
                 char **reterr_text) {
         g_autofree char *how = remedy(bind, port);
 
-        *reterr_text = g_strdup_printf(
+        return FAIL(-EADDRNOTAVAIL, reterr_text,
                         "%s, but this node is configured for address %s, port %u (%s/" FILE_NODE "). %s",
                         what, is_wildcard(bind) ? "any" : bind, (unsigned) port, directory, how);
-        return -EADDRNOTAVAIL;
 }
 
 int activation_check(const int *fds, size_t n_fds, const char *bind, uint16_t port, const char *directory,
@@ -96,7 +96,7 @@ int activation_check(const int *fds, size_t n_fds, const char *bind, uint16_t po
         return 0;
 }
 
-static int on_knock(sd_event_source *source, int fd, uint32_t events, void *userdata) {
+static int on_connection(sd_event_source *source, int fd, uint32_t events, void *userdata) {
         (void) close_fd(accept4(fd, NULL, NULL, SOCK_CLOEXEC));
         return 0;
 }
@@ -105,7 +105,7 @@ static void unref_source(void *source) {
         (void) sd_event_source_disable_unref(source);
 }
 
-GPtrArray *activation_turn_away(sd_event *event, const int *fds, size_t n_fds) {
+GPtrArray *activation_reject_all(sd_event *event, const int *fds, size_t n_fds) {
         GPtrArray *sources = g_ptr_array_new_with_free_func(unref_source);
 
         for (size_t i = 0; i < n_fds; i++) {
@@ -113,7 +113,7 @@ GPtrArray *activation_turn_away(sd_event *event, const int *fds, size_t n_fds) {
                 int flags = fcntl(fds[i], F_GETFL);
 
                 (void) fcntl(fds[i], F_SETFL, flags | O_NONBLOCK); /* who knocked may have gone */
-                if (sd_event_add_io(event, &source, fds[i], EPOLLIN, on_knock, NULL) >= 0)
+                if (sd_event_add_io(event, &source, fds[i], EPOLLIN, on_connection, NULL) >= 0)
                         g_ptr_array_add(sources, source);
         }
         return sources;

@@ -20,4 +20,4 @@ int activation_check(const int *fds, size_t n_fds, const char *bind, uint16_t po
 
 /* A node without an identity has nothing to say, but its port is open: who knocks is turned away at once and
  * not left waiting. As long as the array lives; the sockets must. */
-GPtrArray *activation_turn_away(sd_event *event, const int *fds, size_t n_fds);
+GPtrArray *activation_reject_all(sd_event *event, const int *fds, size_t n_fds);

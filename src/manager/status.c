@@ -34,6 +34,13 @@ uint64_t manager_term(const Manager *m) {
         return m->core ? consensus_term(core_consensus(m->core)) : 0;
 }
 
+size_t manager_count(const Manager *m, RecordKind kind) {
+        size_t n;
+
+        (void) value_slice(m->value, kind, &n);
+        return n;
+}
+
 /* ---- the node ---- */
 
 /* What people should know first; "" for nothing. */

@@ -88,7 +88,7 @@ static void begin_alert(Test *test, unsigned i) {
                 settle(test, i, false, "not sent: the check, the alert or its recipients were removed");
 }
 
-static void go_on(Test *test) {
+static void advance(Test *test) {
         Manager *m = test->tests->manager;
 
         while (test->n_running < TEST_ALERTS_AT_ONCE && test->n_begun < test->results->len)
@@ -107,7 +107,7 @@ void test_messages_sent(TestMessages *tests, const CoreEffect *effect) {
                                 continue;
                         settle(test, k, effect->gained, effect->text);
                         test->n_running--;
-                        go_on(test);
+                        advance(test);
                         return;
                 }
         }
@@ -171,7 +171,7 @@ static bool begin(TestMessages *tests, const Request *request, char **reterr_tex
                 g_ptr_array_add(test->results, result);
         }
         g_ptr_array_add(tests->list, test);
-        go_on(test);
+        advance(test);
         return true;
 }
 
@@ -266,7 +266,7 @@ static int ask_master(const Manager *m, const Request *request) {
                         request->caller);
 }
 
-static void have_tested(Manager *m, Request *request) {
+static void route_test(Manager *m, Request *request) {
         const char *master = manager_master(m);
         g_autofree char *error = NULL;
 
@@ -289,15 +289,12 @@ void manager_alert_test(Manager *m, const char *id_or_name, manager_answer_t don
                 .alert = value_alert(m->value, id_or_name),
                 .event = NOTICE_DOWN };
 
-        if (!m->core)
-                call_fail(request.caller, CHANGE_REFUSED,
-                                "This node is not initialized. Run \"quctl init\" first.");
-        else if (!request.alert)
+        if (!request.alert)
                 call_fail(request.caller, CHANGE_NOT_FOUND,
                                 "No alert named \"%s\". Run \"quctl alert list\" to list the alerts.",
                                 id_or_name);
         else
-                have_tested(m, &request);
+                route_test(m, &request);
 }
 
 static int event_from_state(const char *state) {
@@ -322,10 +319,7 @@ void manager_check_test(Manager *m, const char *id_or_name, const char *state, m
                 .caller = call_new(m->calls, done, userdata), .check = check, .event = (NoticeEvent) event
         };
 
-        if (!m->core)
-                call_fail(request.caller, CHANGE_REFUSED,
-                                "This node is not initialized. Run \"quctl init\" first.");
-        else if (!check)
+        if (!check)
                 call_fail(request.caller, CHANGE_NOT_FOUND,
                                 "No check named \"%s\". Run \"quctl check list\" to list the checks.",
                                 id_or_name);
@@ -338,5 +332,5 @@ void manager_check_test(Manager *m, const char *id_or_name, const char *state, m
                                 "--alerts=ALERT\", or run \"quctl alert default ALERT on\".",
                                 check->name, check->name);
         else
-                have_tested(m, &request);
+                route_test(m, &request);
 }

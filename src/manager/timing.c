@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <glib.h>
 
+#include "store/error.h"
+
 static Timing current;
 static bool is_set;
 
@@ -53,12 +55,11 @@ int timing_set(const char *text, char **reterr_text) {
                 g_auto(GStrv) pair = g_strsplit(*p, "=", 2);
                 usec_t *value = pair[0] ? find(pair[0]) : NULL;
 
-                if (!value || !pair[1] || usec_from_duration(pair[1], value) < 0) {
-                        *reterr_text = g_strdup_printf("Invalid entry \"%s\" in QUPTIME_TIMING. Use "
-                                                       "NAME=DURATION with a known name.",
+                if (!value || !pair[1] || usec_from_duration(pair[1], value) < 0)
+                        return FAIL(-EINVAL, reterr_text,
+                                        "Invalid entry \"%s\" in QUPTIME_TIMING. Use "
+                                        "NAME=DURATION with a known name.",
                                         *p);
-                        return -EINVAL;
-                }
         }
         return 0;
 }

@@ -20,23 +20,13 @@ void manager_forget(Manager *m, void *userdata) {
         calls_forget(m->calls, userdata);
 }
 
-static bool refuse_uninitialized(Manager *m, Call *call) {
-        if (m->core)
-                return false;
-        call_fail(call, CHANGE_REFUSED, "This node is not initialized. Run \"quctl init\" first.");
-        return true;
-}
-
 void manager_change(
                 Manager *m, Change *change, usec_t deadline_usec, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->calls, done, userdata);
 
+        assert(m->core);
         assert(change);
 
-        if (refuse_uninitialized(m, call)) {
-                (void) change_free(change);
-                return;
-        }
         if (!change->id)
                 change->id = random_id();
         call_wait_for(call, change->id);
@@ -66,10 +56,7 @@ void manager_diagnose(Manager *m, manager_answer_t done, void *userdata) {
 /* ---- the whole document ---- */
 
 void manager_document_read(Manager *m, manager_answer_t done, void *userdata) {
-        Call *call = call_new(m->calls, done, userdata);
-
-        if (!refuse_uninitialized(m, call))
-                document_texts_read(m->texts, call);
+        document_texts_read(m->texts, call_new(m->calls, done, userdata));
 }
 
 /* as a call waits for it */
@@ -82,8 +69,6 @@ static void edit(Manager *m, const DocumentRequest *request, bool check_only, ma
         Call *call = call_new(m->calls, done, userdata);
         g_autofree char *name = NULL;
 
-        if (refuse_uninitialized(m, call))
-                return;
         if (m->n_edits >= DOCUMENTS_AT_ONCE) {
                 call_fail(call, CHANGE_REFUSED,
                                 "%d configurations are already being processed. Try again in a moment.",
@@ -134,18 +119,12 @@ void verbs_edited(Manager *m, const CoreEffect *effect) {
 /* ---- nodes ---- */
 
 void manager_node_probe(Manager *m, const char *address, manager_answer_t done, void *userdata) {
-        Call *call = call_new(m->calls, done, userdata);
-
-        if (!refuse_uninitialized(m, call))
-                joining_probe(m->joining, address, call);
+        joining_probe(m->joining, address, call_new(m->calls, done, userdata));
 }
 
 void manager_node_add(Manager *m, const char *address, const char *fingerprint, manager_answer_t done,
                 void *userdata) {
-        Call *call = call_new(m->calls, done, userdata);
-
-        if (!refuse_uninitialized(m, call))
-                joining_add(m->joining, address, fingerprint, call);
+        joining_add(m->joining, address, fingerprint, call_new(m->calls, done, userdata));
 }
 
 void manager_node_remove(Manager *m, const char *node_id, manager_answer_t done, void *userdata) {
@@ -161,8 +140,6 @@ void manager_node_remove(Manager *m, const char *node_id, manager_answer_t done,
 void manager_trust_remove(Manager *m, const char *node_id, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->calls, done, userdata);
 
-        if (refuse_uninitialized(m, call))
-                return;
         if (value_peer(m->value, node_id))
                 call_fail(call, CHANGE_REFUSED,
                                 "Node %s is a member of the cluster and must remain trusted. To remove it, "

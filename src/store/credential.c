@@ -9,12 +9,11 @@
 #include "base/limits.h"
 #include "config/text.h"
 #include "model/credential.h"
+#include "store/error.h"
 #include "store/file.h"
 
 static int refuse(int r, const char *name, const char *why, char **reterr_text) {
-        if (reterr_text)
-                *reterr_text = g_strdup_printf("the credential \"%s\" %s", name, why);
-        return r;
+        return FAIL(r, reterr_text, "the credential \"%s\" %s", name, why);
 }
 
 /* also the one end of line that an editor or `echo` leaves */

@@ -161,14 +161,11 @@ static int load(Database *database, const char *state_id, Durable **ret, char **
                 return schema_damaged(database->path, why, reterr_text);
         meta_copy(&database->durable, &database->next);
 
-        if (state_id && strcmp(database->durable.state_id, state_id) != 0) {
-                if (reterr_text)
-                        *reterr_text = g_strdup_printf(
-                                        "%s belongs to another identity than node.yaml (state ID %s, not "
-                                        "%s): one of them was restored or replaced. " RESET_ADVICE,
-                                        database->path, database->durable.state_id, state_id);
-                return -ESTALE;
-        }
+        if (state_id && strcmp(database->durable.state_id, state_id) != 0)
+                return FAIL(-ESTALE, reterr_text,
+                                "%s belongs to another identity than node.yaml (state ID %s, not "
+                                "%s): one of them was restored or replaced. " RESET_ADVICE,
+                                database->path, database->durable.state_id, state_id);
 
         r = load_durable(database->db, &database->durable, ret, &why);
         return r < 0 ? schema_damaged(database->path, why, reterr_text) : 0;

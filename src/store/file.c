@@ -17,7 +17,7 @@
 
 #include "base/cleanup.h"
 
-#define MOVED_ASIDE_MAX 100 /* copies of one name */
+#define ARCHIVED_MAX 100 /* copies of one name */
 
 /* reading */
 
@@ -219,11 +219,11 @@ int file_exchange(const char *path, const char *text, size_t size, mode_t mode, 
 
 /* files that are not as they should be */
 
-int file_move_aside(const char *path, const char *suffix, char **ret_moved_to) {
+int file_archive(const char *path, const char *suffix, char **ret_moved_to) {
         assert(path);
         assert(suffix);
 
-        for (unsigned i = 0; i < MOVED_ASIDE_MAX; i++) {
+        for (unsigned i = 0; i < ARCHIVED_MAX; i++) {
                 g_autofree char *to = i == 0 ? g_strdup_printf("%s%s", path, suffix)
                                              : g_strdup_printf("%s%s.%u", path, suffix, i);
 

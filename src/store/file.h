@@ -20,7 +20,7 @@ int file_exchange(const char *path, const char *text, size_t size, mode_t mode, 
                 size_t *ret_old_size);
 
 /* Renames path to path + suffix, or where that exists to path + suffix + ".1", ".2" …; -ENOENT. */
-int file_move_aside(const char *path, const char *suffix, char **ret_moved_to);
+int file_archive(const char *path, const char *suffix, char **ret_moved_to);
 /* "owner root, group adm, mode 0644" for a sentence about a file that is not as it should be */
 char *file_describe(const char *path);
 

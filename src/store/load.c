@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "store/error.h"
 #include "store/schema.h"
 
 /* committed mostly equals accepted: a record that both have is decoded once and shared */
@@ -17,19 +18,6 @@ static Record *find_same(
         return record_ref((Record *) record);
 }
 
-/* what stands in a damaged database may be anything; people read the sentence */
-static int refuse(char **reterr_why, const char *format, ...) G_GNUC_PRINTF(2, 3);
-static int refuse(char **reterr_why, const char *format, ...) {
-        g_autofree char *text = NULL;
-        va_list args;
-
-        va_start(args, format);
-        text = g_strdup_vprintf(format, args);
-        va_end(args);
-        *reterr_why = g_utf8_make_valid(text, -1);
-        return -EBADMSG;
-}
-
 static int load_record(sqlite3_stmt *row, const Value *known, Record **ret, char **reterr_why) {
         const char *kind_name = (const char *) sqlite3_column_text(row, 0) ?: "";
         const char *id = (const char *) sqlite3_column_text(row, 1) ?: "";
@@ -40,20 +28,18 @@ static int load_record(sqlite3_stmt *row, const Value *known, Record **ret, char
         int kind, r;
 
         kind = record_kind_from_string(kind_name);
-        if (kind < 0) {
-                *reterr_why = g_strdup("unknown kind of record");
-                return -EBADMSG;
-        }
+        if (kind < 0)
+                return FAIL(-EBADMSG, reterr_why, "unknown kind of record");
 
         record = find_same(known, kind, id, body, size);
         if (!record) {
                 r = record_decode(kind, id, body, size, &record, &why);
                 if (r < 0)
-                        return refuse(reterr_why, "%s %s: %s", kind_name, id, why ?: g_strerror(-r));
+                        return FAIL(-EBADMSG, reterr_why, "%s %s: %s", kind_name, id, why ?: g_strerror(-r));
         }
         if (sqlite3_column_bytes(row, 3) != sizeof(record->digest) ||
                         memcmp(sqlite3_column_blob(row, 3), &record->digest, sizeof(record->digest)) != 0)
-                return refuse(reterr_why, "wrong checksum of %s %s", kind_name, id);
+                return FAIL(-EBADMSG, reterr_why, "wrong checksum of %s %s", kind_name, id);
 
         *ret = TAKE_PTR(record);
         return 0;
@@ -88,10 +74,8 @@ static int load_value(sqlite3 *db, const char *table, const RecordDigest *hash, 
                 return r;
 
         value = value_new((Record *const *) records->pdata, records->len);
-        if (!digest_equal(value_hash(value), hash)) {
-                *reterr_why = g_strdup_printf("wrong checksum of the %s records", table);
-                return -EBADMSG;
-        }
+        if (!digest_equal(value_hash(value), hash))
+                return FAIL(-EBADMSG, reterr_why, "wrong checksum of the %s records", table);
         *ret = TAKE_PTR(value);
         return 0;
 }

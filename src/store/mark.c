@@ -11,16 +11,16 @@
 #include "store/file.h"
 
 static char *mark_text(const char *state_id, uint64_t generation) {
-        g_autofree char *told = NULL, *sum = NULL;
+        g_autofree char *body = NULL, *sum = NULL;
 
-        told = g_strdup_printf(
+        body = g_strdup_printf(
                         "# Written by quptimed: how far this node's register has come. A register that is "
                         "behind is an old copy.\n"
                         "state_id: %s\n"
                         "generation: %" G_GUINT64_FORMAT "\n",
                         state_id, generation);
-        sum = g_compute_checksum_for_string(G_CHECKSUM_SHA256, told, -1);
-        return g_strdup_printf("%schecksum: %s\n", told, sum);
+        sum = g_compute_checksum_for_string(G_CHECKSUM_SHA256, body, -1);
+        return g_strdup_printf("%schecksum: %s\n", body, sum);
 }
 
 static bool line_of(char *const *lines, const char *name, const char **ret) {
@@ -52,16 +52,14 @@ static int parse(const char *text, char **ret_state_id, uint64_t *ret_generation
 }
 
 static int fail_damaged(const char *path, char **reterr_text) {
-        if (reterr_text)
-                *reterr_text = g_strdup_printf(
-                                "%s is damaged, so the daemon cannot check that the database is current. If "
-                                "no data was lost or restored on this disk, delete the file. Otherwise run "
-                                "\"quptimed --reset\" and add the node again.",
-                                path);
-        return -EBADMSG;
+        return FAIL(-EBADMSG, reterr_text,
+                        "%s is damaged, so the daemon cannot check that the database is current. If "
+                        "no data was lost or restored on this disk, delete the file. Otherwise run "
+                        "\"quptimed --reset\" and add the node again.",
+                        path);
 }
 
-int mark_check(const char *path, const char *register_path, const char *state_id, uint64_t generation,
+int mark_check(const char *path, const char *database_path, const char *state_id, uint64_t generation,
                 char **reterr_text) {
         g_autofree char *text = NULL, *marked_id = NULL;
         uint64_t marked;
@@ -69,29 +67,24 @@ int mark_check(const char *path, const char *register_path, const char *state_id
         int r;
 
         assert(path);
-        assert(register_path);
+        assert(database_path);
         assert(state_id);
 
         r = file_read(path, SMALL_FILE_MAX_BYTES, &text, &size);
         if (r == -ENOENT)
                 return 0;
-        if (r < 0) {
-                if (reterr_text)
-                        *reterr_text = g_strdup_printf("Cannot read %s: %s.", path, g_strerror(-r));
-                return r;
-        }
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot read %s: %s.", path, g_strerror(-r));
         if (strlen(text) != size || parse(text, &marked_id, &marked) < 0)
                 return fail_damaged(path, reterr_text);
         if (strcmp(marked_id, state_id) != 0 || generation >= marked)
                 return 0;
 
-        if (reterr_text)
-                *reterr_text = g_strdup_printf(
-                                "%s is out of date (transaction %" G_GUINT64_FORMAT
-                                ", but %s records %" G_GUINT64_FORMAT
-                                "). It was restored from a copy, or its log was lost. " RESET_ADVICE,
-                                register_path, generation, path, marked);
-        return -ESTALE;
+        return FAIL(-ESTALE, reterr_text,
+                        "%s is out of date (transaction %" G_GUINT64_FORMAT
+                        ", but %s records %" G_GUINT64_FORMAT
+                        "). It was restored from a copy, or its log was lost. " RESET_ADVICE,
+                        database_path, generation, path, marked);
 }
 
 int mark_write(const char *path, const char *state_id, uint64_t generation) {

@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 /* 0: generation (of Durable) is not behind the mark; -ESTALE, -EBADMSG (the mark is damaged) or -errno with
- * a sentence. register_path is for the sentence. */
-int mark_check(const char *path, const char *register_path, const char *state_id, uint64_t generation,
+ * a sentence. database_path is for the sentence. */
+int mark_check(const char *path, const char *database_path, const char *state_id, uint64_t generation,
                 char **reterr_text);
 int mark_write(const char *path, const char *state_id, uint64_t generation); /* replaces it whole, synced */

@@ -9,21 +9,17 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "config/yaml.h"
+#include "store/error.h"
 #include "store/file.h"
 
 /* -errno of a file that could not be read, with its sentence */
 static int fail_read(int r, const char *path, char **reterr_text) {
         g_autofree char *about = NULL;
 
-        if (!reterr_text)
-                return r;
-        if (r == -ENOENT) {
-                *reterr_text = g_strdup_printf("%s does not exist.", path);
-                return r;
-        }
+        if (r == -ENOENT)
+                return FAIL(r, reterr_text, "%s does not exist.", path);
         about = file_describe(path);
-        *reterr_text = g_strdup_printf("Cannot read %s (%s): %s.", path, about, g_strerror(-r));
-        return r;
+        return FAIL(r, reterr_text, "Cannot read %s (%s): %s.", path, about, g_strerror(-r));
 }
 
 /* A secret that others could read has to be counted as known to them; going on would hide it. */
@@ -37,12 +33,10 @@ static int refuse_open_to_others(const char *path, char **reterr_text) {
                 return 0;
 
         about = file_describe(path);
-        if (reterr_text)
-                *reterr_text = g_strdup_printf(
-                                "%s is accessible to other users (%s). Run \"chmod 0600 %s\". If the file "
-                                "may have been read, replace the key with \"quptimed --reset\".",
-                                path, about, path);
-        return -EACCES;
+        return FAIL(-EACCES, reterr_text,
+                        "%s is accessible to other users (%s). Run \"chmod 0600 %s\". If the file "
+                        "may have been read, replace the key with \"quptimed --reset\".",
+                        path, about, path);
 }
 
 static int read_secret(const char *path, char **ret, size_t *ret_size, char **reterr_text) {
@@ -101,11 +95,8 @@ int node_load(const Paths *paths, NodeConfig **ret, char **reterr_text) {
                 return r;
 
         node = object;
-        if (!node->node_id || !*node->node_id) {
-                if (reterr_text)
-                        *reterr_text = g_strdup_printf("%s: node_id: missing", path);
-                return -EBADMSG;
-        }
+        if (!node->node_id || !*node->node_id)
+                return FAIL(-EBADMSG, reterr_text, "%s: node_id: missing", path);
 
         *ret = TAKE_PTR(node);
         return 0;

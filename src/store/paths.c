@@ -81,7 +81,7 @@ int paths_new(Paths **ret) {
                 paths->socket = g_canonicalize_filename(socket, /* relative_to= */ NULL);
         else
                 paths->socket = g_build_filename(paths->runtime_dir, "quptime.sock", NULL);
-        paths->register_db = g_build_filename(paths->state_dir, FILE_REGISTER, NULL);
+        paths->database = g_build_filename(paths->state_dir, FILE_REGISTER, NULL);
 
         if (!g_path_is_absolute(paths->config_dir) || !g_path_is_absolute(paths->state_dir) ||
                         !g_path_is_absolute(paths->runtime_dir))
@@ -99,7 +99,7 @@ Paths *paths_free(Paths *paths) {
         g_free(paths->state_dir);
         g_free(paths->runtime_dir);
         g_free(paths->socket);
-        g_free(paths->register_db);
+        g_free(paths->database);
         g_free(paths);
         return NULL;
 }

@@ -21,7 +21,7 @@ typedef struct Paths {
         char *state_dir;
         char *runtime_dir;
         char *socket;
-        char *register_db; /* state_dir + "/" + FILE_REGISTER */
+        char *database; /* state_dir + "/" + FILE_REGISTER */
 } Paths;
 
 /* Reads the environment, touches no file but /run/user/UID. -EINVAL: a path that should be absolute is not.

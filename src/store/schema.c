@@ -90,11 +90,9 @@ int schema_execute(sqlite3 *db, const char *sql) {
 int schema_damaged(const char *path, char *why_consumed, char **reterr_text) {
         g_autofree char *why = why_consumed;
 
-        if (reterr_text)
-                *reterr_text = g_strdup_printf(
-                                "%s is damaged (%s). Do not restore it from a backup. " RESET_ADVICE, path,
-                                why ?: "unreadable");
-        return -EBADMSG;
+        return FAIL(-EBADMSG, reterr_text,
+                        "%s is damaged (%s). Do not restore it from a backup. " RESET_ADVICE, path,
+                        why ?: "unreadable");
 }
 
 static int fail_connect(sqlite3 *db, const char *path, int code, char **reterr_text) {
@@ -198,14 +196,11 @@ int schema_verify(sqlite3 *db, const char *path, char **reterr_text) {
                 return 1;
         if (application != SCHEMA_APPLICATION_ID)
                 return schema_damaged(path, g_strdup("not a quptime database"), reterr_text);
-        if (version > SCHEMA_VERSION) {
-                if (reterr_text)
-                        *reterr_text = g_strdup_printf(
-                                        "%s was written by a newer quptime (schema %" G_GINT64_FORMAT
-                                        ", this version supports %d). Install the newer version again.",
-                                        path, version, SCHEMA_VERSION);
-                return -ENOTSUP;
-        }
+        if (version > SCHEMA_VERSION)
+                return FAIL(-ENOTSUP, reterr_text,
+                                "%s was written by a newer quptime (schema %" G_GINT64_FORMAT
+                                ", this version supports %d). Install the newer version again.",
+                                path, version, SCHEMA_VERSION);
         if (version < SCHEMA_VERSION)
                 return schema_damaged(path, g_strdup("no schema version"), reterr_text);
         return 0;

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "store/database.h"
+#include "store/error.h"
 #include "store/file.h"
 #include "store/mark.h"
 
@@ -159,10 +160,7 @@ static void write_group(Store *store, Job *const *jobs, size_t n) {
 }
 
 static usec_t now_monotonic(void) {
-        struct timespec now;
-
-        (void) clock_gettime(CLOCK_MONOTONIC, &now);
-        return (usec_t) now.tv_sec * USEC_PER_SEC + (usec_t) now.tv_nsec / 1000;
+        return (usec_t) g_get_monotonic_time();
 }
 
 static void write_mark(Store *store) {
@@ -402,12 +400,8 @@ int store_open(sd_event *event, const char *path, const char *state_id, Store **
                                                      EPOLLIN, on_finished, store);
         if (r >= 0)
                 r = start_threads(store);
-        if (r < 0) {
-                if (reterr_text)
-                        *reterr_text = g_strdup_printf(
-                                        "Cannot start the storage threads: %s.", g_strerror(-r));
-                return r;
-        }
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot start the storage threads: %s.", g_strerror(-r));
         (void) sd_event_source_set_description(store->finished_source, "store-finished");
 
         *ret_durable = TAKE_PTR(durable);
@@ -455,14 +449,14 @@ void store_keep_mark(Store *store, const char *path) {
         push(store, job);
 }
 
-int store_set_aside(const char *path) {
+int store_archive(const char *path) {
         static const char *const endings[] = { "-wal", "-shm", "-journal" };
         g_autofree char *moved_to = NULL;
         int r;
 
         assert(path);
 
-        r = file_move_aside(path, ".old", &moved_to);
+        r = file_archive(path, ".old", &moved_to);
         if (r == -ENOENT)
                 return 0;
         if (r < 0)

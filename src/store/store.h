@@ -41,7 +41,7 @@ void store_keep_mark(Store *store, const char *path);
 
 /* Renames a register that is no longer wanted (damaged, of another identity) to path + ".old"; it must not
  * be open. 0 when there is none. */
-int store_set_aside(const char *path);
+int store_archive(const char *path);
 
 /* steps */
 

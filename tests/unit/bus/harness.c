@@ -16,7 +16,7 @@ void world_up(World *w, BusKind kind) {
         BusOptions options = { .control_fd = -1,
                 .kind = kind,
                 .retry_usec = 20 * USEC_PER_MSEC,
-                .patience_usec = world_patience_usec };
+                .start_timeout_usec = world_patience_usec };
         sigset_t mask;
 
         (void) sigemptyset(&mask);

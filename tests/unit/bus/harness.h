@@ -19,7 +19,7 @@ typedef struct World {
         char *address;
 } World;
 
-/* BusOptions.patience_usec of the next world */
+/* BusOptions.start_timeout_usec of the next world */
 extern usec_t world_patience_usec;
 void world_up(World *w, BusKind kind);
 void world_down(World *w);

@@ -92,7 +92,7 @@ static void test_the_core_answers_by_name(void) {
         call = calls_waiting_for(calls, "a change");
         call_answer(call, &(ManagerAnswer){ .outcome = CHANGE_DONE });
         g_assert_null(calls_waiting_for(calls, "a change"));
-        calls_give_up(calls); /* which leaves alone what was answered */
+        calls_abort(calls); /* which leaves alone what was answered */
         turn(event);
         g_assert_cmpint(change.outcome, ==, CHANGE_DONE);
         g_assert_cmpuint(edit.n, ==, 1);

@@ -71,8 +71,8 @@ static void world_init(World *world) {
         g_assert_cmpint(identity_files_open(&world->files, &error), ==, 0);
         g_assert_cmpint(identity_files_prepare_init(NULL, NULL, 0, NULL, NULL, &new_node, &error), ==, 0);
         g_assert_cmpint(directory_make(world->files->paths->state_dir, 0700), ==, 0);
-        g_assert_cmpint(store_open(world->event, world->files->paths->register_db,
-                                        new_node->config->state_id, &world->store, &durable, &error),
+        g_assert_cmpint(store_open(world->event, world->files->paths->database, new_node->config->state_id,
+                                        &world->store, &durable, &error),
                         ==, 0);
         (void) durable_free(durable);
         g_assert_cmpint(identity_files_commit_init(world->files, new_node, &error), ==, 0);
@@ -123,7 +123,7 @@ static Outcome open_at(const World *world, const char *directory) {
         g_setenv(ENV_DIR, directory, TRUE);
         outcome.error = identity_files_open(&files, &outcome.text);
         if (outcome.error >= 0 && identity_files_is_initialized(files))
-                outcome.error = identity_files_open_register(
+                outcome.error = identity_files_open_database(
                                 files, world->event, &store, &durable, &outcome.text);
         if (durable) {
                 fixture_assert_story(durable);

@@ -110,10 +110,10 @@ static void initialize(World *world) {
         g_assert_cmpint(identity_files_prepare_init(NULL, NULL, 0, NULL, NULL, &new_node, &error), ==, 0);
         world->node_ids[world->truth.identity] = g_strdup(new_node->config->node_id);
         asks(world);
-        g_assert_cmpint(store_set_aside(paths->register_db), ==, 0);
+        g_assert_cmpint(store_archive(paths->database), ==, 0);
         g_assert_cmpint(directory_make(paths->state_dir, 0700), ==, 0);
-        g_assert_cmpint(store_open(world->event, paths->register_db, new_node->config->state_id,
-                                        &world->store, &durable, &error),
+        g_assert_cmpint(store_open(world->event, paths->database, new_node->config->state_id, &world->store,
+                                        &durable, &error),
                         ==, 0);
         (void) durable_free(durable);
         g_assert_cmpint(identity_files_commit_init(world->files, new_node, &error), ==, 0);
@@ -205,7 +205,7 @@ static void start(World *world) {
 
         g_assert_cmpint(identity_files_open(&world->files, &error), ==, 0);
         if (identity_files_is_initialized(world->files))
-                g_assert_cmpint(identity_files_open_register(
+                g_assert_cmpint(identity_files_open_database(
                                                 world->files, world->event, &world->store, &durable, &error),
                                 ==, 0);
 }
@@ -239,7 +239,7 @@ static void reset(World *world) {
         world->truth.resetting = true;
         asks(world);
         world->store = store_free(world->store);
-        g_assert_cmpint(identity_files_set_aside(world->files->paths, &where), ==, 0);
+        g_assert_cmpint(identity_files_archive(world->files->paths, &where), ==, 0);
         identity_files_forget(world->files);
         has(world);
 }
@@ -377,7 +377,7 @@ static void check_start(const World *world, const char *directory, const Truth *
                 g_assert_cmpstr(files->config->node_id, ==, world->node_ids[asked->identity]);
         else
                 g_assert_cmpstr(files->config->node_id, ==, world->node_ids[MAX(asked->identity, 1)]);
-        if (identity_files_open_register(files, world->event, &store, &durable, &error) < 0) {
+        if (identity_files_open_database(files, world->event, &store, &durable, &error) < 0) {
                 check_refusal(error, asked, directory, counts);
                 return;
         }

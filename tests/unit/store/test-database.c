@@ -414,9 +414,9 @@ static void test_set_aside(void) {
         PLACE(place);
 
         place_init(&place);
-        g_assert_cmpint(store_set_aside(place.path), ==, 0);
+        g_assert_cmpint(store_archive(place.path), ==, 0);
         g_assert_true(g_file_set_contents(place.path, noise, -1, NULL));
-        g_assert_cmpint(store_set_aside(place.path), ==, 0);
+        g_assert_cmpint(store_archive(place.path), ==, 0);
         old = g_strconcat(place.path, ".old", NULL);
         g_assert_true(g_file_test(old, G_FILE_TEST_EXISTS));
         (void) database_free(open_at(&place, NULL));

@@ -131,14 +131,14 @@ static void test_move_aside(void) {
         g_autofree char *path = g_build_filename(directory, "f", NULL), *first = NULL, *second = NULL;
         g_autofree char *about = NULL;
 
-        g_assert_cmpint(file_move_aside(path, ".foreign", &first), ==, -ENOENT);
+        g_assert_cmpint(file_archive(path, ".foreign", &first), ==, -ENOENT);
         g_assert_cmpint(file_replace(path, "one", 3, 0640), ==, 0);
         about = file_describe(path);
         g_assert_nonnull(strstr(about, "mode 0640"));
-        g_assert_cmpint(file_move_aside(path, ".foreign", &first), ==, 0);
+        g_assert_cmpint(file_archive(path, ".foreign", &first), ==, 0);
         g_assert_true(g_str_has_suffix(first, "/f.foreign"));
         g_assert_cmpint(file_replace(path, "two", 3, 0600), ==, 0);
-        g_assert_cmpint(file_move_aside(path, ".foreign", &second), ==, 0);
+        g_assert_cmpint(file_archive(path, ".foreign", &second), ==, 0);
         g_assert_true(g_str_has_suffix(second, "/f.foreign.1"));
 }
 

@@ -32,7 +32,7 @@ static void assert_paths(
                 g_assert_cmpstr(paths->runtime_dir, ==, runtime_dir);
         if (socket)
                 g_assert_cmpstr(paths->socket, ==, socket);
-        g_assert_cmpstr(paths->register_db, ==, database);
+        g_assert_cmpstr(paths->database, ==, database);
 }
 
 static void test_root(void) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "bus/weight.h"
+#include "bus/message-size.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -10,10 +10,10 @@
 
 #define PART_BYTES 8 /* alignment, a length, a number: at most, mostly */
 
-typedef struct Weight {
+typedef struct MessageSize {
         size_t bytes;
         unsigned n_parts;
-} Weight;
+} MessageSize;
 
 static bool is_text(char type) {
         return type == SD_BUS_TYPE_STRING || type == SD_BUS_TYPE_OBJECT_PATH ||
@@ -25,28 +25,28 @@ static bool is_block(char type, const char *contents) {
         return type == SD_BUS_TYPE_ARRAY && strlen(contents) == 1 && strchr("ynqiuxtd", *contents);
 }
 
-static int weigh_all(sd_bus_message *m, Weight *weight);
+static int measure_all(sd_bus_message *m, MessageSize *total);
 
-static int weigh_part(sd_bus_message *m, char type, const char *contents, Weight *weight) {
+static int measure_part(sd_bus_message *m, char type, const char *contents, MessageSize *total) {
         const char *text;
         const void *block;
         uint64_t number;
         size_t size;
         int r;
 
-        if (++weight->n_parts > MESSAGE_PARTS_MAX)
+        if (++total->n_parts > MESSAGE_PARTS_MAX)
                 return -E2BIG;
-        weight->bytes += PART_BYTES;
+        total->bytes += PART_BYTES;
         if (is_text(type)) {
                 r = sd_bus_message_read_basic(m, type, &text);
                 if (r >= 0)
-                        weight->bytes += strlen(text);
+                        total->bytes += strlen(text);
                 return r;
         }
         if (is_block(type, contents)) {
                 r = sd_bus_message_read_array(m, *contents, &block, &size);
                 if (r >= 0)
-                        weight->bytes += size;
+                        total->bytes += size;
                 return r;
         }
         if (!contents)
@@ -55,25 +55,25 @@ static int weigh_part(sd_bus_message *m, char type, const char *contents, Weight
         r = sd_bus_message_enter_container(m, type, contents);
         if (r < 0)
                 return r;
-        r = weigh_all(m, weight);
+        r = measure_all(m, total);
         return r < 0 ? r : sd_bus_message_exit_container(m);
 }
 
-static int weigh_all(sd_bus_message *m, Weight *weight) {
+static int measure_all(sd_bus_message *m, MessageSize *total) {
         const char *contents;
         char type;
         int r;
 
         while ((r = sd_bus_message_peek_type(m, &type, &contents)) > 0) {
-                r = weigh_part(m, type, contents, weight);
+                r = measure_part(m, type, contents, total);
                 if (r < 0)
                         return r;
         }
         return r;
 }
 
-int message_weigh(sd_bus_message *message, size_t *ret) {
-        Weight weight = {};
+int message_measure(sd_bus_message *message, size_t *ret) {
+        MessageSize total = {};
         int r;
 
         assert(message);
@@ -81,11 +81,11 @@ int message_weigh(sd_bus_message *message, size_t *ret) {
 
         r = sd_bus_message_rewind(message, /* complete= */ true);
         if (r >= 0)
-                r = weigh_all(message, &weight);
+                r = measure_all(message, &total);
         if (r >= 0)
                 r = sd_bus_message_rewind(message, /* complete= */ true);
         if (r < 0)
                 return r;
-        *ret = weight.bytes;
+        *ret = total.bytes;
         return 0;
 }

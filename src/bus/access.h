@@ -13,8 +13,8 @@
  * 0: asked, the handler is called again with the same message if the answer is yes (or was already), so
  * return 1 now; negative: refused, reterr is set. Whatever fails in the handler that was called again is an
  * entry of the journal. It may ask for another action, with another handler. */
-int permission_check(Connection *connection, sd_bus_message *message, const char *member, const char *action,
+int access_check(Connection *connection, sd_bus_message *message, const char *member, const char *action,
                 sd_bus_message_handler_t handler, sd_bus_error *reterr);
 
-typedef struct Question Question;
-Question *question_free(Question *question);
+typedef struct AccessRequest AccessRequest;
+AccessRequest *access_request_free(AccessRequest *question);

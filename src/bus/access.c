@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "bus/permission.h"
+#include "bus/access.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -10,12 +10,12 @@
 #include "bus/audit.h"
 #include "bus/error.h"
 #include "bus/internal.h"
+#include "bus/message-size.h"
 #include "bus/polkit.h"
 #include "bus/shared-bus.h"
-#include "bus/weight.h"
 
 /* One caller who is being looked up, and asked about. */
-struct Question {
+struct AccessRequest {
         Connection *connection;
         sd_bus_message *message;
         sd_bus_slot *slot;
@@ -24,24 +24,24 @@ struct Question {
         sd_bus_message_handler_t handler;
         const char *member; /* both are static */
         const char *action;
-        size_t weight; /* of the message, in bytes; 0: it is small */
+        size_t size; /* of the message, in bytes; 0: it is small */
         uid_t uid;
         pid_t pid;
 };
 
-Question *question_free(Question *question) {
-        if (!question)
+AccessRequest *access_request_free(AccessRequest *request) {
+        if (!request)
                 return NULL;
 
-        g_ptr_array_remove_fast(question->connection->questions, question);
-        (void) polkit_question_free(question->polkit);
-        (void) sd_bus_slot_unref(question->slot);
-        (void) sd_bus_slot_unref(question->watch);
-        (void) sd_bus_message_unref(question->message);
-        g_free(question);
+        g_ptr_array_remove_fast(request->connection->access_requests, request);
+        (void) polkit_question_free(request->polkit);
+        (void) sd_bus_slot_unref(request->slot);
+        (void) sd_bus_slot_unref(request->watch);
+        (void) sd_bus_message_unref(request->message);
+        g_free(request);
         return NULL;
 }
-DEFINE_CLEANUP(Question, question_free);
+DEFINE_CLEANUP(AccessRequest, access_request_free);
 
 static bool may_do_all(uid_t uid) {
         return uid == 0 || uid == geteuid();
@@ -64,7 +64,7 @@ static int too_large(sd_bus_error *reterr) {
                         "private socket.");
 }
 
-static int too_heavy(size_t bytes, const char *whose, sd_bus_error *reterr) {
+static int over_budget(size_t bytes, const char *whose, sd_bus_error *reterr) {
         return bus_error_setf(reterr, SD_BUS_ERROR_LIMITS_EXCEEDED,
                         "The calls of %s that are waiting for authorization would exceed %zu MiB. Try again "
                         "later.",
@@ -74,7 +74,7 @@ static int too_heavy(size_t bytes, const char *whose, sd_bus_error *reterr) {
 /* ---- the answer ---- */
 
 /* What the handler says is wrong is an entry of the journal too: the caller might have done it. */
-static void turn_down(Question *q, const sd_bus_error *error, int r) {
+static void reject(AccessRequest *q, const sd_bus_error *error, int r) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
         bool untimely = sd_bus_error_has_name(error, BUS_ERROR_NOT_INITIALIZED) ||
                         sd_bus_error_has_name(error, SD_BUS_ERROR_LIMITS_EXCEEDED);
@@ -83,13 +83,13 @@ static void turn_down(Question *q, const sd_bus_error *error, int r) {
                 (void) sd_bus_message_new_method_error(q->message, &reply, error);
         else
                 (void) sd_bus_message_new_method_errno(q->message, &reply, r, NULL);
-        audit_turned_down(q->connection, q->message, q->member, untimely ? CHANGE_REFUSED : CHANGE_INVALID);
+        audit_rejected(q->connection, q->message, q->member, untimely ? CHANGE_REFUSED : CHANGE_INVALID);
         if (reply)
                 (void) sd_bus_send(NULL, reply, NULL);
 }
 
 /* Calls the handler again, and answers for it as sd-bus would. */
-static void enter_again(Question *q) {
+static void enter_again(AccessRequest *q) {
         _cleanup_(sd_bus_error_free) sd_bus_error error = SD_BUS_ERROR_NULL;
         Connection *c = q->connection;
         int r;
@@ -102,7 +102,7 @@ static void enter_again(Question *q) {
         c->granted = NULL;
         c->granted_action = NULL;
         if (r < 0 || sd_bus_error_is_set(&error))
-                turn_down(q, &error, r);
+                reject(q, &error, r);
 }
 
 static bool may_interact(sd_bus_message *m) {
@@ -110,7 +110,7 @@ static bool may_interact(sd_bus_message *m) {
 }
 
 static void on_decided(PolkitAnswer answer, const char *reason, void *userdata) {
-        _cleanup_(question_freep) Question *q = userdata;
+        _cleanup_(access_request_freep) AccessRequest *q = userdata;
         const char *action = q->action;
         _cleanup_(sd_bus_error_free) sd_bus_error error = SD_BUS_ERROR_NULL;
 
@@ -172,7 +172,7 @@ static int read_credentials(sd_bus_message *m, uid_t *ret_uid, pid_t *ret_pid) {
 }
 
 static int on_caller_gone(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
-        (void) question_free(userdata);
+        (void) access_request_free(userdata);
         return 0;
 }
 
@@ -180,8 +180,8 @@ static int on_caller_gone(sd_bus_message *m, void *userdata, sd_bus_error *reter
 static unsigned n_asked_about(const Connection *c, uid_t uid) {
         unsigned n = 0;
 
-        for (unsigned i = 0; i < c->questions->len; i++) {
-                const Question *q = g_ptr_array_index(c->questions, i);
+        for (unsigned i = 0; i < c->access_requests->len; i++) {
+                const AccessRequest *q = g_ptr_array_index(c->access_requests, i);
 
                 n += q->polkit && q->uid == uid;
         }
@@ -190,35 +190,35 @@ static unsigned n_asked_about(const Connection *c, uid_t uid) {
 
 /* Nobody's calls may take all the memory: neither while it is looked up who calls, nor while a person is
  * asked. Small ones are bounded by their number, so those are never in each other's way. */
-static int check_weight(const Question *question, sd_bus_error *reterr) {
-        const Connection *c = question->connection;
+static int check_size(const AccessRequest *request, sd_bus_error *reterr) {
+        const Connection *c = request->connection;
         size_t asked = 0, of_user = 0, looked_up = 0;
-        bool is_known = question->uid != (uid_t) -1;
+        bool is_known = request->uid != (uid_t) -1;
 
-        if (question->weight == 0)
+        if (request->size == 0)
                 return 0;
-        for (unsigned i = 0; i < c->questions->len; i++) {
-                const Question *q = g_ptr_array_index(c->questions, i);
+        for (unsigned i = 0; i < c->access_requests->len; i++) {
+                const AccessRequest *q = g_ptr_array_index(c->access_requests, i);
 
                 if (!q->polkit)
-                        looked_up += q->weight; /* with this one */
+                        looked_up += q->size; /* with this one */
                 else {
-                        asked += q->weight;
-                        of_user += q->uid == question->uid ? q->weight : 0;
+                        asked += q->size;
+                        of_user += q->uid == request->uid ? q->size : 0;
                 }
         }
         if (!is_known)
                 return looked_up > LOOKED_UP_BYTES_MAX
-                                       ? too_heavy(LOOKED_UP_BYTES_MAX, "all callers", reterr)
+                                       ? over_budget(LOOKED_UP_BYTES_MAX, "all callers", reterr)
                                        : 0;
-        return of_user + question->weight > POLKIT_BYTES_PER_USER
-                               ? too_heavy(POLKIT_BYTES_PER_USER, "your user", reterr)
-               : asked + question->weight > POLKIT_BYTES_MAX
-                               ? too_heavy(POLKIT_BYTES_MAX, "all users", reterr)
+        return of_user + request->size > POLKIT_BYTES_PER_USER
+                               ? over_budget(POLKIT_BYTES_PER_USER, "your user", reterr)
+               : asked + request->size > POLKIT_BYTES_MAX
+                               ? over_budget(POLKIT_BYTES_MAX, "all users", reterr)
                                : 0;
 }
 
-static int ask_polkit(Question *q) {
+static int ask_polkit(AccessRequest *q) {
         const char *sender = sd_bus_message_get_sender(q->message);
         int r;
 
@@ -230,7 +230,7 @@ static int ask_polkit(Question *q) {
 }
 
 static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
-        _cleanup_(question_freep) Question *q = userdata;
+        _cleanup_(access_request_freep) AccessRequest *q = userdata;
         _cleanup_(sd_bus_error_free) sd_bus_error error = SD_BUS_ERROR_NULL;
         Connection *c = q->connection;
         int r;
@@ -244,7 +244,7 @@ static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *rete
         /* polkit lives on the system bus; the session bus is its owner's alone */
         if (r >= 0 && c->bus->shared && shared_bus_of_system(c->bus->shared) == c->sd) {
                 r = n_asked_about(c, q->uid) >= POLKIT_QUESTIONS_PER_USER ? too_many(&error)
-                                                                          : check_weight(q, &error);
+                                                                          : check_size(q, &error);
                 if (r < 0) {
                         (void) sd_bus_reply_method_error(q->message, &error);
                         return 0;
@@ -261,34 +261,34 @@ static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *rete
 }
 
 /* What is larger than one user's share could never wait. */
-static int weigh(sd_bus_message *message, size_t *ret, sd_bus_error *reterr) {
-        size_t weight;
+static int measure(sd_bus_message *message, size_t *ret, sd_bus_error *reterr) {
+        size_t size;
         int r;
 
-        r = message_weigh(message, &weight);
-        if (r == -E2BIG || (r >= 0 && weight > POLKIT_BYTES_PER_USER))
+        r = message_measure(message, &size);
+        if (r == -E2BIG || (r >= 0 && size > POLKIT_BYTES_PER_USER))
                 return too_large(reterr);
         if (r < 0)
                 return r;
-        *ret = weight > POLKIT_SMALL_BYTES ? weight : 0;
+        *ret = size > POLKIT_SMALL_BYTES ? size : 0;
         return 0;
 }
 
 static int ask(Connection *c, sd_bus_message *message, const char *member, const char *action,
                 sd_bus_message_handler_t handler, sd_bus_error *reterr) {
-        _cleanup_(question_freep) Question *q = NULL;
+        _cleanup_(access_request_freep) AccessRequest *q = NULL;
         const char *sender = sd_bus_message_get_sender(message);
         int r;
 
-        q = g_new0(Question, 1);
-        *q = (Question){
+        q = g_new0(AccessRequest, 1);
+        *q = (AccessRequest){
                 .connection = c, .member = member, .action = action, .handler = handler, .uid = (uid_t) -1
         };
         q->message = sd_bus_message_ref(message);
-        g_ptr_array_add(c->questions, q);
-        r = weigh(message, &q->weight, reterr);
+        g_ptr_array_add(c->access_requests, q);
+        r = measure(message, &q->size, reterr);
         if (r >= 0)
-                r = check_weight(q, reterr);
+                r = check_size(q, reterr);
         if (r < 0)
                 return r;
         r = sd_bus_call_method_async(c->sd, &q->slot, BUS_NAME_DRIVER, BUS_PATH_DRIVER, BUS_NAME_DRIVER,
@@ -299,18 +299,18 @@ static int ask(Connection *c, sd_bus_message *message, const char *member, const
         return 0;
 }
 
-static unsigned n_questions_of(const Connection *c, const char *sender) {
+static unsigned n_requests_of(const Connection *c, const char *sender) {
         unsigned n = 0;
 
-        for (unsigned i = 0; i < c->questions->len; i++) {
-                const Question *q = g_ptr_array_index(c->questions, i);
+        for (unsigned i = 0; i < c->access_requests->len; i++) {
+                const AccessRequest *q = g_ptr_array_index(c->access_requests, i);
 
                 n += g_strcmp0(sd_bus_message_get_sender(q->message), sender) == 0;
         }
         return n;
 }
 
-int permission_check(Connection *connection, sd_bus_message *message, const char *member, const char *action,
+int access_check(Connection *connection, sd_bus_message *message, const char *member, const char *action,
                 sd_bus_message_handler_t handler, sd_bus_error *reterr) {
         assert(connection);
         assert(message);
@@ -325,7 +325,7 @@ int permission_check(Connection *connection, sd_bus_message *message, const char
                         return refuse(connection, connection->uid, member, action, reterr);
                 if (connection->granted == message)
                         return 1;
-                enter_again(&(Question){ .connection = connection,
+                enter_again(&(AccessRequest){ .connection = connection,
                                 .message = message,
                                 .handler = handler,
                                 .member = member,
@@ -336,8 +336,8 @@ int permission_check(Connection *connection, sd_bus_message *message, const char
         }
         if (!sd_bus_message_get_sender(message))
                 return refuse(connection, (uid_t) -1, member, action, reterr);
-        if (connection->questions->len >= BUS_QUEUE_MAX ||
-                        n_questions_of(connection, sd_bus_message_get_sender(message)) >=
+        if (connection->access_requests->len >= BUS_QUEUE_MAX ||
+                        n_requests_of(connection, sd_bus_message_get_sender(message)) >=
                                         BUS_CALLS_PER_CALLER)
                 return too_many(reterr);
         return ask(connection, message, member, action, handler, reterr);

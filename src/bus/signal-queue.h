@@ -16,33 +16,31 @@ typedef enum NoteKind {
         NOTE_CHANGED,
         NOTE_ALERTS,  /* only a check's effective alerts changed */
         NOTE_STATE,   /* only a check's state */
-        NOTE_REMOVED, /* by outbox_remove_object() */
+        NOTE_REMOVED, /* by signal_queue_remove_object() */
         NOTE_NODE,    /* the manager's properties */
-        NOTE_TRANSITION,
-        NOTE_DELIVERY
+        NOTE_SIGNAL
 } NoteKind;
 
-typedef struct Outbox {
+typedef struct SignalQueue {
         GQueue notes;
         GHashTable *objects; /* (kind, id) -> link of the note about it that can still be merged */
-} Outbox;
+} SignalQueue;
 
-void outbox_init(Outbox *outbox);
-void outbox_done(Outbox *outbox);
+void signal_queue_init(SignalQueue *queue);
+void signal_queue_done(SignalQueue *queue);
 
 /* steps */
-void outbox_add_object(Outbox *outbox, NoteKind note, RecordKind kind, const char *id);
+void signal_queue_add_object(SignalQueue *queue, NoteKind note, RecordKind kind, const char *id);
 /* Sends the removal at once on sd, before the look-up forgets the object; NULL: there is no room now, it
  * waits. */
-void outbox_remove_object(Outbox *outbox, RecordKind kind, const char *id, sd_bus *sd);
+void signal_queue_remove_object(SignalQueue *queue, RecordKind kind, const char *id, sd_bus *sd);
 /* changed: bits of node_properties_changed() */
-void outbox_add_node(Outbox *outbox, uint32_t changed);
-void outbox_add_transition(Outbox *outbox, const Transition *transition);
-void outbox_add_delivery(
-                Outbox *outbox, const Notice *notice, const Recipient *recipient, const char *check_name);
+void signal_queue_add_node(SignalQueue *queue, uint32_t changed);
+/* A signal of the manager. name must be static. arguments: NULL-terminated, copied */
+void signal_queue_add_signal(SignalQueue *queue, const char *name, const char *const *arguments);
 /* Sends the first note and drops it; -errno only when the connection is of no more use. */
-int outbox_send_first(Outbox *outbox, sd_bus *sd);
+int signal_queue_send_first(SignalQueue *queue, sd_bus *sd);
 
-static inline unsigned outbox_length(const Outbox *outbox) {
-        return outbox->notes.length;
+static inline unsigned signal_queue_length(const SignalQueue *queue) {
+        return queue->notes.length;
 }

@@ -9,4 +9,4 @@
 
 /* Bytes. The message is to be read from its start afterwards. -E2BIG: too many parts; other negative: it
  * cannot be read. */
-int message_weigh(sd_bus_message *message, size_t *ret);
+int message_measure(sd_bus_message *message, size_t *ret);

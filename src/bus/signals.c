@@ -17,12 +17,12 @@ static Connection *connection_at(const Bus *bus, unsigned i) {
 static void add_note(Bus *bus, NoteKind note, RecordKind kind, const char *id) {
         for (unsigned i = 0; i < bus->connections->len; i++)
                 if (!connection_at(bus, i)->dead)
-                        outbox_add_object(&connection_at(bus, i)->outbox, note, kind, id);
+                        signal_queue_add_object(&connection_at(bus, i)->queue, note, kind, id);
 }
 
 static void note_object(Bus *bus, NoteKind note, RecordKind kind, const char *id) {
         /* still one signal of both */
-        if (kind == RECORD_CHECK && backlog_drop(&bus->backlog, id) && note == NOTE_STATE)
+        if (kind == RECORD_CHECK && g_tree_remove(bus->backlog, id) && note == NOTE_STATE)
                 note = NOTE_CHANGED;
         add_note(bus, note, kind, id);
         bus_schedule(bus);
@@ -31,7 +31,7 @@ static void note_object(Bus *bus, NoteKind note, RecordKind kind, const char *id
 /* ---- effective alerts of checks: they change with the alerts ---- */
 
 /* what of an alert can be seen in a check's Alerts, or decides who has it */
-static char *alert_face(const Alert *alert) {
+static char *alert_summary(const Alert *alert) {
         return g_strdup_printf("%d%d%s", alert->is_default, alert->disabled, alert->name ?: "");
 }
 
@@ -43,15 +43,15 @@ static bool names_alert(char *const *strv, const char *id, const char *name) {
 }
 
 /* face: of the alert as it was or is */
-static void note_checks_of(Bus *bus, const char *id, const char *face) {
+static void note_checks_of(Bus *bus, const char *id, const char *summary) {
         const GPtrArray *checks = snapshot_list(bus->snapshot, RECORD_CHECK);
-        bool is_default = face[0] == '1';
+        bool is_default = summary[0] == '1';
 
         for (unsigned i = 0; i < checks->len; i++) {
                 const Check *check = g_ptr_array_index(checks, i);
 
-                if (is_default || names_alert(check->alert_ids, id, face + 2))
-                        backlog_add(&bus->backlog, check->id);
+                if (is_default || names_alert(check->alert_ids, id, summary + 2))
+                        g_tree_insert(bus->backlog, g_strdup(check->id), NULL);
         }
         bus_schedule(bus);
 }
@@ -59,25 +59,26 @@ static void note_checks_of(Bus *bus, const char *id, const char *face) {
 bool bus_observe_more(Bus *bus, unsigned n) {
         assert(bus);
 
-        for (; n > 0 && backlog_length(&bus->backlog) > 0; n--) {
-                g_autofree char *id = backlog_take(&bus->backlog);
+        for (; n > 0 && g_tree_nnodes(bus->backlog) > 0; n--) {
+                const char *id = g_tree_node_key(g_tree_node_first(bus->backlog));
 
                 add_note(bus, NOTE_ALERTS, RECORD_CHECK, id);
+                (void) g_tree_remove(bus->backlog, id);
         }
-        return backlog_length(&bus->backlog) > 0;
+        return g_tree_nnodes(bus->backlog) > 0;
 }
 
 static void learn_alert(Bus *bus, const char *id, const Alert *alert) {
         const char *old = g_hash_table_lookup(bus->alerts, id);
-        g_autofree char *face = alert ? alert_face(alert) : NULL;
+        g_autofree char *summary = alert ? alert_summary(alert) : NULL;
 
-        if (g_strcmp0(old, face) == 0)
+        if (g_strcmp0(old, summary) == 0)
                 return;
         if (old)
                 note_checks_of(bus, id, old);
-        if (face) {
-                note_checks_of(bus, id, face);
-                g_hash_table_insert(bus->alerts, g_strdup(id), g_steal_pointer(&face));
+        if (summary) {
+                note_checks_of(bus, id, summary);
+                g_hash_table_insert(bus->alerts, g_strdup(id), g_steal_pointer(&summary));
         } else
                 g_hash_table_remove(bus->alerts, id);
         (void) bus_observe_more(bus, bus_share(bus)); /* where they are few, at once */
@@ -89,7 +90,7 @@ static void learn_all_alerts(Bus *bus) {
         for (unsigned i = 0; i < alerts->len; i++) {
                 const Alert *alert = g_ptr_array_index(alerts, i);
 
-                g_hash_table_insert(bus->alerts, g_strdup(alert->id), alert_face(alert));
+                g_hash_table_insert(bus->alerts, g_strdup(alert->id), alert_summary(alert));
         }
 }
 
@@ -106,7 +107,7 @@ static void on_node_changed(void *userdata) {
         if (!changed) /* the node's status was looked at again, as at each transition */
                 return;
         for (unsigned i = 0; i < bus->connections->len; i++)
-                outbox_add_node(&connection_at(bus, i)->outbox, changed);
+                signal_queue_add_node(&connection_at(bus, i)->queue, changed);
         bus_schedule(bus);
 }
 
@@ -134,7 +135,7 @@ static void on_object_removed(void *userdata, RecordKind kind, const char *id) {
         if (!shown_kind(kind))
                 return;
         if (kind == RECORD_CHECK)
-                (void) backlog_drop(&bus->backlog, id);
+                (void) g_tree_remove(bus->backlog, id);
         for (unsigned i = 0; i < bus->connections->len; i++)
                 connection_removed(connection_at(bus, i), kind, id);
         bus_schedule(bus);
@@ -142,22 +143,30 @@ static void on_object_removed(void *userdata, RecordKind kind, const char *id) {
                 learn_alert(bus, id, NULL);
 }
 
-static void on_transition(void *userdata, const Transition *transition) {
-        Bus *bus = userdata;
-
+static void add_signal(Bus *bus, const char *name, const char *const *arguments) {
         for (unsigned i = 0; i < bus->connections->len; i++)
-                outbox_add_transition(&connection_at(bus, i)->outbox, transition);
+                signal_queue_add_signal(&connection_at(bus, i)->queue, name, arguments);
         bus_schedule(bus);
+}
+
+static void on_transition(void *userdata, const Transition *t) {
+        g_autofree char *when = usec_to_rfc3339(t->when, /* without_fraction= */ false);
+        const Check *check = t->check ?: &(Check){};
+        const char *const arguments[] = { check->id ?: "", check->name ?: "",
+                check_state_to_string(t->from) ?: "", check_state_to_string(t->to) ?: "", when,
+                t->detail ?: "", NULL };
+
+        add_signal(userdata, "CheckStateChanged", arguments);
 }
 
 static void on_delivery(void *userdata, const Notice *notice, const Recipient *recipient) {
         const Check *check = notice->transition ? notice->transition->check : NULL;
-        Bus *bus = userdata;
+        const char *const arguments[] = { notice->id ?: "", notice->alert_name ?: "",
+                check && check->name ? check->name : "", notice_event_to_string(notice->event) ?: "",
+                recipient->address ?: "", delivery_state_to_string(recipient->state) ?: "",
+                recipient->answer ?: "", NULL };
 
-        for (unsigned i = 0; i < bus->connections->len; i++)
-                outbox_add_delivery(&connection_at(bus, i)->outbox, notice, recipient,
-                                check ? check->name : NULL);
-        bus_schedule(bus);
+        add_signal(userdata, "AlertDelivered", arguments);
 }
 
 static const ManagerObserver observer = {
@@ -169,11 +178,15 @@ static const ManagerObserver observer = {
         .delivery = on_delivery,
 };
 
+static int compare_ids(const void *a, const void *b, void *userdata) {
+        return g_strcmp0(a, b);
+}
+
 void bus_observe(Bus *bus) {
         assert(bus);
 
         bus->alerts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
-        backlog_init(&bus->backlog);
+        bus->backlog = g_tree_new_full(compare_ids, NULL, g_free, NULL);
         learn_all_alerts(bus);
         (void) node_properties_changed(bus);
         manager_set_observer(bus->manager, &observer, bus);
@@ -184,6 +197,6 @@ void bus_observe_stop(Bus *bus) {
 
         manager_set_observer(bus->manager, NULL, NULL);
         g_clear_pointer(&bus->alerts, g_hash_table_unref);
-        backlog_done(&bus->backlog);
+        g_clear_pointer(&bus->backlog, g_tree_unref);
         bus->announced = node_info_free(bus->announced);
 }

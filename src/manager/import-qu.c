@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* The first start in a configuration directory of qu: its checks and alerts become a cluster of one node. */
+
+#include <errno.h>
+
+#include "alerts/template-rules.h"
+#include "base/limits.h"
+#include "base/names.h"
+#include "config/import-qu.h"
+#include "config/yaml.h"
+#include "manager/identity-files.h"
+#include "manager/internal.h"
+#include "manager/journal.h"
+#include "manager/parts.h"
+#include "store/error.h"
+#include "store/file.h"
+
+static char *next_id(void *userdata) {
+        return random_id();
+}
+
+/* Each template that does not parse, at its place in the file as it was read: adopting may have left out
+ * alerts before it. */
+static void warn_of_templates(const char *text, size_t size, GPtrArray *warnings) {
+        _cleanup_(document_freep) Document *document = NULL;
+        g_autoptr(GPtrArray) found = diagnostic_list_new(), told = diagnostic_list_new();
+        void *parsed = NULL;
+
+        if (yaml_parse_leniently(&document_type, text, size, told, &parsed, NULL) < 0)
+                return;
+        document = parsed;
+        document_templates_warn(document, found);
+        yaml_locate(found, text, size);
+        g_ptr_array_extend_and_steal(warnings, g_steal_pointer(&found));
+}
+
+/* The checks and alerts of its cluster.yaml; its peers are invited anew, since none of them is a voter
+ * here. */
+static int read_document(const IdentityFiles *files, Document **ret, char **reterr_text) {
+        g_autofree char *path = paths_config(files->paths, FILE_CLUSTER);
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        g_autofree char *text = NULL;
+        size_t size;
+        int r;
+
+        r = file_read(path, DOCUMENT_MAX_BYTES, &text, &size);
+        if (r == -ENOENT) {
+                *ret = document_new();
+                return 0;
+        }
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot read %s: %s.", path, g_strerror(-r));
+
+        r = document_adopt_text(text, size, next_id, NULL, ret, warnings, &diagnostic);
+        if (r < 0) {
+                *reterr_text = diagnostic_to_string(diagnostic, path);
+                return r;
+        }
+        warn_of_templates(text, size, warnings);
+        for (unsigned i = 0; i < warnings->len; i++) {
+                g_autofree char *warning = diagnostic_to_string(g_ptr_array_index(warnings, i), path);
+
+                journal_event(EVENT_WARNING, NULL, "Importing %s", warning);
+        }
+        return 0;
+}
+
+static void put_all(Delta *delta, ClusterMeta *meta, Document *document) {
+        for (unsigned i = 0; document->checks && i < document->checks->len; i++) {
+                Check *check = check_copy(g_ptr_array_index(document->checks, i));
+
+                check->order = meta->next_order++;
+                check->revision = meta->version;
+                delta_put_object(delta, RECORD_CHECK, check);
+        }
+        for (unsigned i = 0; document->alerts && i < document->alerts->len; i++) {
+                Alert *alert = alert_copy(g_ptr_array_index(document->alerts, i));
+
+                alert->order = meta->next_order++;
+                alert->revision = meta->version;
+                delta_put_object(delta, RECORD_ALERT, alert);
+        }
+}
+
+int manager_import_qu(Manager *m, char **reterr_text) {
+        _cleanup_(document_freep) Document *document = NULL;
+        _cleanup_(value_unrefp) Value *first = NULL, *value = NULL;
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        ClusterMeta *meta;
+        int r;
+
+        r = read_document(m->files, &document, reterr_text);
+        if (r < 0)
+                return r;
+
+        /* the state id is made first but written last: a crash in between begins again */
+        m->files->config->state_id = random_id();
+        first = first_state(m->files->config, m->files->identity);
+        meta = cluster_meta_copy(value_meta(first));
+        meta->version = MAX(meta->version, document->version);
+        put_all(delta, meta, document);
+        delta_put_object(delta, RECORD_META, meta);
+        value = value_apply(first, delta);
+
+        r = manager_create_state(m, m->files->config->state_id, value, reterr_text);
+        if (r < 0)
+                return r;
+        r = identity_files_adopt(m->files, reterr_text);
+        if (r < 0)
+                return r;
+
+        journal_event(EVENT_INITIALIZED, NULL,
+                        "Imported the files of qu in %s: %u checks and %u alerts. Add the other nodes with "
+                        "\"quctl node add\".",
+                        m->files->paths->config_dir, document->checks ? document->checks->len : 0,
+                        document->alerts ? document->alerts->len : 0);
+        return 0;
+}
