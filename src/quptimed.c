@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The daemon: in the foreground, one loop, until SIGTERM or SIGINT. The only place where manager and bus
- * meet. */
+/* The daemon: connects the manager to the bus, and runs in the foreground until SIGTERM or SIGINT. */
 
 #include <errno.h>
 #include <getopt.h>
@@ -35,7 +34,7 @@
 typedef struct Arguments {
         bool private_only; /* no shared bus */
         bool session_bus;
-        bool reset; /* give up this node's identity instead of running */
+        bool reset;
 } Arguments;
 
 static void usage(FILE *to) {
@@ -50,7 +49,7 @@ static void usage(FILE *to) {
                         to);
 }
 
-/* 1: go on; otherwise the exit code is in *ret_code */
+/* Returns 1 to continue, or 0 to exit with *ret_code. */
 static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
         static const struct option options[] = {
                 { "private-only", no_argument, NULL, 'p' },
@@ -94,7 +93,7 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
         return 1;
 }
 
-/* secrets stay put: in no core file, and no other process of this user reads them from memory */
+/* Keeps secrets out of core dumps, and away from other processes of this user. */
 static void keep_secrets(void) {
         (void) umask(0077);
         (void) setrlimit(RLIMIT_CORE, &(struct rlimit){ 0, 0 });
@@ -106,7 +105,7 @@ static int on_signal(sd_event_source *source, const struct signalfd_siginfo *inf
         return 0;
 }
 
-/* What Type=notify-reload of later systemds asks for (systemd.service(5)), and 252 understands as well. */
+/* Follows the protocol of Type=notify-reload (systemd.service(5)), which systemd 252 also accepts. */
 static int on_hangup(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
         (void) sd_notifyf(0, "RELOADING=1\nMONOTONIC_USEC=%" PRIi64, g_get_monotonic_time());
         manager_reload(userdata);
@@ -114,7 +113,7 @@ static int on_hangup(sd_event_source *source, const struct signalfd_siginfo *inf
         return 0;
 }
 
-/* Who started us in a terminal and closes it wants us gone, as ever; a service reads its files again. */
+/* In a terminal, SIGHUP keeps its default action and stops the daemon. */
 static int watch_hangup(Loop *loop, Manager *manager) {
         sigset_t set;
         int r;
@@ -155,15 +154,14 @@ static int watch_signals(Loop *loop) {
         return r;
 }
 
-/* by its name, or, where nobody gave it one, by its kind */
+/* An unnamed socket is recognized by its address family. */
 static bool is_control(int fd, const char *name) {
         if (strcmp(name, FD_NAME_PEER) == 0)
                 return false;
         return strcmp(name, FD_NAME_CONTROL) == 0 || sd_is_socket(fd, AF_UNIX, SOCK_STREAM, 1) > 0;
 }
 
-/* sockets handed over by systemd: the peer port's are consumed by the manager, the control socket by the
- * bus */
+/* Sorts the sockets from systemd, and returns the number of peer sockets. */
 static size_t take_sockets(int *control_fd, int peer_fds[static PEER_FDS_MAX]) {
         g_auto(GStrv) names = NULL;
         int n = sd_listen_fds_with_names(/* unset_environment= */ true, &names);
@@ -177,7 +175,7 @@ static size_t take_sockets(int *control_fd, int peer_fds[static PEER_FDS_MAX]) {
                 else if (!is_control(fd, names[i]) && n_peer < PEER_FDS_MAX)
                         peer_fds[n_peer++] = fd;
                 else
-                        (void) close_fd(fd); /* whoever knocks there shall not wait for us */
+                        (void) close_fd(fd); /* so that its clients do not hang */
         }
         return n_peer;
 }
@@ -186,17 +184,17 @@ static void on_ready(void *userdata) {
         (void) sd_notify(0, "READY=1");
 }
 
-/* What the next start would find again, until a person does something; all else is worth another try. */
+/* Whether a restart would fail in the same way. */
 static bool is_permanent(int r) {
         switch (-r) {
-        case EINVAL: /* a file that cannot be understood, */
+        case EINVAL: /* an invalid file */
         case EBADMSG:
         case EFBIG:
-        case ENOENT: /* is not there, */
-        case EACCES: /* or may not be read */
+        case ENOENT:
+        case EACCES:
         case EPERM:
-        case ESTALE:        /* a register that was exchanged, */
-        case ENOTSUP:       /* or is of a later version */
+        case ESTALE:        /* a replaced database */
+        case ENOTSUP:       /* a database of a newer version */
         case EADDRNOTAVAIL: /* the socket unit and node.yaml differ */
                 return true;
         default:
@@ -208,7 +206,7 @@ static int refuse(const char *text, int r) {
         const char *why = text ?: g_strerror(-r);
 
         journal_event(EVENT_START_REFUSED, NULL, "%s", why);
-        /* its first line: what follows would be read as another field */
+        /* A second line would be parsed as another variable. */
         (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=refused to start: %.*s", -r, (int) strcspn(why, "\n"), why);
         return is_permanent(r) ? EXIT_CONFIG : EXIT_FAILURE;
 }

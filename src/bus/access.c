@@ -14,17 +14,17 @@
 #include "bus/polkit.h"
 #include "bus/shared-bus.h"
 
-/* One caller who is being looked up, and asked about. */
+/* A call that waits for the caller's credentials or for polkit. */
 struct AccessRequest {
         Connection *connection;
         sd_bus_message *message;
         sd_bus_slot *slot;
-        sd_bus_slot *watch; /* the caller's name, while polkit is asked: who is gone needs no answer */
+        sd_bus_slot *watch; /* cancels the request if the caller disconnects */
         PolkitQuestion *polkit;
         sd_bus_message_handler_t handler;
-        const char *member; /* both are static */
+        const char *member; /* static, like action */
         const char *action;
-        size_t size; /* of the message, in bytes; 0: it is small */
+        size_t size; /* of the message in bytes, or 0 if it is small */
         uid_t uid;
         pid_t pid;
 };
@@ -71,9 +71,9 @@ static int over_budget(size_t bytes, const char *whose, sd_bus_error *reterr) {
                         whose, bytes / (1024 * 1024));
 }
 
-/* ---- the answer ---- */
+/* ---- the decision ---- */
 
-/* What the handler says is wrong is an entry of the journal too: the caller might have done it. */
+/* Logs and answers an authorized call that its handler rejected. */
 static void reject(AccessRequest *q, const sd_bus_error *error, int r) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
         bool untimely = sd_bus_error_has_name(error, BUS_ERROR_NOT_INITIALIZED) ||
@@ -142,9 +142,9 @@ static void on_decided(PolkitAnswer answer, const char *reason, void *userdata) 
         (void) sd_bus_reply_method_error(q->message, &error);
 }
 
-/* ---- the questions ---- */
+/* ---- credentials and polkit ---- */
 
-/* Of the answer to GetConnectionCredentials, which has more than we need. */
+/* Parses the reply to GetConnectionCredentials. */
 static int read_credentials(sd_bus_message *m, uid_t *ret_uid, pid_t *ret_pid) {
         bool have_uid = false;
         const char *key;
@@ -176,7 +176,6 @@ static int on_caller_gone(sd_bus_message *m, void *userdata, sd_bus_error *reter
         return 0;
 }
 
-/* how many questions about this user polkit has not answered yet */
 static unsigned n_asked_about(const Connection *c, uid_t uid) {
         unsigned n = 0;
 
@@ -188,8 +187,8 @@ static unsigned n_asked_about(const Connection *c, uid_t uid) {
         return n;
 }
 
-/* Nobody's calls may take all the memory: neither while it is looked up who calls, nor while a person is
- * asked. Small ones are bounded by their number, so those are never in each other's way. */
+/* Limits the memory of waiting calls. Small calls are limited only by number, so large ones cannot block
+ * them. */
 static int check_size(const AccessRequest *request, sd_bus_error *reterr) {
         const Connection *c = request->connection;
         size_t asked = 0, of_user = 0, looked_up = 0;
@@ -201,7 +200,7 @@ static int check_size(const AccessRequest *request, sd_bus_error *reterr) {
                 const AccessRequest *q = g_ptr_array_index(c->access_requests, i);
 
                 if (!q->polkit)
-                        looked_up += q->size; /* with this one */
+                        looked_up += q->size; /* includes this request */
                 else {
                         asked += q->size;
                         of_user += q->uid == request->uid ? q->size : 0;
@@ -241,7 +240,7 @@ static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *rete
                 enter_again(q);
                 return 0;
         }
-        /* polkit lives on the system bus; the session bus is its owner's alone */
+        /* polkit is available only on the system bus. */
         if (r >= 0 && c->bus->shared && shared_bus_of_system(c->bus->shared) == c->sd) {
                 r = n_asked_about(c, q->uid) >= POLKIT_QUESTIONS_PER_USER ? too_many(&error)
                                                                           : check_size(q, &error);
@@ -260,7 +259,6 @@ static int on_caller_known(sd_bus_message *m, void *userdata, sd_bus_error *rete
         return 0;
 }
 
-/* What is larger than one user's share could never wait. */
 static int measure(sd_bus_message *message, size_t *ret, sd_bus_error *reterr) {
         size_t size;
         int r;

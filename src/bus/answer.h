@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the methods of org.quptime1.Manager answer: each fills the fields that model/methods.h names as its
- * results. Objects with states are those of model/info.h. */
+/* The results of the methods of org.quptime1.Manager. model/methods.c lists the fields of each method. */
 
 #include "alerts/explanation.h"
 #include "model/info.h"
@@ -16,13 +15,13 @@ typedef struct TrustInfo {
 } TrustInfo;
 DECLARE_OBJECT(TrustInfo, trust_info);
 
-/* Between two cluster configurations, for people. */
+/* One difference between two cluster configurations, for display. */
 typedef struct DocumentChange {
         char *kind;   /* "added", "removed", "changed" */
         char *object; /* "check", "alert", "peer", "document" */
         char *id;
         char *name;
-        char *field; /* of a changed object, like from and to, in which secrets are "***" */
+        char *field; /* only for "changed", like from and to; secrets are "***" */
         char *from;
         char *to;
 } DocumentChange;
@@ -50,7 +49,7 @@ typedef struct Answer {
         char *state;
         /* lists */
         GPtrArray *checks; /* of CheckInfo */
-        uint64_t total;    /* checks in all: the list is a part of them */
+        uint64_t total;    /* the number of all checks; the list is one page */
         GPtrArray *peers;  /* of PeerInfo */
         GPtrArray *alerts; /* of AlertInfo */
         GPtrArray *entries;

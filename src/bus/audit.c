@@ -15,16 +15,16 @@ struct Audit {
         uid_t uid;
         pid_t pid; /* 0: not known */
         const char *member;
-        RecordKind kind; /* of the object that it is about; _RECORD_KIND_MAX: of none */
+        RecordKind kind; /* of the affected object, or _RECORD_KIND_MAX */
         char *id;
         char *name;
         bool refused; /* the manager was not asked */
-        char *more;   /* refused: words about those before it; NULL: none */
+        char *more;   /* a suffix about suppressed entries, or NULL */
 };
 
-/* ---- what it is about ---- */
+/* ---- the affected object ---- */
 
-/* A target given where a name is wanted may have a password in it. */
+/* A user may pass a URL with a password instead of a name. */
 static char *masked(const char *text) {
         return text ? check_target_masked(&(Check){ .target = (char *) text }) : NULL;
 }
@@ -35,7 +35,7 @@ static RecordKind kind_of(const char *member) {
                                                    : _RECORD_KIND_MAX;
 }
 
-/* What the first argument names; others may be secret. NULL: nothing */
+/* Returns the first argument if it names an object. Other arguments may be secret. */
 static const char *subject_of(sd_bus_message *m, const char *member) {
         const Method *method = method_find(member);
         const char *arguments = method ? method->arguments : "", *text;
@@ -117,7 +117,7 @@ void audit_answered(Audit *audit, const ManagerAnswer *answer) {
 
         if (!audit)
                 return;
-        if (!audit->name && answer->id && *answer->id) { /* what was added */
+        if (!audit->name && answer->id && *answer->id) { /* a new object */
                 audit->id = g_strdup(answer->id);
                 audit->name = masked(answer->name && *answer->name ? answer->name : answer->id);
         }
@@ -134,9 +134,9 @@ Audit *audit_free(Audit *audit) {
         return NULL;
 }
 
-/* ---- who may not ---- */
+/* ---- rejected calls ---- */
 
-/* The user's place; where as many others were refused within the minute, that of all the rest. */
+/* Returns the user's counter. If all counters are in use, the remaining users share the last one. */
 static Refusals *refusals_of(Bus *bus, uid_t uid, usec_t now) {
         Refusals *r, *unused = NULL, *over = NULL;
 
@@ -152,8 +152,7 @@ static Refusals *refusals_of(Bus *bus, uid_t uid, usec_t now) {
         return unused ?: over ?: r;
 }
 
-/* false: this user had its share of entries, and this one is only counted. ret_more: what to say of those
- * that were, NULL for none; the caller frees. */
+/* Returns false if the user has reached the rate limit. ret_more reports suppressed entries, or is NULL. */
 static bool count_refusal(Bus *bus, uid_t uid, char **ret_more) {
         usec_t now = (usec_t) g_get_monotonic_time();
         Refusals *refusals = refusals_of(bus, uid, now);
@@ -186,7 +185,7 @@ void audit_rejected(Connection *connection, sd_bus_message *m, const char *membe
 void audit_refused(Bus *bus, uid_t uid, const char *member, const char *action) {
         g_autofree char *uid_text = NULL, *more = NULL;
 
-        if (uid != (uid_t) -1) /* who was gone before it could be asked */
+        if (uid != (uid_t) -1) /* the caller may have disconnected before the lookup */
                 uid_text = g_strdup_printf("%u", (unsigned) uid);
         if (!count_refusal(bus, uid, &more))
                 return;

@@ -10,8 +10,8 @@
 #include "bus/private-socket.h"
 #include "bus/shared-bus.h"
 
-#define NOTES_PER_TURN 128              /* of all connections together: one to two milliseconds */
-#define LATER_USEC (20 * USEC_PER_MSEC) /* until one that reads slowly is looked at again */
+#define NOTES_PER_TURN 128              /* for all connections together */
+#define LATER_USEC (20 * USEC_PER_MSEC) /* retry interval for slow readers */
 #define LATER_ACCURACY_USEC (5 * USEC_PER_MSEC)
 
 static void free_dead(Bus *bus) {
@@ -33,8 +33,7 @@ unsigned bus_share(const Bus *bus) {
         return MAX(NOTES_PER_TURN / MAX(bus->connections->len, 1U), 1U);
 }
 
-/* By a timer, never by the deferred source: that is pending for ever, so it would be older than all that
- * comes in and go before it each time. */
+/* Uses a timer. A deferred source stays pending, so it would always run before incoming messages. */
 static void schedule_at(Bus *bus, uint64_t usec) {
         (void) sd_event_source_set_time(bus->later, usec);
         (void) sd_event_source_set_enabled(bus->later, SD_EVENT_ONESHOT);

@@ -19,7 +19,7 @@ struct BusCall {
         sd_bus_message *message;
         const Method *method;
         sd_bus_slot *watch; /* on a shared bus: the caller's name */
-        Audit *audit;       /* NULL: open to all */
+        Audit *audit;       /* NULL for an unprivileged method */
         bool answered;
 };
 
@@ -33,7 +33,7 @@ static int too_many(unsigned n, sd_bus_error *reterr) {
                         "%u of your calls are already in progress. Wait for one to finish.", n);
 }
 
-/* sender: NULL on a private connection, which is one caller's */
+/* sender is NULL on a private connection. */
 static int check_limits(const Connection *c, const char *sender, uid_t uid, sd_bus_error *reterr) {
         unsigned of_caller = 0, of_user = 0;
 
@@ -136,8 +136,7 @@ static DocumentWarning *new_warning(const Diagnostic *diagnostic) {
         return warning;
 }
 
-/* What the manager answers, under all names that model/methods.c has for it. Borrowed, but for the two lists
- * of CheckDocument(). */
+/* Maps the answer to all result names in model/methods.c. Only differences and warnings must be freed. */
 static Answer results_of(const ManagerAnswer *answer, const ManagerStatus *status) {
         Answer results = {
                 .id = (char *) answer->id,
@@ -149,7 +148,7 @@ static Answer results_of(const ManagerAnswer *answer, const ManagerStatus *statu
                 .fingerprint = (char *) answer->fingerprint,
                 .secret = (char *) answer->secret,
                 .advertise = (char *) status->advertise,
-                /* of a node that was reset: where its old files are */
+                /* ResetNode() answers with the directory of the old files. */
                 .directory = (char *) (answer->text && *answer->text ? answer->text : status->directory),
                 .findings = answer->findings,
                 .results = answer->tests,
@@ -212,7 +211,7 @@ void bus_call_answered(void *userdata, const ManagerAnswer *answer) {
 
         call->answered = true;
         (void) make_reply(call, answer, &reply);
-        /* what the answer is about is announced before it, where there is room */
+        /* If possible, send the signals about a change before the reply. */
         (void) connection_flush(call->connection, BUS_QUEUE_LOW);
         audit_answered(TAKE_PTR(call->audit), answer);
         if (reply)

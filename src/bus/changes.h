@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The arguments of the methods that change one object -> Change, with a fresh id. */
+/* Converts the arguments of a method that changes one object to a Change. */
 
 #include "bus/connection.h"
 
 typedef struct ChangeArguments {
         Connection *connection;
         const ObjectType *type; /* check_type, alert_type or peer_type */
-        const char *target;     /* id or name; NULL: of a new object */
+        const char *target;     /* ID or name; NULL for a new object */
         const char *json;       /* the fields */
         const char *address;    /* of a peer */
 } ChangeArguments;

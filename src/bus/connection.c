@@ -32,7 +32,7 @@ static int on_disconnected(sd_bus_message *m, void *userdata, sd_bus_error *rete
         return 0;
 }
 
-/* Who asks for much while it does not read what it got would have us keep it all. */
+/* Large replies would pile up in memory if the client does not read them. */
 static bool is_big(sd_bus_message *m) {
         const char *member = sd_bus_message_get_member(m);
         const Method *method = member ? method_find(member) : NULL;
@@ -58,9 +58,8 @@ static int on_message(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         return 0;
 }
 
-/* A client may write its first message right behind the BEGIN that ends authentication (GDBus does). sd-bus
- * then has both in its buffer, and nothing in the socket to wake it: the message would wait for the next
- * one. */
+/* GDBus sends its first message together with the BEGIN that ends authentication. sd-bus buffers both, and
+ * the empty socket would not wake it to process the message. */
 static int on_greeting(sd_event_source *source, void *userdata) {
         Connection *c = userdata;
         int r;
@@ -130,8 +129,7 @@ Connection *connection_free(Connection *connection) {
         return NULL;
 }
 
-/* The bus daemon lets us have so many matches only. sd-bus would give up the whole connection, and the name
- * with it, for one that was refused. */
+/* The bus limits the number of matches. Without this callback, sd-bus disconnects if one is rejected. */
 static int on_match_installed(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         return 1;
 }
@@ -176,8 +174,7 @@ void connection_removed(Connection *connection, RecordKind kind, const char *id)
         signal_queue_remove_object(&connection->queue, kind, id, room ? connection->sd : NULL);
 }
 
-/* To be looked at before anything is sent: afterwards one who reads as fast as we send has as many unread
- * as before. */
+/* Call this before sending. Afterwards, a client that keeps pace would seem to make no progress. */
 static void note_progress(Connection *c) {
         uint64_t n = unread(c);
 
@@ -186,7 +183,6 @@ static void note_progress(Connection *c) {
         c->flushing = true;
 }
 
-/* whether it is over its limit and has taken nothing for a while */
 static bool has_stalled(Connection *c) {
         if (c->n_unread > BUS_QUEUE_MAX)
                 return true;

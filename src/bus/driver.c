@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What a bus daemon would answer, on the private socket: busctl, gdbus and the bindings of most languages
- * greet a bus before they speak to a service. Every client is alone on its own little bus, with us as
- * ":1.0". Matches are accepted and not needed: everybody hears every signal, and every client library
- * filters for itself. */
+/* A minimal org.freedesktop.DBus for the private socket, because most clients expect a bus daemon. Each
+ * client sees only itself and the daemon, ":1.0". Matches are ignored: every client receives all signals,
+ * and its library filters them. */
 
 #include <string.h>
 #include <unistd.h>
@@ -23,7 +22,6 @@ static bool is_ours(const char *name) {
         return strcmp(name, BUS_NAME) == 0 || strcmp(name, DRIVER_UNIQUE_NAME) == 0;
 }
 
-/* the owner of a name as this client sees it; NULL: nobody */
 static const char *owner_of(const Connection *c, const char *name, char buffer[static 32]) {
         if (is_ours(name))
                 return DRIVER_UNIQUE_NAME;
@@ -140,7 +138,7 @@ static int method_start_service(sd_bus_message *m, void *userdata, sd_bus_error 
         if (!is_ours(name))
                 return bus_error_setf(reterr, SD_BUS_ERROR_SERVICE_UNKNOWN,
                                 "There is no \"%.255s\" on this socket, only " BUS_NAME ".", name);
-        return sd_bus_reply_method_return(m, "u", UINT32_C(2)); /* runs already */
+        return sd_bus_reply_method_return(m, "u", UINT32_C(2)); /* DBUS_START_REPLY_ALREADY_RUNNING */
 }
 
 /* for `busctl monitor`, which then waits until it has lost its name */

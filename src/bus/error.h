@@ -3,7 +3,7 @@
 
 #include <systemd/sd-bus.h>
 
-/* As sd_bus_error_setf(), with what the caller wrote in it, maybe cut within a character: the text is UTF-8
- * nevertheless, because a bus daemon disconnects who sends anything else. */
+/* Like sd_bus_error_setf(), but repairs invalid UTF-8, which truncating a client's text can cause. A bus
+ * daemon disconnects a sender of invalid UTF-8. */
 int bus_error_setf(sd_bus_error *reterr, const char *name, const char *format, ...)
                 __attribute__((format(printf, 3, 4)));

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the files of this room share: the bus itself, which holds the connections. */
+/* The Bus and its connections. Private to src/bus/. */
 
 #include <systemd/sd-bus.h>
 
@@ -14,9 +14,9 @@
 typedef struct PrivateSocket PrivateSocket;
 typedef struct SharedBus SharedBus;
 
-/* of one user */
+/* Counts the rejected calls of one user. */
 typedef struct Refusals {
-        usec_t since; /* CLOCK_MONOTONIC; 0: the place is free */
+        usec_t since; /* CLOCK_MONOTONIC, or 0 if unused */
         uid_t uid;
         unsigned n; /* since then */
 } Refusals;
@@ -25,33 +25,31 @@ struct Bus {
         sd_event *event;
         Manager *manager;
         Snapshot *snapshot;
-        Shown shown; /* sd-bus asks the getters right after it has looked up an object, one at a time */
+        Shown shown;            /* the object that sd-bus looked up last, for the getters */
         GPtrArray *connections; /* of Connection, private and shared */
         unsigned n_connections_ever;
         PrivateSocket *socket;
         SharedBus *shared;
         sd_event_source *turn;  /* at once, when something is to be sent */
-        sd_event_source *later; /* the next portion, or another look at those who read slowly */
+        sd_event_source *later; /* sends the next portion, or retries slow readers */
         NodeInfo *announced;    /* the manager's properties as they were last announced */
-        GHashTable *alerts;     /* id -> what of it the checks' effective alerts show */
+        GHashTable *alerts;     /* ID -> alert_summary() */
         GTree *backlog;         /* IDs of checks whose changed alerts are not queued yet */
         void (*ready)(void *userdata);
         void *userdata;
         sd_event_source *ready_source;
-        Refusals refusals[AUDIT_REFUSED_USERS_MAX + 1]; /* the last: all who have no place of their own */
+        Refusals refusals[AUDIT_REFUSED_USERS_MAX + 1]; /* the last one is shared */
         bool is_ready;
 };
 
-/* the observer's half: what changed goes into every outbox (observer.c) */
+/* signals.c */
 void bus_observe(Bus *bus);
 void bus_observe_stop(Bus *bus);
-/* The next of the checks whose effective alerts changed go into the outboxes, n at most; false: that was
- * all. */
+/* Queues signals for at most n checks of the backlog. Returns true if more remain. */
 bool bus_observe_more(Bus *bus, unsigned n);
 
-/* something waits in an outbox, or a connection has died */
+/* Call this after queueing a signal or closing a connection. */
 void bus_schedule(Bus *bus);
-/* how many notes one connection may have of what is done at a time */
+/* The number of signals that one connection may send in one turn. */
 unsigned bus_share(const Bus *bus);
-/* to be asked again whether all is ready */
 void bus_check_ready(Bus *bus);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* org.freedesktop.LogControl1: how much the daemon says, for `systemctl service-log-level`. The one writable
- * property is gated like a method: sd-bus would ask the bus for the caller's identity and wait, so the Set()
- * call is taken before it reaches the vtable. */
+/* org.freedesktop.LogControl1, for "systemctl service-log-level". A property setter cannot wait for
+ * authorization, so on_set() intercepts the Set() call. */
 
 #include <errno.h>
 #include <string.h>

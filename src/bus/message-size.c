@@ -8,7 +8,7 @@
 
 #include "base/limits.h"
 
-#define PART_BYTES 8 /* alignment, a length, a number: at most, mostly */
+#define PART_BYTES 8 /* an estimate for a number, or a length with padding */
 
 typedef struct MessageSize {
         size_t bytes;

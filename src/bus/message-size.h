@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* How much memory a message takes that is held: about the size of its arguments. sd-bus tells nobody, so
- * they are walked through, which takes the longer the more parts they have: past MESSAGE_PARTS_MAX nobody
- * counts on. */
+/* Estimates the memory that a message occupies. sd-bus does not expose the size, so this walks the
+ * arguments. MESSAGE_PARTS_MAX bounds the time. */
 
 #include <systemd/sd-bus.h>
 
-/* Bytes. The message is to be read from its start afterwards. -E2BIG: too many parts; other negative: it
- * cannot be read. */
+/* Stores the size in bytes, and rewinds the message. -E2BIG: too many parts. */
 int message_measure(sd_bus_message *message, size_t *ret);

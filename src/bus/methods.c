@@ -30,7 +30,7 @@ typedef struct Request {
         bool may_change_peers;
 } Request;
 
-/* A method's function: run, and what it calls. */
+/* The implementation of a method. The members after run are its parameters. */
 struct Verb {
         const char *method;
         int (*run)(const Request *request, sd_bus_error *reterr);
@@ -42,7 +42,7 @@ struct Verb {
                         void *userdata);
         change_read_t *read_change;
         const ObjectType *type;
-        RecordKind kind; /* that is listed */
+        RecordKind kind; /* for list_objects() */
 };
 
 /* ---- verbs of the manager, which answer later ---- */
@@ -171,7 +171,7 @@ static int call_init(const Request *request, sd_bus_error *reterr) {
 
 static int on_call_with_peers(sd_bus_message *m, void *userdata, sd_bus_error *reterr);
 
-/* > 0: go on; else as access_check() */
+/* Returns the same as access_check(). */
 static int may_change_peers(const Request *r, const DocumentOptions *options, sd_bus_error *reterr) {
         bool removes = options->remove_node && *options->remove_node;
 
@@ -331,8 +331,7 @@ static int read_arguments(Request *request, sd_bus_error *reterr) {
                         r = sd_bus_message_read_basic(request->message, 't', &request->numbers[n_numbers++]);
                         break;
                 default:
-                        /* as large as any object: what is moved to a larger place would leave copies of
-                         * secrets */
+                        /* Preallocated, because growing would leave copies of secrets in memory. */
                         request->dictionary = g_string_sized_new(RECORD_BODY_MAX_BYTES);
                         r = message_read_json(request->message, argument.type, request->dictionary, &text);
                 }

@@ -7,11 +7,11 @@
 #include "bus/internal.h"
 #include "bus/methods.h"
 
-/* sd-bus and GLib may free what the other has made: both use malloc() (GLib since 2.46). */
+/* sd-bus and GLib can free each other's memory: both use malloc() since GLib 2.46. */
 
 static int list_paths(void *userdata, RecordKind kind, char ***ret);
 
-/* an enumerator is not told below which path it was registered: one for each kind */
+/* An enumerator does not receive the path that it was registered for, so each kind needs its own. */
 static int check_paths(
                 sd_bus *sd, const char *prefix, void *userdata, char ***ret_nodes, sd_bus_error *reterr) {
         return list_paths(userdata, RECORD_CHECK, ret_nodes);
@@ -43,7 +43,6 @@ const ShownKind *shown_kind(RecordKind kind) {
 char *bus_object_path(RecordKind kind, const char *id) {
         char *path = NULL;
 
-        /* fails for want of memory only */
         if (sd_bus_path_encode(kinds[kind].prefix, id, &path) < 0)
                 g_error("out of memory");
         return path;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The objects below /org/quptime1, which come and go with their records, and the one function that registers
- * everything on a connection. */
+/* The check, alert and peer objects below /org/quptime1. */
 
 #include <systemd/sd-bus.h>
 
@@ -25,7 +24,7 @@ char *bus_object_path(RecordKind kind, const char *id); /* the caller frees */
 int bus_register_objects(Connection *connection, sd_bus *sd);
 /* log-control.c */
 int log_control_register(Connection *connection, sd_bus *sd);
-/* driver.c: what a bus daemon would answer, for clients of the private socket that expect one */
+/* driver.c */
 int bus_register_driver(Connection *connection, sd_bus *sd);
 
 /* The members of an interface, made from the tables; for tests, too. kind: RECORD_META for the manager's */

@@ -56,7 +56,7 @@ static int on_answer(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         PolkitAnswer answer = read_answer(m, &reason);
 
         question->slot = sd_bus_slot_unref(question->slot);
-        if (sd_bus_message_is_method_error(m, SD_BUS_ERROR_NO_REPLY)) /* too late: polkit may still ask */
+        if (sd_bus_message_is_method_error(m, SD_BUS_ERROR_NO_REPLY)) /* the dialog may still be open */
                 cancel(question);
         question->answered(answer, reason, question->userdata); /* frees it */
         return 0;

@@ -21,7 +21,7 @@
 struct PrivateSocket {
         Bus *bus;
         int fd;
-        char *path; /* NULL: not ours to remove */
+        char *path; /* NULL if systemd owns the socket */
         dev_t device;
         ino_t inode;
         sd_event_source *source;
@@ -61,7 +61,7 @@ static int serve(Bus *bus, int connected_fd, const struct ucred *peer) {
         r = sd_bus_set_anonymous(sd, false); /* EXTERNAL only */
         if (r < 0)
                 return r;
-        r = sd_bus_set_trusted(sd, true); /* who it is was checked before */
+        r = sd_bus_set_trusted(sd, true); /* on_connect() checked the UID */
         if (r < 0)
                 return r;
 
@@ -85,7 +85,7 @@ static int on_connect(sd_event_source *source, int listen_fd, uint32_t events, v
 
         fd = accept4(listen_fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK);
         if (fd < 0)
-                return 0; /* gone again, or no descriptors left: the next one may have more luck */
+                return 0; /* the client disconnected, or no descriptor is free */
         if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) < 0)
                 return 0;
         if (peer.uid != 0 && peer.uid != geteuid()) {
@@ -105,8 +105,8 @@ static int on_connect(sd_event_source *source, int listen_fd, uint32_t events, v
 
 /* ---- listening ---- */
 
-/* Two daemons that start at one moment must not remove each other's socket: the look and the replacement are
- * done under a lock on the folder. Who cannot get it goes on without. */
+/* Keeps two starting daemons from removing each other's socket. After a second, continues without the
+ * lock. */
 static int lock_folder(const char *folder) {
         int fd;
 
@@ -119,7 +119,7 @@ static int lock_folder(const char *folder) {
         return fd;
 }
 
-/* 1: somebody answers, 0: nobody does, negative: it cannot be known */
+/* Returns 1 if a process is listening, 0 if not, or a negative errno. */
 static int is_answered(const struct sockaddr_un *address, socklen_t size) {
         _cleanup_(closep) int fd = -1;
 
@@ -130,7 +130,7 @@ static int is_answered(const struct sockaddr_un *address, socklen_t size) {
                 return 1;
         if (errno == ECONNREFUSED || errno == ENOENT)
                 return 0;
-        return errno == EAGAIN ? 1 : -errno; /* EAGAIN: so many wait that there is somebody to wait for */
+        return errno == EAGAIN ? 1 : -errno; /* EAGAIN: the listener's backlog is full */
 }
 
 static int remove_stale(
@@ -186,7 +186,7 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
         fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
         if (fd < 0)
                 return FAIL(-errno, reterr_text, "Cannot use %s: %s.", path, strerror(errno));
-        /* nobody gets in between: until listen() every connect() is refused */
+        /* chmod() does not race: connect() fails until listen(). */
         if (bind(fd, (const struct sockaddr *) &address, size) < 0 || chmod(path, 0600) < 0 ||
                         listen(fd, LISTEN_BACKLOG) < 0)
                 return FAIL(-errno, reterr_text, "Cannot listen on %s: %s.", path, strerror(errno));
@@ -237,7 +237,7 @@ PrivateSocket *private_socket_free(PrivateSocket *socket) {
                 return NULL;
 
         (void) sd_event_source_disable_unref(socket->source);
-        /* not another daemon's, which may have come to the same place */
+        /* Another daemon may have replaced the socket. */
         if (socket->path && lstat(socket->path, &st) >= 0 && st.st_dev == socket->device &&
                         st.st_ino == socket->inode)
                 (void) unlink(socket->path);

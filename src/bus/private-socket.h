@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The private socket: every accepted connection is a bus of its own, with the same objects. Only root and
- * the daemon's own user are let in, by the credentials that the kernel vouches for. */
+/* The private socket serves the same objects without a bus daemon. It accepts only root and the daemon's
+ * user, identified by SO_PEERCRED. */
 
 #include "bus/internal.h"
 
-/* control_fd: handed over, consumed; -1: listens at path itself. The folder is made (0700) when it is
- * missing, the socket has mode 0600, and an old one is replaced only when nobody answers on it. -EADDRINUSE:
- * somebody does. A sentence in reterr_text for every error. */
+/* control_fd is consumed. If it is -1, creates a socket (0600) at path, and its directory (0700). A stale
+ * socket is replaced. -EADDRINUSE: another process is listening on it. */
 int private_socket_new(Bus *bus, int control_fd, const char *path, PrivateSocket **ret, char **reterr_text);
-PrivateSocket *private_socket_free(PrivateSocket *socket); /* removes a socket of our own making */
+PrivateSocket *private_socket_free(PrivateSocket *socket); /* removes the socket if it created it */

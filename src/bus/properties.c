@@ -17,7 +17,7 @@ static char *shown_secret(const char *value) {
         return credential_of(value) ? g_strdup(value) : value && *value ? g_strdup(SECRET_KEPT) : NULL;
 }
 
-/* info begins with an object of this type. What a newer version knows may be a secret. */
+/* info starts with an object of this type. Unknown fields are skipped, because they may be secrets. */
 static void copy_configuration(const ObjectType *type, void *info, const void *object) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
@@ -74,7 +74,7 @@ void *show_check(Bus *bus, const void *object) {
                 info->ok = view->ok;
                 info->total = view->total;
                 info->detail = g_strdup(view->detail);
-                if (view->stale && !check->disabled) /* nobody asks for the votes of a disabled one */
+                if (view->stale && !check->disabled) /* a disabled check has no votes */
                         info->stale_since = usec_sub((usec_t) g_get_real_time(), view->stale_for);
         }
         return info;
@@ -207,7 +207,7 @@ static int get_property(sd_bus *sd, const char *path, const char *interface, con
         return append_property(reply, userdata, property);
 }
 
-/* The manager is always there, so nobody looks it up before. */
+/* The manager object has no find() callback to prepare a Shown. */
 static int get_node_property(sd_bus *sd, const char *path, const char *interface, const char *property,
                 sd_bus_message *reply, void *userdata, sd_bus_error *reterr) {
         _cleanup_(shown_done) Shown shown = { .type = &node_info_type,
@@ -233,7 +233,7 @@ void add_properties(GArray *vtable, const ObjectType *type) {
         }
 }
 
-/* ---- changes of the manager's own ---- */
+/* ---- changes of the manager's properties ---- */
 
 uint32_t node_properties_changed(Bus *bus) {
         NodeInfo *now = show_node(bus);

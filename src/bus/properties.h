@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the objects show, by the tables of model/info.h: the rows of the lists, and a property for each
- * field, whose name is the field's in CamelCase. Secrets and texts of many lines are no properties, only
- * members of the rows: a secret that is set has another type than one that is not, and nobody wants a
- * template in each signal. */
+/* Builds list rows and properties from the tables of model/info.h. A property has its field's name in
+ * CamelCase. Secrets and templates appear only in rows: the type of a secret varies, and templates are too
+ * large for signals. */
 
 #include <systemd/sd-bus.h>
 
@@ -19,7 +18,6 @@ NodeInfo *show_node(Bus *bus);
 
 /* ---- properties ---- */
 
-/* What a getter needs: the object as it is shown. */
 typedef struct Shown {
         const ObjectType *type;
         void *object;
@@ -29,8 +27,7 @@ void shown_done(Shown *shown);
 /* Adds a property for each field. The getters' userdata is a Shown; for node_info_type the Connection. */
 void add_properties(GArray *vtable, const ObjectType *type);
 
-/* The manager's properties that announce changes and differ from the last call, a bit for each field; the
- * first time all. */
+/* Returns one bit for each announced field that changed since the last call. */
 uint32_t node_properties_changed(Bus *bus);
-/* PropertiesChanged with these */
+/* Emits PropertiesChanged for these bits. */
 int node_properties_emit(sd_bus *sd, uint32_t changed);

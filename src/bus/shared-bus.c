@@ -11,8 +11,7 @@
 
 #define RETRY_MAX_USEC (30 * USEC_PER_SEC)
 #define RETRY_ACCURACY_USEC (100 * USEC_PER_MSEC)
-#define START_TIMEOUT_USEC                                                                                  \
-        (5 * USEC_PER_SEC) /* with a bus that lets us connect and says nothing, at start */
+#define START_TIMEOUT_USEC (5 * USEC_PER_SEC)
 
 struct SharedBus {
         Bus *bus;
@@ -25,7 +24,7 @@ struct SharedBus {
         usec_t pause_usec; /* the next pause */
         bool owned;
         bool settled;
-        bool logged; /* that it is missing; said once until it is found */
+        bool logged; /* the loss of the bus was logged */
 };
 
 static int on_retry(sd_event_source *source, uint64_t usec, void *userdata);
@@ -67,8 +66,7 @@ static void missing(SharedBus *s, const char *reason) {
         settle(s);
 }
 
-/* A bus that is listened for, but not there (its daemon hangs, or cannot be started), keeps no start
- * waiting: once it answers, the name is ours all the same. */
+/* A hanging bus must not delay startup. The request for the name stays pending. */
 static int on_start_timeout(sd_event_source *source, uint64_t usec, void *userdata) {
         SharedBus *s = userdata;
 
@@ -119,7 +117,7 @@ static int try_connect(SharedBus *s) {
         _cleanup_(sd_bus_unrefp) sd_bus *sd = NULL;
         int r;
 
-        r = open_bus(s, &sd); /* greets without waiting */
+        r = open_bus(s, &sd); /* does not block */
         if (r < 0)
                 return r;
         (void) sd_bus_set_exit_on_disconnect(sd, false);
@@ -159,7 +157,7 @@ SharedBus *shared_bus_new(Bus *bus, BusKind kind, usec_t retry_usec, usec_t star
                 .bus = bus, .kind = kind, .first_usec = retry_usec > 0 ? retry_usec : USEC_PER_SEC
         };
         s->pause_usec = s->first_usec;
-        bus->shared = s; /* settling looks for it there */
+        bus->shared = s; /* for bus_check_ready() */
         connect_or_wait(s);
         if (!s->settled)
                 (void) sd_event_add_time_relative(bus->event, &s->start_timeout, CLOCK_MONOTONIC,
@@ -191,7 +189,7 @@ bool shared_bus_is_settled(const SharedBus *shared) {
 
 void shared_bus_lost(SharedBus *shared, const Connection *connection) {
         if (connection != shared->connection)
-                return; /* given up on purpose */
+                return; /* closed on purpose */
 
         shared->connection = NULL;
         shared->request = sd_bus_slot_unref(shared->request);

@@ -85,7 +85,7 @@ static Note *add_object(SignalQueue *queue, NoteKind note, RecordKind kind, cons
         Note *added;
 
         link = find_waiting(queue, kind, id);
-        if (link) { /* what is sent later shows the newest in any case */
+        if (link) { /* the queued signal will contain the newest values */
                 Note *waiting = link->data;
 
                 if (is_partial(waiting->note) && waiting->note != note)
@@ -138,7 +138,7 @@ void signal_queue_remove_object(SignalQueue *queue, RecordKind kind, const char 
                 unannounced = ((Note *) link->data)->note == NOTE_ADDED;
                 drop_link(queue, link);
         }
-        if (unannounced) /* of what was never announced nobody need be told */
+        if (unannounced) /* the client never saw this object */
                 return;
 
         if (sd) {

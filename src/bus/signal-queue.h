@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What one connection is still to hear, in order, as small notes rather than messages: a note about an
- * object is there once, however often the object changed, and says what is true when it is sent. So a burst
- * of ten thousand changes costs a slow reader little memory, and one loop turn's changes of an object are
- * one signal. */
+/* The pending signals of one connection, in order. The queue holds small notes and builds each message when
+ * sending it. Changes to one object are merged, so a burst costs little memory even with a slow reader. */
 
 #include <systemd/sd-bus.h>
 
@@ -31,14 +29,13 @@ void signal_queue_done(SignalQueue *queue);
 
 /* steps */
 void signal_queue_add_object(SignalQueue *queue, NoteKind note, RecordKind kind, const char *id);
-/* Sends the removal at once on sd, before the look-up forgets the object; NULL: there is no room now, it
- * waits. */
+/* Sends the removal on sd at once. If sd is NULL, queues it. */
 void signal_queue_remove_object(SignalQueue *queue, RecordKind kind, const char *id, sd_bus *sd);
 /* changed: bits of node_properties_changed() */
 void signal_queue_add_node(SignalQueue *queue, uint32_t changed);
 /* A signal of the manager. name must be static. arguments: NULL-terminated, copied */
 void signal_queue_add_signal(SignalQueue *queue, const char *name, const char *const *arguments);
-/* Sends the first note and drops it; -errno only when the connection is of no more use. */
+/* Sends and drops the first note. Fails only if the connection is lost. */
 int signal_queue_send_first(SignalQueue *queue, sd_bus *sd);
 
 static inline unsigned signal_queue_length(const SignalQueue *queue) {

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What the manager tells becomes notes in the outbox of every connection; they are sent once at the end of
- * the loop turn, so that many changes of one object are one signal. A removal is sent at once where there is
- * room: before the look-up forgets the object. What an alert changes of many checks waits in the backlog,
- * and becomes notes in portions. */
+/* Observes the manager and queues signals on every connection. They are sent at the end of the turn, so
+ * several changes of an object become one signal. A default alert can affect ten thousand checks. These wait
+ * in the backlog and are queued in portions. */
 
 #include <assert.h>
 
@@ -21,7 +20,7 @@ static void add_note(Bus *bus, NoteKind note, RecordKind kind, const char *id) {
 }
 
 static void note_object(Bus *bus, NoteKind note, RecordKind kind, const char *id) {
-        /* still one signal of both */
+        /* Merge a pending change of the check's alerts into this signal. */
         if (kind == RECORD_CHECK && g_tree_remove(bus->backlog, id) && note == NOTE_STATE)
                 note = NOTE_CHANGED;
         add_note(bus, note, kind, id);
@@ -30,7 +29,7 @@ static void note_object(Bus *bus, NoteKind note, RecordKind kind, const char *id
 
 /* ---- effective alerts of checks: they change with the alerts ---- */
 
-/* what of an alert can be seen in a check's Alerts, or decides who has it */
+/* The fields of an alert that affect the Alerts property of checks. */
 static char *alert_summary(const Alert *alert) {
         return g_strdup_printf("%d%d%s", alert->is_default, alert->disabled, alert->name ?: "");
 }
@@ -42,7 +41,6 @@ static bool names_alert(char *const *strv, const char *id, const char *name) {
         return false;
 }
 
-/* face: of the alert as it was or is */
 static void note_checks_of(Bus *bus, const char *id, const char *summary) {
         const GPtrArray *checks = snapshot_list(bus->snapshot, RECORD_CHECK);
         bool is_default = summary[0] == '1';
@@ -81,7 +79,7 @@ static void learn_alert(Bus *bus, const char *id, const Alert *alert) {
                 g_hash_table_insert(bus->alerts, g_strdup(id), g_steal_pointer(&summary));
         } else
                 g_hash_table_remove(bus->alerts, id);
-        (void) bus_observe_more(bus, bus_share(bus)); /* where they are few, at once */
+        (void) bus_observe_more(bus, bus_share(bus)); /* the first portion needs no delay */
 }
 
 static void learn_all_alerts(Bus *bus) {
@@ -98,13 +96,13 @@ static const Alert *find_alert(Bus *bus, const char *id) {
         return value_object(snapshot_value(bus->snapshot), RECORD_ALERT, id);
 }
 
-/* ---- what the manager calls ---- */
+/* ---- the observer ---- */
 
 static void on_node_changed(void *userdata) {
         Bus *bus = userdata;
         uint32_t changed = node_properties_changed(bus);
 
-        if (!changed) /* the node's status was looked at again, as at each transition */
+        if (!changed)
                 return;
         for (unsigned i = 0; i < bus->connections->len; i++)
                 signal_queue_add_node(&connection_at(bus, i)->queue, changed);

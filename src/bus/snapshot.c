@@ -7,7 +7,7 @@ struct Snapshot {
         Manager *manager;
         Value *value;                       /* a reference, so that an equal pointer is the same value */
         GPtrArray *lists[_RECORD_KIND_MAX]; /* by kind; NULL: not made yet */
-        GHashTable *alert_states; /* id -> AlertState, of alerts with notices; NULL: not looked at yet */
+        GHashTable *alert_states;           /* ID -> AlertState; NULL until needed */
 };
 
 static void snapshot_clear(Snapshot *s) {
@@ -54,7 +54,7 @@ const GPtrArray *snapshot_list(Snapshot *snapshot, RecordKind kind) {
         return snapshot->lists[kind];
 }
 
-/* One walk over all notices: an alert may have thousands, and there are a thousand alerts. */
+/* One pass for all alerts, because there can be thousands of alerts and notifications. */
 static GHashTable *collect_alert_states(const Value *value) {
         GHashTable *states = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, g_free);
         Record *const *notices;

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What many answers need of the committed value, worked out once for each value: the lists in their order,
- * and the pending notifications of each alert. Nothing here waits. */
+/* A cache for the current cluster state: the ordered lists, and the pending notifications of each alert. */
 
 #include "alerts/alerts.h"
 #include "manager/manager.h"

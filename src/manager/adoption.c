@@ -9,7 +9,6 @@
 #include "store/error.h"
 #include "transport/identity.h"
 
-/* the key that is pinned is the certificate's */
 static bool has_its_certificate(const Peer *peer) {
         Fingerprint pinned, shown;
 
@@ -35,7 +34,7 @@ static int check_members(const GPtrArray *peers, char **reterr_text) {
         return 0;
 }
 
-/* all that the register leans on until the leader's value comes */
+/* The consensus relies on this until the leader sends the full state. */
 static bool names_us(const GPtrArray *peers, const char *node_id, const char *fingerprint) {
         bool has_us = false, has_voter = false;
 

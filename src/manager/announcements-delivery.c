@@ -55,8 +55,8 @@ static const Recipient *find_recipient(const Notice *notice, const char *address
         return NULL;
 }
 
-/* A settled notice that nobody needs any more leaves in the same commit that settles it; the notice into
- * which it collapsed, or the removal of its alert or recipients, are the only other reasons. */
+/* The commit that completes a notification can also delete it. Otherwise a notification is deleted only if
+ * it was merged into another one, or its alert or recipients were removed. */
 static bool was_delivered(const Notice *notice, const Value *before, const Value *after) {
         size_t n;
         Record *const *notices = value_slice(after, RECORD_NOTICE, &n);
@@ -88,7 +88,8 @@ static void log_removed(Manager *m, const Notice *old, const Value *before, cons
                 if (recipient.state != DELIVERY_OWED || !alert_has_recipient(alert, recipient.address))
                         continue;
                 recipient.state = DELIVERY_DELIVERED;
-                /* the register's words are older, and telling it moves those that are remembered */
+                /* The history is newer than the cluster state. Copy the answer, because logging changes the
+                 * history. */
                 report = m->history ? delivery_history_find(m->history, old->id, recipient.address) : NULL;
                 recipient.answer = answer = g_strdup(report ? report->answer : NULL);
                 recipient.attempts = report ? report->attempts : recipient.attempts;
@@ -96,8 +97,7 @@ static void log_removed(Manager *m, const Notice *old, const Value *before, cons
         }
 }
 
-/* Commits may come as one: a notice that is new here may have been tried, and taken, already. Who has just
- * joined does not tell what was before its time. */
+/* Several commits can arrive as one, so a new notification may already be delivered. */
 static void log_notice(Manager *m, const Notice *old, const Notice *new, const Value *before) {
         for (unsigned i = 0; value_meta(before) && new->recipients &&i < new->recipients->len; i++) {
                 const Recipient *recipient = g_ptr_array_index(new->recipients, i);

@@ -10,30 +10,29 @@
 #include "manager/internal.h"
 #include "manager/journal.h"
 
-/* One commit may bring ten thousand entries, and the journal takes its time for each. */
+/* A commit can cause ten thousand entries, which would block the loop. */
 #define ENTRIES_PER_TURN 256
-/* Entries about single checks after this node was away. "quctl status" has the others. */
+/* Limits the entries about single checks after this node was offline. */
 #define MISSED_LISTED_MAX 100
 
 struct Announcements {
         Manager *manager;
         sd_event_source *rest;
 
-        /* the commit that is being told of; NULL: all was told */
+        /* the commit being logged, or NULL */
         Delta *delta;
         Value *before;
         Value *after;
-        unsigned next; /* of the delta's ops */
+        unsigned next; /* index into delta->ops */
 };
 
 static bool is_object(RecordKind kind) {
         return kind == RECORD_CHECK || kind == RECORD_ALERT || kind == RECORD_PEER;
 }
 
-/* ---- the document ---- */
+/* ---- configuration changes ---- */
 
-/* The node that the change was asked of which made the object what it is, or removed it; NULL: too many
- * changes ago. */
+/* Returns the node that received the change, or NULL if that is no longer recorded. */
 static const char *find_origin(const Value *before, const Value *after, const DeltaOp *op) {
         const Field *field = object_field(record_object_type(op->kind), "revision");
         const ClusterMeta *meta = value_meta(before);
@@ -51,7 +50,7 @@ static const char *find_origin(const Value *before, const Value *after, const De
                         return answer->origin;
                 if (op->record || !is_new || answer->version < newest)
                         continue;
-                newest = answer->version; /* a whole document without it */
+                newest = answer->version; /* a whole configuration that omits the object */
                 found = answer->origin;
         }
         return found;
@@ -82,7 +81,7 @@ static void log_member(
                         origin ? ", by node " : "", origin ?: "");
 }
 
-/* `interval: 30s -> 15s, …`, secrets as ***; NULL: added or removed, which says it all. */
+/* Returns "interval: 30s -> 15s, …" with secrets masked, or NULL for an added or removed object. */
 static char *differences(RecordKind kind, const void *before, const void *after) {
         g_autoptr(GString) text = g_string_new(NULL);
         g_autoptr(GPtrArray) old = g_ptr_array_new(), new = g_ptr_array_new(), found = NULL;
@@ -138,7 +137,7 @@ static void log_change(const DeltaOp *op, const void *before, const void *after,
 
 /* ---- transitions ---- */
 
-/* the check whose state it changes; NULL: none, or its state stays */
+/* Returns the check if its state changed. */
 static const Check *find_changed(const Value *after, const CheckStatus *old, const CheckStatus *new) {
         const Check *check = value_object(after, RECORD_CHECK, new->check_id);
 
@@ -148,7 +147,7 @@ static const Check *find_changed(const Value *after, const CheckStatus *old, con
         return check;
 }
 
-/* missed: how many changes of state this node has not seen; -1: it was there */
+/* missed: the number of state changes while this node was offline, or -1 if it was online */
 static void log_state(const Check *check, CheckState from, const CheckStatus *new, int64_t missed) {
         g_autofree char *term = g_strdup_printf("%" G_GUINT64_FORMAT, new->decided_term);
         g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, new->transitions);
@@ -183,14 +182,14 @@ static void log_transition(const Value *after, const CheckStatus *old, const Che
                 log_state(check, old ? old->state : CHECK_UNKNOWN, new, /* missed= */ -1);
 }
 
-/* ---- after an absence ---- */
+/* ---- missed events ---- */
 
 static uint64_t transitions_between(const CheckStatus *old, const CheckStatus *new) {
         return old && old->transitions <= new->transitions ? new->transitions - old->transitions
                                                            : new->transitions;
 }
 
-/* First those that are down, then the others that changed. */
+/* Lists the checks that are down first, then the other changed checks. */
 static void list_missed(const Value *before, const Value *after) {
         size_t n, n_listed = 0;
         Record *const *states = value_slice(after, RECORD_STATUS, &n);
@@ -214,11 +213,11 @@ static void log_missed(const Value *before, const Value *after) {
         g_autofree char *missed_text = NULL, *version = g_strdup_printf("%" G_GUINT64_FORMAT, new->version);
         size_t n, n_in[CHECK_DOWN + 1] = { 0 };
         Record *const *checks = value_slice(after, RECORD_CHECK, &n);
-        bool joined = !old || old->updated_at == 0; /* the value of a new member has the peers alone */
+        bool joined = !old || old->updated_at == 0; /* a new node's state contains only peers */
         uint64_t missed = 0;
 
         if (joined)
-                before = after; /* what was before it came is nothing that it missed */
+                before = after; /* events before joining do not count as missed */
         for (size_t i = 0; i < n; i++) {
                 const CheckStatus *status = value_object(after, RECORD_STATUS, checks[i]->id);
 
@@ -262,7 +261,7 @@ static void announce_transition(
         m->observer->transition(m->observer_userdata, &transition);
 }
 
-/* ---- both ---- */
+/* ---- commits ---- */
 
 void announcements_before(Manager *manager, const Delta *delta) {
         if (!manager->observer)
@@ -305,7 +304,7 @@ static void log_op(Announcements *announcements, const DeltaOp *op) {
                                 announcements->after);
 }
 
-/* true: there is more */
+/* Returns true if entries remain. */
 static bool log_some(Announcements *announcements, unsigned n) {
         if (!announcements->delta)
                 return false;
@@ -335,7 +334,7 @@ void announcements_after(Announcements *announcements, Delta *delta_consumed, co
         for (unsigned i = 0; m->observer && i < delta_consumed->ops->len; i++)
                 announce(m, g_ptr_array_index(delta_consumed->ops, i), before, after);
 
-        (void) log_some(announcements, UINT_MAX); /* of an earlier commit: in order */
+        (void) log_some(announcements, UINT_MAX); /* finish the previous commit first */
         if (missed && value_meta(after)) {
                 (void) delta_free(delta_consumed);
                 log_missed(before, after);

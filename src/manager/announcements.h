@@ -1,22 +1,21 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What a newly committed value means for people: entries for the journal and calls of the observer. Entries
- * of a large commit are written in portions, between which the loop turns, and before those of the next
- * one. */
+/* Reports each commit to the journal and the observer. A large commit is logged in portions, so that the
+ * loop keeps running. Entries stay in commit order. */
 
 #include "manager/manager.h"
 
 typedef struct Announcements Announcements;
 
 Announcements *announcements_new(Manager *manager);
-/* what is left to tell is told */
+/* logs the remaining entries */
 Announcements *announcements_free(Announcements *announcements);
 
-/* Before the manager shows `after`: removals, while what goes can still be looked up. */
+/* Reports removals. Call it before the manager's state changes, while the objects can still be looked up. */
 void announcements_before(Manager *manager, const Delta *delta);
-/* After: additions, changes, transitions, deliveries. missed: some of it happened while this node was away,
- * so its journal gets the present state of the checks and no entry for each event. */
+/* Reports everything else. If missed is set, this node was offline during some of the events. The journal
+ * then gets a summary instead of one entry for each event. */
 void announcements_after(Announcements *announcements, Delta *delta_consumed, const Value *before,
                 const Value *after, bool missed);
 

@@ -10,7 +10,7 @@ struct Call {
         Calls *calls;
         manager_answer_t done; /* NULL: the caller is gone */
         void *userdata;
-        char *waits_for; /* NULL: not for the core */
+        char *waits_for; /* NULL unless the core answers */
         bool answered;
         ManagerAnswer answer; /* owns its texts */
 };
@@ -118,7 +118,7 @@ static int on_answer(sd_event_source *source, void *userdata) {
         for (;;) {
                 Call *next = NULL;
 
-                /* from the front each time: a call-back may add calls or forget some */
+                /* Restart the search each time, because a callback may change the list. */
                 for (unsigned i = 0; i < calls->list->len && !next; i++) {
                         Call *call = g_ptr_array_index(calls->list, i);
 

@@ -62,7 +62,7 @@ static void start_write(Manager *m, ConsensusWrite *write_consumed) {
         store_submit(m->store, write_consumed, on_written, writing);
 }
 
-/* ---- a new value ---- */
+/* ---- commits ---- */
 
 static bool touches(const Delta *delta, RecordKind kind) {
         for (unsigned i = 0; i < delta->ops->len; i++)
@@ -77,7 +77,7 @@ static void show(Manager *m, const CoreEffect *effect) {
         bool members = touches(delta, RECORD_PEER) || touches(delta, RECORD_BARRED);
         bool document = new && (!old || old->version != new->version);
 
-        announcements_before(m, delta); /* while what goes can still be looked up */
+        announcements_before(m, delta); /* removed objects can still be looked up */
         (void) value_unref(m->value);
         m->value = value_ref(effect->after);
 
@@ -107,7 +107,7 @@ static void run_effect(Manager *m, CoreEffect *effect) {
                 start_write(m, TAKE_PTR(effect->write));
                 return;
         case CORE_SEND:
-                /* a lost message is the receiver's to survive: without a connection it is dropped */
+                /* Without a connection the message is dropped. The protocols tolerate loss. */
                 (void) transport_send(
                                 m->transport, effect->node, effect->method, effect->params, effect->urgent);
                 return;
@@ -155,11 +155,11 @@ static void run_effect(Manager *m, CoreEffect *effect) {
         manager_touch_status(m);
 }
 
-/* ---- turning ---- */
+/* ---- running ---- */
 
 static int on_timer(sd_event_source *source, uint64_t usec, void *userdata);
 
-/* Some effects take a while, such as those that render a message: others have their turn in between. */
+/* Pauses after TURN_USEC, so that slow effects such as rendering do not starve other events. */
 static void run_effects(Manager *m) {
         Instant now = instant_now();
         usec_t pause = now.boottime + TURN_USEC;
@@ -176,7 +176,7 @@ static void run_effects(Manager *m) {
         (void) timer_arm(m->event, &m->tick_timer,
                         now.boottime < pause ? core_deadline(m->core) : now.boottime + PAUSE_USEC,
                         TIMER_EXACT, on_timer, m);
-        /* consensus before probes: a late ping costs a lease, a late probe a doubt */
+        /* A late ping can cost the lease. */
         if (m->tick_timer)
                 (void) sd_event_source_set_priority(m->tick_timer, SD_EVENT_PRIORITY_IMPORTANT);
 }
@@ -224,7 +224,7 @@ void core_loop_stop(Manager *m) {
 
         m->tick_timer = sd_event_source_disable_unref(m->tick_timer);
         m->turn = sd_event_source_disable_unref(m->turn);
-        m->core = core_free(m->core); /* first: what the store still has to say is not for the next one */
+        m->core = core_free(m->core); /* first, so that late write results are ignored */
         m->store = store_free(m->store);
         calls_abort(m->calls);
         m->n_edits = 0;

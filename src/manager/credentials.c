@@ -11,7 +11,7 @@
 #include "store/error.h"
 
 static const char *directory(void) {
-        return g_getenv(ENV_CREDENTIALS); /* NULL: systemd gave us none */
+        return g_getenv(ENV_CREDENTIALS); /* NULL without credentials */
 }
 
 char **credentials_readable(char *const *names) {
@@ -43,7 +43,7 @@ int credentials_resolve(const Alert *alert, Alert **ret, char **reterr_text) {
                         return r;
                 object_clear_field(field, copy);
                 *FIELD_AT(char *, field, copy) = secret;
-                /* it is whatever somebody put into a file; the diagnostic does not repeat it */
+                /* The file can contain anything. The diagnostic does not quote the secret. */
                 r = alert_validate(copy, &diagnostic);
                 if (r < 0)
                         return FAIL(r, reterr_text, "the credential \"%s\": %s", name, diagnostic->text);

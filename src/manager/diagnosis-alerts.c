@@ -9,7 +9,6 @@
 #include "net/detail.h"
 #include "wire/codec.h"
 
-/* What one node says. */
 typedef struct Report {
         const char *node_id;
         ReachResult *result;
@@ -50,8 +49,7 @@ static const Reached *find(const ReachResult *result, const char *alert_id) {
         return NULL;
 }
 
-/* "node 1a2b3c4d: connection refused; ...", empty for none; the caller frees. *ret_reached: how many nodes
- * reach the alert's server. */
+/* Returns "node 1a2b3c4d: connection refused; …" or "". ret_reached counts the nodes without a problem. */
 static char *list_problems(const GArray *reports, const char *alert_id, unsigned *ret_reached) {
         GString *problems = g_string_new(NULL);
 

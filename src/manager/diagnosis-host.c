@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What this process meets on its own host, and knows at once. */
+/* The findings about the local host. None of them waits for the network. */
 
 #include <arpa/inet.h>
 #include <dirent.h>
@@ -23,7 +23,7 @@
 #define DISK_FAIL_BYTES (16 * 1024 * 1024)
 #define JOURNAL_SOCKET "/run/systemd/journal/socket"
 
-/* In a unit with ProtectClock= the question itself is refused; the client asks timedate1 then. */
+/* ProtectClock= forbids adjtimex(). The client then asks timedate1 instead. */
 static void check_clock(const Manager *m, GPtrArray *findings) {
         struct timex now = { .modes = 0 };
         int r = adjtimex(&now);
@@ -78,7 +78,7 @@ static void check_icmp(const Manager *m, GPtrArray *findings) {
                                 r6 < 0 ? " (IPv4 only)" : "");
 }
 
-/* Whether there is a way to an address: of a datagram socket, connect() sends nothing. */
+/* On a datagram socket, connect() looks up the route and sends nothing. */
 static int try_route(int family, const char *address) {
         struct sockaddr_in in4 = { .sin_family = AF_INET, .sin_port = htons(9) };
         struct sockaddr_in6 in6 = { .sin6_family = AF_INET6, .sin6_port = htons(9) };
@@ -97,7 +97,7 @@ static int try_route(int family, const char *address) {
         return r;
 }
 
-/* Documentation addresses (RFC 5737, RFC 3849) are as far away as any. A host without IPv6 is no rarity. */
+/* Documentation addresses (RFC 5737, RFC 3849) use the default route. Missing IPv6 is too common to warn. */
 static void check_networks(const Manager *m, GPtrArray *findings) {
         int r4 = try_route(AF_INET, "192.0.2.1"), r6 = try_route(AF_INET6, "2001:db8::1");
 
@@ -154,7 +154,7 @@ static void check_disk(const Manager *m, GPtrArray *findings) {
         uint64_t left;
 
         if (statvfs(place, &st) < 0)
-                return; /* before init there may be none */
+                return; /* the directory may not exist before init */
         left = (uint64_t) st.f_bavail * st.f_frsize;
         finding_add(findings, "disk",
                         left < DISK_FAIL_BYTES   ? GRADE_FAIL

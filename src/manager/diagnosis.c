@@ -19,14 +19,14 @@
 struct Diagnosis {
         Manager *manager;
         GPtrArray *waiting;  /* of Call */
-        GPtrArray *findings; /* of Finding: the last ones, or those that come in now */
-        usec_t done_usec;    /* when they were complete; 0: they are not */
+        GPtrArray *findings; /* of Finding: cached, or being collected */
+        usec_t done_usec;    /* 0 while the findings are incomplete */
         Poll *clocks;
-        Poll *servers; /* of alerts, as the other nodes reach them, */
+        Poll *servers; /* asks the other nodes which alert servers they reach */
         ReachResult *own_servers;
-        bool awaits_own; /* and as this one does, which is not known yet */
+        bool awaits_own; /* own_servers is pending */
         Resolve *resolve;
-        char *name; /* that is looked up */
+        char *name; /* the host name being looked up */
         char *resolve_detail;
         ResolveResult resolve_result;
         sd_event_source *deadline;
@@ -58,7 +58,7 @@ void diagnosis_clock_call(TransportCall *call) {
         transport_call_reply(call, result);
 }
 
-/* by how much the peer's clock is ahead of ours, in microseconds; 0: it did not say */
+/* Returns how many microseconds the peer's clock is ahead, or 0 if unknown. */
 static int64_t skew_of(const PollAnswer *answer) {
         _cleanup_(clock_result_freep) ClockResult *decoded = NULL;
 
@@ -112,7 +112,7 @@ static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
                                 round_trip);
 }
 
-/* ---- the end ---- */
+/* ---- completion ---- */
 
 static void report_resolver(Diagnosis *diagnosis) {
         bool unable = diagnosis->resolve || diagnosis->resolve_result == RESOLVE_UNABLE;
@@ -171,7 +171,7 @@ static void end_at(Diagnosis *diagnosis, usec_t when) {
                         diagnosis);
 }
 
-/* Not from within the call-backs of what is freed then. */
+/* Uses the timer, because completion frees the objects that call this function. */
 static void end_if_complete(void *userdata) {
         Diagnosis *diagnosis = userdata;
 
@@ -207,7 +207,7 @@ static char *host_of_record(const Record *record) {
         return host;
 }
 
-/* A name that this node looks up anyway; NULL: there are addresses alone. */
+/* Returns a configured host name, or NULL if there are only addresses. */
 static char *find_name(Manager *m) {
         static const RecordKind kinds[] = { RECORD_PEER, RECORD_CHECK, RECORD_ALERT };
 
@@ -243,7 +243,7 @@ static void ask_resolver(Diagnosis *diagnosis) {
                                 /* recent_usec= */ 0, on_resolved, diagnosis);
 }
 
-/* ---- asking, and lifecycle ---- */
+/* ---- requests and lifecycle ---- */
 
 static void on_own_servers(void *userdata, const ReachResult *result) {
         Diagnosis *diagnosis = userdata;
@@ -283,7 +283,7 @@ void diagnosis_ask(Diagnosis *diagnosis, Call *call) {
         }
         g_ptr_array_add(diagnosis->waiting, call);
         if (diagnosis->waiting->len > 1)
-                return; /* one is under way */
+                return; /* already running */
 
         diagnosis->done_usec = 0;
         g_ptr_array_unref(diagnosis->findings);

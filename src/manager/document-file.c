@@ -20,12 +20,12 @@
 
 #define WRITE_RETRY_USEC (10 * USEC_PER_SEC)
 
-/* One text on its way to the file: made on the computing thread, stored, and put there. */
+/* One update of the file. The text is rendered on the computing thread and written on the storage thread. */
 typedef struct Writing {
         DocumentFile *file;
         char *path;
-        char *text;     /* NULL: it is being made */
-        char *replaced; /* what stood there */
+        char *text;     /* NULL while rendering */
+        char *replaced; /* the previous content */
         size_t replaced_size;
         int error;
 } Writing;
@@ -35,14 +35,14 @@ struct DocumentFile {
         char *path;
         char *rejected_path;
         Watch *watch;
-        char *last_text;  /* what we wrote last */
-        Writing *writing; /* under way */
+        char *last_text;  /* the daemon's last output */
+        Writing *writing; /* in progress, or NULL */
         bool write_again;
-        bool read_again;        /* what stands in the file can be told once the writing is through */
-        int write_error;        /* of the last writing, told once; 0: it succeeded */
-        sd_event_source *retry; /* of a writing that failed */
-        uint64_t edit;          /* number of the edit under way; 0: none */
-        /* the text of the last edit: no news when the exchange brings it back */
+        bool read_again; /* read the file when the write has finished */
+        int write_error; /* of the last write, so that it is logged once */
+        sd_event_source *retry;
+        uint64_t edit; /* number of the edit in progress, or 0 */
+        /* the last edit, so that it is not submitted again when the exchange returns it */
         char *edited;
 };
 
@@ -107,7 +107,7 @@ void document_file_edited(DocumentFile *file, const CoreEffect *effect) {
 static void take_edit(DocumentFile *file, EditSource source, char *text_consumed, size_t size) {
         Manager *m = file->manager;
 
-        /* a newer edit while one is proposed: the file is read again when that one is through */
+        /* One edit at a time. The exchange after the current edit finds this one again. */
         if (file->edit) {
                 g_free(text_consumed);
                 file->write_again = true;
@@ -137,8 +137,7 @@ static char *describe_file(const char *path) {
         return g_strdup_printf("%s (%s)", kind, owner);
 }
 
-/* It may hold secrets all the same, and what is put aside stays for long. The directory is ours alone, so
- * nobody exchanges the name meanwhile; a file of somebody else's stays as it is. */
+/* A rejected file may contain secrets. Only the daemon can write the directory, so lstat() does not race. */
 static void restrict_mode(const char *path) {
         struct stat st;
 
@@ -146,13 +145,13 @@ static void restrict_mode(const char *path) {
                 (void) chmod(path, st.st_mode & 0700);
 }
 
-/* What is no file of ours, or cannot be read, is named and moved aside, not overwritten. */
+/* A foreign or unreadable file is renamed, never overwritten. */
 static void move_to_rejected(DocumentFile *file, const char *why) {
         g_autofree char *what = describe_file(file->path), *where = NULL;
         int r = 0;
 
         restrict_mode(file->path);
-        if (rename(file->path, file->rejected_path) < 0) /* a directory does not go over a file */
+        if (rename(file->path, file->rejected_path) < 0) /* a directory cannot replace a file */
                 r = file_archive(file->path, ".rejected", &where);
         if (r < 0) {
                 journal_event(EVENT_EDIT_REJECTED, NULL,
@@ -173,9 +172,9 @@ static bool is_ours(DocumentFile *file) {
         return lstat(file->path, &st) < 0 || (S_ISREG(st.st_mode) && st.st_uid == geteuid());
 }
 
-/* The exchange on the storage thread wakes the watch before its answer is here: what we are writing now is
- * as much our own text as what we wrote last. But where that one still stands, or again, nobody knows yet
- * whether it was put back over the new one. */
+/* Returns whether the daemon wrote this text. inotify can fire before on_written(), so the write in progress
+ * counts too. During a write, the previous text is ambiguous: a user may have restored it. The file is then
+ * read again afterwards. */
 static bool wrote(DocumentFile *file, const char *text) {
         bool new_one = file->writing && g_strcmp0(text, file->writing->text) == 0;
         bool last_one = g_strcmp0(text, file->last_text) == 0;
@@ -231,7 +230,6 @@ static int on_retry(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
-/* What stands in the file is still our text before this one. */
 static void write_failed(DocumentFile *file, int error) {
         if (error != file->write_error)
                 journal_event(EVENT_WARNING, NULL,
@@ -247,7 +245,7 @@ static void was_written(DocumentFile *file, Writing *writing) {
 
         file->write_error = 0;
         file->last_text = TAKE_PTR(writing->text);
-        /* what was replaced should be our own last text; if not, an edit slipped in between */
+        /* If the replaced text is not the daemon's, a user saved the file just before the exchange. */
         if (writing->replaced && before && strcmp(writing->replaced, before) != 0 &&
                         strcmp(writing->replaced, file->last_text) != 0 &&
                         g_strcmp0(writing->replaced, file->edited) != 0)
@@ -290,7 +288,7 @@ static void on_text(void *userdata, char *text, uint64_t version) {
                 store_run(m->store, work, on_written, writing);
                 return;
         }
-        file->writing = NULL; /* the end of the edit that came meanwhile writes */
+        file->writing = NULL; /* document_file_edited() writes instead */
         writing_free(writing);
 }
 
@@ -298,7 +296,7 @@ static void write_file(DocumentFile *file) {
         Manager *m = file->manager;
 
         if (file->edit || !value_meta(m->value))
-                return; /* the edit's own end writes */
+                return; /* document_file_edited() writes instead */
         if (file->writing) {
                 file->write_again = true;
                 return;

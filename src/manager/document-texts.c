@@ -59,7 +59,7 @@ typedef struct Judging {
         Manager *manager;
         Store *store;
         EditJob *job;
-        char *kept; /* what kept_text() gave last */
+        char *kept; /* the last result of kept_text() */
 } Judging;
 
 static const char *kept_text(uint64_t version, void *userdata) {
@@ -100,7 +100,7 @@ void document_texts_judge(Manager *m, EditJob *job) {
 
 struct DocumentTexts {
         Manager *manager;
-        char *text; /* without secrets; NULL: nobody has read it since the last commit */
+        char *text; /* without secrets; NULL if not cached */
         uint64_t version;
         bool making;
         GPtrArray *waiting; /* of Call */
@@ -153,7 +153,7 @@ void document_texts_read(DocumentTexts *texts, Call *call) {
                 answer(call, texts->text, texts->version);
                 return;
         }
-        if (texts->waiting->len >= DOCUMENT_READERS_MAX) { /* each gets a copy, and everybody may ask */
+        if (texts->waiting->len >= DOCUMENT_READERS_MAX) { /* any user may call, and each gets a copy */
                 call_fail(call, CHANGE_REFUSED,
                                 "%d clients are already waiting for the cluster configuration. Try again in "
                                 "a moment.",
@@ -162,7 +162,7 @@ void document_texts_read(DocumentTexts *texts, Call *call) {
         }
         g_ptr_array_add(texts->waiting, call);
         if (texts->making)
-                return; /* whoever asks a moment later may get what was there a moment before */
+                return; /* shares the result, which may be slightly out of date */
         texts->making = true;
         document_text_make(texts->manager, /* masked= */ true, on_text, texts);
 }

@@ -11,7 +11,7 @@
 #include "transport/transport.h"
 #include "wire/codec.h"
 
-/* what this node knows by itself; NULL: no such check */
+/* Uses only local knowledge. Returns NULL for an unknown check. */
 static Explanation *explain_here(Manager *m, const Check *check) {
         const Verdict *verdict = core_verdict(m->core);
         _cleanup_(check_view_freep) CheckView *view =
@@ -58,7 +58,7 @@ void explain_call(Manager *m, const char *params, TransportCall *call) {
         transport_call_reply(call, text);
 }
 
-/* ---- what relays said ---- */
+/* ---- delivery results ---- */
 
 void explain_sent(Manager *m, const CoreEffect *effect) {
         const Notice *notice = effect->notice->object;
@@ -87,20 +87,20 @@ int explain_received(Manager *m, const char *from, const char *params, char **re
         _cleanup_(told_params_freep) ToldParams *decoded = NULL;
         int r;
 
-        /* who does not lead sends nothing, so it has nothing to tell */
+        /* Only the master reports deliveries. */
         if (strcmp(from, manager_master(m)) != 0)
                 return 0;
         r = codec_decode(&told_params_type, params, strlen(params), (void **) &decoded, reterr_text);
         if (r < 0)
                 return r;
-        if (value_find(m->value, RECORD_CHECK, decoded->check)) /* of others nobody can ask */
+        if (value_find(m->value, RECORD_CHECK, decoded->check))
                 delivery_history_receive(m->history, decoded->check, TAKE_PTR(decoded->telling));
         return 0;
 }
 
 /* ---- asking ---- */
 
-/* A question of a client: it holds what is known so far. */
+/* A client's request, with the explanation collected so far. */
 typedef struct Inquiry {
         Manager *manager;
         Call *call;
@@ -121,8 +121,7 @@ void explain_inquiry_free(void *p) {
 static void merge(Explanation *explanation, const PollAnswer *answer) {
         _cleanup_(explanation_freep) Explanation *theirs = NULL;
 
-        /* an older node does not know the question: it counts as silent, as does a node that speaks for
-         * another node or of another check */
+        /* An invalid answer, or one about another node or check, counts as no answer. */
         if (!answer->result ||
                         codec_decode(&explanation_type, answer->result, strlen(answer->result),
                                         (void **) &theirs, NULL) < 0 ||
@@ -160,8 +159,7 @@ void manager_check_explain(Manager *m, const char *id_or_name, manager_answer_t 
         g_ptr_array_add(m->inquiries, inquiry);
         explanation->asked = manager_count(m, RECORD_PEER) - 1;
         if (m->inquiries->len > EXPLAIN_AT_ONCE) {
-                /* everybody may ask, and a connection carries so many calls: the register's must get
-                 * through */
+                /* Answer from local knowledge. Any user may call, and must not crowd out the consensus. */
                 g_ptr_array_remove_fast(m->inquiries, inquiry);
                 return;
         }

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* `why`: what this node knows about a check, and the others besides. All members that are within reach are
- * asked: the master has the votes and rounds, each node its own vote, and whoever was master what the relays
- * said. Who has not answered within EXPLAIN_ASK_USEC is left out. What the relays said is told to all nodes
- * at once, because the register forgets it. */
+/* The daemon's side of "quctl why". It merges the knowledge of all nodes that answer within
+ * EXPLAIN_ASK_USEC. The master has the votes and rounds, and each node has its own vote. Delivery results
+ * are broadcast, because the cluster state does not keep them. */
 
 #include "core/core.h"
 #include "manager/manager.h"
@@ -12,8 +11,8 @@
 typedef struct TransportCall TransportCall;
 
 void explain_sent(Manager *manager, const CoreEffect *effect); /* CORE_ATTEMPTED */
-/* what another node has sent; only of who leads, as far as this node knows, is it remembered */
+/* Records a delivery result, if the sender is the master. */
 int explain_received(Manager *manager, const char *from, const char *params, char **reterr_text);
-void explain_inquiry_free(void *inquiry); /* which is answered with what is known by then */
-/* another node's question */
+void explain_inquiry_free(void *inquiry); /* answers with the partial result */
+/* METHOD_EXPLAIN */
 void explain_call(Manager *manager, const char *params, TransportCall *call);

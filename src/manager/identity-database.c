@@ -17,7 +17,7 @@ void identity_files_keep_mark(const IdentityFiles *files, Store *store) {
         store_keep_mark(store, mark);
 }
 
-/* With another id the node would stand outside its own cluster, and dial itself. */
+/* With a wrong ID, the node would not be a member of its cluster and would connect to itself. */
 static int check_own_id(const IdentityFiles *files, const Value *value, char **reterr_text) {
         const char *fingerprint = identity_fingerprint_text(files->identity);
         size_t n;
@@ -58,7 +58,7 @@ int identity_files_open_database(const IdentityFiles *files, sd_event *event, St
         if (r < 0)
                 return r;
 
-        /* a lost or rolled-back disk never votes twice: node.yaml, mark and register belong together */
+        /* A node with a lost or rolled-back database could vote twice. */
         if (g_strcmp0(durable->state_id, files->config->state_id) != 0)
                 return FAIL(-ESTALE, reterr_text,
                                 "%s has another state ID than %s/" FILE_NODE

@@ -21,8 +21,7 @@
 
 #define RESTORE_ADVICE "Restore the file from a backup, or run \"quptimed --reset\" and add the node again."
 
-/* What an interrupted init leaves is no past: node.yaml is written last. cluster.yaml comes only after it,
- * so with that and a register beside it node.yaml is lost. */
+/* Init writes node.yaml after the database and before cluster.yaml. If both exist, node.yaml was lost. */
 static int check_never_initialized(const Paths *paths, char **reterr_text) {
         g_autofree char *cluster = paths_config(paths, FILE_CLUSTER);
 
@@ -34,11 +33,11 @@ static int check_never_initialized(const Paths *paths, char **reterr_text) {
                         paths->config_dir);
 }
 
-/* adds the way out to a sentence that names the file */
+/* Appends advice to the error message. */
 static int fail_file(int r, const char *advice, char **reterr_text) {
         g_autofree char *why = *reterr_text;
 
-        if (r == -EACCES) { /* which says what to do */
+        if (r == -EACCES) { /* already contains advice */
                 *reterr_text = TAKE_PTR(why);
                 return r;
         }
@@ -48,8 +47,8 @@ static int fail_file(int r, const char *advice, char **reterr_text) {
                         g_str_has_suffix(why, "?") || g_str_has_suffix(why, ".") ? "" : ".", advice);
 }
 
-/* Without a state id it is the original's, and its register is begun anew: never where ours has run, for
- * which the mark is the witness. */
+/* A node.yaml without a state ID comes from qu and gets a new database. That must not happen if quptime has
+ * run here, which the mark shows. */
 static int check_state_id(const IdentityFiles *files, char **reterr_text) {
         g_autofree char *mark = paths_config(files->paths, FILE_MARK);
 
@@ -61,8 +60,7 @@ static int check_state_id(const IdentityFiles *files, char **reterr_text) {
                         files->paths->config_dir, mark);
 }
 
-/* The derived key as node.yaml keeps it, with an HMAC of the secret: after cluster_secret was edited the two
- * do not match. */
+/* The join key as stored in node.yaml. An HMAC of cluster_secret detects an edit of the secret. */
 static char *bound_join_key(const JoinKey *key, const char *secret) {
         _cleanup_(secret_freep) char *hex = join_key_to_string(key);
         g_autofree char *check = g_compute_hmac_for_string(
@@ -71,7 +69,8 @@ static char *bound_join_key(const JoinKey *key, const char *secret) {
         return g_strconcat(hex, check, NULL);
 }
 
-/* Deriving it takes about half a second. false: what is kept belongs to another secret, or is none. */
+/* Avoids the slow key derivation. Returns false if the stored key is missing or belongs to another
+ * secret. */
 static bool restore_join_key(const NodeConfig *config, JoinKey *ret) {
         _cleanup_(secret_freep) char *hex = g_strndup(config->join_key ?: "", 2 * JOIN_KEY_BYTES);
         _cleanup_(secret_freep) char *expected = NULL;
@@ -108,7 +107,6 @@ static int load_identity(IdentityFiles *files, char **reterr_text) {
         return 0;
 }
 
-/* the lock is held as long as the node is open */
 static int lock_directory(IdentityFiles *files, char **reterr_text) {
         const char *directory = files->paths->config_dir;
         int r;
@@ -210,9 +208,9 @@ uint16_t identity_files_bind_port(const IdentityFiles *files) {
                                                          : PORT_DEFAULT;
 }
 
-/* ---- making one ---- */
+/* ---- init ---- */
 
-/* what others dial when nobody said: an unspecified address is not one that can be dialled */
+/* Other nodes cannot connect to a wildcard address. */
 static char *default_advertise(const char *bind, uint16_t port) {
         bool unspecified = !*bind || strcmp(bind, "0.0.0.0") == 0 || strcmp(bind, "::") == 0;
 
@@ -295,7 +293,7 @@ int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **r
         assert(files);
         assert(!files->config);
 
-        /* keys without node.yaml are what an interrupted init, or a lost file, left: kept, but not ours */
+        /* Keep the keys that an interrupted init or a lost node.yaml left behind. */
         keys = paths_config(files->paths, DIR_KEYS);
         old = g_strconcat(keys, ".old", NULL);
         (void) renameat2(AT_FDCWD, keys, AT_FDCWD, old, RENAME_NOREPLACE);
@@ -317,7 +315,7 @@ int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **r
         return 0;
 }
 
-/* ---- taking over the original's ---- */
+/* ---- import from qu ---- */
 
 int identity_files_adopt(IdentityFiles *files, char **reterr_text) {
         int r;
@@ -334,7 +332,7 @@ int identity_files_adopt(IdentityFiles *files, char **reterr_text) {
         return r;
 }
 
-/* ---- giving it up ---- */
+/* ---- reset ---- */
 
 int identity_files_archive(const Paths *paths, char **ret_where) {
         static const char *const names[] = { FILE_NODE, FILE_CLUSTER, FILE_CLUSTER_REJECTED, FILE_TRUST,
@@ -354,8 +352,7 @@ int identity_files_archive(const Paths *paths, char **ret_where) {
                 if (rename(from, to) < 0 && errno != ENOENT)
                         return -errno;
         }
-        /* what was given up must not come back after a power loss: the register of a node.yaml that is
-         * gone for good moves after it */
+        /* Sync before moving the database. After a power loss, node.yaml must not reappear without it. */
         r = directory_sync(where);
         if (r >= 0)
                 r = directory_sync(paths->config_dir);

@@ -19,8 +19,7 @@ static char *next_id(void *userdata) {
         return random_id();
 }
 
-/* Each template that does not parse, at its place in the file as it was read: adopting may have left out
- * alerts before it. */
+/* Parses the text again to get correct line numbers, because the import may have dropped alerts. */
 static void warn_of_templates(const char *text, size_t size, GPtrArray *warnings) {
         _cleanup_(document_freep) Document *document = NULL;
         g_autoptr(GPtrArray) found = diagnostic_list_new(), told = diagnostic_list_new();
@@ -34,8 +33,7 @@ static void warn_of_templates(const char *text, size_t size, GPtrArray *warnings
         g_ptr_array_extend_and_steal(warnings, g_steal_pointer(&found));
 }
 
-/* The checks and alerts of its cluster.yaml; its peers are invited anew, since none of them is a voter
- * here. */
+/* Only checks and alerts are used. The administrator must add the peers again. */
 static int read_document(const IdentityFiles *files, Document **ret, char **reterr_text) {
         g_autofree char *path = paths_config(files->paths, FILE_CLUSTER);
         g_autoptr(GPtrArray) warnings = diagnostic_list_new();
@@ -94,7 +92,7 @@ int manager_import_qu(Manager *m, char **reterr_text) {
         if (r < 0)
                 return r;
 
-        /* the state id is made first but written last: a crash in between begins again */
+        /* The state ID is written last, so the import restarts after a crash. */
         m->files->config->state_id = random_id();
         first = first_state(m->files->config, m->files->identity);
         meta = cluster_meta_copy(value_meta(first));

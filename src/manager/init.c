@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Beginning: `quctl init` makes an identity and the value of a cluster of one; adopting replaces that value
- * by the one of the cluster that invited this node. In both the register's database comes first, and what
- * names it after: a crash in between leaves a node that waits for init, or one that is alone as before. */
+/* "quctl init" and "quctl node reset". Init writes the database before node.yaml, so after a crash in
+ * between the node is still uninitialized. */
 
 #include <errno.h>
 #include <string.h>
@@ -52,8 +51,7 @@ static void note_error(void *userdata, int error) {
         *(int *) userdata = error;
 }
 
-/* Writes one batch and waits for it: nothing else works with the register now. state_id: NULL, or of a
- * database to be made. */
+/* Writes one batch and waits for it. With a state_id, the database is created. */
 static int write_alone(
                 Manager *m, const char *state_id, ConsensusWrite *batch_consumed, char **reterr_text) {
         const char *path = m->files->paths->database;
@@ -67,7 +65,7 @@ static int write_alone(
                 return r;
         }
         store_submit(store, batch_consumed, note_error, &error);
-        (void) store_free(store); /* waits, and tells */
+        (void) store_free(store); /* waits, and calls note_error() */
         if (error < 0 && reterr_text)
                 *reterr_text = g_strdup_printf("Cannot write %s: %s.", path, g_strerror(-error));
         return error;
@@ -107,7 +105,7 @@ static int initialize(Manager *m, const InitOptions *options, bool *ret_made_sec
         if (r < 0)
                 return r;
 
-        /* an address that cannot be listened on is better known before anything is written */
+        /* Detect an unusable address before writing anything. */
         r = manager_try_listen(m, new_node->identity, new_node->config->bind_addr,
                         (uint16_t) new_node->config->bind_port, reterr_text);
         if (r < 0)
@@ -128,7 +126,7 @@ static int initialize(Manager *m, const InitOptions *options, bool *ret_made_sec
         r = manager_listen(m, reterr_text);
         if (r >= 0)
                 r = manager_start_parts(m, TAKE_PTR(store), durable, reterr_text);
-        if (r < 0) { /* it is initialized, and says at its next start what is wrong */
+        if (r < 0) { /* the node is initialized, and the next start reports the error */
                 loop_quit(m->loop, EXIT_FAILURE);
                 return r;
         }
@@ -171,7 +169,7 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
         manager_touch_status(m);
 }
 
-/* ---- giving it up ---- */
+/* ---- reset ---- */
 
 void manager_node_reset(Manager *m, const char *node_id, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->calls, done, userdata);
@@ -196,8 +194,7 @@ void manager_node_reset(Manager *m, const char *node_id, manager_answer_t done, 
         m->removal_claimed = false;
         r = identity_files_archive(m->files->paths, &where);
         if (r < 0) {
-                /* half aside is as good as all: without node.yaml nothing counts, with it a restart goes
-                 * on */
+                /* A partial reset is safe: node.yaml decides what the next start does. */
                 journal_event(EVENT_WARNING, NULL, "Cannot move the old files: %s.", g_strerror(-r));
                 call_fail(call, CHANGE_REFUSED, "Cannot move the old files: %s.", g_strerror(-r));
                 loop_quit(m->loop, EXIT_FAILURE);

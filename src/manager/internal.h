@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* How the parts of the manager reach each other: each is a noun with its own file, and the Manager owns
- * them. Nothing outside src/manager/ includes this. */
+/* The Manager and the parts that it owns. Private to src/manager/. */
 
 #include "alerts/delivery-history.h"
 #include "core/core.h"
@@ -30,12 +29,12 @@ typedef struct TransportCall TransportCall;
 struct Manager {
         Loop *loop;
         sd_event *event;
-        IdentityFiles *files; /* files and identity */
+        IdentityFiles *files;
         Transport *transport; /* NULL before init */
         uint64_t incarnation; /* random, of this process */
 
-        /* NULL before init, all of them */
-        Core *core; /* decides; see core-loop.h */
+        /* all NULL before init */
+        Core *core;
         Store *store;
         SenderContext *senders;
         Prober *prober;
@@ -43,47 +42,47 @@ struct Manager {
         TestMessages *test_messages;
         Reach *reach;
         Joining *joining;
-        DeliveryHistory *history; /* what was delivered to whom, for people */
+        DeliveryHistory *history;
         Announcements *announcements;
         DocumentFile *file;
         DocumentTexts *texts;
 
         /* of core-loop.c */
-        bool in_effects; /* effects are being carried out */
+        bool in_effects; /* prevents recursion */
         sd_event_source *tick_timer;
         sd_event_source *turn;
 
-        unsigned n_edits;      /* that clients wait for */
+        unsigned n_edits;      /* edits that clients wait for */
         GPtrArray *inquiries;  /* see explain.c; never NULL */
-        CheckView *shown;      /* what manager_check_view() gave last */
-        char *hint, *old_hint; /* of the last two ManagerStatus: somebody may still read them */
+        CheckView *shown;      /* the last result of manager_check_view() */
+        char *hint, *old_hint; /* borrowed by the last two ManagerStatus */
         const ManagerObserver *observer;
         void *observer_userdata;
         Diagnosis *diagnosis; /* never NULL */
-        Calls *calls;         /* verbs not answered yet */
+        Calls *calls;
         int *peer_fds;
         GPtrArray *rejecting; /* before init: see socket-activation.h */
         size_t n_peer_fds;
-        Network *network;     /* of all but the probes */
-        Value *value;         /* committed, as it has been shown; never NULL */
-        bool removal_claimed; /* some node says that this one was removed, too few to believe it */
-        GPtrArray *adoptions; /* being invited, in the next turn; see init.c */
+        Network *network;     /* not for probes */
+        Value *value;         /* the committed cluster state; never NULL */
+        bool removal_claimed; /* a minority reports that this node was removed */
+        GPtrArray *adoptions; /* see join-request.c */
         sd_event_source *adopt_source;
         sd_event_source *status_source; /* end of turn: STATUS= and node_changed */
 };
 
-/* ---- what the parts ask of each other ---- */
+/* ---- for the parts ---- */
 
 const char *manager_node_id(const Manager *manager);
-/* the leader as far as this node knows, "" for none */
+/* The leader that this node knows, or "". */
 const char *manager_master(const Manager *manager);
-/* the master is this node, its lease checked on the clock read afresh */
+/* Checks the lease against the current time. */
 bool manager_is_master(const Manager *manager);
 uint64_t manager_term(const Manager *manager);
 
-/* CORE_ANSWER, CORE_EDITED: who asked for it on this node is answered */
+/* CORE_ANSWER and CORE_EDITED: answer the local caller, if any. */
 void verbs_answered(Manager *manager, const ChangeAnswer *answer);
 void verbs_edited(Manager *manager, const CoreEffect *effect);
 size_t manager_count(const Manager *manager, RecordKind kind);
-/* something of ManagerStatus may have changed: told at the end of the turn */
+/* Publishes the ManagerStatus at the end of the turn. */
 void manager_touch_status(Manager *manager);

@@ -14,7 +14,7 @@
 #include "manager/parts.h"
 #include "wire/codec.h"
 
-/* A call of an inviter that waits for its turn of the loop. */
+/* A request to join, deferred to the end of the turn. */
 typedef struct Adoption {
         Value *value; /* adoption.h */
         TransportCall *call;
@@ -41,8 +41,8 @@ static bool is_member_of(const Value *value, const char *cluster_id) {
         return meta && strcmp(meta->cluster_id, cluster_id) == 0;
 }
 
-/* One transaction puts the cluster's state in the place of ours, while no core runs that could write
- * after it. The database then tells which of the two it is; so does a start after a crash. */
+/* Replaces the state in one transaction while no core runs. The database decides the answer, as it would
+ * after a crash. The call fails only if this node is certainly unchanged. */
 static void adopt(Manager *m, Adoption *adoption) {
         _cleanup_(durable_freep) Durable *loaded = NULL;
         const char *cluster_id = value_meta(adoption->value)->cluster_id;

@@ -17,11 +17,11 @@
 #define PROBE_DEADLINE_USEC (15 * USEC_PER_SEC)
 #define BUSY_RETRY_USEC (500 * USEC_PER_MSEC) /* while another node is joining */
 
-/* How far an invitation has come; what is taken back when it fails depends on it. */
+/* Determines what roll_back() must undo. */
 typedef enum AdditionStage {
         ADDITION_PROVING,
-        ADDITION_ADMITTING, /* asked for as joining: whether that is committed may never be known */
-        ADDITION_ADOPTING,  /* asked to adopt: from here on the invited may be one of us */
+        ADDITION_ADMITTING, /* the peer may be committed as joining */
+        ADDITION_ADOPTING,  /* the new node may have replaced its state */
         ADDITION_ADOPTED,
 } AdditionStage;
 
@@ -33,7 +33,7 @@ typedef struct Addition {
         Call *call;      /* NULL: answered */
         usec_t deadline; /* 0: not begun */
         Invitation *invitation;
-        char *node_id; /* of the invited, once it is proven */
+        char *node_id; /* set when the new node has proven the secret */
         AdditionStage stage;
         char *busy; /* why it waits, while another node is joining */
         sd_event_source *retry;
@@ -41,7 +41,7 @@ typedef struct Addition {
 
 struct Joining {
         Manager *manager;
-        GPtrArray *additions; /* of Invite, owned; the first is under way */
+        GPtrArray *additions; /* of Addition, owned; only the first is in progress */
         sd_event_source *deadline;
         sd_event_source *next;
 };
@@ -136,7 +136,7 @@ void joining_probe(Joining *joining, const char *address, Call *call) {
                         on_probed, call);
 }
 
-/* ---- inviting ---- */
+/* ---- adding ---- */
 
 static Addition *first(Joining *joining) {
         return joining->additions->len > 0 ? g_ptr_array_index(joining->additions, 0) : NULL;
@@ -147,7 +147,7 @@ static int on_next(sd_event_source *source, void *userdata) {
         return 0;
 }
 
-/* not from within a call-back of the invitation that it frees */
+/* Defers the next addition, because the caller may be a callback of the freed invitation. */
 static void end_first(Joining *joining) {
         (void) timer_arm(
                         joining->manager->event, &joining->deadline, USEC_INFINITY, TIMER_EXACT, NULL, NULL);
@@ -166,8 +166,7 @@ static Change *peer_change(ChangeKind kind, const char *node_id, const Peer *pee
         return change;
 }
 
-/* Takes the joining peer back, whoever leads by now. Once it has been asked to adopt, only its own refusal
- * tells that it did not; else its key is barred, so that the members do not have to know. */
+/* Removes the joining peer. If it may have adopted the cluster state, its key is also barred. */
 static void roll_back(Addition *addition) {
         bool may_have_adopted = addition->stage >= ADDITION_ADOPTING;
 
@@ -201,11 +200,11 @@ static void on_adopted(void *userdata, int error, const char *result, const char
         if (error == -ECANCELED)
                 return;
         if (error == -EREMOTE) {
-                addition->stage = ADDITION_ADMITTING; /* its own word: it has not */
+                addition->stage = ADDITION_ADMITTING; /* the new node is certainly unchanged */
                 addition_failed(addition, CHANGE_REFUSED, text);
                 return;
         }
-        /* with the answer lost it may have adopted: then it comes up as a peer, or the deadline passes */
+        /* If the answer was lost, the node may still have joined. Wait for it until the deadline. */
         addition->stage = ADDITION_ADOPTED;
         joining_committed(addition->joining, manager_value(addition->joining->manager));
 }
@@ -253,7 +252,7 @@ static void on_admitted(void *userdata, const ManagerAnswer *answer) {
                 adopt(addition);
         else if (answer->outcome == CHANGE_REFUSED && *answer->id &&
                         strcmp(answer->id, addition->node_id) != 0)
-                wait_for_another(addition, answer->text); /* whom the answer names is joining */
+                wait_for_another(addition, answer->text); /* answer->id is still joining */
         else {
                 if (answer->outcome != CHANGE_UNKNOWN_OUTCOME)
                         addition->stage = ADDITION_PROVING; /* nothing was done */
@@ -279,7 +278,7 @@ static void admit(Addition *addition) {
 
 static void on_offered(void *userdata, int error, const char *result, const char *text) {
         if (error == -ECANCELED)
-                return; /* the invite is gone */
+                return; /* the addition was freed */
         if (error < 0)
                 addition_failed(userdata, CHANGE_REFUSED, text ?: g_strerror(-error));
         else
@@ -294,7 +293,7 @@ static void on_invited(void *userdata, int error, Invitation *invitation, const 
         int r;
 
         if (error < 0) {
-                addition->invitation = NULL; /* it goes by itself */
+                addition->invitation = NULL; /* frees itself */
                 addition_failed(addition, CHANGE_REFUSED, text ?: g_strerror(-error));
                 return;
         }
@@ -330,8 +329,7 @@ static void start_first(Joining *joining) {
         Manager *m = joining->manager;
         Addition *addition = first(joining);
 
-        if (!addition ||
-                        addition->deadline > 0) /* none, or one that came while the next was to be started */
+        if (!addition || addition->deadline > 0) /* already started */
                 return;
 
         addition->deadline = now_boottime() + timing()->invite;

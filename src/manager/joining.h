@@ -1,10 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Joining, after the proofs of transport/join.h, both sides of it. The inviter: offers (the invited says
- * whether it is free), has the leader commit the peer as *joining*, lets the invited adopt the cluster in
- * one transaction, and answers when the peer is a voter. A failure before adopting leaves both sides as they
- * were. One invitation at a time; the next waits its turn. */
+/* "quctl node add", after both nodes have proven the cluster secret to the transport. The adding node:
+ *
+ * 1. asks whether the new node is alone and empty,
+ * 2. commits it as a joining peer,
+ * 3. has it adopt the cluster state in one transaction,
+ * 4. answers the client when the new node is a voter.
+ *
+ * A failure before step 3 leaves both nodes unchanged. Nodes are added one at a time. */
 
 #include "manager/calls.h"
 #include "manager/manager.h"

@@ -71,7 +71,7 @@ int journal_level(void) {
 }
 
 static bool have_journal(void) {
-        static int have = -1; /* it does not come or go while a daemon lives */
+        static int have = -1;
 
         if (have < 0)
                 have = access("/run/systemd/journal/socket", W_OK) == 0;
@@ -131,7 +131,7 @@ static void speak(const char *message_id, int priority, const JournalField *fiel
         text = g_strdup_vprintf(format, ap);
         if (have_journal())
                 write_journal(message_id, priority, fields, text);
-        /* started by hand, people look at standard error; started by systemd, it would be a second entry */
+        /* Under systemd, standard error also goes to the journal and would duplicate the entry. */
         if (!have_journal() || !g_getenv("JOURNAL_STREAM"))
                 write_stderr(priority, text);
 }

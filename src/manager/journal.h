@@ -1,23 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The one place that speaks. Every event is one structured entry with a MESSAGE_ID, a priority and the
- * fields of base/names.h; the table in journal.c holds all events. It goes to the journal where there is one
- * (/run/systemd/journal/socket), else to standard error in readable form: sd_journal_send(3) returns 0
- * without a journald. Texts from outside are escaped before they reach standard error.
+/* Structured logging. Each event has a MESSAGE_ID and a priority in journal.c, and fields from base/names.h.
+ * Without a journal, entries go to standard error, with control characters escaped.
  *
- * Every event has an entry in units/quptime.catalog and a row in quptime-journal(7), every field a row
- * there; a lint holds the four together. */
+ * A lint checks that units/quptime.catalog and quptime-journal(7) describe every event and field. */
 
 #include <stdbool.h>
 #include <stddef.h>
 
 typedef enum Event {
-        EVENT_STARTED, /* the daemon works (or waits for init) */
+        EVENT_STARTED,
         EVENT_STOPPED,
         EVENT_START_REFUSED,
         EVENT_INITIALIZED,
-        EVENT_LEADER, /* who leads changed */
+        EVENT_LEADER, /* the leader changed */
         EVENT_MASTER, /* this node became the master */
         EVENT_MASTER_ENDED,
         EVENT_PEER_UP,
@@ -28,12 +25,12 @@ typedef enum Event {
         EVENT_REMOVED,     /* this node was removed from its cluster */
         EVENT_JOIN,        /* a join succeeded, either side */
         EVENT_JOIN_FAILED,
-        EVENT_UNAUTHENTICATED, /* someone without trust was turned away, in bulk */
-        EVENT_CHANGE,          /* a committed change of the document */
-        EVENT_CHANGE_REFUSED,  /* a caller may not, or what it asked for is wrong */
-        EVENT_CALL,            /* who asked for what over the bus, and what came of it */
+        EVENT_UNAUTHENTICATED,
+        EVENT_CHANGE,         /* a committed configuration change */
+        EVENT_CHANGE_REFUSED, /* an unauthorized or invalid call */
+        EVENT_CALL,           /* audit entry of a privileged call */
         EVENT_TRANSITION,
-        EVENT_MISSED, /* how things stand after this node was away */
+        EVENT_MISSED, /* summary after this node was offline */
         EVENT_DELIVERED,
         EVENT_DELIVERY_RETRY,
         EVENT_DELIVERY_REFUSED,
@@ -43,16 +40,16 @@ typedef enum Event {
         EVENT_EDIT_REJECTED,
         EVENT_DISK_FAILED,
         EVENT_DISK_RECOVERED,
-        EVENT_ABSTAINS,       /* this node cannot probe a check */
-        EVENT_ABSTAINS_ENDED, /* it can again */
-        EVENT_OVERLOADED,     /* this node has more checks than it can probe */
+        EVENT_ABSTAINS, /* this node cannot probe a check */
+        EVENT_ABSTAINS_ENDED,
+        EVENT_OVERLOADED, /* this node has more checks than it can probe */
         EVENT_OVERLOADED_ENDED,
         EVENT_BUS_LOST,
         EVENT_BUS_FOUND,
         EVENT_WARNING,
-        EVENT_RELOADED, /* the files were read again, on demand */
-        EVENT_ROUND,    /* debug: the master asks all voters for a probe */
-        EVENT_VOTE,     /* debug: this node's answer to such a round */
+        EVENT_RELOADED,
+        EVENT_ROUND, /* debug: the master asks all voters for a probe */
+        EVENT_VOTE,  /* debug: this node's answer to such a round */
         _EVENT_MAX
 } Event;
 
@@ -71,7 +68,7 @@ typedef struct JournalField {
 /* fields: ends with a NULL name; NULL for none */
 void journal_event(Event event, const JournalField *fields, const char *format, ...)
                 __attribute__((format(printf, 3, 4)));
-/* Details for people who look for faults, without a message id; level as syslog(3) has it. */
+/* A debug entry without a message ID. */
 void journal_debug(const char *format, ...) __attribute__((format(printf, 1, 2)));
 
 /* the most verbose level that is written (syslog(3)); LOG_INFO at start */

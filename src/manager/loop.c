@@ -75,8 +75,7 @@ static void loop_measure(Loop *loop) {
                 loop->stalled_usec = now;
 }
 
-/* Afterwards the descriptor of an event loop that is not ready becomes readable as soon as it is. An event
- * that was ready but not dispatched stays pending. */
+/* If the loop is not ready, this arms its descriptor for poll(). A ready event stays pending. */
 static bool is_ready(sd_event *event) {
         switch (sd_event_get_state(event)) {
         case SD_EVENT_PENDING:
@@ -147,7 +146,7 @@ void loop_quit(Loop *loop, int code) {
         (void) sd_event_exit(loop->event, code);
 }
 
-/* ---- being alive ---- */
+/* ---- watchdog ---- */
 
 static int on_watch(sd_event_source *source, uint64_t usec, void *userdata) {
         Loop *loop = userdata;
@@ -192,7 +191,7 @@ usec_t loop_longest_turn(Loop *loop, bool reset) {
         if (reset) {
                 loop->longest_usec = 0;
                 if (loop->woke_usec > 0)
-                        loop->woke_usec = now_boottime(); /* what was told is not told again */
+                        loop->woke_usec = now_boottime(); /* do not count this turn twice */
         }
         return longest;
 }

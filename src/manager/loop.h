@@ -23,7 +23,7 @@ sd_event *loop_event(Loop *loop);       /* borrowed */
 sd_event *loop_probe_event(Loop *loop); /* borrowed; for probes alone */
 
 /* steps */
-/* Turns until loop_quit() or sd_event_exit(); the code that was given there, or -errno. */
+/* Runs until loop_quit() or sd_event_exit(). Returns their exit code, or a negative errno. */
 int loop_run(Loop *loop);
 /* One turn, waiting at most timeout_usec: for tests. */
 void loop_turn(Loop *loop, usec_t timeout_usec);
@@ -34,9 +34,8 @@ typedef void (*loop_alive_t)(void *userdata);
 int loop_watch(Loop *loop, usec_t every_usec, loop_alive_t alive, void *userdata);
 
 /* questions */
-usec_t loop_watched(const Loop *loop); /* how often loop_watch() calls; 0: not */
+usec_t loop_watched(const Loop *loop); /* the interval of loop_watch(), or 0 */
 /* The longest turn, from waking up to going to sleep, the present one included, since the last reset. */
 usec_t loop_longest_turn(Loop *loop, bool reset);
-/* CLOCK_BOOTTIME of the last moment a turn was over LOOP_STALL_USEC, the present one included; 0: never.
- * What ProbeOptions.loop_stalled wants. */
+/* When a turn last exceeded LOOP_STALL_USEC, including the current turn. CLOCK_BOOTTIME, or 0 for never. */
 usec_t loop_stalled_usec(Loop *loop);

@@ -28,7 +28,7 @@
 #include "store/error.h"
 #include "store/nodefile.h"
 
-/* All that depends on the core; the transport and what it listens on stay. */
+/* The transport is not one of the parts: it survives joining another cluster. */
 int manager_start_parts(Manager *m, Store *store, const Durable *durable, char **reterr_text) {
         int r;
 
@@ -65,7 +65,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
 
 void manager_stop_parts(Manager *m) {
         g_ptr_array_set_size(m->inquiries, 0);
-        core_loop_stop(m); /* first: nothing is asked of the parts after that */
+        core_loop_stop(m); /* first, so that no effect reaches a freed part */
         m->file = document_file_free(m->file);
         m->texts = document_texts_free(m->texts);
         m->test_messages = test_messages_free(m->test_messages);
@@ -94,7 +94,7 @@ int manager_listen(Manager *m, char **reterr_text) {
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot set up the peer port: %s.", g_strerror(-r));
         for (size_t i = 0; i < m->n_peer_fds; i++) {
-                /* what was handed over is needed again after a reset */
+                /* The original is needed again after a reset. */
                 int fd = fcntl(m->peer_fds[i], F_DUPFD_CLOEXEC, 3);
 
                 r = fd < 0 ? -errno : transport_listen_fd(m->transport, fd, reterr_text);
@@ -192,7 +192,7 @@ int manager_start(Manager *m, char **reterr_text) {
         return 0;
 }
 
-/* It says who this node is and where it listens: nothing to be changed under a running cluster. */
+/* Identity and address cannot change while the daemon runs, so only warn. */
 static void compare_node(const IdentityFiles *files) {
         _cleanup_(node_config_freep) NodeConfig *config = NULL;
         g_autofree char *error = NULL;

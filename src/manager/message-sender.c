@@ -72,7 +72,7 @@ static void on_sent(void *userdata, const SendOutcome *outcome) {
         core_loop_run(m);
 }
 
-/* asked right before the last bytes leave */
+/* Called just before the last bytes are sent. */
 static bool may_send(void *userdata) {
         const Delivery *delivery = userdata;
         return core_may_deliver(delivery->sender->manager->core, instant_now(), delivery->number);

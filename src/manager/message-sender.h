@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Sends the messages that the core wants from this node, and reports to it what came of them. */
+/* Sends notifications for the core, and reports the results to it. */
 
 #include "core/core.h"
 #include "manager/manager.h"
@@ -13,4 +13,4 @@ MessageSender *message_sender_free(MessageSender *sender);
 DEFINE_CLEANUP(MessageSender, message_sender_free);
 
 void message_sender_start(MessageSender *sender, const CoreEffect *effect); /* CORE_DELIVER */
-void message_sender_cancel(MessageSender *sender, uint64_t number);         /* of one, or of a probe */
+void message_sender_cancel(MessageSender *sender, uint64_t number);         /* ignores unknown numbers */

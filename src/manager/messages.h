@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the managers of two nodes say to each other besides the register (consensus/messages.h) and what is
- * about checks and alerts (verdict/messages.h, core/messages.h): mostly calls. */
+/* Messages between the managers of two nodes. The core does not see them. */
 
 #include "alerts/delivery-history.h"
 #include "manager/manager.h"
@@ -11,11 +10,11 @@
 #define METHOD_TEST_ALERT "alert.test" /* call to the master: TestAlertParams -> TestResults */
 #define METHOD_REACH "alert.reach"     /* call to any member: {} -> ReachResult */
 #define METHOD_EXPLAIN "check.explain" /* call to any member: ExplainParams -> Explanation */
-#define METHOD_TOLD "check.told"       /* message to all, of who sent: ToldParams */
+#define METHOD_TOLD "check.told"       /* broadcast by the master: ToldParams */
 #define METHOD_TEST_CHECK "check.test" /* call to the master: TestCheckParams -> TestResults */
 #define METHOD_CLOCK "node.clock"      /* call to any member: {} -> ClockResult */
-#define METHOD_JOIN_OFFER "join.offer" /* call of an inviter: JoinOffer -> {} : would you join? */
-#define METHOD_JOIN_ADOPT "join.adopt" /* JoinOffer -> {} : do it */
+#define METHOD_JOIN_OFFER "join.offer" /* call to a new node, which changes nothing: JoinOffer -> {} */
+#define METHOD_JOIN_ADOPT "join.adopt" /* call to a new node, which then joins: JoinOffer -> {} */
 
 typedef struct TestAlertParams {
         char *alert;
@@ -27,13 +26,12 @@ typedef struct TestResults {
 } TestResults;
 DECLARE_OBJECT(TestResults, test_results);
 
-/* What the receiver knows about a check by itself: alerts/explanation.h. */
 typedef struct ExplainParams {
         char *check; /* its id */
 } ExplainParams;
 DECLARE_OBJECT(ExplainParams, explain_params);
 
-/* What came of an attempt: alerts/delivery-history.h. */
+/* The result of a delivery attempt. */
 typedef struct ToldParams {
         char *check; /* its id */
         DeliveryReport *telling;
@@ -46,7 +44,6 @@ typedef struct TestCheckParams {
 } TestCheckParams;
 DECLARE_OBJECT(TestCheckParams, test_check_params);
 
-/* What time it is where the call came to; how long that took is the caller's to measure. */
 typedef struct ClockResult {
         usec_t realtime;
 } ClockResult;
@@ -66,7 +63,7 @@ DECLARE_OBJECT(ReachResult, reach_result);
 
 typedef struct JoinOffer {
         char *cluster_id;
-        uint64_t version; /* of the document */
-        GPtrArray *peers; /* of Peer: all members, and the invited itself as joining (adopt) */
+        uint64_t version; /* of the cluster configuration */
+        GPtrArray *peers; /* of Peer, including the new node; only for METHOD_JOIN_ADOPT */
 } JoinOffer;
 DECLARE_OBJECT(JoinOffer, join_offer);

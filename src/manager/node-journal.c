@@ -33,7 +33,7 @@ static void log_lease(const Manager *m, const CoreEffect *effect) {
                         term);
 }
 
-/* ---- trouble ---- */
+/* ---- problems ---- */
 
 static void log_removal(const CoreEffect *effect) {
         const JournalField *fields = JOURNAL_FIELDS({ JOURNAL_NODE, effect->node });
@@ -53,7 +53,7 @@ static void log_removal(const CoreEffect *effect) {
 }
 
 static void log_two_hosts(const CoreEffect *effect) {
-        g_autofree char *hosts = text_clean(effect->via, DETAIL_MAX_BYTES); /* a peer may have named them */
+        g_autofree char *hosts = text_clean(effect->via, DETAIL_MAX_BYTES); /* may come from a peer */
 
         journal_event(EVENT_TWO_HOSTS,
                         JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }, { JOURNAL_ADDRESS, hosts }),
@@ -125,7 +125,7 @@ static void log_faults(const CoreEffect *effect) {
         }
 }
 
-/* ---- all of the core's ---- */
+/* ---- effects ---- */
 
 void node_journal_effect(const Manager *m, const CoreEffect *effect) {
         switch (effect->kind) {

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What only this node has met, in the journal: its leader, its lease, its disk, its probes. What the cluster
- * agreed on is the same everywhere and told by manager/announcements.h. */
+/* Logs local events: leader, lease, disk and probes. manager/announcements.h logs the cluster's events. */
 
 #include "core/core.h"
 #include "manager/manager.h"
 
-/* an effect of the core; most have no entry */
+/* Most effects cause no entry. */
 void node_journal_effect(const Manager *manager, const CoreEffect *effect);
 
 /* this node's answer to a round */

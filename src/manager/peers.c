@@ -16,7 +16,7 @@
 #include "manager/test-messages.h"
 #include "store/nodefile.h"
 
-/* ---- who they are ---- */
+/* ---- members ---- */
 
 void peers_follow(Manager *m, const Value *value) {
         g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
@@ -37,7 +37,7 @@ void peers_follow(Manager *m, const Value *value) {
         }
 }
 
-/* ---- what they say ---- */
+/* ---- messages and calls ---- */
 
 static void on_message(void *userdata, const char *from, const char *method, const char *params) {
         Manager *m = userdata;

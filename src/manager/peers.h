@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the other nodes say, each message and call handed to the part that it is for; and who the other nodes
- * are. */
+/* Dispatches the messages, calls and connection events of the transport. */
 
 #include "manager/manager.h"
 #include "transport/transport.h"
 
 extern const TransportCallbacks peers_callbacks; /* their userdata is the Manager */
 
-/* a value was committed: its members are connected to and trusted, from now on */
+/* Makes the transport and trust.yaml match the members of a committed state. */
 void peers_follow(Manager *manager, const Value *value);

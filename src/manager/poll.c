@@ -9,9 +9,9 @@
 #include "manager/timing.h"
 #include "transport/transport.h"
 
-/* One call. The transport has it until the answer comes. */
+/* One call, owned by the transport until on_answer(). */
 typedef struct Asked {
-        Poll *poll; /* NULL: it has gone */
+        Poll *poll; /* NULL if the poll was freed */
         PollAnswer *answer;
         usec_t sent;
 } Asked;
@@ -19,7 +19,7 @@ typedef struct Asked {
 struct Poll {
         Manager *manager;
         GPtrArray *answers; /* of PollAnswer */
-        GPtrArray *asked;   /* of Asked: those that have not ended */
+        GPtrArray *asked;   /* of Asked, still pending */
         void (*done)(void *userdata);
         void *userdata;
         sd_event_source *end;

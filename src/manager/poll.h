@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* One question to all other members, as a call over the wire, and their answers. */
+/* Calls a method on all other members and collects the answers. */
 
 #include "manager/manager.h"
 
@@ -11,19 +11,20 @@ typedef struct PollQuestion {
         const char *method;
         const char *params;
         bool urgent;
-        bool only_live; /* nodes that have not been heard lately are not asked */
+        bool only_live; /* skip nodes that have been silent */
         usec_t within;
 } PollQuestion;
 
 typedef struct PollAnswer {
         char *node_id;
-        bool answered;     /* the node has answered, maybe that it does not know the question */
+        bool answered;     /* with a result or an error */
         char *result;      /* JSON; NULL: none */
         usec_t round_trip; /* if answered */
         usec_t received;   /* if answered: CLOCK_REALTIME */
 } PollAnswer;
 
-/* done: called once when all have ended, never from within, and not after poll_free(), which it may call */
+/* done runs once, from the loop, when all calls have ended. It may call poll_free(), which also cancels
+ * it. */
 Poll *poll_new(Manager *manager, const PollQuestion *question, void (*done)(void *userdata), void *userdata);
 Poll *poll_free(Poll *poll);
 DEFINE_CLEANUP(Poll, poll_free);

@@ -22,8 +22,8 @@ struct Prober {
         Network *network;
         ProbeContext *context;
         GHashTable *running;   /* number -> Running */
-        GHashTable *abstained; /* ids of checks that this node abstains on, so that only a change is told */
-        bool overloaded;       /* the journal has been told so */
+        GHashTable *abstained; /* IDs of checks, so that only changes are logged */
+        bool overloaded;       /* as last logged */
 };
 
 static void running_free(void *p) {
@@ -79,7 +79,7 @@ void prober_reload(Prober *prober) {
         network_reload(prober->network);
 }
 
-/* ---- what was seen ---- */
+/* ---- results ---- */
 
 bool prober_is_overloaded(const Prober *prober) {
         usec_t last = prober ? probe_context_overloaded(prober->context) : 0;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Carries out the probes that the core wants, and reports to it what they saw. */
+/* Runs probes for the core, and reports the results to it. */
 
 #include "core/core.h"
 #include "manager/manager.h"
@@ -12,10 +12,10 @@ int prober_new(Manager *manager, Prober **ret);
 Prober *prober_free(Prober *prober);
 DEFINE_CLEANUP(Prober, prober_free);
 
-/* reads the authorities' certificates and resolv.conf again */
+/* Reads the CA certificates and resolv.conf again. */
 void prober_reload(Prober *prober);
 void prober_start(Prober *prober, const CoreEffect *effect); /* CORE_PROBE */
-void prober_cancel(Prober *prober, uint64_t number);         /* of a probe, or of a message */
+void prober_cancel(Prober *prober, uint64_t number);         /* ignores unknown numbers */
 
 /* Within the last minute, probes began late or not at all because there were too many. */
 bool prober_is_overloaded(const Prober *prober);

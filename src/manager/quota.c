@@ -8,7 +8,7 @@
 #include "base/limits.h"
 
 struct Quota {
-        GPtrArray *taken; /* NodeIDs, one for each test */
+        GPtrArray *taken; /* one node ID for each running test */
 };
 
 Quota *quota_new(void) {

@@ -16,7 +16,7 @@ typedef struct Try {
         Sending *sending; /* NULL: it ended */
 } Try;
 
-/* Who waits for the result: a node that asked, or this one. */
+/* A remote caller (call) or a local one (done). */
 typedef struct Waiting {
         TransportCall *call;
         reach_done_t done;
@@ -27,7 +27,7 @@ struct Reach {
         Manager *manager;
         SenderContext *senders;
         ReachResult *result;
-        usec_t done_usec;   /* when it was complete; 0: it is not */
+        usec_t done_usec;   /* 0 while the result is incomplete */
         GPtrArray *tries;   /* of Try */
         GPtrArray *waiting; /* of Waiting */
         sd_event_source *timer;
@@ -71,7 +71,7 @@ Reach *reach_free(Reach *reach) {
         return NULL;
 }
 
-/* ---- the end ---- */
+/* ---- completion ---- */
 
 static void answer(const Reach *reach, const Waiting *waiting) {
         g_autofree char *text = NULL;
@@ -89,7 +89,7 @@ static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
         g_autoptr(GPtrArray) waiting = reach->waiting;
 
         reach->waiting = g_ptr_array_new_with_free_func(g_free);
-        g_ptr_array_set_size(reach->tries, 0); /* what did not answer keeps its first words */
+        g_ptr_array_set_size(reach->tries, 0); /* unfinished attempts remain "no answer" */
         if (reach->done_usec == 0)
                 reach->done_usec = now_boottime();
         for (unsigned i = 0; i < waiting->len; i++)
@@ -114,7 +114,7 @@ static void on_tried(void *userdata, const SendOutcome *outcome) {
         end_at(reach, now_boottime());
 }
 
-/* ---- the beginning ---- */
+/* ---- requests ---- */
 
 static void try_alert(Reach *reach, const Alert *alert) {
         _cleanup_(alert_freep) Alert *resolved = NULL;
@@ -124,7 +124,7 @@ static void try_alert(Reach *reach, const Alert *alert) {
 
         r = credentials_resolve(alert, &resolved, &error);
         if (r < 0 && alert->type != ALERT_SMTP)
-                return; /* only the credential says where to connect, and `status` says that it is missing */
+                return; /* the credential contains the URL, and "quctl status" reports it as missing */
 
         try = g_new0(Try, 1);
         try->reach = reach;
@@ -146,7 +146,7 @@ static void begin(Reach *reach) {
         Record *const *alerts = value_slice(manager_value(m), RECORD_ALERT, &n);
 
         reach->done_usec = 0;
-        g_ptr_array_set_size(reach->tries, 0); /* whoever waited for these has gone */
+        g_ptr_array_set_size(reach->tries, 0); /* left from a cancelled query */
         (void) reach_result_free(reach->result);
         reach->result = reach_result_new();
         reach->result->servers = object_list_new(&reached_type);
@@ -164,7 +164,7 @@ static void wait_for(Reach *reach, Waiting waiting) {
 
         g_ptr_array_add(reach->waiting, g_memdup2(&waiting, sizeof waiting));
         if (reach->waiting->len > 1)
-                return; /* it is under way */
+                return; /* already running */
         if (is_recent)
                 end_at(reach, now_boottime());
         else

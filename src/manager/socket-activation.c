@@ -44,14 +44,13 @@ uint16_t activation_port(const int *fds, size_t n_fds) {
         return n_fds > 0 && address_of(fds[0], &address) ? address_port(&address) : 0;
 }
 
-/* In the words of the manager that started us. */
 static char *remedy(const char *bind, uint16_t port) {
         g_autofree char *unit = NULL, *listen = NULL;
         const char *systemctl = sd_pid_get_user_unit(0, &unit) >= 0 ? "systemctl --user" : "systemctl";
 
         listen = is_wildcard(bind) ? g_strdup_printf("%u", (unsigned) port) : address_join(bind, port);
         return g_strdup_printf(
-                        /* quctl prints only indented lines as lines */
+                        /* quctl keeps a line break only before an indented line */
                         "To change the socket, run \"%s edit quptime.socket\" and enter:\n    [Socket]\n    "
                         "ListenStream=\n    ListenStream=%s\n    Then run \"%s stop quptime.socket "
                         "quptime.service\" and \"%s start quptime.service\".",
@@ -112,7 +111,8 @@ GPtrArray *activation_reject_all(sd_event *event, const int *fds, size_t n_fds) 
                 sd_event_source *source;
                 int flags = fcntl(fds[i], F_GETFL);
 
-                (void) fcntl(fds[i], F_SETFL, flags | O_NONBLOCK); /* who knocked may have gone */
+                (void) fcntl(fds[i], F_SETFL,
+                                flags | O_NONBLOCK); /* the client may disconnect before accept() */
                 if (sd_event_add_io(event, &source, fds[i], EPOLLIN, on_connection, NULL) >= 0)
                         g_ptr_array_add(sources, source);
         }

@@ -1,23 +1,22 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The peer port as systemd hands it over (quptime.socket). It was bound before anybody could read node.yaml,
- * so the two are compared: a node that says one port and listens on another would be found by nobody. */
+/* The peer port from quptime.socket. systemd does not read node.yaml, so the daemon compares the two. A node
+ * that listens on the wrong port would be unreachable. */
 
 #include <glib.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <systemd/sd-event.h>
 
-/* 0: no such socket, or not one of IP */
+/* Returns the port of the first socket, or 0 if it is not an IP socket. */
 uint16_t activation_port(const int *fds, size_t n_fds);
 
-/* Whether what was handed over is what node.yaml says: one of them has the port, and none takes more
- * addresses than `bind` does. -EADDRNOTAVAIL, with the drop-in to write, where not. directory: where
- * node.yaml is. */
+/* Checks that one socket has the port, and that none is a wildcard unless bind is. Otherwise returns
+ * -EADDRNOTAVAIL, with the required drop-in in the message. directory contains node.yaml. */
 int activation_check(const int *fds, size_t n_fds, const char *bind, uint16_t port, const char *directory,
                 char **reterr_text);
 
-/* A node without an identity has nothing to say, but its port is open: who knocks is turned away at once and
- * not left waiting. As long as the array lives; the sockets must. */
+/* Closes incoming connections until the array is freed, so that clients of an uninitialized node do not
+ * hang. The sockets must outlive the array. */
 GPtrArray *activation_reject_all(sd_event *event, const int *fds, size_t n_fds);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Questions that are answered at once, from what this node knows. */
+/* The status of the node and its objects, from local data. */
 
 #include <assert.h>
 #include <errno.h>
@@ -16,7 +16,7 @@
 
 #define HINT_ALERTS_MAX 3
 
-/* ---- of the parts ---- */
+/* ---- for the parts ---- */
 
 const char *manager_node_id(const Manager *m) {
         return m->files->config ? m->files->config->node_id : "";
@@ -43,7 +43,7 @@ size_t manager_count(const Manager *m, RecordKind kind) {
 
 /* ---- the node ---- */
 
-/* What people should know first; "" for nothing. */
+/* Returns the most important warning, or "". */
 static const char *find_hint(const Manager *m, const ManagerStatus *status, bool uncounted) {
         if (core_is_removed(m->core))
                 return "this node was removed from its cluster and no longer probes; to reuse the host, run "
@@ -64,7 +64,7 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
         return "";
 }
 
-/* Which alerts lack theirs where, after another hint. */
+/* Appends the missing credentials to the hint. */
 static const char *add_credentials(Manager *m, const char *hint) {
         g_autoptr(GString) text = g_string_new(hint);
         unsigned n_hints = 0, n_live;

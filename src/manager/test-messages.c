@@ -18,8 +18,8 @@
 typedef struct Test {
         TestMessages *tests;
         char *asker;         /* NodeID */
-        Call *caller;        /* who waits: a caller here, or */
-        TransportCall *call; /* another node */
+        Call *caller;        /* a local caller, or NULL */
+        TransportCall *call; /* a remote caller, or NULL */
         char *check_id;      /* NULL: the message is about an invented check */
         NoticeEvent event;
         GPtrArray *results; /* of TestResult, one for each alert */
@@ -129,7 +129,7 @@ static GPtrArray *find_alerts(const Value *value, const Check *check, const Aler
         return g_steal_pointer(&alerts);
 }
 
-/* Who asks is answered later; or it is not, and gets the sentence. */
+/* Has either a local caller or a remote call. */
 typedef struct Request {
         const char *asker;
         Call *caller;

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* One-shot timers and end-of-turn calls on the loop, by their owner's pointer to the source. Instants are
- * CLOCK_BOOTTIME. sd-event's accuracy 0 means 250 ms, so every timer names its own. */
+/* One-shot timers and deferred calls. The source is created on first use. Times are CLOCK_BOOTTIME. Every
+ * timer sets an accuracy, because the default of sd-event is 250 ms. */
 
 #include <systemd/sd-event.h>
 
@@ -13,8 +13,8 @@
 #define TIMER_EXACT (1 * USEC_PER_MSEC)     /* consensus */
 #define TIMER_RELAXED (100 * USEC_PER_MSEC) /* schedules, retries */
 
-/* afresh, not the loop's cached instant */
-usec_t now_realtime(void); /* and now_boottime() of net/clock.h */
+/* Reads the clock, not the loop's cached time. */
+usec_t now_realtime(void);
 
 /* (Re)arms *source for deadline_usec; USEC_INFINITY disarms it. The handler finds it disarmed. */
 int timer_arm(sd_event *event, sd_event_source **source, usec_t deadline_usec, usec_t accuracy_usec,

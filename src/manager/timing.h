@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The one table of time constants that tests can shrink: $QUPTIME_TIMING, read once by the daemon at start,
- * is a list like "heartbeat=200ms,settle=3s,confirm-delay=500ms"; docs/development/hacking.md names the
- * words. Not for production: the promises were tried with the defaults. */
+/* Time constants that tests can shorten with $QUPTIME_TIMING, such as "heartbeat=200ms,settle=3s". See
+ * docs/development/hacking.md. Not for production. */
 
 #include "consensus/timing.h"
 #include "verdict/verdict.h"
@@ -11,9 +10,9 @@
 typedef struct Timing {
         ClusterTiming cluster;
         VerdictTiming verdict;
-        usec_t invite; /* a `node add` is done within this, or taken back */
+        usec_t invite; /* the timeout of "quctl node add" */
 } Timing;
 
 const Timing *timing(void);
-/* NULL: the defaults. -EINVAL and a sentence. */
+/* With NULL, the defaults remain. */
 int timing_set(const char *text, char **reterr_text);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What callers ask of this node; each verb begins something that answers later. */
+/* Client requests that are passed to the core or to another part. */
 
 #include <assert.h>
 #include <string.h>
@@ -53,13 +53,13 @@ void manager_diagnose(Manager *m, manager_answer_t done, void *userdata) {
         diagnosis_ask(m->diagnosis, call_new(m->calls, done, userdata));
 }
 
-/* ---- the whole document ---- */
+/* ---- the whole configuration ---- */
 
 void manager_document_read(Manager *m, manager_answer_t done, void *userdata) {
         document_texts_read(m->texts, call_new(m->calls, done, userdata));
 }
 
-/* as a call waits for it */
+/* for call_wait_for() */
 static char *edit_name(uint64_t number) {
         return g_strdup_printf("edit %" G_GUINT64_FORMAT, number);
 }
@@ -106,7 +106,7 @@ void verbs_edited(Manager *m, const CoreEffect *effect) {
         const EditResult *result = effect->result;
         const ClusterMeta *meta = value_meta(m->value);
 
-        if (!call) /* of cluster.yaml */
+        if (!call) /* an edit of cluster.yaml */
                 return;
         m->n_edits--;
         call_answer(call, &(ManagerAnswer){ .outcome = result->outcome,

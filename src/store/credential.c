@@ -16,7 +16,7 @@ static int refuse(int r, const char *name, const char *why, char **reterr_text) 
         return FAIL(r, reterr_text, "the credential \"%s\" %s", name, why);
 }
 
-/* also the one end of line that an editor or `echo` leaves */
+/* Editors and echo append a newline. */
 static void strip_line_end(char *text, size_t *size) {
         if (*size > 0 && text[*size - 1] == '\n')
                 text[--*size] = 0;

@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The credentials that systemd gave this service: a file each in $CREDENTIALS_DIRECTORY (systemd.exec(5),
- * "CREDENTIALS"). They are read when they are needed and kept nowhere. */
+/* Reads systemd credentials from $CREDENTIALS_DIRECTORY (systemd.exec(5)). Nothing is cached. */
 
 #include "base/secret.h"
 
-/* directory: NULL where there is none. One line end after the value is no part of it. -ENOENT: not there;
- * -EFBIG: over SECRET_FIELD_MAX_BYTES; -EBADMSG: empty, not UTF-8 or with control characters; or what
- * reading brought. The sentence names the credential and never its value; the caller frees it
- * with secret_free(). */
+/* directory may be NULL. One trailing newline is removed. Free *ret with secret_free(). Errors never contain
+ * the value. -ENOENT: missing. -EFBIG: over SECRET_FIELD_MAX_BYTES. -EBADMSG: not one line of UTF-8. */
 int credential_read(const char *directory, const char *name, char **ret, char **reterr_text);

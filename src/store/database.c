@@ -30,14 +30,14 @@ struct Database {
         sqlite3 *db; /* NULL after a failure: opened again by the next transaction */
         sqlite3_stmt *statements[_STATEMENT_MAX];
 
-        Meta durable;      /* what the disk has */
-        Meta next;         /* what it will have after the transaction under way */
-        bool meta_changed; /* by the transaction under way */
+        Meta durable;      /* on disk */
+        Meta next;         /* after the current transaction */
+        bool meta_changed; /* by the current transaction */
 
         GHashTable *touched; /* keys in which accepted may differ from committed … */
         bool all_touched;    /* … or any may */
 
-        bool lost; /* the file is another one than was opened */
+        bool lost; /* the file was replaced */
 };
 
 /* connection */
@@ -126,7 +126,7 @@ static int fail_open(int r, const char *path, char **reterr_text) {
         return r;
 }
 
-/* the lock comes before the first look, so that two daemons cannot both create */
+/* Locks first, so that two daemons cannot both create the database. */
 static int take_file(Database *database, const char *state_id, char **reterr_text) {
         g_autofree char *directory = g_path_get_dirname(database->path);
         int r;
@@ -217,11 +217,12 @@ Database *database_free(Database *database) {
 
 /* failures */
 
-/* Opens the database anew after a failure and looks at what it has. SQLite's own rollback is not enough:
- * where the fsync of a commit failed, the commit may stand in the log and come back after a crash. 0: it has
- * what it had before the transaction; 1: it has the transaction, and that is now flushed for good: into the
- * database, because a second fsync of the log says nothing about what the first one lost. -errno: it cannot
- * be told yet, the next transaction looks again. -ENOTRECOVERABLE: it is another database. */
+/* Reopens the database after a failure. SQLite's rollback is not enough: after a failed fsync, the commit
+ * may be in the log and reappear after a crash. If so, it is checkpointed, because a second fsync of the log
+ * would not prove that the data is durable.
+ *
+ * Returns 0 if the transaction is absent, 1 if it is now durable, and -ENOTRECOVERABLE if the file was
+ * replaced. After any other error, the next transaction tries again. */
 static int recover(Database *database) {
         _cleanup_(schema_disconnectp) sqlite3 *db = NULL;
         Meta found = {};
@@ -256,8 +257,8 @@ static int recover(Database *database) {
         return r;
 }
 
-/* A connection to go on with. -EIO also when the disk turns out to have what was reported as failed: whoever
- * comes now does not know of that. */
+/* Also fails with -EIO if a transaction that was reported as failed is on disk, which the caller cannot
+ * know. */
 static int reconnect(Database *database) {
         int r;
 
@@ -326,7 +327,7 @@ static void touch(Database *database, RecordKind kind, const char *id) {
                 (void) g_hash_table_add(database->touched, g_strdup_printf("%c%s", 'A' + (int) kind, id));
 }
 
-/* the digest of a record that stood there leaves the sum */
+/* Subtracts the digest of the existing record from the hash. */
 static int subtract_old(Database *database, RecordKind kind, const char *id) {
         RecordDigest old;
         sqlite3_stmt *s = NULL;
@@ -430,8 +431,7 @@ static int copy_touched(Database *database) {
         return 0;
 }
 
-/* After a failure later in the transaction recover() says that all is touched, so forgetting here is safe.
- */
+/* Clearing touched is safe: if the transaction fails, recover() sets all_touched. */
 static int write_committed(Database *database) {
         Meta *next = &database->next;
         int r;

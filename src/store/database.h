@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The register's database, blocking: what the storage thread does. One thread at a time may use it.
- *
- * A transaction is begun, written to, and committed; after any failure in between, database_rollback(). */
+/* Blocking access to the database, for one thread at a time. If a write fails between database_begin() and
+ * database_commit(), call database_rollback(). */
 
 #include "store/meta.h"
 #include "store/store.h"
@@ -20,10 +19,10 @@ DEFINE_CLEANUP(Database, database_free);
 int database_begin(Database *database);
 int database_write_batch(Database *database, const ConsensusWrite *batch);
 int database_write_document(Database *database, uint64_t version, const char *text);
-/* On failure it has rolled back. When the commit failed but the disk has it after all, it succeeded. */
+/* Rolls back on failure. Succeeds if SQLite reported an error but the transaction is durable. */
 int database_commit(Database *database);
 void database_rollback(Database *database);
 
 /* questions, outside a transaction */
-const Meta *database_meta(const Database *database); /* what the disk has */
+const Meta *database_meta(const Database *database); /* as on disk */
 int database_read_document(Database *database, uint64_t version, char **ret);

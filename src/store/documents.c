@@ -18,7 +18,7 @@ static GBytes *pack(const char *text) {
         g_autoptr(GOutputStream) memory = g_memory_output_stream_new_resizable();
         g_autoptr(GOutputStream) stream = g_converter_output_stream_new(memory, G_CONVERTER(gzip));
 
-        /* into memory, which GLib has or aborts */
+        /* Writing to memory cannot fail. */
         (void) g_output_stream_write_all(stream, text, strlen(text), NULL, NULL, NULL);
         (void) g_output_stream_close(stream, NULL, NULL);
         return g_memory_output_stream_steal_as_bytes(G_MEMORY_OUTPUT_STREAM(memory));

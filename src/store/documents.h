@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The texts of cluster.yaml that this node has written, by version, compressed: the bases that a hand edit
- * may start from. The last DOCUMENTS_KEPT are kept, fewer when they exceed DOCUMENTS_KEPT_BYTES. */
+/* Compressed earlier versions of cluster.yaml, as bases for merging edits. The last DOCUMENTS_KEPT versions
+ * are kept, up to DOCUMENTS_KEPT_BYTES. */
 
 #include <sqlite3.h>
 #include <stdint.h>

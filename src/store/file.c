@@ -153,8 +153,7 @@ int file_replace(const char *path, const char *text, size_t size, mode_t mode) {
         return sync_directory_of(path);
 }
 
-/* Swaps two names; *ret_there says whether b existed. Where the file system has no exchange (EINVAL) the
- * name is free for an instant. */
+/* Swaps two names, and reports whether b existed. Without RENAME_EXCHANGE, b is briefly missing. */
 static int swap(const char *a, const char *b, bool *ret_there) {
         g_autofree char *held = NULL;
 
@@ -217,7 +216,7 @@ int file_exchange(const char *path, const char *text, size_t size, mode_t mode, 
         return 0;
 }
 
-/* files that are not as they should be */
+/* rejected files */
 
 int file_archive(const char *path, const char *suffix, char **ret_moved_to) {
         assert(path);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Reading the register back at start: every record is decoded and must have its digest, every value its
- * hash. */
+/* Loads the cluster state at startup, and verifies all digests and hashes. */
 
 #include "store/meta.h"
 #include "store/store.h"

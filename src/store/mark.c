@@ -32,7 +32,7 @@ static bool line_of(char *const *lines, const char *name, const char **ret) {
         return false;
 }
 
-/* As it was written to the byte, or not at all: making it again from what was read is the check. */
+/* Validates the text by rendering it again and comparing. */
 static int parse(const char *text, char **ret_state_id, uint64_t *ret_generation) {
         g_auto(GStrv) lines = g_strsplit(text, "\n", /* max_tokens= */ 8);
         g_autofree char *again = NULL;

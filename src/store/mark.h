@@ -1,18 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* How far the register has come, told a second time in the configuration directory. Of a database alone
- * nobody can say that it is the latest: an older copy that was put back, or one whose log was lost or
- * damaged, is a good database. With the mark beside node.yaml it is seen to be behind, and refused: it would
- * vote twice.
+/* The mark records the generation of the database in the configuration directory. A restored database, or
+ * one that lost its log, looks valid but would let the node vote twice. The mark reveals that it is behind.
  *
- * The mark is written after the transaction that it tells of, so it may be behind the register, never
- * before it. Without a mark, or with one of another state id, nothing is known and nothing refused. */
+ * The mark is written after its transaction, so it is never ahead. A missing mark, or one with another state
+ * ID, is ignored. */
 
 #include <stdint.h>
 
-/* 0: generation (of Durable) is not behind the mark; -ESTALE, -EBADMSG (the mark is damaged) or -errno with
- * a sentence. database_path is for the sentence. */
+/* -ESTALE: generation is behind the mark. -EBADMSG: the mark is damaged. database_path is for the
+ * message. */
 int mark_check(const char *path, const char *database_path, const char *state_id, uint64_t generation,
                 char **reterr_text);
-int mark_write(const char *path, const char *state_id, uint64_t generation); /* replaces it whole, synced */
+int mark_write(const char *path, const char *state_id, uint64_t generation); /* atomic and durable */

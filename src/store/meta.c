@@ -47,7 +47,7 @@ void meta_copy(Meta *to, const Meta *from) {
 static char *checksum(const Meta *meta) {
         g_autofree char *text = NULL;
 
-        /* the texts have their lengths before them, so that nothing can move from one to the other */
+        /* Length prefixes keep the strings unambiguous. */
         text = g_strdup_printf("%" G_GUINT64_FORMAT " %zu %s %" G_GUINT64_FORMAT " %zu %s %" G_GUINT64_FORMAT
                                " %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT
                                " %016" G_GINT64_MODIFIER "x%016" G_GINT64_MODIFIER "x%016" G_GINT64_MODIFIER

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The one row of the table meta: term, vote and stamps, and the hashes of both values, with a checksum over
- * it all, so that a bit that flipped on the disk is not taken for a vote. */
+/* The single row of the table meta: term, vote, and the position and hash of both states. A checksum
+ * protects it against corruption. */
 
 #include <sqlite3.h>
 
 #include "cluster/record.h"
 
 typedef struct Meta {
-        uint64_t generation; /* +1 per transaction: tells whether one is on the disk */
+        uint64_t generation; /* counts transactions */
         char *state_id;
         uint64_t term;
         char *vote;
@@ -26,8 +26,7 @@ void meta_done(Meta *meta);
 void meta_copy(Meta *to, const Meta *from); /* `to` was initialized */
 bool meta_equal(const Meta *a, const Meta *b);
 
-/* -EBADMSG with a word in reterr_why: no row, or not as it was written. `ret` is initialized only on
- * success. */
+/* -EBADMSG: the row is missing or damaged. */
 int meta_read(sqlite3 *db, Meta *ret, char **reterr_why);
 int meta_write(sqlite3 *db, const Meta *meta);
 

@@ -12,7 +12,6 @@
 #include "store/error.h"
 #include "store/file.h"
 
-/* -errno of a file that could not be read, with its sentence */
 static int fail_read(int r, const char *path, char **reterr_text) {
         g_autofree char *about = NULL;
 
@@ -22,7 +21,7 @@ static int fail_read(int r, const char *path, char **reterr_text) {
         return FAIL(r, reterr_text, "Cannot read %s (%s): %s.", path, about, g_strerror(-r));
 }
 
-/* A secret that others could read has to be counted as known to them; going on would hide it. */
+/* A secret that other users can read may have leaked. Continuing would hide that. */
 static int refuse_open_to_others(const char *path, char **reterr_text) {
         g_autofree char *about = NULL;
         struct stat st;

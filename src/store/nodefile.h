@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The files that make this node who it is, in the configuration directory: node.yaml (0600), trust.yaml
- * (0600) and keys/ (0700) with private.pem (0600), public.pem and cert.pem (0644). They are this node's own
- * and never replicated. What holds a secret and can be read by others is refused, with a sentence that says
- * what to do.
+/* Reads and writes node.yaml, trust.yaml and keys/. These files are never replicated. All but the public key
+ * and the certificate have mode 0600.
  *
- * Loaders: -ENOENT: there is none; -EBADMSG: not what it should be; -EACCES: readable by others, or not
- * readable by us; each with a sentence in reterr_text. Savers make the directories; 0 or -errno. */
+ * Loading fails with a message and -ENOENT (missing), -EBADMSG (invalid) or -EACCES (unreadable, or
+ * accessible to other users). Saving creates the directories. */
 
 #include "base/secret.h"
 #include "model/document.h"

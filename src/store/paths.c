@@ -13,7 +13,7 @@
 
 #define OUR_DIRECTORY "quptime"
 
-/* an unset variable and an empty one are the same; of a list (systemd.exec(5)) the first entry */
+/* Returns the first entry of a list (systemd.exec(5)), or NULL if the variable is unset or empty. */
 static char *from_environment(const char *name) {
         const char *value = getenv(name);
 
@@ -50,7 +50,7 @@ static char *runtime_of_user(const char *state_dir) {
         if (access(of_login, W_OK | X_OK) >= 0)
                 return g_build_filename(of_login, OUR_DIRECTORY, NULL);
 
-        /* never below /tmp, where a stranger could be there first and answer in our name */
+        /* Not in /tmp, where another user could create the socket first and impersonate the daemon. */
         return g_build_filename(state_dir, "run", NULL);
 }
 

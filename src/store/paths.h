@@ -1,18 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Where things are: for root the system's places, for others those of the XDG Base Directory Specification
- * 0.8.
+/* The daemon's directories. For users other than root, they follow the XDG Base Directory Specification 0.8.
  *
  *               system, or root      other users
  *   config_dir  /etc/quptime         $XDG_CONFIG_HOME/quptime, ~/.config/quptime
  *   state_dir   /var/lib/quptime     $XDG_STATE_HOME/quptime, ~/.local/state/quptime
  *   runtime_dir /run/quptime         $XDG_RUNTIME_DIR/quptime, /run/user/UID/quptime, state_dir/run
  *
- * $QUPTIME_DIR is the configuration directory and holds the state (state/) too; it beats all. What
- * systemd.exec(5) gives a unit comes next ($CONFIGURATION_DIRECTORY, $STATE_DIRECTORY, $RUNTIME_DIRECTORY;
- * of several the first). The control socket is $QUPTIME_SOCKET, or quptime.sock in runtime_dir. Daemon and
- * client ask the same table. */
+ * $QUPTIME_DIR overrides config_dir and state_dir. Next in priority are systemd's $CONFIGURATION_DIRECTORY,
+ * $STATE_DIRECTORY and $RUNTIME_DIRECTORY. The private socket is $QUPTIME_SOCKET, or quptime.sock in
+ * runtime_dir. Clients use the same rules. */
 
 #include "base/cleanup.h"
 

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The tables of the register's database, how a connection to it is set up, and what of it is checked when it
- * is opened. A sqlite3 connection and everything here belongs to one thread at a time. */
+/* Creates, opens and verifies the database. A connection belongs to one thread at a time. */
 
 #include <sqlite3.h>
 #include <stdint.h>
@@ -20,8 +19,7 @@ int schema_connect(const char *path, sqlite3 **ret, char **reterr_text);
 sqlite3 *schema_disconnect(sqlite3 *db); /* NULL is fine; returns NULL */
 DEFINE_CLEANUP(sqlite3, schema_disconnect);
 
-/* Whether this is a register of a version known here, and whole. 1: it has no tables yet; 0: it is;
- * -EBADMSG, -ENOTSUP with a sentence about `path`. */
+/* Returns 0 for a valid database, 1 for an empty one, -EBADMSG if damaged, and -ENOTSUP if too new. */
 int schema_verify(sqlite3 *db, const char *path, char **reterr_text);
 int schema_create(sqlite3 *db); /* inside the caller's transaction */
 

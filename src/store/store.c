@@ -15,10 +15,10 @@
 #include "store/file.h"
 #include "store/mark.h"
 
-/* Queues between three threads: `todo` to the storage thread, `computations` to the one that keeps long
- * computations off it, `finished` back to the loop, which an eventfd wakes. Batches are made and freed on
- * the loop; the thread only reads them. What waits together is written in one transaction, and when that
- * fails each on its own, so that every result is exact. */
+/* The loop passes jobs to the storage thread (todo) and the computing thread (computations). Both return
+ * them in finished, and wake the loop with an eventfd. Only the loop allocates and frees batches.
+ *
+ * Queued writes share one transaction. If it fails, they are retried one by one to get exact results. */
 
 #define GROUP_MAX 64 /* jobs in one transaction */
 #define MARK_DELAY_USEC USEC_PER_SEC
@@ -42,7 +42,7 @@ typedef struct Job {
         uint64_t version; /* of a document */
         char *text;       /* of a document, in or out; JOB_KEEP_MARK: the path */
         void (*work)(void *userdata);
-        bool answered; /* JOB_GET_DOCUMENT: somebody waits for this */
+        bool answered; /* for JOB_GET_DOCUMENT, whose caller blocks */
 } Job;
 
 struct Store {
@@ -51,7 +51,8 @@ struct Store {
         pthread_t threads[2]; /* storage, computations */
         unsigned n_threads;
 
-        /* over the queues and Job.answered; pthread's, because the thread sanitizer knows these */
+        /* Protects the queues and Job.answered. The thread sanitizer understands pthreads, but not
+         * GMutex. */
         pthread_mutex_t mutex;
         pthread_cond_t todo_cond;
         pthread_cond_t computations_cond;
@@ -60,22 +61,22 @@ struct Store {
         GQueue computations;
         GQueue finished;
 
-        /* An epoch ends when the loop hears of a failed batch. All batches of the epoch after the failed one
-         * were made without knowing of it and fail too. */
-        uint64_t epoch; /* the loop's */
+        /* An epoch ends when the loop sees a failed batch. Later batches of that epoch depend on it, and
+         * fail too. */
+        uint64_t epoch; /* used only by the loop */
 
-        /* the storage thread's */
+        /* used only by the storage thread */
         Database *database;
-        bool replaced;         /* a new state was written: what was made for the old one is refused */
+        bool replaced;         /* the state was replaced, so later writes are stale */
         uint64_t failed_epoch; /* the last one with a failed batch; 0: none */
         int failed_error;
 
         char *mark_path; /* NULL: none is kept */
-        Meta marked;     /* what it tells of */
-        usec_t mark_due; /* CLOCK_MONOTONIC; 0: nothing to tell */
+        Meta marked;     /* the content of the mark */
+        usec_t mark_due; /* CLOCK_MONOTONIC, or 0 if the mark is current */
 };
 
-/* what goes in and out */
+/* jobs */
 
 static Job *job_new(JobKind kind, store_done_t done, void *userdata) {
         Job *job = g_new0(Job, 1);
@@ -173,14 +174,13 @@ static void write_mark(Store *store) {
                 store->mark_due = now_monotonic() + MARK_DELAY_USEC;
 }
 
-/* After a transaction, before its answers: a vote is told to nobody whom a copy put back could
- * contradict. */
+/* Runs before the results are reported, so that a vote is in the mark before it is sent. */
 static void follow_mark(Store *store) {
         const Meta *meta = database_meta(store->database);
 
         if (!store->mark_path || meta->generation == store->marked.generation)
                 return;
-        /* what is marked is empty where none could be written yet */
+        /* store->marked is empty until the first mark is written. */
         if (meta->term != store->marked.term || g_strcmp0(meta->vote, store->marked.vote) != 0 ||
                         g_strcmp0(meta->state_id, store->marked.state_id) != 0)
                 write_mark(store);
@@ -191,7 +191,7 @@ static void follow_mark(Store *store) {
 static void keep_mark(Store *store, Job *job) {
         store->mark_path = TAKE_PTR(job->text);
         job_free(job);
-        write_mark(store); /* the one that is there may be behind */
+        write_mark(store); /* the existing mark may be behind */
 }
 
 static bool mark_is_due(const Store *store) {
@@ -211,8 +211,7 @@ static void wait_for_jobs(Store *store) {
                 (void) pthread_cond_timedwait(&store->todo_cond, &store->mutex, &until);
 }
 
-/* The writes at the head of what waits, or one other job. Blocks until there is something; 0: the mark is
- * due. */
+/* Waits for jobs. Takes consecutive writes, or one other job. Returns 0 if only the mark is due. */
 static size_t take_jobs(Store *store, Job **jobs) {
         size_t n = 0;
 
@@ -306,7 +305,7 @@ static void *computing_thread(void *userdata) {
         }
 }
 
-/* signals are the loop's: it reads them from a signalfd, which only works when every thread blocks them */
+/* The loop's signalfd works only if every thread blocks the signals. */
 static int start_threads(Store *store) {
         void *(*const mains[])(void *) = { storage_thread, computing_thread };
         sigset_t all, before;
@@ -462,7 +461,7 @@ int store_archive(const char *path) {
         if (r < 0)
                 return r;
 
-        /* its log goes with it; one left here would be taken for the next register's */
+        /* A log left behind would be applied to the next database. */
         for (size_t i = 0; i < G_N_ELEMENTS(endings); i++) {
                 g_autofree char *from = g_strconcat(path, endings[i], NULL);
                 g_autofree char *to = g_strconcat(moved_to, endings[i], NULL);

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The register's database: SQLite in WAL mode with synchronous=FULL, in tables, one row per record: the
- * accepted value with its (term, seq), the last committed value beside it, term and vote, and what else must
- * survive. It runs on a thread of its own: a batch is durable as a whole or not there at all, batches take
- * effect in the order of submission, and each one's done function is called on the loop.
+/* Stores the accepted and the committed cluster state, the term and the vote, on a separate thread. It uses
+ * SQLite in WAL mode with synchronous=FULL. Batches are atomic and applied in order. Callbacks run on the
+ * loop.
  *
- * When a batch fails, those submitted after it and before its done function was called fail with the same
- * error: they were meant for a state that never came. After that the store is usable again. */
+ * If a batch fails, all batches submitted before its callback fail too, because they depend on it.
+ * Afterwards the store is usable again. */
 
 #include <systemd/sd-event.h>
 
@@ -15,48 +14,44 @@
 
 typedef struct Store Store;
 
-/* 0, or -errno: nobody may be told of it. -ENOSPC: no space; -EIO: the disk failed; after a failed fsync it
- * may have the batch all the same, so the next one carries the whole value and term and vote. Trying again
- * is all that is needed. -ENOTRECOVERABLE: the file is another one than was opened; the daemon must end and
- * start again. -ESTALE: a batch before it brought a new state, and this one was made for the old; the store
- * must be opened anew. */
+/* After an error, the batch must not be acknowledged to other nodes.
+ *
+ * -ENOSPC, -EIO: Retry with the whole state, term and vote, because the batch may be on disk anyway.
+ * -ENOTRECOVERABLE: The file was replaced. Restart the daemon.
+ * -ESTALE: An earlier batch replaced the state. Reopen the store. */
 typedef void (*store_done_t)(void *userdata, int error);
 
 /* lifecycle */
 
-/* Opens or creates (state_id NULL: must exist). Blocking, before the loop runs. Loads the durable state.
- * Failing, with a sentence in reterr_text that says what is wrong and what to do: -ENOENT: there is none (or
- * a creation that never came to its end); -EBUSY: another process has it; -EBADMSG: damaged; -ESTALE: it has
- * another state id than the one given; -ENOTSUP: written by a newer quptime. */
+/* Opens the database and loads the state, blocking. With a state_id, a missing database is created. -ENOENT:
+ * missing or empty. -EBUSY: in use. -EBADMSG: damaged. -ESTALE: another state ID. -ENOTSUP: too new. */
 int store_open(sd_event *event, const char *path, const char *state_id, Store **ret, Durable **ret_durable,
                 char **reterr_text);
-/* Waits for what was submitted; done functions not called yet are called now, before it returns. */
+/* Waits for all jobs, and runs their callbacks before returning. */
 Store *store_free(Store *store);
 DEFINE_CLEANUP(Store, store_free);
 
-/* Keeps a mark of how far the register has come (store/mark.h) from now on: before the answer to a batch
- * that changes term or vote, within MARK_DELAY_USEC for all else. A mark that cannot be written is tried
- * again and fails nothing. Call it at most once, before the first submission; path is copied. */
+/* Starts updating the mark (store/mark.h). A new term or vote is marked before its callback, anything else
+ * within MARK_DELAY_USEC. A failed update is only retried. Call this at most once, before the first
+ * batch. */
 void store_keep_mark(Store *store, const char *path);
 
-/* Renames a register that is no longer wanted (damaged, of another identity) to path + ".old"; it must not
- * be open. 0 when there is none. */
+/* Renames a closed database to path + ".old". Succeeds if there is none. */
 int store_archive(const char *path);
 
 /* steps */
 
 void store_submit(Store *store, ConsensusWrite *batch_consumed, store_done_t done, void *userdata);
-/* drops everything and begins anew under another state id */
+/* Drops all content and sets another state ID. */
 void store_reset(Store *store, const char *state_id, store_done_t done, void *userdata);
 
 /* texts of cluster.yaml by version: the last DOCUMENTS_KEPT, at most DOCUMENTS_KEPT_BYTES when packed */
 void store_put_document(Store *store, uint64_t version, const char *text, store_done_t done, void *userdata);
-/* Blocking until what was submitted before is done; -ENOENT. work() of store_compute() may call it, too. */
+/* Blocks until earlier jobs are done. -ENOENT: not kept. May be called from store_compute(). */
 int store_get_document(Store *store, uint64_t version, char **ret);
 
-/* Runs work(userdata) on the storage thread, in its turn, then done(userdata, 0) on the loop. work() touches
- * nothing but what userdata alone has. */
+/* Runs work() on the storage thread, then done() on the loop. work() may use only data that userdata
+ * owns. */
 void store_run(Store *store, void (*work)(void *userdata), store_done_t done, void *userdata);
-/* The same on another thread, one after the other: for what would hold up the loop, or the commits, such as
- * parsing a large document. */
+/* The same on the computing thread, for slow work that must delay neither the loop nor commits. */
 void store_compute(Store *store, void (*work)(void *userdata), store_done_t done, void *userdata);

@@ -45,7 +45,7 @@ static int look_for_directory(Watch *watch) {
         if (watch->timer_source)
                 return 0;
 
-        /* at once: mostly the directory was replaced and a new one stands there already */
+        /* Retry at once, because the directory was probably replaced. */
         return sd_event_add_time_relative(watch->event, &watch->timer_source, CLOCK_BOOTTIME, 0,
                         LOOK_AGAIN_ACCURACY_USEC, on_look_again, watch);
 }

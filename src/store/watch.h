@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Watches one file by inotify on its directory: a call after IN_CLOSE_WRITE or IN_MOVED_TO of that name,
- * with how it came, because an in-place save may be cut off and a rename cannot. A directory that is removed
- * or moved away is looked for once a second; when it is there again and has the file, that is a change by
- * rename. When the kernel's queue has overflowed, the file counts as saved in place. */
+/* Watches one file with inotify on its directory. The callback distinguishes a rename from a save in place,
+ * which may be truncated. A queue overflow counts as a save in place. A missing directory is polled every
+ * second, and its return counts as a rename. */
 
 #include <stdbool.h>
 #include <systemd/sd-event.h>
