@@ -194,6 +194,7 @@ static bool is_permanent(int r) {
         case EACCES:
         case EPERM:
         case ESTALE:        /* a replaced database */
+        case EUCLEAN:       /* a wrong node_id */
         case ENOTSUP:       /* a database of a newer version */
         case EADDRNOTAVAIL: /* the socket unit and node.yaml differ */
                 return true;

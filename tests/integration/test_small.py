@@ -132,7 +132,7 @@ def test_another_id_than_the_clusters_refuses_to_start():
         assert was in text, text
         written.write_text(text.replace(was, "11111111-2222-4333-8444-555555555555"))
         node.start(wait=False)
-        assert wait_for("it ends", lambda: node.process.poll()) != 0
+        assert wait_for("it ends", lambda: node.process.poll()) == 78
         assert f"the cluster knows this node as {was}. Change node_id back" in node.text(), node.text()
         written.write_text(text)
         node.start()
