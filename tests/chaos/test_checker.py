@@ -239,7 +239,7 @@ def test_alerts():
     caught("repeats are explained", lambda s: s.mail(45, "B", 2, "DOWN"))
     caught("refusals are the relays", lambda s: s.add(
         "journal", t=50, node="B", pid=2, MESSAGE_ID=REFUSED, QUPTIME_NOTIFICATION=notice(3), QUPTIME_RECIPIENT=RECIPIENT))
-    caught("the outbox is empty", lambda s: s.lines["final"][2]["alerts"][0].update(owed=1))
+    caught("the outbox is empty", lambda s: s.lines["final"][2]["alerts"][0].update(pending=1))
 
 
 def test_a_refusal_of_the_relay_is_no_fault():
