@@ -138,8 +138,8 @@ static void test_bus(Doctor *doctor) {
                                 "private socket");
         else
                 found(doctor, "bus", "warn",
-                                "Run \"systemctl reload dbus\" and \"systemctl restart quptime\". If that "
-                                "does not help, see \"journalctl -u quptime\".",
+                                "run \"systemctl reload dbus\" and \"systemctl restart quptime\"; see "
+                                "\"journalctl -u quptime\"",
                                 "the name " BUS_NAME
                                 " is missing from the system bus; only the private socket works");
 }
@@ -149,11 +149,10 @@ static void test_polkit(Doctor *doctor) {
                 return; /* polkit is not used */
         if (client_bus_has_owner(doctor->system, POLKIT_NAME) <= 0 &&
                         client_bus_can_start(doctor->system, POLKIT_NAME) <= 0)
-                found(doctor, "polkit", "warn", "Run \"apt install polkitd\", or run quctl as root.",
+                found(doctor, "polkit", "warn", "run \"apt install polkitd\", or run quctl as root",
                                 "polkit is not installed; only root and the daemon's user can make changes");
         else if (is_here(doctor->context) && access(POLKIT_ACTIONS, F_OK) < 0)
-                found(doctor, "polkit", "warn",
-                                "Install " BUS_NAME ".policy in /usr/share/polkit-1/actions.",
+                found(doctor, "polkit", "warn", "install " BUS_NAME ".policy in /usr/share/polkit-1/actions",
                                 "the polkit actions of quptime are not installed, so polkit denies them");
         else
                 found(doctor, "polkit", "ok", "", "polkit is available");
@@ -184,7 +183,7 @@ static void test_clock(Doctor *doctor) {
         if (r > 0)
                 found(doctor, "clock", "ok", "", "the system clock is synchronized");
         else
-                found(doctor, "clock", "warn", "Enable a time service: \"timedatectl set-ntp true\".",
+                found(doctor, "clock", "warn", "enable a time service: timedatectl set-ntp true",
                                 r == 0 ? "the system clock is not synchronized; times in notifications may "
                                          "be wrong"
                                        : "cannot determine whether the system clock is synchronized");
@@ -269,8 +268,8 @@ static ExitStatus run_doctor(Context *context, const Arguments *arguments) {
                         no_daemon(&doctor, error.text);
                 else
                         found(&doctor, "daemon", "fail",
-                                        "Run \"systemctl status quptime\". Check that quctl and quptimed "
-                                        "have the same version.",
+                                        "run \"systemctl status quptime\", and check that quctl and "
+                                        "quptimed have the same version",
                                         "%s", error.text);
         }
 

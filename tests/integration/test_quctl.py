@@ -48,7 +48,7 @@ def test_edits_are_seen_elsewhere():
         refused(first, 1, "is not a duration", "check", "edit", "database", "--interval", "soon")
         refused(first, 1, "no alert", "check", "edit", "database", "--alerts", "nobody")
         refused(first, 1, "no check", "check", "edit", "db", "--interval", "3s")
-        refused(first, 1, "--expect: no field of tcp checks", "check", "edit", "database", "--expect", "200")
+        refused(first, 1, "--expect: not a field of tcp checks", "check", "edit", "database", "--expect", "200")
 
         # a node that is reached under another name
         port = third.advertise.rpartition(":")[2]

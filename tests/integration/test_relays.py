@@ -60,7 +60,7 @@ def test_a_master_whose_port_is_blocked_has_others_send():
             sender = next(n for n in cluster.nodes if n is not master)
             master.quctl("alert", "edit", "ops", "--senders", sender.node_id)
             wait_for("doctor asks it alone",
-                     lambda: "asked from 1 node" in findings(master)["alert ops"]["detail"])
+                     lambda: "server reachable from 1 node" in findings(master)["alert ops"]["detail"])
             sender.stop()
             wait_for("doctor says that nobody can send", lambda: "none of the nodes that may send" in findings(master)[
                 "alert ops"]["detail"])
