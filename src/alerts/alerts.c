@@ -8,9 +8,9 @@
 #include "alerts/texts.h"
 #include "base/limits.h"
 
-/* Collapsing: whoever could not be reached for so long wants the present, not the history. */
+/* Collapsing: a recipient that was unreachable for long needs the current state, not every past outage. */
 
-/* what is owed to this alert about this check, oldest first; elements borrowed */
+/* The pending notifications for this check and alert, oldest first. Elements are borrowed. */
 static GPtrArray *owed_of_pair(const Value *value, const char *check_id, const char *alert_id) {
         GPtrArray *owed = g_ptr_array_new();
         size_t n;
@@ -35,8 +35,8 @@ static bool is_untouched(const Notice *notice) {
         return true;
 }
 
-/* index of the oldest DOWN that its RECOVERED follows; one that nobody has got yet is preferred. owed->len:
- * none */
+/* The index of the oldest DOWN/RECOVERED pair, preferably one that no recipient has received. owed->len:
+ * none. */
 static guint find_oldest_pair(const GPtrArray *owed) {
         guint any = owed->len;
 
@@ -80,7 +80,7 @@ static void collapse_oldest(const Value *value, Delta *delta, Notice *added) {
                 added->collapsed += collapsed;
 }
 
-/* after: what the delta will be applied to */
+/* after: the base of the delta */
 static void owe(const Value *value, const Value *after, Delta *delta, const Alert *alert, Notice *notice) {
         if (!notice)
                 return;
@@ -100,7 +100,7 @@ static void owe_to_effective(
         }
 }
 
-/* leaves the recipients who know of this DOWN, or may, or will; NULL: nobody is left */
+/* Keeps only recipients whose DOWN is pending, delivered or possibly delivered. NULL: there are none. */
 static Notice *notice_to_whom_down_went(
                 const Alert *alert, const Transition *transition, NoticeEvent event, const Notice *down) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
@@ -117,8 +117,8 @@ static Notice *notice_to_whom_down_went(
         return notice->recipients->len > 0 ? TAKE_PTR(notice) : NULL;
 }
 
-/* The outage is over, or nobody looks any more: says so to whom its DOWN is owed, was or may have been
- * delivered, as far as `after` still has them, and lets go of DOWNs that were kept for this. */
+/* The outage is over, or the check was removed. Notifies the recipients of its DOWN that still exist in
+ * `after`, and deletes DOWNs that were kept for this purpose. */
 static void owe_to_whom_down_went(const Value *value, const Value *after, Delta *delta,
                 const CheckStatus *outage, const Transition *transition, NoticeEvent event) {
         size_t n;
@@ -162,8 +162,7 @@ static void put_status(Delta *delta, const CheckStatus *before, const Transition
         delta_put_object(delta, RECORD_STATUS, status);
 }
 
-/* A check that was removed and put back under its old id begins anew, but what is left of its former life
- * was said before. */
+/* A check restored under its old ID may have old notifications left. New ones must sort after them. */
 static uint64_t last_number(const Value *value, const CheckStatus *status, const char *check_id) {
         uint64_t number = status ? status->transitions : 0;
         size_t n;
@@ -172,7 +171,7 @@ static uint64_t last_number(const Value *value, const CheckStatus *status, const
         return n > 0 ? MAX(number, ((const Notice *) records[n - 1]->object)->sequence) : number;
 }
 
-/* One template may go with many notices. */
+/* Several notifications may have added the same template. */
 static void drop_doubles(Delta *delta) {
         g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
 
@@ -181,7 +180,7 @@ static void drop_doubles(Delta *delta) {
 
                 if (op->kind != RECORD_TEMPLATE || !op->record)
                         continue;
-                /* g_hash_table_add() would keep the key of the double, which is about to be freed */
+                /* g_hash_table_add() would keep the duplicate's key, which is about to be freed. */
                 if (g_hash_table_contains(seen, op->id))
                         g_ptr_array_remove_index(delta->ops, i--);
                 else
@@ -246,11 +245,10 @@ Delta *alerts_on_transitions(const Value *value, Transition *const *transitions,
         return TAKE_PTR(delta);
 }
 
-/* changes of the document */
+/* configuration changes */
 
-/* What is owed stays owed, also about a check that was removed, but not to an alert or recipient that is
- * gone. Whom an attempt may have told of an outage that lasts is not forgotten: should they be wanted again
- * before it ends, they must hear of the end. */
+/* Drops pending recipients that the alert no longer has. A recipient that may have received the current DOWN
+ * is kept as expired. If it is added again during the outage, it must get RECOVERED. */
 static bool drop_unwanted(Notice *notice, const Alert *alert, const CheckStatus *status) {
         bool dropped = false;
 
@@ -272,7 +270,7 @@ static bool drop_unwanted(Notice *notice, const Alert *alert, const CheckStatus 
         return dropped;
 }
 
-/* The edit may be what makes it work. */
+/* The edit may have fixed the alert. */
 static bool begin_again(Notice *notice) {
         bool any = false;
 
@@ -311,7 +309,7 @@ static void restore_template(const Value *before, const Value *after, Delta *del
                 delta_put_object(delta, RECORD_TEMPLATE, template_text_copy(template));
 }
 
-/* Whoever planned a removal may have dropped the check's notices with it. */
+/* Removing a check deletes its notifications, but pending ones must still be sent. */
 static void restore_owed(const Value *before, const Value *after, Delta *delta, const char *check_id) {
         size_t n;
         Record *const *records = notices_of_check(before, check_id, &n);
@@ -378,7 +376,7 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
 
 /* questions */
 
-/* A recipient that is not wanted any more does not count. */
+/* Removed recipients and disabled alerts do not count. */
 static bool has_failed(const Alert *alert, const Recipient *recipient) {
         return recipient->state != DELIVERY_DELIVERED && recipient->met > 0 &&
                alert_has_recipient(alert, recipient->address);
@@ -491,7 +489,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         notice = notice_compose(alert, transition, event);
         if (!notice)
                 return NULL;
-        /* the check's own history has notices with numbers; this one is like none of them */
+        /* The ID must not collide with a real notification of the check. */
         g_free(notice->id);
         notice->id = g_strdup(test_id);
         return notice;

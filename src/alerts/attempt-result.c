@@ -23,7 +23,7 @@ static void plan_retry(const Notice *notice, Recipient *recipient, const Attempt
                 return;
         }
         recipient->retry_at = usec_add(realtime_usec, delay);
-        /* the last attempt is made when the time is up, not some minutes later */
+        /* Make the last attempt at the time of expiry, not minutes later. */
         if (end > realtime_usec)
                 recipient->retry_at = MIN(recipient->retry_at, MAX(end, realtime_usec + USEC_PER_SEC));
 }
@@ -34,7 +34,7 @@ static void add_tried(Recipient *recipient, const AttemptOutcome *outcome) {
         retry_note_node(&recipient->tried, outcome->node_id);
         if (outcome->result == ATTEMPT_REFUSED)
                 retry_note_node(&recipient->refused, outcome->node_id);
-        else if (outcome->result == ATTEMPT_NEEDS_EDIT) /* which is never final */
+        else if (outcome->result == ATTEMPT_NEEDS_EDIT) /* never final */
                 g_clear_pointer(&recipient->refused, g_strfreev);
         recipient->met |= MET(outcome->result);
 }
@@ -43,19 +43,19 @@ bool recipient_needs_edit(const Recipient *recipient) {
         return recipient->met & MET(ATTEMPT_NEEDS_EDIT);
 }
 
-/* Nodes that cannot be asked now may have better luck, but are not waited for longer than 20 minutes. */
+/* Disconnected nodes might succeed. Wait for them for at most 20 minutes. */
 static bool may_be_final(const Recipient *recipient, const AttemptOutcome *outcome) {
         return !outcome->has_others || retry_is_late(recipient->pauses);
 }
 
-/* Each node that can send now was refused: in this round, or earlier, because a server that refuses for good
- * may also be too busy to answer now and then. */
+/* Whether every node that can send was refused. Earlier passes count too, because a refusing server may also
+ * be busy at times. */
 static bool all_refused(const Recipient *recipient, const AttemptOutcome *outcome) {
         return outcome->result == ATTEMPT_REFUSED && may_be_final(recipient, outcome) &&
                !retry_node(outcome->able, /* master= */ NULL, recipient->refused, /* master_last= */ false);
 }
 
-/* Once all have tried. A node that got no answer for 20 minutes counts as one that cannot send. */
+/* Called once all nodes have tried. A node without an answer for 20 minutes counts as unable to send. */
 static bool refused_or_no_answer(const Recipient *recipient) {
         const uint64_t no_answer = MET(ATTEMPT_UNREACHED) | MET(ATTEMPT_UNKNOWN);
 
@@ -84,7 +84,7 @@ static void recipient_fail(const Notice *notice, Recipient *recipient, const Att
         }
         if (refused_or_no_answer(recipient))
                 recipient->state = DELIVERY_REFUSED;
-        else /* a server may lock out whoever comes with a wrong password again and again */
+        else /* A server may ban clients that repeat a wrong password. */
                 plan_retry(notice, recipient, outcome,
                                 recipient_needs_edit(recipient) ? RETRY_RARELY : pause, realtime_usec);
         g_clear_pointer(&recipient->tried, g_strfreev);
@@ -120,9 +120,8 @@ static void recipient_settle(const Notice *notice, Recipient *recipient, const A
                 recipient_fail(notice, recipient, outcome, realtime_usec);
 }
 
-/* A delivery or refusal stays true, however late it is told; that it did not work then is not of interest
- * any more once another master has tried. What was refused to one master may have been taken from another.
- */
+/* A delivery or refusal counts however late it is reported. A temporary failure is obsolete after a later
+ * attempt. A delivery overrides another master's refusal. */
 static bool is_new(const Recipient *recipient, const AttemptOutcome *outcome) {
         switch (outcome->result) {
         case ATTEMPT_DELIVERED:
@@ -141,8 +140,8 @@ static bool is_new(const Recipient *recipient, const AttemptOutcome *outcome) {
         return false;
 }
 
-/* Whether the message may have arrived by an attempt of which nobody will say so. Where the lead has changed
- * since it was first owed, a master may have died between sending and telling. */
+/* Whether the message may have arrived without confirmation. If the term has changed, a master may have died
+ * between sending and reporting. */
 static bool casts_doubt(const Notice *notice, const AttemptOutcome *outcome) {
         return outcome->result == ATTEMPT_UNKNOWN || outcome->result == ATTEMPT_BROKEN_OFF ||
                outcome->term != notice->transition->term;
@@ -156,7 +155,7 @@ static bool recipient_learn(const Notice *notice, Recipient *recipient, const At
         if (is_update)
                 recipient_settle(notice, recipient, outcome, alert, realtime_usec);
         if (recipient->state == DELIVERY_DELIVERED)
-                recipient->in_doubt = false; /* known */
+                recipient->in_doubt = false;
         else if (casts_doubt(notice, outcome))
                 recipient->in_doubt = true;
         return is_update || recipient->in_doubt != was_in_doubt;

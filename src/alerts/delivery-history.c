@@ -32,8 +32,8 @@ typedef struct Entry {
 } Entry;
 
 struct DeliveryHistory {
-        GQueue entries;    /* of Entry, the latest touched last */
-        GHashTable *links; /* "notice\nrecipient" -> link */
+        GQueue entries;    /* of Entry, most recently updated last */
+        GHashTable *links; /* make_key() -> link */
 };
 
 DeliveryReport *delivery_report_new_of(
@@ -81,7 +81,7 @@ void delivery_report_merge(DeliveryReport *report, DeliveryReport *other) {
                 take_text(&report->result, &other->result);
         if (is_newer || (other->attempts == report->attempts && other->retry_at > 0 && is_owed(report)))
                 report->retry_at = other->retry_at;
-        /* the words are those of the last attempt, where anybody has them */
+        /* Prefer the answer of the latest attempt. */
         if (text_is_set(other->answer) && (is_newer || !text_is_set(report->answer)))
                 take_text(&report->answer, &other->answer);
         if (text_is_set(other->node_id) && (is_newer || !text_is_set(report->node_id)))
@@ -92,7 +92,7 @@ void delivery_report_merge(DeliveryReport *report, DeliveryReport *other) {
         report->kept = report->kept || other->kept;
 }
 
-/* ---- the memory ---- */
+/* ---- the history ---- */
 
 static void entry_free(gpointer p) {
         Entry *entry = p;
@@ -185,7 +185,7 @@ void delivery_history_receive(DeliveryHistory *history, const char *check_id, De
                 (void) delivery_report_free(report);
                 return;
         }
-        report->kept = false; /* which our own copy of the register says */
+        report->kept = false; /* only the local cluster state decides this */
         object_clean(&delivery_report_type, report);
         take(history, check_id, report);
 }

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Who was told what: the last deliveries, as a node remembers them. The register keeps what is owed, what
- * RECOVERED goes by and what failed; a notice that has arrived leaves it, and with it what the relay said.
- * This is the memory of that, for people alone: it is bounded (TELLINGS_MAX) and ends with the daemon. Who
- * sent tells the other nodes, so that the words survive the master that heard them. */
+/* The recent deliveries, for `quctl why`. Delivered notifications leave the cluster state, and the server's
+ * answer with them. This history keeps up to DELIVERY_REPORTS_MAX reports, in memory only. The master sends
+ * each report to all nodes, so that it survives a failover. */
 
 #include "cluster/value.h"
 #include "model/notice.h"
@@ -18,22 +17,22 @@ typedef struct DeliveryReport {
         char *recipient;
         char *result; /* delivery_state_to_string() */
         uint64_t attempts;
-        char *answer;    /* the relay's last words, secrets removed; "": not known here */
-        char *node_id;   /* who made the last attempt; "": not known here */
+        char *answer;    /* the server's last answer, secrets removed; "": unknown */
+        char *node_id;   /* the node that made the last attempt; "": unknown */
         usec_t created;  /* CLOCK_REALTIME of the transition, like all here */
         usec_t at;       /* of the last attempt, 0: none yet, or not known */
-        usec_t retry_at; /* before which the next is not made, 0: at once, or never */
-        bool kept;       /* in the register */
+        usec_t retry_at; /* earliest next attempt; 0: at once, or never */
+        bool kept;       /* still in the cluster state */
 } DeliveryReport;
 DECLARE_OBJECT(DeliveryReport, delivery_report);
 
 /* node_id: may be NULL; copied. Consumes nothing. */
 DeliveryReport *delivery_report_new_of(
                 const Notice *notice, const Recipient *recipient, const char *node_id);
-/* What is the same delivery: what is newer there, and what is not known here, is taken over (moved). */
+/* Moves newer or missing data from another report of the same delivery. */
 void delivery_report_merge(DeliveryReport *report, DeliveryReport *other);
 bool delivery_report_is_same(const DeliveryReport *a, const DeliveryReport *b);
-/* whether it is about an event, and in a state, that there is: of one that another node made */
+/* Whether a report from another node has a known event and result. */
 bool delivery_report_is_valid(const DeliveryReport *report);
 
 typedef struct DeliveryHistory DeliveryHistory;
@@ -43,14 +42,14 @@ DeliveryHistory *delivery_history_new(void);
 DeliveryHistory *delivery_history_free(DeliveryHistory *history);
 DEFINE_CLEANUP(DeliveryHistory, delivery_history_free);
 
-/* Something came of an attempt, or of the notice; at: CLOCK_REALTIME. */
+/* Records an attempt or a final state. at: CLOCK_REALTIME. */
 void delivery_history_add(DeliveryHistory *history, const Notice *notice, const Recipient *recipient,
                 const char *node_id, usec_t at);
-/* Another node says so; consumed. What is not sound is not taken. */
+/* Consumes a report from another node. Invalid reports are ignored. */
 void delivery_history_receive(DeliveryHistory *history, const char *check_id, DeliveryReport *report);
 /* NULL: nothing is remembered; borrowed until the next step */
 const DeliveryReport *delivery_history_find(
                 const DeliveryHistory *history, const char *notice_id, const char *recipient);
-/* Appends copies of what is remembered about the check, oldest first. */
+/* Appends copies of the check's reports, oldest first. */
 void delivery_history_list(const DeliveryHistory *history, const char *check_id, GPtrArray *reports);
 size_t delivery_history_length(const DeliveryHistory *history);

@@ -72,7 +72,7 @@ static const Field explanation_fields[] = {
 };
 const ObjectType explanation_type = OBJECT_TYPE(Explanation, "explanation", explanation_fields);
 
-/* ---- what one node knows ---- */
+/* ---- this node's data ---- */
 
 static void fill_check(Explanation *e, const ExplanationSources *from) {
         const Check *check = from->check;
@@ -208,7 +208,7 @@ static gboolean equal_reports(gconstpointer a, gconstpointer b) {
         return delivery_report_is_same(a, b);
 }
 
-/* The others, which are consumed. There may be thousands on either side, some of them another node's. */
+/* Consumes the elements of `others`. Both lists may have thousands, hence the hash table. */
 static void add_reports(GPtrArray *reports, GPtrArray *others) {
         g_autoptr(GHashTable) known = g_hash_table_new(hash_report, equal_reports);
 
@@ -293,7 +293,7 @@ Explanation *explanation_new_of(const ExplanationSources *from) {
         return e;
 }
 
-/* ---- what the others know ---- */
+/* ---- merging ---- */
 
 static bool is_by(const Explanation *e, const char *source) {
         return g_strcmp0(e->source, source) == 0;
@@ -303,7 +303,7 @@ static void take_field(Explanation *e, const char *field, const Explanation *oth
         object_copy_field(object_field(&explanation_type, field), e, other);
 }
 
-/* Who votes is known here; what is said of others, or of one twice, is not taken. */
+/* Uses the local list of voters, so duplicate votes and votes of non-voters are ignored. */
 static void take_votes(Explanation *e, Explanation *other) {
         for (guint i = 0; e->votes && i < e->votes->len; i++) {
                 ExplainedVote *mine = g_ptr_array_index(e->votes, i),
@@ -321,7 +321,7 @@ static void take_votes(Explanation *e, Explanation *other) {
         }
 }
 
-/* A master that was overtaken does not know it yet: the higher term is right. */
+/* A replaced master may not know it yet, so the higher term wins. */
 static void take_judgement(Explanation *e, Explanation *other) {
         static const char *const fields[] = {
                 "source",
@@ -361,7 +361,7 @@ static void take_own_vote(Explanation *e, Explanation *other) {
         *theirs = swapped;
 }
 
-/* ---- what another node made ---- */
+/* ---- untrusted input ---- */
 
 static void blank(char **text) {
         g_clear_pointer(text, g_free);
@@ -377,7 +377,7 @@ static bool is_state(const char *state) {
         return state && check_state_from_string(state) >= 0;
 }
 
-/* A member may lie about what it saw, but not in words that there are not, nor to a terminal. */
+/* A lying member must not inject unknown enumeration values or terminal control characters. */
 static void sanitize(Explanation *other) {
         object_clean(&explanation_type, other);
         if (!is_phase(other->phase))

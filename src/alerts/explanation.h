@@ -1,21 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Why a check is as it is: all that a node knows about one check, for `quctl why` and the dashboard. One
- * table serves the answer between nodes, the dictionary on the bus and the client, so the words of
- * enumerations are texts here. Nothing in it is secret: the target is masked, and what relays said was freed
- * of secrets and cut before it was stored.
+/* Everything known about one check, for `quctl why` and the dashboard. Peers, D-Bus and clients share this
+ * table, so enumerations are texts. It contains no secrets: the target is masked, and server answers are
+ * redacted.
  *
- * Each node makes its own (explanation_new_of()); who was asked takes in what the others know
- * (explanation_merge()): the master's votes and rounds, and what each has sent. */
+ * Each node makes its own explanation. The node that the client asked merges them. */
 
 #include "alerts/delivery-history.h"
 #include "verdict/verdict.h"
 
-/* who the votes are known from */
-#define EXPLAINED_BY_MASTER "master" /* it counts them right now */
-#define EXPLAINED_BY_PUSH "pushed"   /* it pushed them some time ago, and does not answer */
-#define EXPLAINED_BY_NODES "nodes"   /* there is no master: what each node said about itself */
+/* the source of the votes */
+#define EXPLAINED_BY_MASTER "master" /* the master's current count */
+#define EXPLAINED_BY_PUSH "pushed"   /* an earlier push; the master does not answer */
+#define EXPLAINED_BY_NODES "nodes"   /* no master: each node reported its own vote */
 
 typedef struct ExplainedVote {
         char *node_id;
@@ -40,26 +38,26 @@ typedef struct Explanation {
         char *type;
         char *target; /* masked */
         bool disabled;
-        char **alerts; /* names of those that hear of it */
+        char **alerts; /* names of the alerts that apply */
 
         /* committed */
         char *state;
-        usec_t since;         /* CLOCK_REALTIME, 0: never came into one */
+        usec_t since;         /* CLOCK_REALTIME; 0: no state yet */
         uint64_t transitions; /* so far */
-        char *decided_by;     /* NodeID */
+        char *decided_by;     /* node ID */
         uint64_t decided_term;
         uint64_t decided_ok; /* answers of the round that decided */
         uint64_t decided_not_ok;
         char *decided_detail;
 
-        /* who knows this */
-        char *node_id; /* whose explanation it is */
+        /* the source */
+        char *node_id; /* the node that made this explanation */
         uint64_t term;
-        char *master; /* NodeID, "": none known */
+        char *master; /* node ID, "": none known */
         bool quorum;
-        char *source;      /* EXPLAINED_BY_* */
-        uint64_t asked;    /* other nodes, in all */
-        uint64_t answered; /* of them */
+        char *source;   /* EXPLAINED_BY_* */
+        uint64_t asked; /* other nodes, in all */
+        uint64_t answered;
 
         /* the rule */
         usec_t interval;
@@ -68,7 +66,7 @@ typedef struct Explanation {
         usec_t confirm_delay;
         uint64_t rounds_needed;
         uint64_t voters;
-        uint64_t majority; /* of them */
+        uint64_t majority;
 
         /* the votes */
         uint64_t ok; /* fresh ones */
@@ -77,7 +75,7 @@ typedef struct Explanation {
         bool stale; /* no majority of fresh votes */
         usec_t stale_for;
         char *detail;
-        GPtrArray *votes; /* of ExplainedVote, one per voter in the order of NodeIDs */
+        GPtrArray *votes; /* of ExplainedVote, one per voter in the order of node IDs */
 
         /* the judgement */
         char *phase;       /* "calm", "suspect", "round", "between", "proposed"; "": no master is known */
@@ -86,14 +84,14 @@ typedef struct Explanation {
         usec_t due_in;     /* until the phase ends at the latest, 0: it has no end */
         GPtrArray *rounds; /* of RoundView, newest first */
 
-        GPtrArray *deliveries; /* of Telling, newest first, at most EXPLAINED_TELLINGS_MAX */
+        GPtrArray *deliveries; /* of DeliveryReport, newest first, at most EXPLAINED_DELIVERIES_MAX */
 } Explanation;
 DECLARE_OBJECT(Explanation, explanation);
 
-/* What one node knows by itself. view: with its votes; history: of deliveries. */
+/* This node's own data. The view must include its votes. */
 typedef struct ExplanationSources {
         const Value *value; /* committed */
-        const Check *check; /* of it */
+        const Check *check; /* from the value */
         const CheckView *view;
         const Judgement *judgement;
         const DeliveryHistory *history;
@@ -104,7 +102,6 @@ typedef struct ExplanationSources {
 } ExplanationSources;
 Explanation *explanation_new_of(const ExplanationSources *sources);
 
-/* Takes in what another node knows (same check; consumed): the judgement and votes of who leads, of others
- * their own vote, and deliveries that are not known here or known better there. Whatever
- * words it has are made fit to be shown first: a member may lie about what it saw, and no more. */
+/* Merges and consumes another node's explanation of the same check. The master contributes rounds and all
+ * votes, other nodes only their own vote. All nodes contribute deliveries. Texts are sanitized first. */
 void explanation_merge(Explanation *explanation, Explanation *other);

@@ -25,7 +25,7 @@ static bool has(const GPtrArray *ids, const char *id) {
         return g_ptr_array_find_with_equal_func((GPtrArray *) ids, id, g_str_equal, NULL);
 }
 
-/* what follows "<@": "!1234>", "&1234>", "1234>" */
+/* p: the text after "<@", such as "!1234>", "&1234>" or "1234>" */
 static void add_id(Mentions *mentions, const char *p) {
         GPtrArray *ids = *p == '&' ? mentions->roles : mentions->users;
         g_autofree char *id = NULL;

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Who a Discord message pings: @everyone and @here, <@user> and <@!user>, <@&role>
- * (https://docs.discord.com/developers/reference#message-formatting). Only what stands literally in a
- * template may; what comes from data is broken. */
+/* Mentions in Discord messages: @everyone, @here, <@user>, <@!user> and <@&role>. Only mentions written
+ * literally in a template may ping. Mentions in data are disabled. See
+ * https://docs.discord.com/developers/reference#message-formatting */
 
 #include <stdbool.h>
 
@@ -22,7 +22,7 @@ Mentions *mentions_free(Mentions *mentions);
 DEFINE_CLEANUP(Mentions, mentions_free);
 
 bool mentions_any(const Mentions *mentions);
-/* takes out what `others` does not have */
+/* Keeps only the mentions that are also in `others`. */
 void mentions_intersect(Mentions *mentions, const Mentions *others);
 
 /* the text with a zero-width space in each mention; caller frees */

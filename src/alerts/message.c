@@ -107,7 +107,7 @@ static char *render_mail(const Notice *notice, const char *template, bool is_sub
         return NULL;
 }
 
-/* Discord refuses a message without a visible character, and a refused alert reaches nobody. */
+/* Discord rejects a message without a visible character, so the notification would be lost. */
 static bool is_blank(const char *text) {
         for (; *text; text = g_utf8_next_char(text))
                 if (!g_unichar_isspace(g_utf8_get_char(text)) &&
@@ -116,7 +116,7 @@ static bool is_blank(const char *text) {
         return true;
 }
 
-/* The template's text as written, cut where Discord would refuse it; NULL: it failed. */
+/* Renders the template and cuts the result to Discord's limit. NULL: the template failed. */
 static char *render_discord(const char *template, const MessageContext *context, Diagnostic **reterr) {
         g_autofree char *body = NULL;
 
@@ -166,7 +166,7 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
         message->notice_id = g_strdup(notice->id);
         message->message_id = make_message_id(cluster_id, notice->id);
         message->date = notice->transition->when;
-        if (type == ALERT_DISCORD) { /* which has no subject */
+        if (type == ALERT_DISCORD) { /* Discord has no subject template */
                 message->subject = text_subject(notice);
                 make_discord(message, notice, body_template, &flags, faults);
         } else {
@@ -180,7 +180,7 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
         return message;
 }
 
-/* The text that a notice was made with: it outlives an edit of the alert. A test's is the alert's own. */
+/* A notification keeps its template if the alert is edited. A test uses the alert's current template. */
 static const char *find_template(const Value *value, const char *hash, const char *of_alert) {
         const TemplateText *template = text_is_set(hash) ? value_object(value, RECORD_TEMPLATE, hash) : NULL;
 

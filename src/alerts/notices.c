@@ -27,8 +27,8 @@ char *notice_make_id(const Transition *transition, const char *alert_id) {
                         transition->number, HASH_CHARS, alert_hash);
 }
 
-/* first record whose id does not sort before prefix, looking at its first HASH_CHARS bytes only; or after it
- */
+/* The lower bound, or with `after` the upper bound, of the IDs that start with HASH_CHARS bytes of
+ * prefix. */
 static size_t bound(Record *const *records, size_t n, const char *prefix, bool after) {
         size_t low = 0, high = n;
 
@@ -154,8 +154,7 @@ static int compare_created(gconstpointer a, gconstpointer b) {
         return x->created != y->created ? (x->created < y->created ? -1 : 1) : strcmp(x->id, y->id);
 }
 
-/* With the one that has just failed there are NOTICES_FAILED_KEPT of this alert at most: the oldest leave.
- */
+/* Deletes the alert's oldest failures, so that at most NOTICES_FAILED_KEPT remain with the new one. */
 static void make_room_for_failed(const Value *value, Delta *delta, const Notice *failed) {
         g_autoptr(GPtrArray) kept = g_ptr_array_new();
         size_t n;
@@ -180,7 +179,7 @@ static void make_room_for_failed(const Value *value, Delta *delta, const Notice 
 void notices_settle(const Value *value, Delta *delta, Notice *notice, const CheckStatus *status) {
         _cleanup_(notice_freep) Notice *given = notice;
         bool owed = notice_is_owed(notice);
-        /* RECOVERED will go where this went */
+        /* needed to find the recipients of RECOVERED */
         bool is_of_use = notice_is_current_down(notice, status) && notice_n_recipients(notice) > 0;
 
         if (!owed && !is_of_use) {

@@ -6,7 +6,7 @@
 #include "alerts/alerts.h"
 #include "base/limits.h"
 
-/* What was refused is asked again after this: whatever the reason, it may stand a while. */
+/* The delay before a refused change is retried, since the cause may persist. */
 #define COMMIT_AGAIN_USEC (500 * USEC_PER_MSEC)
 
 typedef enum ItemPhase {
@@ -15,22 +15,22 @@ typedef enum ItemPhase {
         ITEM_SETTLING /* it ended; its outcome is not committed yet */
 } ItemPhase;
 
-/* One owed recipient of one notice. */
+/* One pending recipient of one notification. */
 typedef struct Item {
         Record *record;
         const Notice *notice;       /* of the record */
-        const Recipient *recipient; /* of the notice */
+        const Recipient *recipient; /* of the notification */
         usec_t due;                 /* CLOCK_BOOTTIME */
-        usec_t alone;               /* others wait for it until then; 0: its password was not refused */
+        usec_t alone;               /* other mails wait for this one until then; 0: no refused password */
         ItemPhase phase;
-        uint64_t attempt; /* the one in flight, or that ended */
+        uint64_t attempt; /* the running or last attempt */
 } Item;
 
-/* What came of an attempt, until it is committed. */
+/* The outcome of an attempt, until it is committed. */
 typedef struct Finished {
         char *notice_id;
         char *recipient;
-        AttemptOutcome outcome; /* its texts are those below */
+        AttemptOutcome outcome; /* points to the strings below */
         char *answer;
         char *node_id;
         char **able;
@@ -38,8 +38,7 @@ typedef struct Finished {
 
 struct Outbox {
         bool is_master;
-        GPtrArray *items;   /* of Item, by notice id, so a check's stand together in the order of transitions
-                             */
+        GPtrArray *items;   /* of Item, by notification ID: grouped by check, in order of transitions */
         GPtrArray *running; /* of Item, borrowed: few */
         GPtrArray *refused; /* of Item, borrowed: mails that others may wait for */
         GPtrArray *effects; /* of OutboxEffect */
@@ -47,7 +46,7 @@ struct Outbox {
         usec_t deadline;
 
         GPtrArray *finished;   /* of Finished, in order */
-        unsigned n_committing; /* how many of them, from the front, are on their way */
+        unsigned n_committing; /* how many of the first ones are being committed */
         usec_t commit_again;   /* after a refusal */
 };
 
@@ -116,7 +115,7 @@ static void push_effect(Outbox *outbox, OutboxEffectKind kind, const Item *item)
         g_ptr_array_add(outbox->effects, effect);
 }
 
-/* a start that nobody has taken yet */
+/* Removes a start that the caller has not taken yet. */
 static bool withdraw_start(Outbox *outbox, const Item *item) {
         for (guint i = 0; i < outbox->effects->len; i++) {
                 const OutboxEffect *effect = g_ptr_array_index(outbox->effects, i);
@@ -139,7 +138,7 @@ static void stop(Outbox *outbox, Item *item) {
         item->phase = ITEM_WAITING;
 }
 
-/* what may start */
+/* starting attempts */
 
 static bool goes_same_way(const Item *a, const Item *b) {
         return g_strcmp0(a->notice->alert_id, b->notice->alert_id) == 0 &&
@@ -202,7 +201,7 @@ static void find_refused(Outbox *outbox) {
         }
 }
 
-/* Where the password was refused, this one finds out whether it is right now. */
+/* If the password was refused, this mail alone tries it again. */
 static void go_alone(Outbox *outbox, Item *item, usec_t now_usec) {
         bool is_refused = item->alone > 0, tests_login = is_refused;
 
@@ -218,16 +217,14 @@ static gboolean is_over(gpointer key, gpointer until, gpointer now_usec) {
         return *(const usec_t *) until <= *(const usec_t *) now_usec;
 }
 
-/* What has been tried least, so that the retries of dead relays do not take all the places, then the
- * oldest. */
+/* Fewest attempts first, so that retries to dead servers do not use all slots. Then oldest first. */
 static bool goes_before(const Item *a, const Item *b) {
         if (!b || a->recipient->attempts != b->recipient->attempts)
                 return !b || a->recipient->attempts < b->recipient->attempts;
         return a->notice->created < b->notice->created;
 }
 
-/* The first that may start, NULL: none. *ret_deadline: when the next of those that wait for their time is
- * due. */
+/* The next item to start, or NULL. *ret_deadline: when the next waiting item is due. */
 static Item *find_next(const Outbox *outbox, usec_t now_usec, usec_t *ret_deadline) {
         usec_t deadline = USEC_INFINITY;
         Item *found = NULL;
@@ -269,8 +266,8 @@ static void start_what_may(Outbox *outbox, usec_t now_usec) {
 
 /* a committed value */
 
-/* retry_at is an instant of the wall clock of whoever made the last attempt, and that clock may have been
- * wrong, or ours is: never longer from now on than it was to be from then on. */
+/* retry_at may come from another node's wall clock, and either clock may be wrong. So never wait longer than
+ * the planned pause. */
 static usec_t due_of(const Recipient *recipient, usec_t now_usec, usec_t realtime_usec) {
         usec_t planned = MIN(usec_sub(recipient->retry_at, recipient->at), RETRY_AFTER_MAX_USEC);
 
@@ -297,8 +294,8 @@ static Item *find_recipient(GPtrArray *items, guint first, guint end, const char
         return NULL;
 }
 
-/* The item as the new record has it; an attempt in flight goes on, and one whose outcome is not
- * committed yet waits for outbox_settled(): the record may also have changed by what another master did. */
+/* Keeps the phase, because another master may have changed the record. A running attempt continues, and a
+ * finished one still waits for outbox_settled(). */
 static void item_update(Item *item, Record *record, const Recipient *recipient, usec_t now_usec,
                 usec_t realtime_usec) {
         Record *old = item->record;
@@ -316,7 +313,7 @@ static void item_update(Item *item, Record *record, const Recipient *recipient, 
         record_unref(old);
 }
 
-/* the items of one notice; old ones lie in [first, end) and leave NULL where they are taken */
+/* Adds the items of one notification. Existing items are moved from old[first, end), leaving NULL. */
 static void take_notice(GPtrArray *items, Record *record, GPtrArray *old, guint first, guint end,
                 usec_t now_usec, usec_t realtime_usec) {
         const Notice *notice = record->object;
@@ -465,7 +462,7 @@ void outbox_wake(Outbox *outbox, const char *alert_id, usec_t now_usec) {
 void outbox_tick(Outbox *outbox, usec_t now_usec) {
         assert(outbox);
 
-        if (now_usec >= outbox->deadline) /* all else that may start one does so itself */
+        if (now_usec >= outbox->deadline) /* all other events start attempts themselves */
                 start_what_may(outbox, now_usec);
 }
 
@@ -499,7 +496,6 @@ void outbox_record(Outbox *outbox, const char *notice_id, const char *recipient,
         g_ptr_array_add(outbox->finished, finished);
 }
 
-/* committed -> what it is with all outcomes */
 static Value *apply_all(const Outbox *outbox, const Value *committed, uint64_t term, usec_t realtime_usec) {
         Value *working = value_ref((Value *) committed);
 
@@ -521,12 +517,12 @@ static Value *apply_all(const Outbox *outbox, const Value *committed, uint64_t t
         return working;
 }
 
-/* the first n are committed, or say nothing new */
+/* The first n outcomes are committed, or change nothing. */
 static void drop_finished(Outbox *outbox, unsigned n, usec_t now_usec) {
         for (unsigned i = 0; i < n; i++) {
                 const Finished *finished = g_ptr_array_index(outbox->finished, i);
 
-                /* the outbox does not wait for what it broke off itself; maybe for a later attempt */
+                /* The outbox does not wait for a cancelled attempt, but may be waiting for a later one. */
                 if (finished->outcome.result != ATTEMPT_BROKEN_OFF)
                         outbox_settled(outbox, finished->notice_id, finished->recipient, now_usec);
         }

@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The master's outbox: which owed notices are sent to whom, now. It is rebuilt from the committed value, so
- * it survives restarts and masters: what it knows beyond that is only which attempts are in flight here.
+/* The master's outbox: decides which pending notifications to send now.
  *
- * Per check, alert and recipient notices keep their order: the next waits until the earlier one is settled.
- * Everything else runs side by side, at most DELIVERIES_PER_ALERT for one alert and DELIVERIES_AT_ONCE in
- * all. Where a mail server has refused the password, mails to one address go one by one, with
- * LOGIN_REFUSED_USEC between them.
+ * It is rebuilt from the committed value, so it survives restarts and failovers. Notifications for the same
+ * check, alert and recipient are sent in order. All others are sent concurrently, up to DELIVERIES_PER_ALERT
+ * and DELIVERIES_AT_ONCE. If a mail server refused the password, mails to one address are sent singly,
+ * LOGIN_REFUSED_USEC apart.
  *
- * The life of an attempt: START -> the manager sends -> outbox_finished(), and outbox_record() has the
- * outcome committed -> outbox_set_value() shows the recipient settled or with its next instant ->
- * outbox_answered(). In between nothing starts for this recipient, also not
- * where the lease lapsed meanwhile and came back: the outcome is committed, whoever leads by then.
- */
+ * The steps of an attempt:
+ *   1. OUTBOX_START: the caller sends the message.
+ *   2. outbox_finished() and outbox_record() report the outcome.
+ *   3. outbox_plan() returns the change to commit.
+ *   4. outbox_set_value() and outbox_answered() report the commit.
+ * Until then no other attempt starts for this recipient, even if the lease is lost and regained. */
 
 #include "alerts/alerts.h"
 #include "cluster/change.h"
@@ -22,7 +22,7 @@ typedef struct Outbox Outbox;
 
 typedef enum OutboxEffectKind {
         OUTBOX_START, /* one attempt for this recipient */
-        OUTBOX_CANCEL /* of an attempt in flight: it is owed no longer, or we are master no longer */
+        OUTBOX_CANCEL /* the notification is no longer pending, or this node is no longer master */
 } OutboxEffectKind;
 
 typedef struct OutboxEffect {
@@ -40,33 +40,29 @@ Outbox *outbox_new(void);
 Outbox *outbox_free(Outbox *outbox);
 DEFINE_CLEANUP(Outbox, outbox_free);
 
-/* steps; now_usec: CLOCK_BOOTTIME, realtime_usec: CLOCK_REALTIME at the same instant. Retry instants come
- * from another node's wall clock; one that lies further ahead than any plan can be is cut to
- * RETRY_AFTER_MAX_USEC. */
+/* steps; now_usec: CLOCK_BOOTTIME, realtime_usec: CLOCK_REALTIME at the same instant. Retry times may come
+ * from another node's wall clock, so delays are limited to RETRY_AFTER_MAX_USEC. */
 void outbox_set_value(Outbox *outbox, const Value *value, usec_t now_usec, usec_t realtime_usec);
 void outbox_set_master(Outbox *outbox, bool is_master, usec_t now_usec);
 void outbox_finished(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec);
-/* The relay of this notice, one in flight, wants to be left alone: nothing starts for its alert until then.
- */
+/* Pauses the alert of this running notification, for example because the server asked for it. */
 void outbox_hold(Outbox *outbox, const char *notice_id, usec_t until_usec);
-/* What kept this alert's notices from leaving is gone: what waits is due at once, but not before what
- * outbox_hold() named. */
+/* Makes the alert's pending notifications due at once. A pause from outbox_hold() still applies. */
 void outbox_wake(Outbox *outbox, const char *alert_id, usec_t now_usec);
-/* The outcome of an attempt that finished is committed, and the value that shows it is set; or it will never
- * be, because it says nothing new. */
+/* The outcome of a finished attempt is in the current value, or needs no commit. */
 void outbox_settled(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec);
 void outbox_tick(Outbox *outbox, usec_t now_usec);
-/* The next ones, of OutboxEffect, in order; the caller frees the array. A start that was not taken is
- * withdrawn when its reason is gone. */
+/* The next effects (OutboxEffect), in order. The caller frees the array. A start that becomes obsolete
+ * before it is taken is withdrawn. */
 GPtrArray *outbox_take_effects(Outbox *outbox, unsigned max);
 
-/* Outcomes. The node that made an attempt has its outcome committed, also when it is master no longer: the
- * next master must not repeat what is known to have arrived. One change is under way at a time, with all
- * that was known when it left; one that was refused is planned again on the newer value. All is copied. */
+/* Copies an outcome, to be committed. This also applies to a former master, so that the next master does not
+ * repeat a delivered message. Outcomes are batched, one change at a time. A refused change is planned
+ * again. */
 void outbox_record(
                 Outbox *outbox, const char *notice_id, const char *recipient, const AttemptOutcome *outcome);
-/* term: the newest this node has heard of. The change to commit now; the caller's, who fills in id and cause
- * and calls outbox_answered() with what came of it. NULL: there is none now. */
+/* Returns the change to commit now, or NULL. The caller owns it, fills in id and cause, and reports the
+ * result with outbox_answered(). term: the newest that this node knows. */
 Change *outbox_plan(Outbox *outbox, const Value *committed, uint64_t term, usec_t now_usec,
                 usec_t realtime_usec);
 void outbox_answered(Outbox *outbox, ChangeOutcome outcome, usec_t now_usec);

@@ -19,7 +19,7 @@ static const usec_t plan[] = {
 
 enum {
         PAUSES_MAX = G_N_ELEMENTS(plan) + GIVE_UP_USEC / (15 * USEC_PER_MINUTE),
-        PLAN_BEATS_SERVER = 4 /* from this pause on the server's wish cannot shorten the plan */
+        PLAN_BEATS_SERVER = 4 /* from this pause on, the server cannot shorten the delay */
 };
 
 static bool has(char *const *node_ids, const char *node_id) {

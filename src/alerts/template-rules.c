@@ -29,7 +29,7 @@ static int run(const char *field, const char *text, const MessageContext *contex
         return r < 0 ? r : template_run(template, message_context_get(context), steps_max, to, reterr);
 }
 
-/* ---- may they be saved ---- */
+/* ---- validation ---- */
 
 static int validate(const char *field, const char *text, const char *before, Diagnostic **reterr) {
         _cleanup_(message_context_freep) MessageContext *context = NULL;
@@ -43,7 +43,7 @@ static int validate(const char *field, const char *text, const char *before, Dia
         notice = sample_notice(sample_transition(CHECK_HTTP, NOTICE_DOWN, "", 0), NOTICE_DOWN, "");
         context = message_context_new(notice, /* breaks_mentions= */ false);
         to = g_string_new(NULL);
-        /* what only fails with the sample may be right for other values */
+        /* An execution error with the sample may not occur with real data. */
         if (run(field, text, context, TEMPLATE_SAMPLE_STEPS_MAX, to, &error) >= 0 ||
                         error->fault == TEMPLATE_EXECUTION)
                 return 0;
@@ -79,7 +79,7 @@ int change_templates_validate(const Value *value, const Change *change, Diagnost
                 before = value_alert(value, change->target);
         alert = before ? alert_copy(before) : alert_new();
         if (codec_update(&alert_type, change->body, strlen(change->body), alert, NULL, NULL) < 0)
-                return 0; /* change_plan() says what is wrong */
+                return 0; /* change_plan() reports the error */
         return alert_templates_validate(alert, before, reterr);
 }
 
@@ -158,8 +158,8 @@ static int render(const char *field, const char *text, const MessageContext *con
         return r < 0 ? -EINVAL : 0;
 }
 
-/* Line breaks become spaces, those at the end vanish. What else is no text on one line, either: a header
- * carries no control characters. */
+/* A mail header must not contain control characters. Trailing line breaks are removed, and others become
+ * spaces. */
 int template_render_subject(
                 const char *text, const MessageContext *context, char **ret, Diagnostic **reterr) {
         g_autoptr(GString) rendered = g_string_new(NULL);

@@ -1,19 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What a template sees of a notice. The room's own, but for `quctl alert render`.
+/* The variables that a template sees.
  *
- * All of it is committed data: NodeID is the master of the transition and When its time, wherever and
- * however often the message is rendered. OKCount and NotOK are the deciding round's votes, Reports is their
- * sum; abstentions count nowhere. User information in the target's URL is "***", as everywhere. */
+ * All come from committed data, so they are the same on every node. .NodeID is the master that decided the
+ * transition, and .When is its time. .OKCount and .NotOK are the deciding round's votes, and .Reports is
+ * their sum. User information in the target's URL is replaced by "***". */
 
 #include "model/notice.h"
 #include "template/context.h"
 
 typedef struct MessageContext MessageContext;
 
-/* breaks_mentions: with a zero-width space, so that no data of the notice makes one. The notice is
- * borrowed. */
+/* breaks_mentions: disable Discord mentions in all variables. The notification is borrowed. */
 MessageContext *message_context_new(const Notice *notice, bool breaks_mentions);
 MessageContext *message_context_free(MessageContext *context);
 DEFINE_CLEANUP(MessageContext, message_context_free);

@@ -13,7 +13,7 @@ enum {
         LABEL_WIDTH = 12
 };
 
-/* What has happened, after the name. */
+/* The text that follows the check's name. */
 static const struct {
         const char *sentence;
         const char *sign; /* on Discord */
@@ -25,7 +25,7 @@ static const struct {
         [NOTICE_TEST] = { "is now down", "\U0001f534" },
 };
 
-/* of the alert alone, or of a check through it */
+/* from `quctl alert test` or `quctl check test` */
 static bool is_test(const Notice *notice) {
         const char *detail = notice->transition->detail;
 
@@ -84,7 +84,6 @@ char *text_subject(const Notice *notice) {
                         target);
 }
 
-/* What stands before the invented outage. */
 static char *test_head(const Notice *notice) {
         g_autofree char *name = text_clean(notice->alert_name, NAME_MAX_BYTES);
         g_autofree char *when = when_text(notice);
@@ -163,7 +162,7 @@ char *text_body(const Notice *notice) {
 
 /* Discord: https://docs.discord.com/developers/reference#message-formatting */
 
-/* Data between markup: what has a meaning is escaped, and an "@" is parted from its name. */
+/* Escapes markup characters, and separates "@" from the name after it. */
 static char *escape_markup(const char *text) {
         GString *s = g_string_new(NULL);
 
@@ -177,7 +176,7 @@ static char *escape_markup(const char *text) {
         return g_string_free(s, /* free_segment= */ FALSE);
 }
 
-/* `text` as code; nothing but the backtick ends it */
+/* Inline code. Only a backtick could end it. */
 static char *as_code(const char *text) {
         g_autofree char *inner = text_clean(text, TARGET_MAX_BYTES);
 
@@ -221,7 +220,7 @@ char *text_discord(const Notice *notice) {
                 g_string_append_printf(s, "%s\n", collapsed);
         }
 
-        /* small print; a message that comes twice carries the same */
+        /* Small print. A repeated message has the same ID. */
         footer = g_strdup_printf("-# notification %s", notice->id);
         g_strchomp(s->str);
         head = text_shorten(s->str, DISCORD_MAX_CHARS - 1 - g_utf8_strlen(footer, -1));

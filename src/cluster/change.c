@@ -50,7 +50,7 @@ static const Field change_answer_fields[] = {
 };
 const ObjectType change_answer_type = OBJECT_TYPE(ChangeAnswer, "answer", change_answer_fields);
 
-/* the frame of every plan */
+/* shared by all planners */
 
 bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) {
         g_autofree char *text = NULL;
@@ -106,8 +106,8 @@ static void remember(Plan *plan) {
         delta_put_object(plan->delta, RECORD_CHANGE, change_answer_copy(plan->answer));
 }
 
-/* A change of the document raises its version by one and is remembered; the daemon's own records are neither
- * part of the document nor asked for by people: what they expect of the records makes a repeat harmless. */
+/* A change of the configuration increments the version and is remembered. CHANGE_RECORDS needs neither: its
+ * expected digests make a repeat harmless. */
 static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
         plan_collect_templates(plan);
         if (plan->change->kind == CHANGE_RECORDS || delta_is_empty(plan->delta)) {

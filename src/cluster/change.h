@@ -1,25 +1,26 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A change: what a client (or the manager itself) asks of the cluster. It travels to the leader, which plans
- * it against its newest value; planning is pure and gives either a Delta or a refusal that a person can act
- * on. A change of one object names that object's revision (0: whatever it is); an add names none: uniqueness
- * of id and name decides; only a whole-document change names the document's version. The id is made by the
- * client and remembered with its answer, so a retry of the same change gets the first one's answer. */
+/* A change to the cluster state, requested by a client or by the daemon. The leader plans it against its
+ * newest value. Planning is pure. It results in a Delta, or in an error for the user.
+ *
+ * An edit or removal names the revision of its object (0: any). An addition only needs a unique ID and name.
+ * A change of the whole configuration names its version. The cluster remembers each change's ID with the
+ * answer, so a retry gets the same answer. */
 
 #include "cluster/value.h"
 #include "model/field.h"
 
 typedef enum ChangeKind {
-        CHANGE_ADD,    /* object_kind, body: a new check, alert or peer (a peer joins as `joining`) */
-        CHANGE_EDIT,   /* object_kind, target (id or name), base_revision, body, fields: only these change */
-        CHANGE_REMOVE, /* object_kind, target (id or name; a peer: NodeID) */
+        CHANGE_ADD,      /* object_kind, body: a new check, alert or peer (a peer joins as `joining`) */
+        CHANGE_EDIT,     /* object_kind, target (ID or name), base_revision, body: the fields to set */
+        CHANGE_REMOVE,   /* object_kind, target (id or name; a peer: node ID) */
         CHANGE_DOCUMENT, /* body: a whole Document; base_version */
-        CHANGE_PROMOTE,  /* target: the NodeID of a joining peer that becomes a voter */
-        CHANGE_WITHDRAW, /* target: the NodeID of a joining peer that surely has not adopted
-                            the cluster: it goes without being barred */
-        CHANGE_RECORDS,  /* ops: the daemon's own records (status, notices, templates), each with what it
-                            expects. The leader's own; of others change_tells_outcomes() */
+        CHANGE_PROMOTE,  /* target: the node ID of a joining peer that becomes a voter */
+        CHANGE_WITHDRAW, /* target: a joining peer that certainly has not joined; its key is not barred */
+        /* ops: statuses, notifications and templates. Only the leader may request this, except as
+         * change_reports_outcomes() allows. */
+        CHANGE_RECORDS,
         _CHANGE_KIND_MAX
 } ChangeKind;
 DECLARE_STRTAB(change_kind, ChangeKind);
@@ -28,7 +29,7 @@ DECLARE_STRTAB(change_kind, ChangeKind);
 typedef struct ChangeOp {
         char *kind; /* record_kind_to_string() */
         char *id;
-        char *expect; /* hex of the digest that the record must have now; "" for absent, "*" for whatever */
+        char *expect; /* the record's current digest, in hex; "": absent, "*": any */
         char *body;   /* the new record's JSON; "" deletes it */
 } ChangeOp;
 DECLARE_OBJECT(ChangeOp, change_op);
@@ -40,52 +41,53 @@ typedef struct Change {
         char *target;
         uint64_t base_revision;
         uint64_t base_version;
-        char *body;      /* the object or document as people write it (CODEC_PEOPLE) */
+        char *body;      /* the object or configuration as users write it (CODEC_PEOPLE) */
         GPtrArray *ops;  /* of ChangeOp */
-        char *origin;    /* NodeID where it was asked */
+        char *origin;    /* ID of the requesting node */
         char *cause;     /* for the journal: "quctl", "hand edit", uid … */
-        usec_t asked_at; /* CLOCK_REALTIME where it was asked: the document's updated_at */
+        usec_t asked_at; /* CLOCK_REALTIME on the requesting node; becomes updated_at */
 } Change;
 DECLARE_OBJECT(Change, change);
 
 typedef enum ChangeOutcome {
         CHANGE_DONE,
-        CHANGE_INVALID, /* the change itself is wrong; text says what would be right */
+        CHANGE_INVALID, /* the change is malformed; text says why */
         CHANGE_EXISTS,
         CHANGE_NOT_FOUND,
-        CHANGE_CONFLICT, /* someone changed the object meanwhile */
-        CHANGE_REFUSED,  /* right, but not now (another member is joining, the last voter, …) */
+        CHANGE_CONFLICT, /* the object was changed in the meantime */
+        CHANGE_REFUSED,  /* valid, but not possible now: another node is joining, for example */
         CHANGE_NO_QUORUM,
-        CHANGE_UNKNOWN_OUTCOME, /* the leader was lost on the way; asking again with the same id is safe */
+        CHANGE_UNKNOWN_OUTCOME, /* not confirmed in time; a retry with the same ID is safe */
         _CHANGE_OUTCOME_MAX
 } ChangeOutcome;
 DECLARE_STRTAB(change_outcome, ChangeOutcome);
 
 typedef struct ChangeAnswer {
         char *id;        /* of the change */
-        uint64_t number; /* when remembered: its place among the remembered */
+        uint64_t number; /* position among the remembered answers */
         ChangeOutcome outcome;
         char *text;       /* a sentence when refused */
-        uint64_t version; /* of the document after it */
-        char *object_id;  /* of what was added, edited or removed */
+        uint64_t version; /* of the configuration after the change */
+        char *object_id;  /* of the added, edited or removed object */
         char *object_name;
-        char *origin;    /* NodeID of the node that it was asked of; "A via B": so says the relay B */
+        char *origin;    /* ID of the requesting node; "A via B" if node B forwarded the change */
         char **affected; /* e.g. the checks a removed alert was detached from */
 } ChangeAnswer;
 DECLARE_OBJECT(ChangeAnswer, change_answer);
 
-/* Plans the change against a value. Always fills *ret_answer; *ret_delta is NULL unless the outcome is
- * CHANGE_DONE, and may be empty when nothing differs. The delta holds the new meta (version + 1 for a change
- * of the document) and the remembered answer. now_realtime_usec stamps updated_at; leader is the NodeID that
- * plans. next_id makes a fresh UUID for objects that carry none. */
+/* Plans the change against a value. Always fills *ret_answer. *ret_delta is NULL unless the outcome is
+ * CHANGE_DONE, and empty if nothing differs. If the configuration changes, the delta includes the new
+ * version and the remembered answer.
+ *
+ * now_realtime_usec and leader become updated_at and updated_by. next_id makes UUIDs for new objects. */
 void change_plan(const Value *value, const Change *change, usec_t now_realtime_usec, const char *leader,
                 object_id_t next_id, void *userdata, Delta **ret_delta, ChangeAnswer **ret_answer);
 
-/* Whether a CHANGE_RECORDS only tells what came of attempts to deliver notices of `value` that a node could
- * make whose last lead was in term `led` (0: none). Such a node may be the only one that knows. What the
- * notices say, and to whom, stays. */
+/* Whether a CHANGE_RECORDS only reports delivery attempts that a former leader could have made. That node
+ * may be the only one that knows the outcome. It must not change the content or the addresses of a
+ * notification. led: the last term in which the node led, or 0. */
 bool change_reports_outcomes(const Value *value, const Change *change, uint64_t led);
 
-/* A CHANGE_RECORDS that makes the delta, each record against what `base` has; id, cause and asked_at are the
- * caller's to fill. Templates are named by their content, so whoever put one first, it is the same. */
+/* Converts a delta to a CHANGE_RECORDS that expects the records of `base`. The caller fills in id, cause and
+ * asked_at. Templates are named by their content, so they never conflict. */
 Change *change_from_delta(const Value *base, const Delta *delta);

@@ -63,7 +63,7 @@ static void add_slice_difference(Delta *delta, const Value *from, const Value *t
         size_t n_old, n_new, i = 0, j = 0;
         Record *const *olds = value_slice(from, kind, &n_old), *const *news = value_slice(to, kind, &n_new);
 
-        if (olds == news) /* values share what did not change */
+        if (olds == news) /* values share unchanged slices */
                 return;
 
         while (i < n_old || j < n_new) {

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Planning a whole document: what it says is compared with what is there, object by object. What the daemon
- * keeps about an object (order, revision, joining) is not in a document that people write; it is taken from
- * the value. */
+/* Plans a change of the whole configuration by comparing it with the value, object by object. Users do not
+ * write the internal fields (order, revision, joining), so these are copied from the value. */
 
 #include <string.h>
 
@@ -18,7 +17,7 @@ static void copy_internal(const ObjectType *type, void *to, const void *from) {
                         object_copy_field(&type->fields[i], to, from);
 }
 
-/* Gives every object its id and what the daemon keeps about it. */
+/* Fills in the ID and the internal fields of every object. */
 static bool complete_list(Plan *plan, const DocumentList *list, const GPtrArray *objects) {
         for (unsigned i = 0; objects && i < objects->len; i++) {
                 void *object = g_ptr_array_index(objects, i);
@@ -52,7 +51,7 @@ static bool complete_list(Plan *plan, const DocumentList *list, const GPtrArray 
         return true;
 }
 
-/* The places in the list are kept by numbers that grow; only a list that was rearranged is numbered anew. */
+/* Renumbers a list only if it was reordered, so that other edits touch few records. */
 static void number_list(Plan *plan, const DocumentList *list, const GPtrArray *objects) {
         uint64_t last = 0;
         bool in_order = true;
@@ -89,7 +88,7 @@ static GHashTable *ids_of(const DocumentList *list, const GPtrArray *objects) {
         return ids;
 }
 
-/* What is there and not in the list; of Record, borrowed. */
+/* The records that the list leaves out; elements are borrowed. */
 static GPtrArray *missing_in(const Value *value, const DocumentList *list, const GPtrArray *objects) {
         g_autoptr(GHashTable) ids = ids_of(list, objects);
         GPtrArray *missing = g_ptr_array_new();

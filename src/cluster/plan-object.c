@@ -15,8 +15,7 @@ const void *plan_find(const Plan *plan, const DocumentList *list, const char *id
         return id_or_name && *id_or_name ? value_listed(plan->value, list, id_or_name) : NULL;
 }
 
-/* Neither its id nor its name may already mean another object, for both are taken wherever one is asked for.
- */
+/* Lookups accept IDs and names alike, so neither may match the ID or name of another object. */
 bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
         const char *texts[] = { document_list_id(list, object), document_list_label(list, object) };
 
@@ -76,7 +75,7 @@ static bool refuse_outdated(Plan *plan, const DocumentList *list, const void *ob
                         list->type->name, document_list_label(list, object));
 }
 
-/* the object a change names, at the revision it names */
+/* Finds the object to change and checks its revision. */
 static bool find_target(Plan *plan, const DocumentList *list, const void **ret) {
         const Change *change = plan->change;
         const void *object = plan_find(plan, list, change->target);
@@ -190,7 +189,7 @@ static void replace_references(Plan *plan, const char *const *from, const char *
 static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, void *object) {
         plan_name_object(plan, list, base);
         if (!plan_differs(list->type, base, object))
-                return true; /* done, and nothing to do */
+                return true;
 
         if (!is_acceptable(plan, list, object, document_list_id(list, base)))
                 return false;
@@ -215,7 +214,7 @@ bool plan_edit(Plan *plan) {
                 return false;
 
         object = object_copy(list->type, base);
-        /* an edit that does not name a secret keeps it, by the same rules */
+        /* Secrets that the edit omits follow the same rules as masked secrets. */
         secret_mask(list->type, object);
         if (codec_update(list->type, body, strlen(body), object, NULL, &error) < 0)
                 accepted = plan_refuse(plan, CHANGE_INVALID, "%s", error);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Planning who is a member. A node comes in as joining, becomes a voter when it holds the value, and goes
- * for good: its key is barred. That only one voter comes or goes per committed value is the register's rule.
- */
+/* Plans membership changes. A node starts as joining, and becomes a voter once it has the cluster state.
+ * Removal bars its key permanently. consensus/batch.c limits each commit to one change of voters. */
 
 #include <string.h>
 
@@ -19,7 +18,7 @@ static const Peer *find_joining(const Value *value) {
         return NULL;
 }
 
-/* An invitation that was interrupted before the invited adopted the cluster, and is made again. */
+/* Whether this is the retry of an interrupted join. */
 static bool joins_again(const Peer *peer, const Peer *joining) {
         return joining && g_strcmp0(joining->node_id, peer->node_id) == 0 &&
                g_strcmp0(joining->fingerprint, peer->fingerprint) == 0;
@@ -51,8 +50,7 @@ static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
                                 "A node with the key %s is already a member of the cluster.",
                                 peer->fingerprint);
         if (joining) {
-                plan_name_object(plan, &document_lists[DOCUMENT_PEERS],
-                                joining); /* for whom it has to wait */
+                plan_name_object(plan, &document_lists[DOCUMENT_PEERS], joining); /* the node to wait for */
                 return plan_refuse(plan, CHANGE_REFUSED,
                                 "Node %s at %s is joining, and only one node can join at a time. Try again "
                                 "later. If that node never finishes joining, add it again or remove it.",
@@ -101,7 +99,7 @@ bool plan_withdraw(Plan *plan) {
         const Peer *peer = value_peer(plan->value, plan->change->target ?: "");
 
         if (!peer)
-                return true; /* never came in, or is out again */
+                return true; /* never added, or already withdrawn */
         plan_name_object(plan, &document_lists[DOCUMENT_PEERS], peer);
         if (!peer->joining)
                 return plan_refuse(plan, CHANGE_REFUSED, "Node %s is already a member of the cluster.",
@@ -121,7 +119,7 @@ bool plan_remove_peer(Plan *plan, const Peer *peer) {
 
         barred = barred_new();
         barred->node_id = g_strdup(peer->node_id);
-        /* a peer of an adopted file may have no key; its NodeID is barred all the same */
+        /* An imported peer may have no key. Its node ID is still barred. */
         barred->fingerprint = peer->fingerprint && *peer->fingerprint ? g_strdup(peer->fingerprint)
                                                                       : g_strdup(peer->node_id);
         barred->version = plan->meta->version;

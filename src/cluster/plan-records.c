@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Planning the daemon's own records: statuses, notices and the texts of templates. Each op says what it
- * expects to replace, so a plan made against an older value can never undo a newer one. */
+/* Plans changes to statuses, notifications and templates. Each op names the record that it expects to
+ * replace, so an outdated change cannot undo a newer one. */
 
 #include <assert.h>
 #include <string.h>
@@ -19,7 +19,7 @@ static bool is_expected(const Record *record, const char *expect) {
         return record && strcmp(expect, record_digest_to_string(&record->digest, hex)) == 0;
 }
 
-/* A status without its check, or a notice without its alert, was overtaken by a removal. */
+/* The check or alert may have been removed since the change was made. */
 static bool has_owner(Plan *plan, const Record *record) {
         if (record->kind == RECORD_STATUS)
                 return value_find(plan->value, RECORD_CHECK, record->id);
@@ -41,7 +41,7 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
                 return plan_refuse(plan, CHANGE_CONFLICT, "The %s record %s was changed in the meantime.",
                                 op->kind, id);
         if (!op->body || !*op->body) {
-                /* whether a text is used is seen here alone: plan_collect_templates() */
+                /* Only plan_collect_templates() deletes templates: a newer notification may use one. */
                 if (kind != RECORD_TEMPLATE && value_find(plan->value, (RecordKind) kind, id))
                         delta_delete(plan->delta, (RecordKind) kind, id);
                 return true;
@@ -70,8 +70,8 @@ static bool has_text(const Plan *plan, const char *hash) {
         return found;
 }
 
-/* Whoever made the change saw the template there and did not bring it; meanwhile it may have left with the
- * last notice that used it. */
+/* A change omits templates that already existed. They may have been deleted since, with the last
+ * notification that used them. */
 static bool have_texts(Plan *plan) {
         for (unsigned i = 0; i < plan->delta->ops->len; i++) {
                 const DeltaOp *op = g_ptr_array_index(plan->delta->ops, i);
@@ -92,7 +92,7 @@ static bool may_become(const Recipient *old, const Recipient *new) {
                (old->state == DELIVERY_OWED || new->state == old->state || new->state == DELIVERY_DELIVERED);
 }
 
-/* the same but for what became of its recipients */
+/* Whether only the delivery states differ. */
 static bool is_settled_form(const Notice *old, const Notice *new) {
         unsigned n = old->recipients ? old->recipients->len : 0;
         Notice bare = *old, settled = *new;
@@ -115,7 +115,7 @@ static bool is_outcome(const Value *value, const ChangeOp *op, uint64_t led) {
         bool fits;
 
         if (g_strcmp0(op->kind, record_kind_to_string(RECORD_TEMPLATE)) == 0)
-                return deletes; /* says nothing: plan_op() */
+                return deletes; /* plan_op() ignores it */
         if (g_strcmp0(op->kind, record_kind_to_string(RECORD_NOTICE)) != 0 || !record ||
                         g_strcmp0(op->expect, "*") == 0 || !is_expected(record, op->expect))
                 return false;
@@ -161,7 +161,7 @@ static bool touches_templates(const Delta *delta) {
         return false;
 }
 
-/* A template's text lives as long as a notice is rendered from it. */
+/* A template is kept as long as a notification uses it. */
 void plan_collect_templates(Plan *plan) {
         if (touches_templates(plan->delta))
                 delta_delete_unused_templates(plan->delta, plan->value);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Inside of change_plan(): what the planners of the kinds share. A planner adds to the delta, or refuses;
- * after a refusal nothing of the delta counts. */
+/* Internal to change_plan(). A planner adds to the delta or refuses the change. After a refusal the delta is
+ * discarded. */
 
 #include "cluster/change.h"
 #include "model/document-list.h"
@@ -11,24 +11,24 @@ typedef struct Plan {
         const Value *value;
         const Change *change;
         const ClusterMeta *current; /* of the value */
-        ClusterMeta *meta;          /* as it will be; version is the new one */
+        ClusterMeta *meta;          /* after the change, with the new version */
         Delta *delta;
         ChangeAnswer *answer;
         object_id_t next_id;
         void *userdata;
 } Plan;
 
-/* An object of the value; a peer has no name. NULL: none. */
+/* Returns NULL if the value has no such object. Peers are found by ID only. */
 const void *plan_find(const Plan *plan, const DocumentList *list, const char *id_or_name);
 
-/* The first refusal stands. Returns false, so that `return plan_refuse(…)` reads well. */
+/* Keeps the first refusal only. Always returns false, for `return plan_refuse(…)`. */
 bool plan_refuse(Plan *plan, ChangeOutcome outcome, const char *format, ...) G_GNUC_PRINTF(3, 4);
 void plan_name_object(Plan *plan, const DocumentList *list, const void *object);
 void plan_affects(Plan *plan, const char *name);
-/* whether two objects differ in what people see of them */
+/* Compares the fields that users see. */
 bool plan_differs(const ObjectType *type, const void *a, const void *b);
 
-/* refuses what differs in a field that cannot be edited */
+/* Refuses the change if a FIELD_FIXED field differs. */
 bool plan_keeps_fixed(Plan *plan, const DocumentList *list, const void *now, const void *then);
 
 /* planners: false when refused */
@@ -40,7 +40,7 @@ bool plan_promote(Plan *plan);
 bool plan_withdraw(Plan *plan);
 bool plan_records(Plan *plan);
 
-/* parts that both a single change and a whole document need */
+/* shared between planners */
 bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object); /* by the rules of its fields */
 bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object, const char *own_id);
 bool plan_references(Plan *plan, const Check *check);

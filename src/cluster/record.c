@@ -30,11 +30,11 @@ static const Field template_text_fields[] = {
 };
 const ObjectType template_text_type = OBJECT_TYPE(TemplateText, "template", template_text_fields);
 
-/* What each kind is, and which of its members names it. */
+/* The type of each kind, and the member that holds its ID. */
 static const struct {
         const ObjectType *type;
         size_t id_offset;
-        bool single; /* one of it, with id "" */
+        bool single; /* a single record, with the ID "" */
 } kinds[_RECORD_KIND_MAX] = {
         [RECORD_META] = { &cluster_meta_type, 0, true },
         [RECORD_PEER] = { &peer_type, offsetof(Peer, node_id) },
@@ -66,7 +66,7 @@ static const char *object_id(RecordKind kind, const void *object) {
         return *(char *const *) ((const char *) object + kinds[kind].id_offset) ?: "";
 }
 
-/* The parts end with a NUL, which none of them contains, so no two records share a digest by their seams. */
+/* The parts are separated by NUL, which none contains, so their concatenation is unambiguous. */
 static RecordDigest digest_of(RecordKind kind, const char *id, const char *body, size_t size) {
         g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
         const char *name = record_kind_to_string(kind);
@@ -144,7 +144,7 @@ int record_decode(RecordKind kind, const char *id, const char *body, size_t size
         return 0;
 }
 
-/* Counted atomically: the storage thread lets go of records that the loop still holds. */
+/* Atomic, because the storage thread releases records that the event loop still uses. */
 Record *record_ref(Record *record) {
         assert(record);
         (void) __atomic_add_fetch(&record->n_ref, 1, __ATOMIC_RELAXED);

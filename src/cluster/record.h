@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The register's value is a set of records; a record is one object with its identity, immutable and counted.
- * It carries both the typed object and its canonical JSON, so that whoever receives one has validated it and
- * whoever stores or sends one need not encode it again. The bytes of a received record are kept as they came
- * (fields of a newer version included): the digest is over them. */
+/* The cluster state is a set of records. A record is one object with its ID, immutable and
+ * reference-counted. It holds both the object and its JSON, so it is validated once and encoded once. A
+ * received record keeps its exact bytes, including fields of newer versions. The digest covers those
+ * bytes. */
 
 #include <stdint.h>
 
@@ -27,13 +27,13 @@ DECLARE_STRTAB(record_kind, RecordKind);
 
 typedef struct ClusterMeta {
         char *cluster_id;
-        uint64_t version; /* of the document */
+        uint64_t version; /* of the configuration */
         usec_t updated_at;
         char *updated_by;
         usec_t election_timeout;
         uint64_t next_order;  /* for the next new peer, check or alert */
-        uint64_t next_change; /* number of the next remembered change, oldest ones leave first */
-        char *extra;          /* unknown top-level fields of the document */
+        uint64_t next_change; /* number of the next remembered change */
+        char *extra;          /* unknown top-level fields of the configuration */
 } ClusterMeta;
 DECLARE_OBJECT(ClusterMeta, cluster_meta);
 
@@ -47,7 +47,7 @@ typedef struct RecordDigest {
         uint64_t lane[4]; /* SHA-256 of kind, id and body; a value's hash is the lane-wise sum */
 } RecordDigest;
 
-/* 64 hex digits: what ChangeOp.expect names */
+/* 64 hex digits, as in ChangeOp.expect */
 #define RECORD_DIGEST_TEXT_SIZE 65
 char *record_digest_to_string(const RecordDigest *digest, char buffer[static RECORD_DIGEST_TEXT_SIZE]);
 
@@ -66,7 +66,7 @@ RecordKind record_kind_of(const ObjectType *type);
 
 /* object is consumed; its id is read from it */
 Record *record_new(RecordKind kind, void *object);
-/* -EBADMSG: the bytes are no such object, or its id is not `id` */
+/* -EBADMSG: the body is malformed, or its ID is not `id` */
 int record_decode(RecordKind kind, const char *id, const char *body, size_t size, Record **ret,
                 char **reterr_text);
 Record *record_ref(Record *record);

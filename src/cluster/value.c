@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A value is one counted, sorted slice of records per kind. A new value copies only the slices its delta
- * touches, so a flipped check costs one copy of the statuses' pointers and nothing of the checks'. The hash
- * is a sum over the records' digests and is carried along, never made anew. */
+/* A value has one sorted, reference-counted slice of records per kind. A new value copies only the slices
+ * that its delta touches. The hash is the sum of the records' digests, so it can be updated
+ * incrementally. */
 
 #include "cluster/value.h"
 
@@ -22,7 +22,7 @@ struct Value {
         unsigned n_ref;
         Slice *slices[_RECORD_KIND_MAX]; /* NULL: none of the kind */
         RecordDigest hash;
-        const char **voters; /* NodeIDs, borrowed from the peers, sorted */
+        const char **voters; /* node IDs, borrowed from the peers, sorted */
         size_t n_voters;
 };
 
@@ -150,7 +150,7 @@ static int compare_ops(const void *a, const void *b) {
         return order != 0 ? order : x->place < y->place ? -1 : 1;
 }
 
-/* Sorted by key, each key once, its last op; the caller frees the array. */
+/* The last op for each key, sorted by key. The caller frees the array. */
 static DeltaOp **effective_ops(const Delta *delta, size_t *ret_n) {
         size_t n = delta->ops->len, n_kept = 0;
         g_autofree PlacedOp *placed = g_new(PlacedOp, n);
@@ -331,7 +331,7 @@ const Barred *value_barred_node(const Value *value, const char *node_id) {
         return NULL;
 }
 
-/* the document's form */
+/* the cluster configuration */
 
 static uint64_t order_of(const Record *record) {
         switch (record->kind) {

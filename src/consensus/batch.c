@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The leader's queue. One proposal is under way at a time; what queues meanwhile is planned one after the
- * other and goes out as one. Answers, refusals among them, leave only when what they were planned on is
- * committed; and nothing is planned without the lease, for a refusal by a leader of yesterday would be a
- * lie. */
+/* The leader's queue of changes. One proposal is in progress at a time; changes that arrive meanwhile form
+ * the next one. Answers, including refusals, are sent only after the underlying value is committed. Planning
+ * requires the lease, because a replaced leader could refuse a change wrongly. */
 
 #include <string.h>
 
@@ -53,9 +52,8 @@ static Queued *find_queued(Consensus *c, const char *id) {
         return NULL;
 }
 
-/* A refusal is not remembered by the cluster, but by the leader for as long as it leads: a copy of the
- * change that comes late must not be made after its asker was told that it was not. Later leaders take no
- * copy of it, for each names the term it was sent to. */
+/* The leader remembers its refusals, so that it does not apply a late copy of a refused change. Later
+ * leaders reject such a copy, because it names an older term. */
 static void remember_refusal(Consensus *c, const ChangeAnswer *answer, Stamp at) {
         ForwardAnswer *refusal;
 
@@ -85,7 +83,7 @@ void batch_forget_refusals(Consensus *c) {
                 (void) forward_answer_free(refusal);
 }
 
-/* A peer that asks without end must not keep out the others, nor the verdicts and outcomes of the leader. */
+/* One peer must not fill the queue and block other peers, or the leader's own changes. */
 static bool has_room(const Consensus *c, const char *reply_to) {
         unsigned n = 0;
 
@@ -104,7 +102,7 @@ void batch_enqueue(Consensus *c, const Change *change, const char *reply_to) {
                 return;
         }
 
-        if (queued) { /* asked again: whoever asked last is told */
+        if (queued) { /* a retry: answer the latest sender */
                 g_free(queued->reply_to);
                 queued->reply_to = g_strdup(reply_to);
                 return;
@@ -131,7 +129,7 @@ void batch_withdraw(Consensus *c, const char *id) {
         }
 }
 
-/* An id made of the change's own: every leader that plans it makes the same. */
+/* Object IDs are derived from the change ID, so that every leader makes the same ones. */
 typedef struct IdSource {
         const char *change_id;
         unsigned n;
@@ -166,7 +164,7 @@ static bool same_voters(const Value *a, const Value *b) {
 typedef enum Planned {
         PLANNED,        /* answered in this batch */
         PLANNED_LATER,  /* must wait for this batch's commit */
-        PLANNED_LEAVING /* would remove ourselves */
+        PLANNED_LEAVING /* would remove this node */
 } Planned;
 
 static Value *apply_with_what_follows(
@@ -180,7 +178,7 @@ static Value *apply_with_what_follows(
         return value_apply(next, more);
 }
 
-/* *value becomes the value after the change, when there is one */
+/* Replaces *value if the change modifies it. */
 static Planned plan(Consensus *c, Queued *queued, Value **value) {
         _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
         _cleanup_(delta_freep) Delta *delta = NULL;
@@ -201,7 +199,7 @@ static Planned plan(Consensus *c, Queued *queued, Value **value) {
                         queued->answer = TAKE_PTR(answer);
                         return PLANNED;
                 }
-                /* voters of two values in a row must share a majority: one comes or goes per commit */
+                /* Majorities of consecutive values must overlap, so only one voter may change per commit. */
                 if (!same_voters(*value, next) && !same_voters(c->memory.accepted.value, *value))
                         return PLANNED_LATER;
                 (void) value_unref(*value);
@@ -256,7 +254,7 @@ void batch_step(Consensus *c) {
         value = value_ref(c->memory.accepted.value);
         plan_queue(c, &value);
         if (value == c->memory.accepted.value)
-                answer_proposed(c); /* nothing to propose; what they were planned on is committed */
+                answer_proposed(c); /* nothing to propose, and the base is committed */
         else
                 replication_propose(c, value);
 }
@@ -266,7 +264,7 @@ void batch_committed(Consensus *c) {
                 answer_proposed(c);
 }
 
-/* The lead is lost. What was proposed may still be committed by another leader; asking again finds out. */
+/* Called on stepping down. Another leader may still commit the proposal; a retry reveals that. */
 void batch_abandon(Consensus *c) {
         g_autoptr(GPtrArray) proposed = g_steal_pointer(&c->proposed);
         Queued *queued;

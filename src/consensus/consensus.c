@@ -63,10 +63,10 @@ void consensus_each_peer(Consensus *c, void (*fn)(Consensus *c, const Peer *peer
                         fn(c, peers[i]->object);
 }
 
-/* what a step uses */
+/* helpers for steps */
 
 usec_t consensus_random(Consensus *c, usec_t below) {
-        /* splitmix64: any seed will do, and the same seed tells the same story */
+        /* splitmix64: works with any seed, and is reproducible */
         uint64_t z = c->random += UINT64_C(0x9e3779b97f4a7c15);
 
         z = (z ^ z >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
@@ -155,7 +155,7 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
 
         election_arm(c);
         if (value_n_voters(c->memory.accepted.value) == 1 && consensus_is_voter(c))
-                c->timer = now; /* nobody to wait for */
+                c->timer = now; /* a sole voter need not wait */
         return c;
 }
 
@@ -217,8 +217,8 @@ static void begin(Consensus *c, usec_t now, ConsensusEffects *effects) {
         c->effects = effects;
 }
 
-/* What follows from what happened, in an order in which each may use what those before it found. A commit
- * frees the leader for the next proposal, and a proposal of a sole voter needs nothing but the write. */
+/* The order matters: each part may use the results of earlier ones. For example, a commit allows the next
+ * proposal. */
 static void end(Consensus *c) {
         view_identities_step(c);
         election_timeout(c);
@@ -284,7 +284,7 @@ static const struct {
         const char *method;
         const ObjectType *type;
         void (*handle)(Consensus *c, const char *from, void *message);
-        bool binds; /* its terms and seqs may become ours */
+        bool binds; /* this node may adopt the message's terms and seqs */
 } handlers[] = {
         { CONSENSUS_METHOD_PING, &ping_type, handle_lease_pinged, .binds = true },
         { CONSENSUS_METHOD_PONG, &pong_type, handle_lease_ponged, .binds = true },
@@ -303,12 +303,12 @@ static const struct {
 static void dispatch(Consensus *c, const char *from, size_t handler, void *message) {
         if (strcmp(from, c->node_id) == 0 || membership_answer_barred(c, from))
                 return;
-        /* a node that has no value yet knows nobody and listens to all whom its door lets in */
+        /* A node without a value knows no members yet, and accepts any authenticated node. */
         if (consensus_is_member(c, from) || c->shown.at.seq == 0)
                 liveness_heard(&c->liveness, c->now, from);
         /* two hosts could vote twice, and lead twice in one term */
         if (view_seen_twice(c, c->now, from) && handlers[handler].binds &&
-                        handlers[handler].handle != handle_lease_ponged) /* which does not count */
+                        handlers[handler].handle != handle_lease_ponged) /* its pongs are not counted */
                 return;
         if (plausibility_check(c, from, handlers[handler].type, message, handlers[handler].binds))
                 handlers[handler].handle(c, from, message);
@@ -342,7 +342,7 @@ int consensus_receive(Consensus *c, usec_t now, const char *from, const char *me
 
 /* questions */
 
-/* nobody to send pings and heartbeats to */
+/* A single node sends no pings or heartbeats. */
 static bool is_alone(const Consensus *c) {
         size_t n;
 

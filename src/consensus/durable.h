@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the register has on the disk: all that a node needs to go on after a restart, and one write to it. */
+/* The consensus state that a node needs after a restart, and one write to that state. */
 
 #include "cluster/value.h"
 
@@ -9,7 +9,7 @@ typedef struct Durable {
         char *state_id;      /* must equal NodeConfig.state_id */
         uint64_t generation; /* +1 per transaction, under a new state id too */
         uint64_t term;
-        char *vote; /* NodeID or "" */
+        char *vote; /* node ID or "" */
         uint64_t accepted_term;
         uint64_t accepted_seq;
         Value *accepted; /* never NULL */
@@ -21,21 +21,21 @@ typedef struct Durable {
 Durable *durable_free(Durable *durable);
 DEFINE_CLEANUP(Durable, durable_free);
 
-/* What one write makes durable, as a whole or not at all, in this order. */
+/* One atomic write. Its parts are applied in this order. */
 typedef struct ConsensusWrite {
-        uint64_t number; /* of the register's writes */
-        /* joining or reset: everything else (documents too) is dropped first; else NULL */
+        uint64_t number; /* for consensus_persisted() */
+        /* If set (join or reset), all stored data is deleted first, including old configurations. */
         char *new_state_id;
         bool commit_first; /* the accepted value that is on disk now becomes the committed one */
-        char *vote;        /* NodeID, or ""; NULL: term and vote stay as they are */
+        char *vote;        /* node ID, or ""; NULL: term and vote stay as they are */
         uint64_t term;
         bool has_accepted;
-        bool whole; /* delta is the whole value: every other accepted record goes */
+        bool whole; /* delta is the whole value: delete all other accepted records */
         uint64_t accepted_term;
         uint64_t accepted_seq;
-        Delta *delta; /* against the accepted value on disk, or against nothing when whole; NULL: only the
-                         stamp changes */
-        bool commit;  /* the accepted value, as this write leaves it, becomes the committed one */
+        /* Relative to the accepted value on disk, unless `whole` is set. NULL: only term and seq change. */
+        Delta *delta;
+        bool commit; /* the accepted value after this write becomes the committed one */
 } ConsensusWrite;
 
 ConsensusWrite *consensus_write_free(ConsensusWrite *write);

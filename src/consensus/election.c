@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Who may lead. A node that misses the leader first asks whether it would win (a trial binds nobody and
- * raises no term), then stands in a new term; one vote per term, on the disk before it is told, only for a
- * candidate whose value is not older. The smaller a NodeID among the voters, the sooner it stands. Who
- * answered a ping of the leader grants nothing for as long as that ping said: the leader's lease rests on
+/* Leader election. A node without a leader first asks for pre-votes, which raise no term. If it would win,
+ * it starts an election in a new term. Voters with smaller node IDs start sooner.
+ *
+ * A node grants one vote per term, and writes it to disk before answering. The candidate's value must not be
+ * older than its own. A node that answered a ping grants no vote for that ping's E; the lease depends on
  * this. */
 
 #include <string.h>
@@ -64,7 +65,7 @@ void election_follow(Consensus *c, const char *leader) {
         peering_get(c, leader)->led = c->memory.term;
         election_arm(c);
 
-        /* it has led long enough: handing over to it worked */
+        /* The leader has lasted, so any handover to it succeeded. */
         if (c->now - c->leader_since > 3 * value_election_timeout(c, c->memory.accepted.value))
                 peering_get(c, leader)->handover_failures = 0;
 }
@@ -103,8 +104,8 @@ static void become_leader(Consensus *c) {
                 peering->echo = 0;
         }
         replication_contact(c, c->memory.accepted.at);
-        /* our own stamp on what we hold is committed before anything else: what was acknowledged in earlier
-         * terms is committed with it, and no change of voters rests on a value that may still be lost */
+        /* First commit the accepted value in the new term. This also commits everything acknowledged in
+         * earlier terms, so no change of voters builds on a value that may still be lost. */
         replication_propose(c, value);
 }
 
@@ -126,8 +127,7 @@ static void ask_for_vote(Consensus *c, const Peer *peer) {
 static void stand(Consensus *c, bool trial) {
         c->role = trial ? ROLE_PRE_CANDIDATE : ROLE_CANDIDATE;
         set_leader(c, "");
-        g_clear_pointer(&c->unanswered,
-                        ping_free); /* the next leader must not get it for an echo of its own */
+        g_clear_pointer(&c->unanswered, ping_free); /* the next leader would mistake the echo for its own */
         if (!trial) {
                 c->memory.term++; /* at every election, also of a cluster of one */
                 g_free(c->memory.vote);
@@ -151,8 +151,7 @@ void election_stand(Consensus *c, uint64_t handover) {
         stand(c, handover == 0);
 }
 
-/* In the first E of a process nobody knows what the one before it promised. A sole voter promised nothing.
- */
+/* During its first E, a process may be bound by promises made before the restart. A sole voter made none. */
 static bool has_just_started(const Consensus *c) {
         return value_n_voters(c->disk.accepted.value) > 1 &&
                c->now - c->started < value_election_timeout(c, c->disk.accepted.value);
@@ -163,7 +162,7 @@ void election_timeout(Consensus *c) {
                 return;
 
         set_leader(c, "");
-        /* nobody stands on what is not yet written: neither on a vote nor on a value */
+        /* Do not start an election while a vote or value is not yet on disk. */
         if (consensus_is_voter(c) && !c->disk_failed && !c->removed && !has_just_started(c) &&
                         hard_equal(&c->memory, &c->disk))
                 election_stand(c, 0);
@@ -171,7 +170,7 @@ void election_timeout(Consensus *c) {
                 election_arm(c);
 }
 
-/* What silences us, and that a leader who handed over lifts it for its own term alone. */
+/* Whether this node must not vote now. A handover cancels only the promise made in the same term. */
 static bool is_silent(const Consensus *c, const VoteRequest *request) {
         if (c->disk_failed || c->removed || c->role == ROLE_LEADER)
                 return true;
@@ -193,7 +192,7 @@ static bool may_grant(const Consensus *c, const char *from, const VoteRequest *r
 void election_requested(Consensus *c, const char *from, const VoteRequest *request) {
         VoteAnswer answer = { .term = request->term, .trial = request->trial };
 
-        /* without a word: a refusal with our term would only disturb who must not win now */
+        /* No answer: the term in a refusal would only disturb the candidate. */
         if (is_silent(c, request))
                 return;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* This node's own changes, from the asking to the answer. Whoever leads is asked, through another node if
- * need be, again and again until the deadline; the cluster's memory of change ids makes the change count
- * once. Done means seen: the answer waits until this node itself shows the value that holds the change. */
+/* Changes requested on this node. They are sent to the leader, through another node if necessary, and
+ * repeated until their deadline. Remembered change IDs prevent applying one twice. The answer waits until
+ * this node shows the value that contains the change. */
 
 #include <assert.h>
 #include <string.h>
@@ -106,7 +106,7 @@ void forwarding_proposed(Consensus *c, const char *id) {
                 request->maybe_done = true;
 }
 
-/* not taken; soon again, or at once when another leads */
+/* The change was not accepted. Retry soon, or at once if the leader changes. */
 void forwarding_retry(Consensus *c, const char *id) {
         Request *request = find_request(c, id);
 
@@ -114,7 +114,8 @@ void forwarding_retry(Consensus *c, const char *id) {
                 request->again_at = c->now + value_election_timeout(c, c->memory.accepted.value) / 4;
 }
 
-/* What was remembered with the value settles it, whoever proposed it. */
+/* Returns the final answer, or NULL. A remembered answer is valid regardless of the leader that proposed
+ * it. */
 static ChangeAnswer *settled(const Consensus *c, const Request *request) {
         const ChangeAnswer *remembered = value_object(c->shown.value, RECORD_CHANGE, request->change->id);
 
@@ -153,7 +154,7 @@ static void pursue(Consensus *c, Request *request) {
         const char *to;
 
         if (request->answer)
-                return; /* decided; only the value must still come */
+                return; /* answered; waiting for the value */
         if (c->role == ROLE_LEADER) {
                 if (g_strcmp0(request->sent_to, c->node_id) == 0 && c->now < request->again_at)
                         return;
@@ -187,7 +188,7 @@ void forwarding_step(Consensus *c) {
         }
 }
 
-/* what was sent on the old connection may be lost */
+/* Messages on the old connection may be lost. */
 void forwarding_connected(Consensus *c, const char *node) {
         for (unsigned i = 0; i < c->requests->len; i++) {
                 Request *request = g_ptr_array_index(c->requests, i);
@@ -216,7 +217,7 @@ usec_t forwarding_deadline(const Consensus *c) {
 
 /* other nodes' changes */
 
-/* text: NULL where another node, or this one later, may take it */
+/* text: NULL if the change may be retried */
 static void refuse(Consensus *c, const char *to, const char *id, const char *text) {
         ChangeAnswer refusal = { .id = (char *) id, .outcome = CHANGE_REFUSED, .text = (char *) text };
         ForwardAnswer message = {
@@ -243,8 +244,8 @@ static void relay(Consensus *c, const char *from, const Forward *forward) {
                         /* immediate= */ true);
 }
 
-/* What the leader itself alone may ask for. A relay's word on who made an attempt is not enough: the node
- * asks again when it hears the leader itself. */
+/* Refuses changes that only the leader may request. Delivery outcomes must not come through another node,
+ * which could lie about their origin. The sender retries once it has direct contact. */
 static const char *objection(const Consensus *c, const char *from, const Forward *forward) {
         const Peering *peering = peering_find(c, from);
 
@@ -258,7 +259,7 @@ static const char *objection(const Consensus *c, const char *from, const Forward
         return NULL;
 }
 
-/* Who asks is known by the connection; for whom a relay asks, only by the relay's word. */
+/* The connection proves the sender. The origin of a forwarded change is only the sender's claim. */
 static void set_origin(const Consensus *c, const char *from, const Forward *forward) {
         g_autofree char *claimed = g_steal_pointer(&forward->change->origin);
         bool is_member = claimed && consensus_is_member(c, claimed);
@@ -320,7 +321,7 @@ void forwarding_answered(Consensus *c, const char *from, const ForwardAnswer *an
         }
         if (g_strcmp0(request->sent_to, from) != 0)
                 return;
-        /* what an earlier leader refused, the one asked since may make: only its word counts */
+        /* Ignore an earlier leader's refusal: the leader asked since may still apply the change. */
         if (answer->answer && answer->answer->outcome != CHANGE_DONE && at.term != request->sent_term)
                 return;
         if (answer->answer && strcmp(answer->answer->id, answer->id) == 0)

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Who acts. Every ping carries its send time and E; who answers promises to grant no vote for that E. So
- * long as a majority has answered pings sent less than 3/4 E ago, nobody else can have been elected, even
- * with clocks that run 10 % apart: the promise began after the ping was sent and lasts a third longer than
- * the lease.
+/* The lease, which makes a leader master. Every ping carries its send time and E. A node that answers
+ * promises not to vote for E. While a majority has answered pings sent less than 3/4 E ago, no other leader
+ * can exist. This holds even if clock rates differ by 10 %: the promise starts later and lasts a third
+ * longer.
  *
- * Pings and their answers speak only of what is on the disk, so they wait for no write: a slow disk delays
- * changes, not the lease.
+ * Pings and pongs acknowledge only durable data, so they do not wait for writes. A slow disk delays changes,
+ * but not the lease.
  *
- * E is part of the value and may change. A lease counts with the smallest of three: the E that was answered,
- * our own present one, and (the answerer sees to it) the one on the answerer's disk, which is how long it
- * will be silent after a restart. That E may still become a smaller one, when an offer that was replaced
- * meanwhile comes late: until its disk is past the last of these, the lease counts with the least of
- * them. */
+ * E is part of the value and may change. The lease uses the smallest of:
+ *   - the E in the answered ping
+ *   - the leader's current E
+ *   - the E on the follower's disk, for which the follower withholds votes after a restart
+ *   - any earlier E of this term that a late offer could still write to the follower's disk */
 
 #include <string.h>
 
@@ -49,7 +49,7 @@ static usec_t clamp_election(const Consensus *c, usec_t election) {
         return CLAMP(election, c->timing.election_min, c->timing.election_max);
 }
 
-/* told on when the ping's own term is durable here; the silence was promised when the ping came */
+/* The pong is sent once its term is durable. The promise not to vote began when the ping arrived. */
 void lease_pong(Consensus *c, const char *to, const Ping *ping, bool wants_whole) {
         Pong pong = {
                 .term = c->memory.term,
@@ -72,7 +72,7 @@ void lease_pong(Consensus *c, const char *to, const Ping *ping, bool wants_whole
                         /* immediate= */ storage_has_term(c));
 }
 
-/* after a write: the leader's waiting ping, or at least what we hold now */
+/* After a write: answers the waiting ping, if any, and reports the accepted value. */
 void lease_answer_waiting(Consensus *c) {
         if (c->role != ROLE_FOLLOWER || !*c->leader || !storage_has_term(c))
                 return;
@@ -87,17 +87,17 @@ void lease_pinged(Consensus *c, const char *from, const Ping *ping) {
         if (c->disk_failed || c->removed)
                 return;
         if (ping->term < c->memory.term) {
-                lease_pong(c, from, NULL, false); /* our term tells it that it leads no more */
+                lease_pong(c, from, NULL, false); /* the higher term makes the sender step down */
                 return;
         }
         election_adopt_term(c, ping->term);
         if (c->role == ROLE_LEADER || (*c->leader && strcmp(c->leader, from) != 0))
-                return; /* there is one leader in a term, and this is not it */
+                return; /* this term already has another leader */
 
         c->silent_until = MAX(c->silent_until, until);
         c->silent_term = ping->term;
         election_follow(c, from);
-        /* nothing is committed ahead of its term; believing it would hide all that is to come */
+        /* A commit in a future term is impossible. Accepting it would hide all real commits. */
         if (committed.term <= ping->term && stamp_compare(committed, c->known_committed) > 0)
                 c->known_committed = committed;
         replication_contact(c, c->known_committed);
@@ -129,7 +129,7 @@ static void take_echo(Consensus *c, Peering *peering, const Pong *pong) {
         Stamp told = { pong->told_term, pong->told_seq },
               durable = { pong->durable_term, pong->durable_seq };
 
-        /* the ping was sent after the peer had acknowledged `told`, so what it says now cannot be older */
+        /* The peer acknowledged `told` before the ping was sent. An older value now means lost data. */
         if (stamp_compare(durable, told) < 0 && stamp_compare(told, peering->durable) <= 0)
                 mark_rolled_back(c, peering);
         if (pong->sent < c->lead_since || pong->sent > c->now || pong->sent <= peering->echo)
@@ -166,7 +166,7 @@ void lease_ponged(Consensus *c, const char *from, const Pong *pong) {
                 peering->wants_whole = true;
 }
 
-/* Of the instants one per voter (our own is the farthest): the one that a majority reaches. */
+/* The latest instant that a majority of voters reaches. This node counts as infinitely late. */
 static usec_t majority_of(
                 const Consensus *c, usec_t (*instant)(const Consensus *c, const Peering *peering)) {
         const Value *value = c->memory.accepted.value;

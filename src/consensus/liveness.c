@@ -27,7 +27,7 @@ void liveness_done(Liveness *liveness) {
         g_clear_pointer(&liveness->peers, g_ptr_array_unref);
 }
 
-/* the place of the NodeID, or where it belongs */
+/* The index of the node ID, or the index at which to insert it. */
 static unsigned place_of(const Liveness *liveness, const char *node_id) {
         unsigned low = 0, high = liveness->peers->len;
 

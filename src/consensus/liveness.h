@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Who is alive: nothing but what each peer said last, and when we heard it (our CLOCK_BOOTTIME). It decides
- * nothing by itself. */
+/* Tracks each peer's last message and last heartbeat. Times are this node's CLOCK_BOOTTIME. */
 
 #include "consensus/messages.h"
 #include "consensus/timing.h"
@@ -10,14 +9,14 @@
 typedef struct LivePeer {
         char *node_id;
         usec_t last_heard;  /* any message */
-        usec_t alive_since; /* start of its unbroken life: no silence over dead_after, the same process */
+        usec_t alive_since; /* no restart and no silence longer than dead_after since then */
         usec_t said_at;     /* when `said` came; 0: never */
         Heartbeat *said;    /* its last heartbeat */
 } LivePeer;
 
 typedef struct Liveness {
         ClusterTiming timing;
-        GPtrArray *peers; /* of LivePeer, sorted by NodeID */
+        GPtrArray *peers; /* of LivePeer, sorted by node ID */
 } Liveness;
 
 /* lifecycle */
@@ -27,10 +26,10 @@ void liveness_done(Liveness *liveness);
 /* steps */
 void liveness_heard(Liveness *liveness, usec_t now, const char *node_id);
 void liveness_said(Liveness *liveness, usec_t now, const char *node_id, Heartbeat *heartbeat_consumed);
-/* forgets those whose NodeID `keep` does not know, so that strangers cannot fill the table */
+/* Forgets nodes that are in neither value, so that non-members cannot fill the table. */
 void liveness_prune(Liveness *liveness, const Value *keep, const Value *keep_also);
 
-/* questions; borrowed until the next step, NULL: never heard */
+/* questions; results are borrowed until the next step. NULL: no message yet */
 const LivePeer *liveness_find(const Liveness *liveness, const char *node_id);
 bool liveness_is_live(const Liveness *liveness, usec_t now, const char *node_id);
 usec_t liveness_unbroken(const Liveness *liveness, usec_t now, const char *node_id); /* how long; 0: dead */

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Who comes and goes, and to whom the lead is handed. A joining peer becomes a voter when it is alive and
- * has the present value on its disk. The lead goes to a smaller NodeID that has lived unbroken for a while,
- * and away from a leader that is to be removed. Handing over ends mastership for the rest of the term before
- * a word of it leaves, whether it succeeds or not. */
+/* Promotion, handover and removal. A joining peer becomes a voter once it is live and has the current value
+ * on disk. The leader hands over if a smaller node ID has been live for a while, or before its own removal.
+ * It steps down before it sends the handover, and never leads again in that term. */
 
 #include <string.h>
 
@@ -16,7 +15,7 @@ static bool is_current(const Consensus *c, const char *node_id) {
                lease_is_fresh(c, node_id, value_election_timeout(c, c->memory.accepted.value) / 2);
 }
 
-/* a change that would remove us has come, and comes again until it is done or given up */
+/* A change that removes this node is pending. It is repeated until it is applied or expires. */
 static bool is_leaving(const Consensus *c) {
         return c->now < c->leaving_until;
 }
@@ -44,7 +43,7 @@ static void promote(Consensus *c, const Peer *peer) {
         change.target = peer->node_id;
         change.cause = (char *) "joined";
         change.origin = c->node_id;
-        /* when it was admitted, at the latest */
+        /* not earlier than the peer's admission */
         change.asked_at = value_meta(c->memory.accepted.value)->updated_at;
         batch_enqueue(c, &change, NULL);
 }
@@ -82,7 +81,7 @@ static void hand_over(Consensus *c, const char *successor) {
 
         peering->handover_next = c->now + (election << MIN(peering->handover_failures, 4u));
         peering->handover_failures++;
-        election_step_down(c); /* for good in this term: only then it is said */
+        election_step_down(c); /* must precede the message */
         consensus_send(c, to, CONSENSUS_METHOD_HANDOVER, &handover_type, &message,
                         /* urgent= */ true,
                         /* immediate= */ true);
@@ -98,7 +97,7 @@ void membership_step(Consensus *c) {
         if (!g_queue_is_empty(&c->queue))
                 return;
 
-        /* a new leader first has time for what was asked of the old one, its removal for example */
+        /* A new leader first handles changes sent to the old leader, such as the old leader's removal. */
         if (!is_leaving(c) &&
                         c->now - c->lead_since < 2 * value_election_timeout(c, c->memory.accepted.value))
                 return;
@@ -117,7 +116,7 @@ static void send_removed(Consensus *c, const char *node, uint64_t version) {
                         /* immediate= */ true);
 }
 
-/* After a commit: those who are gone are told. */
+/* After a commit, notifies the removed nodes. */
 void membership_shown(Consensus *c, const Value *previous) {
         size_t n;
         Record *const *peers = value_slice(previous, RECORD_PEER, &n);
@@ -133,7 +132,7 @@ void membership_shown(Consensus *c, const Value *previous) {
         liveness_prune(&c->liveness, c->shown.value, c->memory.accepted.value);
 }
 
-/* Those who stay have a majority among them that committed the removal: as many must say so. */
+/* A majority of the remaining voters committed the removal, so as many must report it. */
 static bool is_removal_confirmed(const Consensus *c) {
         const Value *value = c->memory.accepted.value;
         size_t n_others = 0, n = 0;
@@ -170,7 +169,6 @@ void membership_receive_removed(Consensus *c, const char *from, const Removed *r
         consensus_emit(c, effect, /* immediate= */ true);
 }
 
-/* A barred node gets one answer, whatever it says. */
 bool membership_answer_barred(Consensus *c, const char *from) {
         const Barred *barred = value_barred_node(c->shown.value, from);
 

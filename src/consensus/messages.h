@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What registers say to each other: notifications only, each an object of a table. Who sent one is known
- * from the connection; nothing here names its sender. Values are named by (term, seq); (0, 0) is no value.
- * Times are the sender's CLOCK_BOOTTIME and come back to it as an echo; nobody else compares them with
- * anything. */
+/* The consensus messages, all one-way. The connection identifies the sender. Values are named by (term,
+ * seq), and (0, 0) means no value. Times are the leader's CLOCK_BOOTTIME; other nodes only echo them. */
 
 #include "cluster/change.h"
 #include "consensus/problem.h"
@@ -22,15 +20,14 @@
 #define CONSENSUS_METHOD_VALUE "register.value"
 #define CONSENSUS_METHOD_REMOVED "register.removed"
 
-/* Leader to every peer, E/10 apart. It speaks of nothing that is not on the leader's disk. */
+/* From the leader to every peer, every E/10. It refers only to data on the leader's disk. */
 typedef struct Ping {
         uint64_t term;
         usec_t sent;
-        usec_t election_timeout; /* E: who answers grants no vote for so long */
+        usec_t election_timeout; /* E: a node that answers grants no vote for this long */
         uint64_t committed_term;
         uint64_t committed_seq;
-        uint64_t told_term; /* what the leader counts on: the newest value the receiver said it has on its
-                               disk */
+        uint64_t told_term; /* the newest value that the receiver has acknowledged as durable */
         uint64_t told_seq;
 } Ping;
 DECLARE_OBJECT(Ping, ping);
@@ -38,21 +35,21 @@ DECLARE_OBJECT(Ping, ping);
 /* To the leader: an answer to a ping, or (with sent 0) to an offer. */
 typedef struct Pong {
         uint64_t term;
-        usec_t sent; /* the ping's; 0: this promises no silence */
+        usec_t sent; /* from the ping; 0: no promise to withhold votes */
         usec_t election_timeout;
         uint64_t told_term;
         uint64_t told_seq;
         uint64_t durable_term; /* accepted, and on the disk */
         uint64_t durable_seq;
-        uint64_t held_term; /* accepted, on its way to the disk */
+        uint64_t held_term; /* accepted, possibly not yet on disk */
         uint64_t held_seq;
-        bool wants_whole; /* the last offer did not fit what is held */
+        bool wants_whole; /* the last offer did not apply to the accepted value */
 } Pong;
 DECLARE_OBJECT(Pong, pong);
 
 typedef struct VoteRequest {
-        uint64_t term; /* of the election: with `trial`, the one that it would be */
-        bool trial;    /* pre-vote: binds nobody */
+        uint64_t term; /* of the election; in a pre-vote, the next term */
+        bool trial;    /* a pre-vote, which is not binding */
         uint64_t accepted_term;
         uint64_t accepted_seq;
         uint64_t handover; /* term of the leader that handed over; 0: none */
@@ -60,10 +57,10 @@ typedef struct VoteRequest {
 DECLARE_OBJECT(VoteRequest, vote_request);
 
 typedef struct VoteAnswer {
-        uint64_t term; /* of the election that was asked about */
+        uint64_t term; /* from the request */
         bool trial;
         bool granted;
-        uint64_t own_term; /* of who answers */
+        uint64_t own_term; /* the sender's term */
 } VoteAnswer;
 DECLARE_OBJECT(VoteAnswer, vote_answer);
 
@@ -74,7 +71,7 @@ typedef struct WireRecord {
 } WireRecord;
 DECLARE_OBJECT(WireRecord, wire_record);
 
-/* A value, as what must be put to and deleted from another one. */
+/* A value, as a delta against a base value. */
 typedef struct Offer {
         uint64_t term; /* of the leader; in a VALUE message 0 */
         uint64_t value_term;
@@ -86,7 +83,7 @@ typedef struct Offer {
 } Offer;
 DECLARE_OBJECT(Offer, offer);
 
-/* From the leader of `term`, which will not act in it any more: stand at once. */
+/* The leader of `term` has stepped down. The receiver should start an election at once. */
 typedef struct Handover {
         uint64_t term;
 } Handover;
@@ -94,15 +91,15 @@ DECLARE_OBJECT(Handover, handover);
 
 typedef struct Forward {
         Change *change;
-        uint64_t term; /* whose leader is asked: a copy that comes late must find no other one */
-        bool relayed;  /* by a node that is not the one asked: goes to a leader or nowhere */
+        uint64_t term; /* only this term's leader may apply the change, even if a copy arrives late */
+        bool relayed;  /* already forwarded once; must not be forwarded again */
 } Forward;
 DECLARE_OBJECT(Forward, forward);
 
 typedef struct ForwardAnswer {
         char *id;
-        ChangeAnswer *answer; /* NULL: not taken by this node; ask again, or another */
-        uint64_t value_term;  /* counts when this value, or a newer one, is seen to be committed */
+        ChangeAnswer *answer; /* NULL: not accepted; retry */
+        uint64_t value_term;  /* the answer is valid once this or a newer value is committed */
         uint64_t value_seq;
 } ForwardAnswer;
 DECLARE_OBJECT(ForwardAnswer, forward_answer);
@@ -117,24 +114,24 @@ DECLARE_OBJECT(Uncounted, uncounted);
 typedef struct Heartbeat {
         uint64_t incarnation; /* of the process */
         uint64_t term;
-        char *leader; /* heard by the sender itself, or itself; "": none */
+        char *leader; /* the sender, or a leader in direct contact with it; "": none */
         uint64_t committed_term;
         uint64_t committed_seq;
         bool hears_majority;
-        GPtrArray *uncounted; /* of Uncounted: itself, and from the leader the others; NULL: none */
+        GPtrArray *uncounted; /* of Uncounted, see list_uncounted(); NULL: none */
 } Heartbeat;
 DECLARE_OBJECT(Heartbeat, heartbeat);
 
-/* Asks for the committed value, when it is newer than this. */
+/* Requests the committed value, if it is newer than this one. */
 typedef struct Fetch {
         uint64_t value_term;
         uint64_t value_seq;
 } Fetch;
 DECLARE_OBJECT(Fetch, fetch);
 
-/* To a barred node, whatever it says. */
+/* The answer to every message from a barred node. */
 typedef struct Removed {
-        uint64_t version; /* of the document that removed it */
+        uint64_t version; /* of the configuration that removed the node */
 } Removed;
 DECLARE_OBJECT(Removed, removed);
 

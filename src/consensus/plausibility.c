@@ -1,17 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What is believed of another node's numbers. A member that lies may name any term and any seq, and what is
- * once taken from it cannot be taken back: terms only grow. So a message that names one further ahead than
- * an honest node can have come while we were away is not heard at all, and a long way ahead is gone at most
- * once per E, which is often enough for a node that comes back. So nobody gets to the end of the numbers: at
- * E = 1 s the last seq is thirty years of lying away, the last term five hundred. */
+/* Limits on the terms and seqs that other nodes send. Terms only grow, so a lying member could exhaust the
+ * numbers. A message is ignored if it is further ahead than an honest node can be. A large jump is accepted
+ * once per E, which is enough for a returning node. At E = 1 s, exhausting seqs takes thirty years, and
+ * terms five hundred. */
 
 #include <string.h>
 
 #include "consensus/state.h"
 
-#define CLAIM_LAST (UINT64_MAX / 4)             /* of any number: ours can still grow from there */
-#define REPORT_AGAIN_USEC (1 * USEC_PER_MINUTE) /* of one peer */
+#define CLAIM_LAST (UINT64_MAX / 4)             /* leaves room to count further */
+#define REPORT_AGAIN_USEC (1 * USEC_PER_MINUTE) /* per peer */
 
 typedef struct Claim {
         uint64_t term; /* the greatest of each that the message names */
@@ -24,7 +23,6 @@ static bool ends_with(const char *name, const char *word) {
         return n >= n_word && strcmp(name + n - n_word, word) == 0;
 }
 
-/* every number of the message's table that is a term or a seq */
 static Claim claim_of(const ObjectType *type, const void *message) {
         Claim claim = {};
 
@@ -45,7 +43,7 @@ static uint64_t newest_seq(const Consensus *c) {
         return MAX(MAX(c->memory.accepted.at.seq, c->shown.at.seq), c->known_committed.seq);
 }
 
-/* A node without a value knows nothing to compare with: it has just been let into a cluster. */
+/* A node without a value has just joined, and has nothing to compare with. */
 static bool is_plausible(Consensus *c, Claim claim, bool binds) {
         uint64_t term = c->memory.term, seq = newest_seq(c);
 

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* How a value spreads and is committed. The leader's value goes to every peer, as a delta against what the
- * peer said to hold where the leader still knows that, else whole. It is committed when it is on the disks
- * of a majority of its own voters and carries the leader's own term. Only what is committed, and on this
- * node's disk, is shown. */
+/* Replication and commit. The leader sends each peer a delta against that peer's value. If it no longer has
+ * that value, it sends the whole new one. A value is committed once it has the leader's term and is on the
+ * disks of a majority of its own voters. A node shows it once it is also on the local disk. */
 
 #include <assert.h>
 #include <errno.h>
@@ -12,7 +11,7 @@
 #include "consensus/state.h"
 #include "wire/codec.h"
 
-/* A whole value may take a while on a thin line; a delta is small. A new connection starts afresh anyway. */
+/* A whole value may take long on a slow link. A new connection causes a new offer anyway. */
 #define WHOLE_AGAIN_USEC (5 * USEC_PER_SEC)
 
 /* values that deltas can start from */
@@ -48,7 +47,7 @@ Offer *offer_from_values(const Value *base, Stamp base_at, const Stamped *to) {
         return offer;
 }
 
-/* -EBADMSG: a record is none, or the result is not what was meant; a value without a voter is never meant */
+/* -EBADMSG: a record is malformed, the hash differs, or the result has no meta record or no voter */
 int offer_to_value(const Offer *offer, const Value *base, Value **ret) {
         _cleanup_(value_unrefp) Value *value = NULL;
         _cleanup_(delta_freep) Delta *delta = NULL;
@@ -82,7 +81,7 @@ void replication_propose(Consensus *c, Value *value) {
         replication_remember(c, &c->memory.accepted);
 }
 
-/* Most peers hold the same: what a large change says is written once per step, not once per peer. */
+/* Most peers have the same base, so the offer is encoded once per step. */
 static const char *offer_text(Consensus *c, const Value *base, Stamp base_at) {
         _cleanup_(offer_freep) Offer *offer = NULL;
 
@@ -105,7 +104,7 @@ static void send_offer(Consensus *c, Peering *peering) {
         Stamp base_at = peering->held;
 
         if (!peering->known) {
-                /* not heard yet: most likely it holds what we held before our stamp */
+                /* no answer yet: the peer most likely has the base of the proposal */
                 base_at = c->proposed_on;
                 base = replication_recall(c, base_at);
         } else if (!peering->wants_whole) {
@@ -196,7 +195,7 @@ bool replication_is_ready(const Consensus *c) {
                stamp_equal(c->shown.at, c->memory.accepted.at);
 }
 
-/* A node that was away tells people how things stand, and does not report old events as new ones. */
+/* Marks commits made while this node was away, so that it does not report old events as new. */
 void replication_contact(Consensus *c, Stamp committed) {
         if (c->contact_at == 0 || c->now - c->contact_at > c->timing.dead_after)
                 c->missed_to = committed;

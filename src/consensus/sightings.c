@@ -17,7 +17,7 @@ void sightings_done(Sightings *sightings) {
         *sightings = (Sightings){};
 }
 
-/* the incarnation's place, or that of the one heard last the longest ago */
+/* The entry of this incarnation, or else the least recently used one. */
 static Sighting *find_place(Sightings *sightings, uint64_t incarnation) {
         Sighting *oldest = &sightings->list[0];
 
@@ -32,7 +32,7 @@ static Sighting *find_place(Sightings *sightings, uint64_t incarnation) {
         return oldest;
 }
 
-/* in the same order whichever was heard first */
+/* Sorted, so that the text is stable. */
 static void set_hosts(Sightings *sightings, const Sighting *a, const Sighting *b) {
         const char *x = a->host ?: "an unknown address", *y = b->host ?: "an unknown address";
 

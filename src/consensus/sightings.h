@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Whether two hosts use one identity, as a copied virtual machine does.
+/* Detects two hosts that use one identity, such as a cloned virtual machine.
  *
- * Each process draws a random incarnation and names it together with its identity. After a restart the old
- * incarnation is heard for a moment at the most, because what was sent before the process ended may arrive
- * late. So two hosts are at work if two incarnations were heard during the same stretch of time, both
- * without a break, for longer than that. Addresses do not matter: a host may have several, or change
- * them. */
+ * Each process sends a random incarnation number. After a restart, late messages of the old incarnation
+ * arrive only briefly. If two incarnations are continuously active for longer, there are two hosts.
+ * Addresses prove nothing: a host may have several, or change them. */
 
 #include "base/usec.h"
 
@@ -16,22 +14,22 @@
 typedef struct Sighting {
         uint64_t incarnation; /* 0: unused */
         char *host;
-        usec_t first, last; /* of its unbroken life */
+        usec_t first, last; /* of its continuous activity */
 } Sighting;
 
 typedef struct Sightings {
         Sighting list[SIGHTINGS_MAX];
-        char *hosts;   /* of two that live at the same time, */
-        usec_t two_at; /* when both were last heard */
+        char *hosts;   /* the two hosts that were active together */
+        usec_t two_at; /* when both were last active */
 } Sightings;
 
 void sightings_done(Sightings *sightings);
 
-/* incarnation: 0, of a version that names none, is passed over. host: copied; NULL: as before.
- * dead_after_usec: silence that ends an unbroken life. */
+/* Ignores incarnation 0. host: copied; NULL keeps the previous one. dead_after_usec: a longer silence ends
+ * continuous activity. */
 void sightings_add(Sightings *sightings, usec_t now_usec, usec_t dead_after_usec, uint64_t incarnation,
                 const char *host);
 
-/* The two hosts, "192.0.2.1 and 192.0.2.7", until one has been silent for 8 times dead_after_usec; NULL:
- * there is one. Borrowed until the next change. */
+/* Returns "192.0.2.1 and 192.0.2.7" until one host has been silent for 8 times dead_after_usec, otherwise
+ * NULL. Borrowed until the next change. */
 const char *sightings_two_hosts(const Sightings *sightings, usec_t now_usec, usec_t dead_after_usec);

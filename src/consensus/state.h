@@ -1,18 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Inside of the register: its state, and what its parts ask of each other. One file per meaning: disk (what
- * is durable), claim (what is believed of another's numbers), election (who may lead), lease (who acts),
- * offer (how a value spreads and is committed), batch (the leader's queue of changes), request (this node's
- * own changes), members (who comes and goes, handing over), view (what a node shows that does not hear the
- * leader). */
+/* Internal to consensus/: the state, and the functions that its files share. README.md describes each
+ * file. */
 
 #include "consensus/consensus.h"
 #include "consensus/liveness.h"
 #include "consensus/messages.h"
 #include "consensus/sightings.h"
 
-/* The name of a value: who stamped it, and the how-manieth it is. Greater is newer. */
+/* The name of a value: the term of the leader that proposed it, and a sequence number. Greater is newer. */
 typedef struct Stamp {
         uint64_t term;
         uint64_t seq;
@@ -33,64 +30,64 @@ typedef struct Stamped {
         Value *value; /* owned */
 } Stamped;
 
-/* What must be on the disk before anything that follows from it is said. */
+/* Raft's hard state. It must be on disk before any message that depends on it is sent. */
 typedef struct Hard {
         uint64_t term;
-        char *vote; /* "" or NodeID */
+        char *vote; /* "" or node ID */
         Stamped accepted;
 } Hard;
 
 typedef enum Role {
         ROLE_FOLLOWER,
-        ROLE_PRE_CANDIDATE, /* asks whether an election would be won */
+        ROLE_PRE_CANDIDATE, /* asks for pre-votes */
         ROLE_CANDIDATE,     /* asks for votes in its term */
         ROLE_LEADER
 } Role;
 
-/* Another node, as the protocol sees it. What is a leader's knowledge begins anew with each term. */
+/* The protocol state of another node. Fields marked "leader" are reset when this node wins an election. */
 typedef struct Peering {
         char *node_id;
-        bool granted;             /* its vote, or trial vote, in our present candidacy */
-        bool known;               /* leader: it has said what it holds */
+        bool granted;             /* its vote or pre-vote in the current election */
+        bool known;               /* leader: it has reported its accepted value */
         bool wants_whole;         /* leader: the last offer did not fit */
         PeerProblem uncounted;    /* leader: why it does not count */
         Sightings sightings;      /* of its identity */
-        usec_t hosts_reported_at; /* to the journal; 0: never */
-        Stamp durable;            /* leader: newest it said to have on its disk */
-        Stamp held;               /* leader: what it said last to hold */
-        Stamp offered;            /* leader: what we sent it last */
+        usec_t hosts_reported_at; /* 0: never */
+        Stamp durable;            /* leader: the newest value that it reported as durable */
+        Stamp held;               /* leader: the value that it last reported as accepted */
+        Stamp offered;            /* leader: the last value sent to it */
         usec_t offered_at;
         bool offered_whole;
         usec_t echo;          /* leader: our send time of the newest ping it answered; 0: none */
-        usec_t echo_election; /* the silence it promised then */
-        Stamp echo_durable;   /* what it had on its disk then */
-        usec_t handover_next; /* not handed over to before */
+        usec_t echo_election; /* how long it then promised not to vote */
+        Stamp echo_durable;   /* its durable value at that time */
+        usec_t handover_next; /* earliest next handover to it */
         unsigned handover_failures;
         usec_t served_at;      /* when it was last sent a value it fetched */
-        usec_t implausible_at; /* when what it claims was last reported; 0: never */
-        uint64_t led;          /* the last term in which we heard it lead; 0: none */
-        bool says_removed;     /* that we were */
+        usec_t implausible_at; /* when an implausible message was last reported; 0: never */
+        uint64_t led;          /* the last term in which this node followed it; 0: none */
+        bool says_removed;     /* it reported that this node was removed */
 } Peering;
 
 /* A change at the leader. */
 typedef struct Queued {
         Change *change;
-        char *reply_to;       /* NodeID; NULL: this node */
+        char *reply_to;       /* node ID; NULL: this node */
         ChangeAnswer *answer; /* once planned */
 } Queued;
 
-/* A change of this node's own, until it is answered. */
+/* A change requested on this node, until it is answered. */
 typedef struct Request {
         Change *change;
         usec_t deadline;
-        char *sent_to;         /* NodeID of the leader or of whom we reach it by; NULL: to nobody */
-        uint64_t sent_term;    /* whose leader was asked */
+        char *sent_to;         /* the leader, or the node that forwards to it; NULL: not sent */
+        uint64_t sent_term;    /* the term of that leader */
         usec_t again_at;       /* when to send it again */
-        bool maybe_done;       /* someone who could have proposed it has got it */
-        ForwardAnswer *answer; /* waits until its value is seen here */
+        bool maybe_done;       /* it may have been proposed */
+        ForwardAnswer *answer; /* held until this node sees the commit */
 } Request;
 
-/* A change passed on for another node. */
+/* A change forwarded for another node. */
 typedef struct Relay {
         char *id;
         char *from;
@@ -115,57 +112,57 @@ struct Consensus {
         usec_t started;
         usec_t now;                /* of the step */
         ConsensusEffects *effects; /* of the step */
-        GPtrArray *peerings;       /* of Peering, sorted by NodeID */
+        GPtrArray *peerings;       /* of Peering, sorted by node ID */
         Liveness liveness;
 
-        /* disk */
+        /* storage */
         Hard memory;
-        Hard disk;                   /* what the disk is known to hold */
-        Hard flight;                 /* what is being written */
+        Hard disk;                   /* known to be on disk */
+        Hard flight;                 /* being written */
         ConsensusWrite flight_write; /* its number is 0 when there is none; no pointers */
         usec_t flight_since;
         uint64_t last_number;
-        Stamp disk_committed; /* what the disk has as committed */
-        usec_t marker_at;     /* when the mark "committed" is written by itself; 0: need not */
+        Stamp disk_committed; /* marked as committed on disk */
+        usec_t marker_at;     /* when to write the commit mark alone; 0: not needed */
         bool disk_failed;
-        bool write_whole; /* nobody knows what the failed write left */
+        bool write_whole; /* a failed write left the disk in an unknown state */
         unsigned disk_failures;
         usec_t disk_retry_at;
         GQueue step_effects; /* of ConsensusEffect: those of this step that need its write */
         GQueue held_effects; /* of HeldEffect */
 
-        usec_t leap_next; /* a long way ahead is not gone before */
+        usec_t leap_next; /* earliest next large jump of term or seq */
 
         /* election */
         Role role;
         usec_t timer;
-        char *leader;         /* heard by ourselves in memory.term; "": none */
-        usec_t leader_since;  /* heard without a break */
-        uint64_t handover;    /* the term whose leader asked us to stand; 0: none */
-        usec_t silent_until;  /* promised */
-        uint64_t silent_term; /* to the leader of it */
+        char *leader;         /* of memory.term, in direct contact; "": none */
+        usec_t leader_since;  /* in continuous contact */
+        uint64_t handover;    /* the term whose leader handed over to this node; 0: none */
+        usec_t silent_until;  /* this node promised not to vote until then */
+        uint64_t silent_term; /* the term of that promise */
         Ping *unanswered;     /* a ping that waits until our term is on the disk */
 
         /* commit */
-        Stamped shown;         /* what people see */
-        bool shown_is_fetched; /* `shown` was fetched: one node alone says that it is committed */
+        Stamped shown;         /* the committed value that users see */
+        bool shown_is_fetched; /* only one peer has claimed that `shown` is committed */
         Stamp known_committed;
         usec_t contact_at; /* a leader was last known, directly or through another node; 0: never */
-        Stamp missed_to;   /* what was committed when contact began again */
+        Stamp missed_to;   /* the committed value when contact resumed */
         Stamped history[HISTORY_SIZE]; /* values to make deltas from */
         unsigned history_next;
 
         /* leader */
         usec_t lead_since;
-        Stamp short_at;        /* the newest value of this lead that a greater E replaced */
-        usec_t short_election; /* the least E up to it */
+        Stamp short_at;        /* the newest value in this term whose successor raised E */
+        usec_t short_election; /* the smallest E up to that value */
         usec_t ping_next;
         bool commit_announced; /* the last ping had the newest commit */
-        usec_t leaving_until;  /* a change waits that removes us: hand over first */
+        usec_t leaving_until;  /* a pending change removes this node: hand over first */
         GQueue queue;          /* of Queued */
-        GPtrArray *proposed;   /* of Queued, in the proposal under way */
-        GQueue refused;        /* of ForwardAnswer: what this lead refused, oldest first */
-        Stamp proposed_on;     /* what the newest proposal was made from */
+        GPtrArray *proposed;   /* of Queued, in the current proposal */
+        GQueue refused;        /* of ForwardAnswer: refusals in this term, oldest first */
+        Stamp proposed_on;     /* the base of the newest proposal */
         char *offer_text;      /* of this step, against offer_base (seq 0: whole); NULL: none yet */
         Stamp offer_base;
 
@@ -184,17 +181,17 @@ struct Consensus {
         bool removed;
 };
 
-/* register.c: what every part uses */
+/* consensus.c */
 Peering *peering_find(const Consensus *c, const char *node_id); /* NULL: unknown */
 Peering *peering_get(Consensus *c, const char *node_id);
 bool consensus_is_member(const Consensus *c, const char *node_id); /* of the accepted or the shown value */
 bool consensus_is_voter(const Consensus *c);
 usec_t consensus_random(Consensus *c, usec_t below);
 usec_t value_election_timeout(const Consensus *c, const Value *value);
-/* fn for every other peer of the accepted value, joining ones too */
+/* Calls fn for every other peer of the accepted value, including joining peers. */
 void consensus_each_peer(Consensus *c, void (*fn)(Consensus *c, const Peer *peer));
 ConsensusEffect *consensus_effect_new(ConsensusEffectKind kind);
-/* immediate: says nothing that is not already durable here, or known to be committed */
+/* immediate: the effect refers only to durable or committed data, so it need not wait for a write */
 void consensus_emit(Consensus *c, ConsensusEffect *effect, bool immediate);
 /* params: consumed */
 void consensus_send_text(Consensus *c, const char *node, const char *method, char *params, bool urgent,
@@ -207,14 +204,14 @@ void hard_done(Hard *hard);
 void hard_copy(Hard *to, const Hard *from);
 bool hard_equal(const Hard *a, const Hard *b);
 void stamped_set(Stamped *stamped, Stamp at, Value *value); /* reffed */
-void storage_step(Consensus *c); /* at the end of each step: starts a write, holds or lets go */
+void storage_step(Consensus *c); /* ends each step: starts a write, holds or emits effects */
 void storage_persisted(Consensus *c, uint64_t number, int error);
-void storage_release(Consensus *c); /* frees what is held */
+void storage_release(Consensus *c); /* drops the held effects */
 bool storage_has_term(const Consensus *c);
 usec_t storage_deadline(const Consensus *c);
 
-/* plausibility.c: whether a message is heard at all; reports what is not. binds: its numbers may become
- * ours. */
+/* plausibility.c: reports an implausible message and returns false. binds: this node may adopt its
+ * numbers. */
 bool plausibility_check(
                 Consensus *c, const char *from, const ObjectType *type, const void *message, bool binds);
 
@@ -245,22 +242,22 @@ usec_t lease_quorum_at(const Consensus *c);
 void replication_remember(Consensus *c, const Stamped *stamped);
 const Value *replication_recall(const Consensus *c, Stamp at);
 void replication_propose(Consensus *c, Value *value);
-void replication_step(Consensus *c); /* leader: sends what a peer lacks */
+void replication_step(Consensus *c); /* leader: sends offers to peers that are behind */
 void replication_received(Consensus *c, const char *from, const Offer *offer);
 void replication_commit_step(Consensus *c);
-bool replication_is_ready(
-                const Consensus *c); /* leads, and all that was accepted is committed in its own term */
+/* Whether this node leads and has committed its accepted value in its own term. */
+bool replication_is_ready(const Consensus *c);
 int offer_to_value(const Offer *offer, const Value *base, Value **ret);
 Offer *offer_from_values(const Value *base, Stamp base_at, const Stamped *to);
 void replication_show(Consensus *c, const Stamped *stamped);
-/* a leader is known, and this is committed or was before it led */
+/* Records contact with a leader. committed: the newest value known at that time. */
 void replication_contact(Consensus *c, Stamp committed);
 
 /* batch.c */
 void queued_free(void *data);
 void batch_enqueue(Consensus *c, const Change *change, const char *reply_to);
-void batch_withdraw(
-                Consensus *c, const char *id); /* nobody waits for it any more; not once it is proposed */
+/* Removes a local change from the queue, unless it is already proposed. */
+void batch_withdraw(Consensus *c, const char *id);
 void batch_step(Consensus *c);
 void batch_committed(Consensus *c);
 void batch_abandon(Consensus *c);
@@ -280,7 +277,7 @@ usec_t forwarding_deadline(const Consensus *c);
 
 /* membership.c */
 void membership_step(Consensus *c);
-bool membership_leave(Consensus *c); /* false: there is nobody to hand over to */
+bool membership_leave(Consensus *c); /* false: there is no node to hand over to */
 void membership_shown(Consensus *c, const Value *previous);
 void membership_receive_removed(Consensus *c, const char *from, const Removed *removed);
 bool membership_answer_barred(Consensus *c, const char *from);
@@ -289,11 +286,11 @@ bool membership_answer_barred(Consensus *c, const char *from);
 void view_identities_step(Consensus *c);
 void view_step(Consensus *c);
 bool view_hears_majority(const Consensus *c);
-/* the hosts, as this node saw itself; NULL: there is one */
+/* The two hosts, if this node saw both itself; otherwise NULL. */
 const char *view_seen_twice(const Consensus *c, usec_t now, const char *node_id);
 const char *view_two_hosts(const Consensus *c, usec_t now, const char *node_id); /* NULL: none */
 void view_heartbeat(Consensus *c, const char *from, Heartbeat *heartbeat_consumed);
 PeerProblem view_problem(const Consensus *c, usec_t now, const char *node_id);
 void view_fetched(Consensus *c, const char *from, const Fetch *fetch);
 void view_value(Consensus *c, const char *from, const Offer *offer);
-void view_refute(Consensus *c, Stamp committed); /* what the leader knows to be committed */
+void view_refute(Consensus *c, Stamp committed); /* committed: according to the leader */

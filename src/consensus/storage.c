@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What is durable. A step works on `memory`; at its end, when that differs from `disk`, the difference is
- * one write, and what the step says waits for it. One write is under way at a time: what changes meanwhile
- * makes up the next one, for a batch made against a write that then fails would be made against nothing.
+/* Durability. A step changes `memory`. If that differs from `disk` afterwards, the difference is written,
+ * and the step's messages wait for the write. Only one write runs at a time, because a second delta would be
+ * invalid if the first failed.
  *
- * When a write fails, memory becomes the disk's copy again and what waited is dropped: nobody has heard of
- * it. The node then takes no part (no votes, no acknowledgements, no lead) until a write succeeds; that
- * write is a whole one, because nobody knows what the failed one left behind. A later start may find the
- * failed write on the disk after all: a vote or a value nobody was told about, which harms nobody. */
+ * If a write fails, `memory` is restored from `disk` and the waiting messages are dropped. The node does not
+ * vote, acknowledge or lead until a write succeeds. That write contains the whole value, because the state
+ * of the disk is unknown. A restart may find the failed write on disk. This is harmless, since no node
+ * relied on it. */
 
 #include <assert.h>
 #include <string.h>
@@ -55,8 +55,8 @@ static bool marker_is_missing(const Consensus *c) {
         return stamp_equal(c->shown.at, c->disk.accepted.at) && !stamp_equal(c->disk_committed, c->shown.at);
 }
 
-/* That a value is committed is written along with the next write; alone only after a while, so that no
- * commit costs a write of its own. A node that starts without the mark hears of it from the leader. */
+/* The commit mark is written with the next write, or alone after a delay, so that no commit waits for it. A
+ * node that restarts without the mark learns of the commit from the leader. */
 static bool marker_is_due(Consensus *c) {
         if (!marker_is_missing(c) || c->disk_failed) {
                 c->marker_at = 0;
@@ -103,7 +103,7 @@ static void hold(Consensus *c, ConsensusEffect *effect, uint64_t number) {
         HeldEffect *held;
 
         if (g_queue_get_length(&c->held_effects) >=
-                        HELD_MAX) { /* a disk that hangs; all of it may be lost anyway */
+                        HELD_MAX) { /* the disk hangs; messages may be lost anyway */
                 (void) consensus_effect_free(effect);
                 return;
         }
@@ -164,7 +164,7 @@ static void report_disk(Consensus *c, bool works) {
 static void write_failed(Consensus *c) {
         election_step_down(c);
         storage_release(c);
-        if (!storage_has_term(c)) /* whom we heard leads in a term that we do not have any more */
+        if (!storage_has_term(c)) /* the leader's term is about to be rolled back */
                 election_forget_leader(c);
         hard_copy(&c->memory, &c->disk);
         g_clear_pointer(&c->unanswered, ping_free);

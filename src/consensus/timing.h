@@ -1,19 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Every time constant of the cluster's own life, in one table that tests shrink. E is the election time-out
- * of the document; what is a part of E stands in the code beside the rule that needs it. */
+/* The time constants of consensus, in one table so that tests can shorten them. E is the configured election
+ * timeout. Fractions of E are written next to the rule that uses them. */
 
 #include "base/limits.h"
 
 typedef struct ClusterTiming {
-        usec_t election_default; /* E where the document names none */
-        usec_t election_min;     /* E is kept within these, whatever a document or a ping says */
+        usec_t election_default; /* E if none is configured */
+        usec_t election_min;     /* bounds for E, from the configuration or from a ping */
         usec_t election_max;
         usec_t heartbeat;   /* between two heartbeats to each peer */
         usec_t dead_after;  /* of silence */
-        usec_t settle;      /* unbroken life before a smaller NodeID is handed the lead */
-        usec_t fetch_again; /* between two questions for a committed value */
+        usec_t settle;      /* continuous uptime before a smaller node ID gets a handover */
+        usec_t fetch_again; /* between two requests for a committed value */
 } ClusterTiming;
 
 #define CLUSTER_TIMING_DEFAULT                                                                              \

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What a node shows. Everyone tells everyone once a second whom it hears leading and what is committed. A
- * node that hears of a leader but not from it (the link between just those two is cut, or its own disk
- * fails) shows it as master via whom it heard it from, and fetches the committed value there. It learns no
- * term from this. */
+/* The leader and the problems that a node shows. Every second, each node sends all peers its leader and its
+ * committed stamp. A node may know the leader only through a peer, because a link is cut or its own disk
+ * fails. It then shows the master "via" that peer and fetches the committed value there. It adopts no term
+ * this way. */
 
 #include <string.h>
 
@@ -41,9 +41,9 @@ static void add_uncounted(GPtrArray *list, const char *node_id, PeerProblem prob
         g_ptr_array_add(list, uncounted);
 }
 
-/* What this node tells the others: that its disk fails, which identities it saw on two hosts, and as the
- * leader all other problems. That another host has its own identity it knows only by a peer's word, and the
- * others see both hosts themselves. */
+/* The problems for a heartbeat: this node's failing disk, and identities that it saw on two hosts. The
+ * leader adds all other problems. A clone of this node is left out, because the peers see both hosts
+ * themselves. */
 static GPtrArray *list_uncounted(const Consensus *c) {
         GPtrArray *list = g_ptr_array_new_with_free_func(uncounted_free_item);
 
@@ -74,7 +74,7 @@ static const Uncounted *uncounted_said(const Consensus *c, usec_t now, const cha
         return NULL;
 }
 
-/* A problem that this version does not know is none: the node's own version shows it. */
+/* Problems that only a newer version knows are ignored. */
 static PeerProblem problem_said(const Consensus *c, usec_t now, const char *by, const char *node_id) {
         const Uncounted *uncounted = uncounted_said(c, now, by, node_id);
 
@@ -88,8 +88,8 @@ static const char *hosts_said(const Consensus *c, usec_t now, const char *by, co
         return uncounted ? uncounted->hosts : NULL;
 }
 
-/* What this node saw itself, what the leader says, and about this node what any peer says: while two use its
- * identity it may hear no leader. */
+/* Uses this node's sightings and the leader's report. About this node, any peer's report counts, because a
+ * cloned node may have no contact with the leader. */
 const char *view_two_hosts(const Consensus *c, usec_t now, const char *node_id) {
         const char *hosts = view_seen_twice(c, now, node_id) ?: hosts_said(c, now, c->view_leader, node_id);
 
@@ -100,7 +100,7 @@ const char *view_two_hosts(const Consensus *c, usec_t now, const char *node_id) 
         return hosts;
 }
 
-/* A node is believed about itself, and the leader about all. */
+/* A node is trusted about itself, and the leader about all nodes. */
 PeerProblem view_problem(const Consensus *c, usec_t now, const char *node_id) {
         const Peering *peering = c->role == ROLE_LEADER ? peering_find(c, node_id) : NULL;
         PeerProblem problem;
@@ -120,7 +120,7 @@ static void send_heartbeat(Consensus *c, const Peer *peer) {
         Heartbeat heartbeat = {
                 .incarnation = c->incarnation,
                 .term = c->disk.term,
-                .leader = storage_has_term(c) ? c->leader : (char *) "", /* who leads in the term above */
+                .leader = storage_has_term(c) ? c->leader : (char *) "", /* of that term */
                 .committed_term = c->shown.at.term,
                 .committed_seq = c->shown.at.seq,
                 .hears_majority = view_hears_majority(c),
@@ -165,7 +165,7 @@ static void look_for_two_hosts(Consensus *c, const Peer *peer) {
         }
 }
 
-/* with each heartbeat, before it is decided who leads */
+/* Runs once per heartbeat, before the election step. */
 void view_identities_step(Consensus *c) {
         const Peer *self = value_peer(c->memory.accepted.value, c->node_id);
 
@@ -182,7 +182,7 @@ void view_heartbeat(Consensus *c, const char *from, Heartbeat *heartbeat_consume
         liveness_said(&c->liveness, c->now, from, heartbeat_consumed);
 }
 
-/* The best informed of those who hear a leader themselves; *ret_leader is borrowed from what it said. */
+/* Finds the peer in direct contact with the leader of the highest term. *ret is its heartbeat, borrowed. */
 static const char *find_witness(const Consensus *c, const Heartbeat **ret) {
         const char *witness = NULL;
         const Heartbeat *best = NULL;
@@ -292,9 +292,8 @@ void view_fetched(Consensus *c, const char *from, const Fetch *fetch) {
                         /* immediate= */ true);
 }
 
-/* A value that was fetched, and of which the leader knows nothing after a while, was a lie, and would hide
- * all that the leader commits. What is shown never goes back, so the cluster must get past it: in a new
- * term. */
+/* If the leader still does not know a fetched value after a while, that value was forged. It would hide the
+ * leader's commits, because the shown value never goes back. A new term gets past it. */
 void view_refute(Consensus *c, Stamp committed) {
         if (c->shown_is_fetched && committed.term == c->memory.term &&
                         stamp_compare(committed, c->shown.at) < 0 &&
@@ -302,7 +301,7 @@ void view_refute(Consensus *c, Stamp committed) {
                 election_adopt_term(c, MAX(c->memory.term, c->shown.at.term) + 1);
 }
 
-/* Only shown, not accepted: it came from no leader, and nothing is promised by it. */
+/* A fetched value is shown but not accepted, because it did not come from a leader's offer. */
 void view_value(Consensus *c, const char *from, const Offer *offer) {
         Stamp at = { offer->value_term, offer->value_seq }, base_at = { offer->base_term, offer->base_seq };
         _cleanup_(value_unrefp) Value *empty = value_new_empty(), *value = NULL;

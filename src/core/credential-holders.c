@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Which nodes can send an alert: the live ones that may, and that hold its credential if it names one. Each
- * node says which it holds. */
+/* Which nodes can send an alert. A node must be live, be allowed to send, and have the alert's credential,
+ * if any. Each node announces its credentials. */
 
 #include <assert.h>
 #include <string.h>
@@ -19,7 +19,7 @@ static bool holds(const Core *core, const char *node_id, const char *name) {
         return names && g_strv_contains((const char *const *) names, name);
 }
 
-/* names: copied, NULL for none; whether that is news */
+/* Copies the names (NULL: none). Returns whether they changed. */
 static bool set_held(Core *core, const char *node_id, char *const *names) {
         static char *const none[] = { NULL };
         char *const *before = g_hash_table_lookup(core->holders, node_id);
@@ -31,7 +31,7 @@ static bool set_held(Core *core, const char *node_id, char *const *names) {
         return true;
 }
 
-/* ---- what this node holds ---- */
+/* ---- this node's credentials ---- */
 
 static int compare_names(const void *a, const void *b) {
         return strcmp(*(char *const *) a, *(char *const *) b);
@@ -95,7 +95,7 @@ void core_holds(Core *core, Instant now, char *const *names) {
                         holders_announce(core, peers[i]->id);
 }
 
-/* ---- what the others hold ---- */
+/* ---- other nodes' credentials ---- */
 
 int holders_receive(Core *core, const char *from, const char *params, size_t size, char **reterr) {
         _cleanup_(credentials_held_freep) CredentialsHeld *held = NULL;
@@ -106,7 +106,7 @@ int holders_receive(Core *core, const char *from, const char *params, size_t siz
         return r;
 }
 
-/* ---- who can send ---- */
+/* ---- senders ---- */
 
 static bool is_live(const Core *core, Instant now, const char *node_id) {
         PeerLife life;
@@ -115,7 +115,7 @@ static bool is_live(const Core *core, Instant now, const char *node_id) {
         return life.live;
 }
 
-/* What a node held when the connection to it was lost it still holds, as far as anyone knows. */
+/* A disconnected node is assumed to keep its credentials. */
 static bool can_send(const Core *core, Instant now, const char *node_id, const Alert *alert) {
         const char *name = alert_credential(alert);
 
@@ -190,7 +190,8 @@ static gboolean wake(gpointer alert_id, gpointer value, gpointer userdata) {
 
         if (able && *able)
                 outbox_wake(wake->core->outbox, alert_id, wake->now.boottime);
-        return !alert; /* otherwise until an attempt starts: one that has just ended is not committed yet */
+        /* Keep the entry until an attempt starts: the last failure may not be committed yet. */
+        return !alert;
 }
 
 void holders_wake(Core *core, Instant now) {

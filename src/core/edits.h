@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The edits under way on this node; part of core.c. */
+/* Internal to core/: the edits in progress on this node. */
 
 #include "core/edit.h"
 
@@ -25,7 +25,7 @@ Edits *edits_free(Edits *edits);
 uint64_t edits_add(Edits *edits, const EditRequest *request, uint64_t number, usec_t now);
 void edits_judged(Edits *edits, EditJob *job_consumed);
 void edits_answered(Edits *edits, uint64_t number, const ChangeAnswer *answer);
-/* What is wanted next; the caller owns what is in it. */
+/* The next action. The caller owns its members. */
 EditsWant edits_next(Edits *edits, const Value *value, bool has_leader, usec_t now);
 
 usec_t edits_deadline(const Edits *edits);

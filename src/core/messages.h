@@ -1,33 +1,32 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the cores of two nodes say to each other besides the register (consensus/messages.h) and what is
- * about checks (verdict/messages.h): notifications. */
+/* The messages about deliveries, all one-way. See also consensus/messages.h and verdict/messages.h. */
 
 #include "model/notice.h"
 
 #define METHOD_CREDENTIALS "alert.credentials" /* to all: CredentialsHeld */
-#define METHOD_DELIVER "alert.deliver"         /* of the master: DeliverParams; DeliveredParams follows */
+#define METHOD_DELIVER "alert.deliver"         /* from the master: DeliverParams */
 #define METHOD_DELIVERED "alert.delivered"     /* to the node that asked: DeliveredParams */
 
-/* Which of the credentials that alerts name the sender holds: names only. */
+/* The names of the alerts' credentials that the sender can read. */
 typedef struct CredentialsHeld {
         char **names;
 } CredentialsHeld;
 DECLARE_OBJECT(CredentialsHeld, credentials_held);
 
-/* An attempt that the receiver is to make. It renders from its own committed value: rendering is pure, so
- * the bytes are the same on every node. No secret travels. */
+/* Asks the receiver to make an attempt. The receiver renders the message from its own committed value, which
+ * gives the same bytes. No secret is sent. */
 typedef struct DeliverParams {
         uint64_t term;
-        char *notice; /* its id; of a test the id that it gets */
+        char *notice; /* ID of the notification or test */
         char *recipient;
         uint64_t attempt;  /* from 1 */
-        usec_t within;     /* from now on, for the last bytes to leave */
+        usec_t within;     /* time limit for sending the last bytes */
         char *alert;       /* its id */
-        uint64_t revision; /* of the alert, at least: an old password would be refused again */
+        uint64_t revision; /* minimum revision of the alert: an old password would be refused again */
         bool is_test;
-        char *check; /* of a test about a real check, its id; else the invented one */
+        char *check; /* test: ID of a real check; empty for the sample */
         int event;   /* of such a test: NoticeEvent */
         usec_t when; /* of a test */
 } DeliverParams;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What this node sends for another master, because the master does not reach the alert's server or lacks its
- * credential. */
+/* Attempts that the master delegates to this node, for example because it cannot reach the server or lacks
+ * the credential. */
 
 #include <string.h>
 
@@ -31,9 +31,9 @@ static void refuse(Core *core, const Delivery *delivery, const char *why) {
         requests_answer(core, delivery, &(AttemptOutcome){ .result = ATTEMPT_UNREACHED, .answer = answer });
 }
 
-/* The same attempt, which was asked for before: the master lost its lease in between, or the connection.
- * *ret_n: how many this member has asked for. Each has a limit of its own, so no other can use up the
- * places of the master. */
+/* Finds an earlier request for the same attempt, from before a lost lease or connection. *ret_n: the number
+ * of this member's requests. The limit is per member, so that no other member can use up the master's
+ * slots. */
 static Delivery *find_same(
                 const Core *core, const char *master, const DeliverParams *params, unsigned *ret_n) {
         Delivery *same = NULL;
@@ -63,7 +63,7 @@ int requests_receive(
                 return r;
         same = find_same(core, from, decoded, &n);
         if (same && same->number > 0)
-                return 0; /* one answer will do */
+                return 0; /* one answer is enough */
         if (same)
                 (void) g_ptr_array_remove_fast(core->deliveries, same);
 
@@ -82,7 +82,7 @@ int requests_receive(
         return 0;
 }
 
-/* whether this node's value has what is to be sent */
+/* Whether this node's value contains everything needed for the message. */
 static bool is_known(const Core *core, const Delivery *delivery) {
         const DeliverParams *params = delivery->params;
         const Alert *alert = value_object(core->value, RECORD_ALERT, params->alert);

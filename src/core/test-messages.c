@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Test messages: sent at once and never committed. As with an owed notice the next node tries where one does
- * not reach the server. */
+/* Test messages are sent at once and never committed. If a node does not reach the server, the next node
+ * tries. */
 
 #include <assert.h>
 #include <errno.h>
@@ -43,7 +43,7 @@ Notice *test_message_notice(const Value *value, const DeliverParams *params, con
                         master, params->term, params->when);
 }
 
-/* ---- what came of it ---- */
+/* ---- outcomes ---- */
 
 static void say(const Delivery *delivery, const char *words, const char *answer) {
         GString *text = delivery->test->text;
@@ -67,7 +67,7 @@ static void settle(Core *core, Instant now, Delivery *delivery, const AttemptOut
         if (--test->n_waiting > 0)
                 return;
 
-        if (test->all_delivered) /* what is owed need not wait for its time */
+        if (test->all_delivered) /* the alert works, so retry its pending notifications now */
                 outbox_wake(core->outbox, test->alert_id, now.boottime);
         effect = core_emit(core, CORE_TESTED);
         effect->number = test->number;
@@ -90,7 +90,7 @@ static void start(Core *core, Instant now, Delivery *delivery, char *sender_cons
         g_free(delivery->sender);
         delivery->sender = sender_consumed;
         delivery->started = false;
-        delivery->params->attempt++; /* which tells the answers apart */
+        delivery->params->attempt++; /* distinguishes the answers */
         deliveries_start(core, now, delivery);
 }
 
@@ -127,7 +127,7 @@ static void begin(Core *core, Instant now, TestMessage *test, const DeliverParam
         settle(core, now, delivery, &(AttemptOutcome){ .result = ATTEMPT_RETRY, .answer = answer });
 }
 
-/* The default text is sent all the same, and the test has failed. */
+/* If a template fails, the default text is sent but the test fails. */
 static void note_faults(TestMessage *test, const GPtrArray *faults) {
         for (unsigned i = 0; i < faults->len; i++) {
                 const Diagnostic *fault = g_ptr_array_index(faults, i);

@@ -3,9 +3,9 @@
 
 #include <assert.h>
 
-/* A probe's place in its interval is its slot, an instant that id, rank and wall clock decide; it is due a
- * little later, by the jitter and on a tick. The next slot follows from the slot, not from the due time, so
- * neither jitter nor lateness adds up. */
+/* A probe's slot is an instant determined by check ID, rank and wall clock. The probe is due slightly later,
+ * after jitter and rounding to a tick. The next slot is computed from the slot, so delays do not
+ * accumulate. */
 typedef struct Entry {
         Record *record; /* keeps the check alive */
         const Check *check;
@@ -14,7 +14,7 @@ typedef struct Entry {
         usec_t due;
         usec_t last;  /* when it was last handed out, 0: never */
         bool at_once; /* the slot is not a regular one: new or changed */
-        bool dropped; /* the last one was */
+        bool dropped; /* the last probe was dropped */
         GSequenceIter *place;
 } Entry;
 
@@ -111,8 +111,7 @@ static void entry_plan_at_once(Schedule *schedule, Entry *entry, usec_t now_usec
         entry_place(schedule, entry);
 }
 
-/* Its regular places have moved. The next probe goes to the new one if that is not much more than an
- * interval after the last; else it stays where it was, between the old places and the new. */
+/* The slots have moved. If the new slot would leave too long a gap, the next probe keeps its old time. */
 static void entry_move(Schedule *schedule, Entry *entry, usec_t now_usec) {
         usec_t interval = check_interval(entry->check);
         usec_t earliest = MAX(now_usec, entry->last + interval / 4);
@@ -158,7 +157,7 @@ static Entry *entry_new(Record *record) {
         return entry;
 }
 
-/* whether the new record wants another time of the probe */
+/* Returns whether the probe must be rescheduled. */
 static bool entry_update(Entry *entry, Record *record) {
         const Check *before = entry->check, *after = record->object;
         _cleanup_(record_unrefp) Record *old = entry->record;
@@ -170,7 +169,7 @@ static bool entry_update(Entry *entry, Record *record) {
         return changed;
 }
 
-/* Both lists are sorted by id: one walk keeps, adds and leaves out. */
+/* Both lists are sorted by ID, so one pass is enough. */
 static void merge_checks(Schedule *schedule, Record *const *records, size_t n, usec_t now_usec) {
         GPtrArray *old = schedule->entries;
         GPtrArray *merged = g_ptr_array_new_full((guint) n, entry_destroy);
@@ -182,7 +181,7 @@ static void merge_checks(Schedule *schedule, Record *const *records, size_t n, u
                 Entry *entry = i < old->len ? g_ptr_array_index(old, i) : NULL;
                 int order;
 
-                /* an entry that it had is left out when the next record is looked at */
+                /* The next iteration removes the entry of a disabled check. */
                 if (j < n && ((const Check *) records[j]->object)->disabled) {
                         j++;
                         continue;

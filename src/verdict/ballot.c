@@ -179,7 +179,7 @@ const char *ballot_failing_answer(const Ballot *ballot) {
         return "";
 }
 
-/* What fresh votes with this result say: how many with each text, in the order of the first that says so. */
+/* How many fresh votes have this detail text. */
 typedef struct DetailCount {
         const char *text;
         size_t n;
@@ -227,7 +227,7 @@ static void append_abstentions(GString *s, const GArray *counts) {
         }
 }
 
-/* at most max bytes, on the border of a character */
+/* Cuts to at most max bytes, at a character boundary. */
 static void cut_utf8(GString *s, size_t max) {
         const char *end = s->str + max;
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The votes about one check: a slot per voter, in the order of NodeIDs, with its latest observation and its
- * answer to the round that is open. It counts; what follows from the count is verdict.c's. */
+/* Counts the votes on one check. Each voter has a slot, in order of node IDs, with its latest observation
+ * and its answer to the open round. */
 
 #include "model/check.h"
 #include "model/observation.h"
@@ -11,7 +11,7 @@ typedef struct BallotSlot {
         Observation *observation; /* the vote; NULL: none yet */
         usec_t at;                /* when that probe ended, see vote_instant() */
         Observation *answer;      /* to the open round; NULL: none yet */
-        bool refuted;             /* it contradicted, and a majority in a round said otherwise */
+        bool refuted;             /* it contradicted the state, and a round's majority disagreed */
 } BallotSlot;
 
 typedef struct Ballot {
@@ -29,18 +29,18 @@ typedef struct Tally {
 /* lifecycle; embedded */
 void ballot_init(Ballot *ballot, size_t n);
 void ballot_done(Ballot *ballot);
-/* n slots; slot i takes what slot from[i] held, or is empty for a negative one */
+/* Resizes to n slots. Slot i gets the content of slot from[i], or is empty if from[i] is negative. */
 void ballot_remap(Ballot *ballot, const int *from, size_t n);
 void ballot_clear(Ballot *ballot); /* votes and answers */
 
 /* steps */
-/* Consumed; not older than the slot's. Returns whether anything but times differs from
- * before. */
+/* Consumes the observation, which must not be older than the slot's. Returns whether more than times
+ * changed. */
 bool ballot_vote(Ballot *ballot, size_t i, Observation *observation, usec_t at, usec_t fresh_after);
 /* copied; the first one counts */
 void ballot_answer(Ballot *ballot, size_t i, const Observation *observation);
 void ballot_clear_answers(Ballot *ballot);
-/* after a round that stood by the state: who contradicts has been heard and was alone */
+/* After a round confirmed the state, marks the contradicting votes as refuted. */
 void ballot_refute(Ballot *ballot, CheckState state, usec_t fresh_after);
 
 /* questions; a vote is fresh when its probe ended at fresh_after or later */
@@ -50,17 +50,17 @@ Tally ballot_tally_answers(const Ballot *ballot);
 /* fresh votes that contradict the state; *ret_unrefuted: those that no round has refuted */
 size_t ballot_contradicting(
                 const Ballot *ballot, CheckState state, usec_t fresh_after, size_t *ret_unrefuted);
-/* when the majority-th latest ok or failed vote was taken, 0: fewer than a majority ever voted */
+/* The latest instant since which a majority has voted ok or failed. 0: there never was a majority. */
 usec_t ballot_majority_at(const Ballot *ballot);
-/* the words of the failing voter with the smallest NodeID among the answers, "" when none; borrowed */
+/* The detail of the first failed answer, or "". Borrowed. */
 const char *ballot_failing_answer(const Ballot *ballot);
-/* what the fresh votes complain of, at most DETAIL_MAX_BYTES, "" when nothing: "timeout", or by how many
- * when they differ, "timeout (2), no route (1)"; then the abstaining, "1 abstains: no ICMP permission". */
+/* Summarizes the fresh failures and abstentions in at most DETAIL_MAX_BYTES. Examples: "", "timeout",
+ * "timeout (2), no route (1); 1 abstains: no ICMP permission". */
 char *ballot_detail(const Ballot *ballot, usec_t fresh_after);
 
 size_t majority_of(size_t n_voters);
 bool observation_contradicts(const Observation *observation, CheckState state);
-/* what a majority of the tally says, CHECK_UNKNOWN when there is none */
+/* Returns CHECK_UNKNOWN if there is no majority. */
 CheckState tally_majority(const Tally *tally);
-/* whether those who have not spoken could still make a majority for another state than `state` */
+/* Whether the missing votes could still make a majority against `state`. */
 bool tally_is_open(const Tally *tally, CheckState state);

@@ -12,11 +12,11 @@
 
 #define PUSH_EVERY_USEC (1 * USEC_PER_SEC)
 #define PUSH_REST_USEC (100 * USEC_PER_MSEC) /* until the next VIEWS_BATCH_MAX */
-/* Committing costs every node some time for each record, changed or not. The next transitions wait for so
- * long, and go together. */
+/* A commit costs every node time for each record, changed or not. Further transitions wait this long and are
+ * batched. */
 #define COMMIT_USEC_PER_RECORD 20
 
-/* How far a follower has been told. */
+/* The last view change that was pushed to a follower. */
 typedef struct Follower {
         char *node_id;
         uint64_t told;
@@ -31,12 +31,12 @@ struct Coordinator {
         GPtrArray *batch;      /* of Observation: for the master at the end of the turn */
         GPtrArray *followers;  /* of Follower, while leading */
         GPtrArray *decided;    /* of Transition, to be committed, in order */
-        unsigned n_committing; /* how many of them, from the front, are under way */
-        unsigned n_at_once;    /* how many may be; fewer after a conflict */
-        uint64_t number;       /* of the change under way or the last one */
+        unsigned n_committing; /* how many of the first ones are being committed */
+        unsigned n_at_once;    /* the limit for n_committing; lower after a conflict */
+        uint64_t number;       /* of the current or last change */
         usec_t commit_at;      /* the next change, at the earliest */
-        usec_t push_at;        /* USEC_INFINITY: we do not lead */
-        uint64_t term;         /* of our last lead */
+        usec_t push_at;        /* USEC_INFINITY: nothing to push */
+        uint64_t term;         /* in which this node was last master */
         char *last_leader;
 };
 
@@ -179,7 +179,7 @@ static void asked(Coordinator *coordinator, const RoundParams *round, const Coor
                 return;
         }
 
-        /* the master's configuration is not ours yet, or no longer: we cannot answer this question */
+        /* The master has another revision of the check, so this node abstains. */
         observation = observation_new();
         observation->check_id = g_strdup(round->check_id);
         observation->revision = round->revision;
@@ -218,8 +218,7 @@ static void decide(Coordinator *coordinator, VerdictEffect *effect, const Coordi
         g_ptr_array_add(coordinator->decided, transition);
 }
 
-/* Takes n decisions from the front; those that did not hold, or all if nothing was committed, are judged
- * anew. */
+/* Removes the first n transitions. Checks whose transition was not committed are judged again. */
 static void drop_decided(Coordinator *coordinator, unsigned n, bool committed, const CoordinatorNow *now) {
         for (unsigned i = 0; i < n; i++) {
                 const Transition *transition = g_ptr_array_index(coordinator->decided, i);
@@ -231,7 +230,7 @@ static void drop_decided(Coordinator *coordinator, unsigned n, bool committed, c
         g_ptr_array_remove_range(coordinator->decided, 0, n);
 }
 
-/* What was judged anew meanwhile, because its state was changed, is no decision any more. */
+/* Drops transitions that the verdict has withdrawn since. */
 static void drop_overtaken(Coordinator *coordinator) {
         for (unsigned i = 0; i < coordinator->decided->len; i++) {
                 const Transition *transition = g_ptr_array_index(coordinator->decided, i);
@@ -241,7 +240,7 @@ static void drop_overtaken(Coordinator *coordinator) {
         }
 }
 
-/* What was decided and is not on its way yet: as one change. */
+/* Commits the waiting transitions as one change. */
 static void commit_decided(Coordinator *coordinator, const CoordinatorNow *now) {
         size_t n_records = value_n_records(coordinator->value);
 
@@ -276,7 +275,7 @@ void coordinator_answered(Coordinator *coordinator, uint64_t number, ChangeOutco
         assert(coordinator);
 
         if (coordinator->n_committing == 0 || number != coordinator->number)
-                return; /* of a lead that is over */
+                return; /* from before the lease was lost */
 
         n = coordinator->n_committing;
         coordinator->n_committing = 0;
@@ -288,7 +287,7 @@ void coordinator_answered(Coordinator *coordinator, uint64_t number, ChangeOutco
         drop_decided(coordinator, n, outcome == CHANGE_DONE, now);
 }
 
-/* Whatever is under way is judged anew by whoever leads next. */
+/* The next master judges these checks again. */
 static void forget_decided(Coordinator *coordinator, const CoordinatorNow *now) {
         coordinator->n_committing = 0;
         coordinator->n_at_once = UINT_MAX;
@@ -330,7 +329,7 @@ static Follower *follower_get(Coordinator *coordinator, const char *node_id) {
         return follower;
 }
 
-/* The followers mostly have been told as much, and get the same text. */
+/* Most followers need the same views, so the encoded message is reused. */
 static void push(Coordinator *coordinator, const CoordinatorNow *now) {
         g_autoptr(GPtrArray) views = NULL;
         g_autofree char *params = NULL;
@@ -414,7 +413,7 @@ void coordinator_connected(Coordinator *coordinator, const char *node_id, const 
                 coordinator_greet(coordinator, now);
 }
 
-/* A peer's probes clean their texts; a peer that lies need not, and they end up in mails and terminals. */
+/* A lying peer may send control characters, and these texts end up in mails and terminals. */
 static void clean(char **text) {
         char *cleaned = *text ? text_clean(*text, DETAIL_MAX_BYTES) : NULL;
 
@@ -452,7 +451,7 @@ static int receive_round(Coordinator *coordinator, const char *from, const char 
         if (r < 0)
                 return r;
 
-        /* only the master may have us probe */
+        /* Only the master may request probes. */
         if (strcmp(from, now->leader) == 0)
                 asked(coordinator, round, now);
         return 0;
@@ -464,7 +463,7 @@ static int receive_views(Coordinator *coordinator, const char *from, const char 
         int r;
 
         if (strcmp(from, now->leader) != 0)
-                return 0; /* a master of yesterday */
+                return 0; /* from a former master */
 
         r = codec_decode(&views_params_type, params, size, (void **) &views, reterr_text);
         if (r < 0)
@@ -491,7 +490,7 @@ int coordinator_receive(Coordinator *coordinator, const char *from, const char *
         return -EOPNOTSUPP;
 }
 
-/* ---- turning ---- */
+/* ---- the end of a turn ---- */
 
 CoordinatorEffect *coordinator_next(Coordinator *coordinator, const CoordinatorNow *now) {
         assert(coordinator);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the nodes say to each other about checks: methods and their params. Notifications only, each may be
- * lost; who sent one is known from the connection. */
+/* The messages about checks. All are one-way and may be lost. The connection identifies the sender. */
 
 #include "model/observation.h"
 #include "verdict/view.h"

@@ -6,16 +6,13 @@
 
 /* How a suspicion becomes a transition.
  *
- * A suspicion is not evidence, it only asks for it: whatever votes lie around, only answers to numbered
- * rounds decide, and two rounds CONFIRM_DELAY apart must agree. Since the first round opens CONFIRM_DELAY
- * after the first contradicting vote, an outage of less than twice that delay is over before the second
- * round.
+ * Only answers to numbered rounds decide. The first round opens confirm_delay after the first contradicting
+ * vote, and the second confirm_delay later. So an outage shorter than twice the delay changes no state.
  *
- * That sum needs care where a voter contradicts all the time because of its own uplink: the round that its
- * standing suspicion opens once an interval may by chance fall right into a short restart of the target, and
- * nobody else has seen anything before it. A voter that a round has just refuted therefore counts as no
- * first sight: where such voters alone opened the first round, the second waits until twice the delay has
- * passed since somebody else contradicted, be it in an answer or in a regular vote meanwhile. */
+ * A voter with a bad uplink contradicts all the time, and causes a round once per interval. That round may
+ * coincide with a short restart of the target. So a vote that a round has refuted does not start the delay.
+ * If only such votes caused the first round, the second waits twice the delay from another voter's first
+ * contradiction. */
 
 static void push_effect(
                 Verdict *verdict, VerdictEffectKind kind, CheckVotes *votes, Transition *transition) {
@@ -29,13 +26,13 @@ static void push_effect(
         g_ptr_array_add(verdict->effects, effect);
 }
 
-/* Never the same number twice, also not by another master: a term has one, and grows at every election. 31
- * bits of it, so that the number stays within what the wire carries. */
+/* Unique across masters, because each term has one master. Only 31 bits of the term fit in a number on the
+ * wire. */
 static uint64_t next_round(Verdict *verdict) {
         return (verdict->term & UINT64_C(0x7fffffff)) << 32 | (++verdict->n_rounds & UINT64_C(0xffffffff));
 }
 
-/* Fills in who contradicts; returns whether anyone does. */
+/* Updates the suspected_* fields. Returns whether the check needs a round. */
 static bool look_for_suspicion(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         CheckState state = check_votes_state(votes);
@@ -47,7 +44,7 @@ static bool look_for_suspicion(Verdict *verdict, CheckVotes *votes, usec_t now_u
         n = ballot_contradicting(&votes->ballot, state, fresh_after, &n_unrefuted);
         by_many = majority != CHECK_UNKNOWN && majority != state;
 
-        /* the delay runs from the first sight that is news, not from a voter's standing complaint */
+        /* The delay starts with the first new contradiction, not with one that was refuted before. */
         if (!was_suspect || (n_unrefuted > 0 && !votes->has_unrefuted) ||
                         (by_many && !votes->suspected_by_many && !votes->has_unrefuted))
                 votes->suspected_at = now_usec;

@@ -4,8 +4,8 @@
 #include <assert.h>
 #include <errno.h>
 
-/* What the verdict shows: views for `status`, on the master from the votes, on a follower from what was
- * pushed; and the node's own observations for a new master. */
+/* Reports on the verdict: views for `quctl status`, rounds for `quctl why`, and this node's observations for
+ * a new master. */
 
 static Observation *observation_aged(const BallotSlot *slot, usec_t now_usec) {
         Observation *observation = observation_copy(slot->observation);
@@ -115,8 +115,8 @@ static CheckView *view_new(const Verdict *verdict, const CheckVotes *votes) {
         return view;
 }
 
-/* A majority of fresh votes is lost when the oldest of the latest that made one goes stale. Who has just
- * begun to gather votes waits as long before saying so. */
+/* A check is stale once fewer than a majority of votes are fresh. A new master or a new check first gets one
+ * freshness period to collect votes. */
 static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckView *view, usec_t now_usec) {
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         usec_t began = vote_instant(MAX(votes->known_since, verdict->led_since), 0);
@@ -159,8 +159,7 @@ static CheckView *view_from_votes(
         return view;
 }
 
-/* The state is the local copy's: what was pushed may be older or newer than what this node has seen
- * committed. */
+/* The state comes from the local commit, because the pushed view may be older or newer. */
 static CheckView *view_from_push(const CheckVotes *votes, bool with_votes, usec_t now_usec) {
         CheckView *view = check_view_copy(votes->pushed);
 
@@ -172,7 +171,7 @@ static CheckView *view_from_push(const CheckVotes *votes, bool with_votes, usec_
         return view;
 }
 
-/* a change of the master is over sooner than this: not worth calling every state stale */
+/* A failover is shorter than this, and should not make every state stale. */
 #define VIEW_PATIENCE_USEC (5 * USEC_PER_SEC)
 
 CheckView *verdict_view(const Verdict *verdict, const char *check_id, bool with_votes, usec_t now_usec) {
@@ -228,7 +227,7 @@ uint64_t verdict_changed_views(
                         g_ptr_array_add(changed, votes);
         }
 
-        /* oldest change first, so that a cut list goes on with the next call */
+        /* Oldest change first, so that the next call can continue a truncated list. */
         g_ptr_array_sort(changed, compare_changed);
         for (guint i = 0; i < changed->len && i < max; i++) {
                 const CheckVotes *votes = g_ptr_array_index(changed, i);

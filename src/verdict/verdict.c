@@ -70,8 +70,7 @@ static bool same_voters(const Verdict *verdict, const Value *value) {
         return true;
 }
 
-/* Votes of voters that stay are kept; what the rounds had counted so far was a majority of another number.
- */
+/* Keeps the votes of the remaining voters. Rounds restart, because the majority has changed. */
 static void change_voters(Verdict *verdict, const Value *value, usec_t now_usec) {
         size_t n = value_n_voters(value);
         g_autofree int *from = g_new(int, n + 1);
@@ -87,7 +86,7 @@ static void change_voters(Verdict *verdict, const Value *value, usec_t now_usec)
 
                 ballot_remap(&votes->ballot, from, n);
                 check_votes_changed(verdict, votes, now_usec);
-                check_votes_restart(verdict, votes, now_usec); /* what was decided is void as well */
+                check_votes_restart(verdict, votes, now_usec); /* also withdraws a proposed transition */
         }
 }
 
@@ -122,7 +121,7 @@ static void change_status(Verdict *verdict, CheckVotes *votes, Record *status, u
         if (before == check_votes_transitions(votes) && state == check_votes_state(votes))
                 return;
 
-        /* nobody has been refuted about the new state */
+        /* Refutations apply to the previous state only. */
         for (size_t i = 0; i < votes->ballot.n; i++)
                 votes->ballot.slots[i].refuted = false;
         votes->limited = false;
@@ -185,7 +184,7 @@ void verdict_configure(Verdict *verdict, const Value *value, usec_t now_usec) {
         merge_checks(verdict, value, now_usec);
 }
 
-/* who judges */
+/* master or follower */
 
 void verdict_lead(Verdict *verdict, uint64_t term, usec_t now_usec) {
         assert(verdict);
@@ -193,7 +192,7 @@ void verdict_lead(Verdict *verdict, uint64_t term, usec_t now_usec) {
         if (verdict->leading && verdict->term == term)
                 return;
 
-        /* a lease may lapse and come back within its term: the numbers go on */
+        /* A lease may be lost and regained within a term. Round numbers must not repeat then. */
         if (verdict->term != term)
                 verdict->n_rounds = 0;
         verdict->leading = true;
@@ -228,7 +227,7 @@ void verdict_follow(Verdict *verdict, usec_t now_usec) {
 
 /* votes */
 
-/* of what the current revision probes; a newer revision may probe anything */
+/* Whether the observation used the current probe settings. Those of a newer revision are unknown. */
 static bool counts(const CheckVotes *votes, const Observation *observation) {
         return observation->revision >= votes->probes_since &&
                observation->revision <= votes->check->revision;
@@ -270,8 +269,7 @@ void verdict_observe(Verdict *verdict, const char *node_id, Observation *observa
         if (!votes || voter < 0)
                 return;
 
-        /* who holds another revision cannot probe this one and says so: no vote, but an answer to the round
-         */
+        /* A voter with another revision abstains. That answers the round, but is not a vote. */
         if (!counts(votes, observation) && observation->result != OBSERVATION_ABSTAINED)
                 return;
         if (votes->phase == CHECK_PHASE_ROUND && observation->round == votes->round)
