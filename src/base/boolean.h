@@ -3,6 +3,5 @@
 
 #include <stdbool.h>
 
-/* What people write for a truth value, in any case: true, yes, on, 1, t, y, and their opposites. -EINVAL:
- * none of these words. */
+/* Accepts true, yes, on, 1, t, y and their opposites, ignoring case. Returns -EINVAL otherwise. */
 int bool_from_text(const char *text, bool *ret);

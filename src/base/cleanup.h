@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Scope frees and visible hand-overs: `_cleanup_(fn)` releases at the end of the scope, TAKE_PTR() and
- * TAKE_FD() hand a value over and leave nothing behind. fn gets a pointer to the variable. */
+/* `_cleanup_(fn)` calls fn with a pointer to the variable at the end of the scope. TAKE_PTR() and TAKE_FD()
+ * transfer ownership and reset the variable. */
 
 #include <stddef.h>
 #include <unistd.h>
 
-/* unused: a variable may be there only to be let go of, which gcc sees and clang does not */
+/* unused: clang warns about a variable that exists only to be freed */
 #define _cleanup_(fn) __attribute__((cleanup(fn), unused))
 
 #define TAKE_PTR(p)                                                                                         \
@@ -24,8 +24,7 @@
                 _taken_fd_;                                                                                 \
         })
 
-/* For a function `type *fn(type *)` that accepts NULL and returns NULL, makes `fn##p(type **)`, and
- * `fn##_item(void *)` for containers that let go of what is in them. */
+/* Defines `fn##p(type **)` for _cleanup_ and `fn##_item(void *)` for containers. fn must return NULL. */
 #define DEFINE_CLEANUP(type, fn)                                                                            \
         __attribute__((unused)) static inline void fn##p(type **p) {                                        \
                 if (*p)                                                                                     \

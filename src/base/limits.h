@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Every size that a peer, a file, a target, a relay or a caller controls, with its name. Sizes in bytes
- * unless the name says otherwise. A value at the limit is accepted, one past it is refused. */
+/* Limits for every size that a peer, file, target, server or client controls. Sizes are in bytes unless the
+ * name says otherwise. A value equal to the limit is accepted. */
 
 #include "base/usec.h"
 
-/* names and texts of the document */
+/* cluster configuration */
 #define NAME_MAX_BYTES 128      /* names of checks and alerts */
 #define TARGET_MAX_BYTES 2048   /* a check's target */
 #define ADVERTISE_MAX_BYTES 261 /* host (253) + ":" + port, with brackets */
@@ -15,7 +15,7 @@
 #define SECRET_FIELD_MAX_BYTES 4096   /* a password, a webhook URL */
 #define CREDENTIAL_NAME_MAX_BYTES 255 /* systemd's own limit */
 #define CERT_PEM_MAX_BYTES 8192
-#define DETAIL_MAX_BYTES 512 /* a probe's or relay's words, after escaping */
+#define DETAIL_MAX_BYTES 512 /* probe detail or server reply, after escaping */
 #define RECIPIENTS_MAX 64    /* of one alert */
 #define REFERENCES_MAX 64    /* alert_ids and suppress_alert_ids of one check, each */
 #define PEERS_MAX 64
@@ -40,8 +40,8 @@
 #define RESOLVER_ROUNDS 4
 #define RESOLVER_RECHECK_USEC (10 * USEC_PER_SEC)   /* resolv.conf and hosts, where inotify sees nothing */
 #define DIAL_ATTEMPT_MIN_USEC (250 * USEC_PER_MSEC) /* the least share of one of several addresses */
-#define PROBE_LATE_MAX_USEC (1 * USEC_PER_SEC) /* begun later than this, or interval/4: failure doubted */
-#define LOOP_STALL_USEC (500 * USEC_PER_MSEC)  /* a loop turn over this in it: a failure is doubted */
+#define PROBE_LATE_MAX_USEC (1 * USEC_PER_SEC)      /* a later start turns a failure into an abstention */
+#define LOOP_STALL_USEC (500 * USEC_PER_MSEC)       /* a longer loop iteration does the same */
 /* Probes in flight, by cost: 1 for ICMP and TCP, 2 for HTTP, 8 for HTTPS. Those that began within the last
  * half second show how busy this node and its targets are. Older ones wait for silent targets and cost only
  * memory. An outage may silence all targets, so 1,000 HTTPS probes a second must still be able to begin. */
@@ -49,7 +49,7 @@
 #define PROBES_YOUNG_COST_MAX 4096
 #define PROBES_COST_MAX 65536
 #define PROBES_BEGUN_AT_ONCE 16
-#define LOOP_DISPATCH_USEC (10 * USEC_PER_MSEC)  /* of one kind of events before others are looked at */
+#define LOOP_DISPATCH_USEC (10 * USEC_PER_MSEC)  /* for one kind of event, before other kinds run */
 #define ECHO_PACKETS 3                           /* of one ICMP probe, spread over its time-out */
 #define TRUST_RECHECK_USEC (1 * USEC_PER_MINUTE) /* whether the CA bundle has changed */
 
@@ -66,26 +66,26 @@
 /* the peer port */
 #define FRAME_MAX_TRUSTED (64 * 1024 * 1024) /* one message of a member */
 #define FRAME_MAX_UNTRUSTED 4096             /* one message before the join proof */
-#define FRAME_PIECE 65536                    /* what is written before something urgent may pass */
+#define FRAME_PIECE 65536                    /* urgent messages can overtake between pieces */
 #define HANDSHAKE_MAX_BYTES 16384
-#define ERROR_MAX_BYTES 8192 /* the sentence of a refused call */
+#define ERROR_MAX_BYTES 8192 /* error message of a failed call */
 #define UNTRUSTED_DEADLINE_USEC (10 * USEC_PER_SEC)
-#define UNTRUSTED_MAX 32 /* connections that are no member's, in all */
+#define UNTRUSTED_MAX 32 /* unauthenticated connections in total */
 #define UNTRUSTED_MAX_PER_ADDRESS 8
 #define UNTRUSTED_HANDSHAKES_PER_SEC 10
-#define PEER_HANDSHAKES_PER_SEC 100     /* for addresses of peers, all together */
-#define UNTRUSTED_CALLS_MAX 2           /* of one connection before the join proof, and after it */
-#define UNTRUSTED_ENTRIES_MAX 20        /* in the journal at once, and each minute, for all of them */
-#define UNTRUSTED_QUEUE_MAX_BYTES 16384 /* answers that wait until the other side reads */
+#define PEER_HANDSHAKES_PER_SEC 100              /* for addresses of peers, all together */
+#define UNTRUSTED_CALLS_MAX 2                    /* of one connection before the join proof, and after it */
+#define UNTRUSTED_ENTRIES_MAX 20                 /* journal entries: burst, and per minute */
+#define UNTRUSTED_QUEUE_MAX_BYTES 16384          /* answers that wait until the other side reads */
 #define SEND_QUEUE_MAX_BYTES (128 * 1024 * 1024) /* the same for a member */
 #define CALLS_PENDING_MAX 256                    /* per connection */
-#define JOIN_FAILURES_MAX 30                     /* wrong proofs at once, in all; one more every 6 s */
-#define JOIN_FAILURES_PER_ADDRESS 5              /* and of one address; one more every minute */
+#define JOIN_FAILURES_MAX 30                     /* burst of wrong proofs; one more every 6 s */
+#define JOIN_FAILURES_PER_ADDRESS 5              /* the same per address; one more every minute */
 #define JOIN_FAILURE_USEC USEC_PER_MINUTE
 #define JOIN_ADDRESSES_MAX 64                   /* whose failures are remembered */
-#define JOIN_SESSION_USEC (5 * USEC_PER_MINUTE) /* after the proof, for all that joining asks */
+#define JOIN_SESSION_USEC (5 * USEC_PER_MINUTE) /* from the proof to the end of joining */
 
-/* the register */
+/* consensus */
 #define CHANGES_REMEMBERED 256     /* ids of changes with their answers */
 #define CHANGES_QUEUED_MAX 1024    /* on the leader, waiting for the batch; of a node, for an answer */
 #define CHANGES_BATCHED_MAX 128    /* planned into one proposal */
@@ -93,24 +93,25 @@
 #define CHANGE_OPS_MAX 20000       /* records of one change */
 #define TRANSITION_OPS_MAX 2048    /* records past which further transitions wait for the next change */
 #define CHANGE_AFFECTED_MAX 256    /* names in an answer; further ones are left out */
-#define CHANGE_TEXT_MAX_BYTES 4096 /* a refusal's sentence */
-#define RECORDS_MAX 1000000        /* of a value */
+#define CHANGE_TEXT_MAX_BYTES 4096 /* error message of a rejected change */
+#define RECORDS_MAX 1000000        /* in the cluster state */
 #define RECORD_BODY_MAX_BYTES (1024 * 1024)     /* one record as JSON */
 #define NOTICES_OWED_MAX 64                     /* per check and alert; then the oldest pair collapses */
 #define DIAGNOSIS_USEC (3 * USEC_PER_SEC)       /* until peers and resolvers have answered */
 #define SURVEY_USEC (7 * USEC_PER_SEC)          /* until they have tried the servers of alerts, too */
 #define REACH_USEC (5 * USEC_PER_SEC)           /* for a mail server or webhook to accept a connection */
-#define REACH_ALERTS_MAX 32                     /* whose servers are looked at */
-#define DIAGNOSIS_KEPT_USEC (5 * USEC_PER_SEC)  /* who asks sooner gets the same one */
-#define DOCUMENTS_AT_ONCE 4                     /* texts over the bus that are being judged */
+#define REACH_ALERTS_MAX 32                     /* alerts whose servers are tested */
+#define DIAGNOSIS_KEPT_USEC (5 * USEC_PER_SEC)  /* how long the result is cached */
+#define DOCUMENTS_AT_ONCE 4                     /* validated concurrently for D-Bus clients */
 #define DOCUMENT_READERS_MAX 32                 /* callers who wait for the text at a time */
 #define DOCUMENTS_KEPT 64                       /* texts of cluster.yaml that an edit may start from */
-#define DOCUMENTS_KEPT_BYTES (64 * 1024 * 1024) /* of those texts, packed */
+#define DOCUMENTS_KEPT_BYTES (64 * 1024 * 1024) /* of those texts, compressed */
 #define ELECTION_MIN_USEC (300 * USEC_PER_MSEC)
 #define ELECTION_MAX_USEC (10 * USEC_PER_SEC)
 #define ELECTION_DEFAULT_USEC (1 * USEC_PER_SEC)
 
-/* how far ahead of ours another node's numbers may be to be heard; and at once, rather than once per E */
+/* AHEAD: a peer's numbers that are further ahead are ignored. LEAP: larger jumps are accepted only once per
+ * election timeout. */
 #define TERM_AHEAD_MAX (UINT64_C(1) << 28) /* an election a second for eight years */
 #define SEQ_AHEAD_MAX (UINT64_C(1) << 32)  /* a hundred changes a second for a year */
 #define TERM_LEAP_MAX 1024
@@ -121,22 +122,22 @@
 #define DISCORD_MAX_CHARS 2000
 #define DISCORD_MENTIONS_MAX 100 /* users, and roles, that one message may ping */
 #define DISCORD_ID_MAX_CHARS 20
-#define RELAY_ANSWER_MAX_BYTES 65536                    /* what a relay or webhook may answer */
+#define RELAY_ANSWER_MAX_BYTES 65536                    /* reply of a mail server or webhook */
 #define DELIVERIES_PER_ALERT 4                          /* attempts in flight */
 #define DELIVERIES_AT_ONCE 32                           /* attempts in flight, of all alerts together */
 #define DELIVERY_REQUESTS_MAX 256                       /* attempts that this node makes for one master */
-#define DELIVERY_REQUEST_MAX_USEC (2 * USEC_PER_MINUTE) /* whatever time it gives */
-#define NOTICES_FAILED_KEPT 16                          /* refused or given up, per alert, kept to be seen */
+#define DELIVERY_REQUEST_MAX_USEC (2 * USEC_PER_MINUTE) /* even if the master allows more */
+#define NOTICES_FAILED_KEPT 16                          /* failed or expired, kept per alert for display */
 #define DELIVERY_REPORTS_MAX 4096                       /* deliveries that a node remembers */
 #define TEST_ALERTS_AT_ONCE 8                           /* of one `check test` */
 #define TESTS_PER_NODE 8                                /* test messages under way that one node asked for */
 #define TESTS_AT_ONCE 32                                /* and all nodes together */
-#define TEST_TEXT_MAX_BYTES 65536                       /* what is said about all of them */
+#define TEST_TEXT_MAX_BYTES 65536                       /* the replies for all recipients */
 #define EXPLAINED_DELIVERIES_MAX 256                    /* of one check, in one answer; the newest */
 #define EXPLAINED_ROUNDS_MAX 64
-#define EXPLAIN_AT_ONCE 16                       /* of which the other nodes are asked; others do without */
-#define EXPLAIN_ASK_USEC (3 * USEC_PER_SEC)      /* for the other nodes to say what they know */
-#define RETRY_AFTER_MAX_USEC (1 * USEC_PER_HOUR) /* what a relay may ask for */
+#define EXPLAIN_AT_ONCE 16                       /* further requests get local data only */
+#define EXPLAIN_ASK_USEC (3 * USEC_PER_SEC)      /* for the other nodes to reply */
+#define RETRY_AFTER_MAX_USEC (1 * USEC_PER_HOUR) /* the longest delay that a server may request */
 #define LOGIN_REFUSED_USEC (5 * USEC_PER_MINUTE) /* then another mail to that address may log in */
 #define WEBHOOK_DEADLINE_USEC (15 * USEC_PER_SEC)
 /* Then another node tries. Three repeats of a SYN (1 s, 3 s, 7 s) fit. */
@@ -163,11 +164,11 @@
 #define POLKIT_SMALL_BYTES (64 * 1024) /* a call up to which only the number counts */
 #define POLKIT_BYTES_PER_USER (20 * 1024 * 1024) /* larger ones that wait for polkit: one document */
 #define POLKIT_BYTES_MAX (64 * 1024 * 1024)      /* and of all users together */
-#define LOOKED_UP_BYTES_MAX (64 * 1024 * 1024)   /* likewise, while the bus says who calls */
+#define LOOKED_UP_BYTES_MAX (64 * 1024 * 1024)   /* the same, while the caller is being looked up */
 #define MESSAGE_PARTS_MAX 4096                   /* texts, numbers, containers of a call that waits */
-#define POLKIT_ANSWER_USEC (30 * USEC_PER_SEC)   /* where nobody is asked */
-#define POLKIT_PERSON_USEC (5 * USEC_PER_MINUTE) /* where a person may be */
+#define POLKIT_ANSWER_USEC (30 * USEC_PER_SEC)   /* without user interaction */
+#define POLKIT_PERSON_USEC (5 * USEC_PER_MINUTE) /* with user interaction */
 #define AUDIT_REFUSALS_MAX 20                    /* entries of a user's minute; the rest is counted */
-#define AUDIT_REFUSED_USERS_MAX 16               /* users counted by themselves at a time */
+#define AUDIT_REFUSED_USERS_MAX 16               /* users that are counted individually */
 #define BUS_QUEUE_LOW 512 /* unread messages up to which signals are handed to a connection */
-#define BUS_STALL_USEC (1 * USEC_PER_SEC) /* a connection over its limit may take nothing for this long */
+#define BUS_STALL_USEC (1 * USEC_PER_SEC) /* how long a client over its limit may read nothing */

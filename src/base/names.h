@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Every identifier of the outside world stands here once: bus names, paths, files, environment variables,
- * journal fields. Message ids of the journal are in names too, see journal section. */
+/* All external identifiers: bus names, paths, files, environment variables and journal fields. */
 
 /* bus */
 #define BUS_NAME "org.quptime1"
@@ -28,14 +27,14 @@
 #define BUS_ERROR_NOT_INITIALIZED "org.quptime1.Error.NotInitialized"
 #define BUS_ERROR_FAILED "org.quptime1.Error.Failed"
 
-/* polkit, and its actions, by consequence; polkit/org.quptime1.policy says what each means */
+/* polkit actions; polkit/org.quptime1.policy describes them */
 #define BUS_ACTION_TEST "org.quptime1.test"
 #define BUS_ACTION_PAUSE "org.quptime1.pause"
 #define BUS_ACTION_CONFIGURE "org.quptime1.configure"
 #define BUS_ACTION_PEERS "org.quptime1.manage-peers"
 #define BUS_ACTION_TRUST "org.quptime1.manage-trust"
 
-/* the desktop applet: a name that the policy of BUS_NAME does not speak of */
+/* the desktop applet; the bus policy of BUS_NAME does not cover this name */
 #define APPLET_ID "org.quptime.Applet1"
 
 #define POLKIT_NAME "org.freedesktop.PolicyKit1"
@@ -87,7 +86,7 @@
 #define JOURNAL_NODE "QUPTIME_NODE"
 #define JOURNAL_TERM "QUPTIME_TERM"
 #define JOURNAL_VERSION "QUPTIME_VERSION"
-#define JOURNAL_ORIGIN "QUPTIME_ORIGIN" /* node that a change was asked of */
+#define JOURNAL_ORIGIN "QUPTIME_ORIGIN" /* node on which a change was requested */
 #define JOURNAL_CHANGE "QUPTIME_CHANGE" /* added, changed, removed; of a peer joining and joined, too */
 #define JOURNAL_OK "QUPTIME_OK"         /* votes of the round that decided */
 #define JOURNAL_NOT_OK "QUPTIME_NOT_OK"
@@ -98,7 +97,7 @@
 #define JOURNAL_RESULT "QUPTIME_RESULT" /* of a probe: ok, failed, abstained */
 #define JOURNAL_ALERT "QUPTIME_ALERT"
 #define JOURNAL_ALERT_NAME "QUPTIME_ALERT_NAME"
-#define JOURNAL_EVENT "QUPTIME_EVENT"         /* what is told: down, recovered … */
+#define JOURNAL_EVENT "QUPTIME_EVENT"         /* down, recovered, … */
 #define JOURNAL_RECIPIENT "QUPTIME_RECIPIENT" /* a mail address, or "webhook" */
 #define JOURNAL_ATTEMPT "QUPTIME_ATTEMPT"
 #define JOURNAL_NOTIFICATION "QUPTIME_NOTIFICATION"

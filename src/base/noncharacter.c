@@ -8,7 +8,7 @@ static bool of_last_page(const unsigned char *p) {
         return is_noncharacter(0xf000u | (p[1] & 0x3fu) << 6 | (p[2] & 0x3fu));
 }
 
-/* p: four bytes, so U+10000 and up: xxxFFFE and xxxFFFF end so */
+/* p: four bytes, so U+10000 and up; matches U+xFFFE and U+xFFFF */
 static bool of_plane_end(const unsigned char *p) {
         return (p[1] & 0x0f) == 0x0f && p[2] == 0xbf && p[3] >= 0xbe;
 }

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The 66 code points that Unicode keeps for nobody (U+FDD0 to U+FDEF, and the last two of each plane). They
- * are valid UTF-8, but sd-bus takes none of them: one in a name, or in what a target answered, and no list
- * that has it could be shown. So they are let in nowhere: not by JSON, not by YAML; a stranger's words have
- * them escaped. */
+/* Unicode's 66 noncharacters: U+FDD0 to U+FDEF, and the last two code points of each plane. They are valid
+ * UTF-8, but sd-bus rejects any message that contains one. So JSON and YAML input rejects them, and text
+ * from servers has them escaped. */
 
 #include <stdbool.h>
 #include <stddef.h>

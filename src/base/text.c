@@ -9,8 +9,7 @@
 
 #include "base/cleanup.h"
 
-/* control characters, U+0080 and up among them, line ends that are none, and marks that turn the text
- * around */
+/* control characters, Unicode line separators and bidirectional overrides */
 static bool is_unwanted(gunichar c) {
         return g_unichar_iscntrl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
 }

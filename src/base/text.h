@@ -8,6 +8,6 @@ static inline bool text_is_set(const char *text) {
         return text && *text;
 }
 
-/* What may stand in a mail, a terminal or a log, from a text of unknown origin: valid UTF-8 of at most `max`
- * bytes, without control characters and marks that turn the text around. The caller frees it. */
+/* Makes untrusted text safe for mail, terminals and logs: valid UTF-8 of at most `max` bytes, without
+ * control characters and bidirectional overrides. The caller frees the result. */
 char *text_clean(const char *text, size_t max);

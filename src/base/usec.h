@@ -16,7 +16,7 @@ typedef uint64_t usec_t;
 #define USEC_PER_MINUTE (60 * USEC_PER_SEC)
 #define USEC_PER_HOUR (60 * USEC_PER_MINUTE)
 
-/* a + b and a - b that stop at the ends instead of wrapping; infinity stays infinity */
+/* saturating a + b and a - b; infinity stays infinity */
 usec_t usec_add(usec_t a, usec_t b);
 usec_t usec_sub(usec_t a, usec_t b);
 

@@ -4,8 +4,8 @@
 #include <assert.h>
 #include <glib.h>
 
-/* Who sees a UUID must not be able to tell the next one: a change that somebody else made under that id
- * would count as this node's. Hence a hash, of which one part moves the seed on and another is shown. */
+/* UUIDs must be unpredictable: if a peer submitted a change under this node's next ID, the change would
+ * count as this node's. So one part of a hash becomes the next seed, and another part is returned. */
 static void draw(uint64_t *seed, uint64_t ret[2]) {
         g_autoptr(GChecksum) checksum = g_checksum_new(G_CHECKSUM_SHA256);
         uint64_t digest[4];

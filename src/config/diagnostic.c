@@ -11,7 +11,7 @@ Diagnostic *diagnostic_new(unsigned line, unsigned column, const char *field, ch
         diagnostic->field = field && *field ? g_strdup(field) : NULL;
         diagnostic->text = text_consumed;
         if (text_consumed && !g_utf8_validate(text_consumed, -1, NULL)) {
-                /* a value that it repeats was cut within a character */
+                /* a quoted value may be truncated inside a character */
                 diagnostic->text = g_utf8_make_valid(text_consumed, -1);
                 g_free(text_consumed);
         }

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A diagnostic: what is wrong with a text or an object, where, and what would be right. Warnings have the
- * same form. It never repeats the value of a secret. */
+/* An error or warning with its position. A diagnostic never contains a secret. */
 
 #include <glib.h>
 
@@ -12,7 +11,7 @@ typedef struct Diagnostic {
         unsigned line;   /* from 1; 0: not from a text */
         unsigned column; /* from 1, in characters */
         char *field;     /* "checks[2].interval" or "interval"; NULL: the text as a whole */
-        char *text;      /* what is wrong and what would be right */
+        char *text;      /* the problem and how to fix it */
 } Diagnostic;
 
 /* lifecycle; text is consumed, field copied (NULL allowed) */

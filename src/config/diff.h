@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Differences between documents, field by field. Objects are the same when their id is. What is the daemon's
- * own (version, updated_at, updated_by, and every FIELD_INTERNAL) is no difference, nor is the place of an
- * object in its list. */
+/* Compares two cluster configurations field by field. Objects are matched by ID. The order of objects and
+ * the fields that the daemon sets are ignored. */
 
 #include "model/document-list.h"
 
@@ -30,7 +29,7 @@ GPtrArray *document_diff(const Document *from, const Document *to);
  */
 char *document_diff_text(const GPtrArray *differences);
 
-/* ---- what makes a difference ---- */
+/* comparing */
 
 bool document_field_counts(const ObjectType *type, const Field *field);
 /* as object_field_equal(), but unknown fields by their meaning rather than by their text */

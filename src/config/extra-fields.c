@@ -12,7 +12,7 @@
 
 #define MARK "{\"kept\":true}"
 
-/* One member, as it stands in the text. */
+/* One member, with its value as raw JSON. */
 typedef struct Member {
         char *name;
         const char *value; /* borrowed */

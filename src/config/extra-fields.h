@@ -9,8 +9,7 @@ char **extra_names(const char *extra); /* the caller frees with g_strfreev() */
 /* by meaning: the order of members, blanks and escapes do not count */
 bool extra_equal(const char *a, const char *b);
 
-/* Nobody can know which of them is a secret: `{"kept": true}` in the place of every value. NULL for NULL;
- * the caller frees. */
+/* Replaces every value by `{"kept": true}`, because any of them may be a secret. The caller frees. */
 char *extra_mask(const char *extra);
-/* Puts base's values in the place of such marks. *extra: replaced. -ENOKEY: base has no such field. */
+/* Replaces these placeholders in *extra by the values from base. -ENOKEY: base lacks the field. */
 int extra_resolve(char **extra, const char *base);

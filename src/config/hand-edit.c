@@ -12,13 +12,13 @@
 #include "config/validate.h"
 #include "config/yaml.h"
 
-/* An edit on its way through the rules. */
+/* State shared by the steps of hand_edit_judge(). */
 typedef struct Judge {
         const HandEditInput *input;
         HandEdit *edit;
         Document *edited;
         Document *base;
-        bool base_is_known; /* the text's own `version:` is kept, so that what is missing was removed */
+        bool base_is_known; /* only then does a missing object mean a removal */
 } Judge;
 
 HandEdit *hand_edit_free(HandEdit *edit) {
@@ -34,7 +34,7 @@ HandEdit *hand_edit_free(HandEdit *edit) {
         return NULL;
 }
 
-/* verdicts: each returns false, so that the rules below read as a chain */
+/* These return false, so that the steps can be chained with &&. */
 
 static bool reject(Judge *judge, HandEditReason why, const char *format, ...) G_GNUC_PRINTF(3, 4);
 static bool reject(Judge *judge, HandEditReason why, const char *format, ...) {
@@ -52,7 +52,7 @@ static bool reject_diagnostic(Judge *judge, Diagnostic *consumed) {
         yaml_locate_one(consumed, judge->input->text, judge->input->size);
         judge->edit->verdict = HAND_EDIT_REJECT;
         judge->edit->diagnostic = consumed;
-        /* who sent it knows better what the file is called */
+        /* the client adds its own file name */
         judge->edit->reason = diagnostic_to_string(consumed, judge->input->asked ? NULL : FILE_CLUSTER);
         return false;
 }
@@ -67,7 +67,7 @@ static bool reject_field(Judge *judge, const DocumentList *list, unsigned index,
 
 /* adopting */
 
-/* What the original cannot have had stays as it is in the cluster. */
+/* Keeps the cluster's objects and unknown fields that the imported file lacks. */
 static void keep_what_it_lacks(const DocumentList *list, Document *edited, const Document *current) {
         const Field *extra = &list->type->fields[list->type->n_fields - 1];
         g_autoptr(GHashTable) adopted = document_list_index(list, edited);
@@ -173,8 +173,8 @@ static bool find_base(Judge *judge) {
                                            : NULL;
         Document *last;
 
-        /* what the daemon would write now, or wrote just before it was killed, sooner than the mark that the
-         * version is committed: nothing */
+        /* The daemon's own text. Its version can be ahead if the daemon was killed before it recorded the
+         * commit. */
         if (text_equals(input, kept) && version >= input->current->version)
                 return false;
         if (text_equals(input, kept))
@@ -191,11 +191,10 @@ static bool find_base(Judge *judge) {
         return true;
 }
 
-/* the edit's own rules: each diagnostic has a place in the text */
+/* validation */
 
 static char **unknown_names(const ObjectType *type, const void *object) {
-        const Field *extra =
-                        &type->fields[type->n_fields - 1]; /* every table of the document closes with it */
+        const Field *extra = &type->fields[type->n_fields - 1]; /* always the last field */
 
         return extra_names(*FIELD_AT(char *const, extra, object));
 }
@@ -270,8 +269,7 @@ static bool check_rules(Judge *judge) {
         return true;
 }
 
-/* Against a base that is not the edit's own, a missing object may simply be one that the editor never saw.
- */
+/* Without the edit's own base, a missing object may be one that the user never saw. */
 static bool check_removals(Judge *judge) {
         if (judge->base_is_known)
                 return true;
@@ -297,7 +295,7 @@ static bool check_removals(Judge *judge) {
         return true;
 }
 
-/* What a reader got is no text that this node has written: it is told by what it says. */
+/* A client's copy has masked secrets, so compare objects instead of bytes. */
 static bool check_restore(Judge *judge) {
         g_autoptr(GPtrArray) differences = NULL;
         const Document *base = judge->base;
@@ -349,7 +347,7 @@ static bool note_removed_peer(Judge *judge, const Peer *before) {
         if (now)
                 judge->edit->removed_peer = g_strdup(before->node_id);
 
-        /* back in its place: the merge leaves membership alone */
+        /* restore the peer: the merge must not change membership */
         if (!judge->edited->peers)
                 judge->edited->peers = object_list_new(&peer_type);
         g_ptr_array_add(judge->edited->peers, peer_copy(before));
@@ -407,7 +405,6 @@ static bool merge(Judge *judge) {
         return true;
 }
 
-/* A verdict that is no proposal carries none of its parts. */
 static void drop_proposal(HandEdit *edit) {
         edit->merged = document_free(edit->merged);
         g_clear_pointer(&edit->differences, g_ptr_array_unref);

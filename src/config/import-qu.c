@@ -18,7 +18,7 @@ typedef struct Adopter {
         object_id_t next_id;
         void *userdata;
         GPtrArray *warnings;
-        const DocumentList *list; /* and the index of the object at hand, as the text has it */
+        const DocumentList *list; /* with index: the current object's position in the file */
         unsigned index;
 } Adopter;
 
@@ -97,8 +97,8 @@ static char *cut_name(const char *name, const char *suffix) {
         return g_strdup_printf("%.*s%s", (int) length, name, suffix);
 }
 
-/* Names are unique, and no other's id. names: of each the last number that was tried behind it, so that many
- * of one name do not take long. */
+/* Makes the name unique among names and IDs. `names` maps each name to its last suffix number, which avoids
+ * quadratic time. */
 static void adopt_name(Adopter *adopter, void *object, GHashTable *ids, GHashTable *names) {
         char **name = FIELD_AT(char *, object_field(adopter->list->type, "name"), object);
         g_autofree char *old = g_strdup(*name), *wanted = g_strdup(*name ?: "");
@@ -175,7 +175,7 @@ static void adopt_expectation(Adopter *adopter, Check *check) {
         }
 }
 
-/* What the original would have failed to probe on every node and for ever. */
+/* qu could not probe such a check either. */
 static bool is_probeable(Adopter *adopter, const Check *check) {
         g_autofree char *problem = NULL;
 
@@ -239,7 +239,7 @@ static bool adopt_alert(Adopter *adopter, void *object) {
                 warn(adopter, "smtp_port", "not a port; set to 587");
         }
 
-        /* its name is put right later, and is no reason to leave it out */
+        /* the name is corrected later, so it must not fail validation here */
         name = alert->name;
         alert->name = (char *) "alert";
         r = alert_validate(alert, &diagnostic);
@@ -289,8 +289,7 @@ static bool is_first(Adopter *adopter, Peer *peer, GHashTable *ids, GHashTable *
         return true;
 }
 
-/* lists: each object alone, then what they are to each other, and what is left out leaves last, so that
- * every warning has the index of the text */
+/* Skipped objects are removed last, so that the index in each warning matches the file. */
 
 static bool adopt_object(Adopter *adopter, void *object) {
         if (adopter->list->type == &peer_type)
@@ -348,7 +347,7 @@ static void remove_left_out(Adopter *adopter, const DocumentList *list, const bo
         *objects = left;
 }
 
-/* references to alerts, after those that are left out are gone */
+/* references to alerts; skipped alerts must have been removed */
 
 static void adopt_references(Adopter *adopter, const char *field, char ***references) {
         g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
@@ -408,7 +407,7 @@ static void adopt(Document *document, object_id_t next_id, void *userdata, GPtrA
                 g_free(kept[i]);
 }
 
-/* The marks in the place of secrets are quptime's: adopted they would be passwords. */
+/* Only quptime writes placeholders for secrets. An import would use them as passwords. */
 static int refuse_marks(Document *document, Diagnostic **reterr) {
         if (document_resolve_secrets(document, /* base= */ NULL, reterr) >= 0)
                 return 0;
@@ -436,7 +435,7 @@ int document_adopt_text(const char *text, size_t size, object_id_t next_id, void
         if (r >= 0) {
                 adopt(document, next_id, userdata, warnings);
                 yaml_locate(warnings, text, size);
-                r = document_validate(document, &diagnostic); /* over a limit, or nobody gave ids */
+                r = document_validate(document, &diagnostic); /* fails on limits or missing IDs */
         }
         if (r < 0) {
                 yaml_locate_one(diagnostic, text, size);

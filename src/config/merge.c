@@ -13,7 +13,7 @@ typedef struct Merge {
         const Document *current;
         Document *merged; /* begins as current */
         char **reterr_text;
-        GPtrArray *conflicts; /* NULL: one is the end of it; else told here, and what was edited counts */
+        GPtrArray *conflicts; /* NULL: a conflict is an error */
 } Merge;
 
 static int conflict(Merge *merge, int error, const char *format, ...) G_GNUC_PRINTF(3, 4);
@@ -119,7 +119,7 @@ static uint64_t next_order(const DocumentList *list, const Document *document) {
         return order + 1;
 }
 
-/* Both have it, under one id or one name: what was edited counts. */
+/* Both sides added an object with the same ID or name. */
 static int added_twice(Merge *merge, const DocumentList *list, const void *edited, void *merged) {
         g_autofree char *id = g_strdup(document_list_id(list, merged));
         int r;
@@ -141,8 +141,7 @@ static int add_object(Merge *merge, const DocumentList *list, const void *edited
         const void *same = find_by_label(list, merge->current, label);
         void *object;
 
-        /* someone in the cluster added that name too; a name that was there before is for the rules to
-         * refuse */
+        /* The cluster added the same name. Validation rejects a name that existed before. */
         if (same && !find_by_label(list, merge->base, label)) {
                 void *merged = (void *) find_by_label(list, merge->merged, label);
 
@@ -159,8 +158,7 @@ static int add_object(Merge *merge, const DocumentList *list, const void *edited
         return 0;
 }
 
-/* Who changed the relay against an older text must not get the password that the cluster has by now sent
- * there, unless he gave that one. */
+/* A user who changes the mail server in an older version must not receive a password that was set since. */
 static int merge_alert(
                 Merge *merge, const DocumentList *list, const void *base, const void *edited, void *merged) {
         _cleanup_(alert_freep) Alert *current = alert_copy(merged);
@@ -244,7 +242,7 @@ static int merge_list(Merge *merge, const DocumentList *list) {
 
                 if (g_hash_table_contains(edited, id))
                         continue;
-                (void) g_hash_table_remove(merged, id); /* its key is the victim's */
+                (void) g_hash_table_remove(merged, id); /* the object owns the key */
                 r = remove_object(merge, list, object, victim);
                 if (r < 0)
                         return r;

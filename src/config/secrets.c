@@ -63,8 +63,7 @@ static bool user_information(const char *target, size_t *ret_begin, size_t *ret_
         return true;
 }
 
-/* Of the two targets: scheme, host and port. Whoever may change a target, but not read its password, must
- * not have it sent to a host of his own, or in plain. */
+/* Compares scheme, host and port. Otherwise a user who may edit a target could redirect its password. */
 static bool goes_to_same_place(
                 const char *a, size_t a_begin, size_t a_length, const char *b, size_t b_begin) {
         const char *a_host = a + a_begin + a_length, *b_host = b + b_begin + strlen("***");

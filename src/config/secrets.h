@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Secrets are write-only: readers get a mark in their place, and writing the mark back keeps the value. The
- * mark is `{kept: true}` for fields with FIELD_SECRET (SECRET_KEPT in a struct) and for unknown fields,
- * which may be secrets, too. It is `***` for the user and password in a check's target. The name of a
- * credential (model/credential.h) is no secret. */
+/* Secrets are write-only. Readers get a placeholder, and writing the placeholder back keeps the value. The
+ * placeholder is `{kept: true}` for secret and unknown fields, and `***` for the user and password in a URL.
+ * The name of a credential is not secret. */
 
 #include <stdbool.h>
 
@@ -13,16 +12,15 @@
 #include "model/document.h"
 
 bool secret_is_mark(const char *value);
-/* Marks every secret that is set, in the objects within the object, too. */
+/* Replaces every secret by its placeholder, recursively. */
 void secret_mask(const ObjectType *type, void *object);
 
-/* Puts base's secrets in the place of the marks. -ENOKEY and the field if base (NULL: there is none) has no
- * value there, or if the value would go to another host than before: the user and password of a target stay
- * with its scheme, host and port, a password of mail with secret_password_strays(). */
+/* Replaces placeholders by the secrets from base, which may be NULL. Returns -ENOKEY and the field if base
+ * has no value, or if the secret would be sent to a different destination. */
 int secret_resolve(const ObjectType *type, void *object, const void *base, const Field **reterr_field);
 /* The same for each object, whose base has the same id, with a diagnostic. */
 int document_resolve_secrets(Document *document, const Document *base, Diagnostic **reterr);
-/* Whether base has a password that must not go where edited would send it: it belongs to its smtp_host and
- * smtp_port, and is not sent without smtp_starttls if it was sent with it. Credentials may go anywhere. */
+/* Whether the edit would send base's password to another host or port, or without STARTTLS. Credentials are
+ * exempt. */
 bool secret_password_strays(const Alert *base, const Alert *edited);
 const char *secret_nothing_kept(const Field *field); /* the sentence for -ENOKEY; static */

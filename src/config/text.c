@@ -39,7 +39,7 @@ static bool is_host_name(const char *host, size_t length) {
         return true;
 }
 
-/* roughly: at least two colons, hexadecimal, maybe a zone; the resolver has the last word */
+/* approximate; the resolver does the exact check */
 static bool is_ipv6(const char *host, size_t length) {
         size_t n_colons = 0, i = 0;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* Where a probe or a message goes: targets, mail addresses, webhooks. */
+/* Validation of targets, mail addresses and webhook URLs. */
 #include <assert.h>
 #include <errno.h>
 #include <string.h>
@@ -19,7 +19,7 @@ static int refuse(char **reterr_text, const char *format, ...) {
         va_start(args, format);
         text = g_strdup_vprintf(format, args);
         va_end(args);
-        *reterr_text = g_utf8_make_valid(text, -1); /* a value may have been cut within a character */
+        *reterr_text = g_utf8_make_valid(text, -1); /* a quoted value may be truncated inside a character */
         return -EINVAL;
 }
 
@@ -36,7 +36,7 @@ static int validate_url(const char *target, char **reterr_text) {
         return 0;
 }
 
-/* What stands before an @ may be a user and password, of a URL in the wrong place too. */
+/* Hides everything before an @, because it may be a password. */
 static int refuse_target(const char *target, const char *problem, char **reterr_text) {
         const char *at = strrchr(target, '@');
 
@@ -119,7 +119,7 @@ int target_validate(CheckKind type, const char *target, char **reterr_text) {
         return r < 0 ? r : validate_numbers(form, target, reterr_text);
 }
 
-/* RFC 5321 section 4.1.3, no closer: [192.0.2.1], [IPv6:2001:db8::1] */
+/* approximates RFC 5321 section 4.1.3: [192.0.2.1], [IPv6:2001:db8::1] */
 static bool is_address_literal(const char *domain) {
         size_t n = strlen(domain);
 
@@ -127,8 +127,7 @@ static bool is_address_literal(const char *domain) {
                strspn(domain + 1, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS ".:-") == n - 2;
 }
 
-/* Plausible, no more: RFC 5321 has the grammar, the mail server the last word. What could end the command or
- * the header line it stands in is refused. */
+/* Not the full grammar of RFC 5321, but rejects everything that could inject an SMTP command or a header. */
 int mail_address_validate(const char *address, char **reterr_text) {
         const char *at;
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* What no object can see alone: ids and names that meet, references, counts. */
+/* Rules that involve several objects: unique IDs and names, references and counts. */
 #include <assert.h>
 #include <errno.h>
 #include <string.h>

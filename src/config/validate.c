@@ -35,7 +35,7 @@ static bool is_empty(const char *text) {
         return !text || !*text;
 }
 
-/* what holds for every field of a kind: sizes, UTF-8, control characters */
+/* rules for all strings */
 
 static int validate_string(const Field *field, const char *text, Diagnostic **reterr) {
         size_t max = field->max > 0 ? field->max : DETAIL_MAX_BYTES;
@@ -132,7 +132,7 @@ static int validate_name(const char *name, Diagnostic **reterr) {
         return 0;
 }
 
-/* A field of another kind was meant differently. */
+/* A field of another kind is probably a mistake, so it is not ignored. */
 static int validate_kind(const ObjectType *type, const void *object, Diagnostic **reterr) {
         const Field *kinds = object_field(type, "type");
         const char *kind = strtab_to_string(kinds->names, *FIELD_AT(const int, kinds, object));
@@ -246,7 +246,7 @@ static int validate_smtp(const Alert *alert, Diagnostic **reterr) {
 static int validate_discord(const Alert *alert, Diagnostic **reterr) {
         char *text = NULL;
 
-        if (credential_of(alert->discord_webhook)) /* each node judges its own */
+        if (credential_of(alert->discord_webhook)) /* only the sending node knows the value */
                 return 0;
         if (webhook_validate(alert->discord_webhook, &text) < 0)
                 return refuse_text(reterr, "discord_webhook", text);

@@ -1,25 +1,22 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The rules of the document's objects: names, targets, durations, references. Each refusal is one sentence
- * that says what would be right. Used for every change, wherever it comes from. Diagnostics have no line;
- * those about a document name the place ("checks[2].interval"), and yaml_locate() finds it in a text. */
+/* Validates checks, alerts, peers and the whole cluster configuration. Every change passes these rules.
+ * Diagnostics contain a path such as "checks[2].interval"; yaml_locate() adds the line. */
 
 #include "config/diagnostic.h"
 #include "model/document.h"
 
-/* Field rules of one object; 0, or -EINVAL with the first diagnostic (reterr may be NULL). An empty id is
- * let pass here, so that an object can be checked before it has one. */
+/* Return -EINVAL and the first diagnostic; reterr may be NULL. An empty ID is valid, for new objects. */
 int check_validate(const Check *check, Diagnostic **reterr);
 int alert_validate(const Alert *alert, Diagnostic **reterr);
 int peer_validate(const Peer *peer, Diagnostic **reterr);
 /* any of the three */
 int object_validate(const ObjectType *type, const void *object, Diagnostic **reterr);
-/* The document as a whole: objects, ids that are there and unique, names unique and no other object's id,
- * references to alerts that exist, counts. */
+/* Also checks counts, references to alerts, and that IDs and names are unique. */
 int document_validate(const Document *document, Diagnostic **reterr);
 
-/* parts of the rules, for whoever asks a person for one value; 0, or -EINVAL with a sentence */
+/* single values; these return -EINVAL and a message */
 
 /* A name of a check or alert: 1..NAME_MAX_BYTES of UTF-8, no control characters, no space at either end. */
 int name_validate(const char *name, char **reterr_text);

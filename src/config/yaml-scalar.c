@@ -114,7 +114,7 @@ static bool has_a_meaning(const char *text) {
                is_one_of(text, words) || looks_like_number(text);
 }
 
-/* What YAML 1.1 lets stand unescaped in a line, less what it takes for a line break. */
+/* Printable in YAML 1.1, excluding its line breaks. */
 static bool is_printable(gunichar c) {
         return (c >= 0x20 && c <= 0x7E) || (c >= 0xA0 && c <= 0xD7FF && c != 0x2028 && c != 0x2029) ||
                (c >= 0xE000 && c <= 0xFFFD && c != 0xFEFF) || (c >= 0x10000 && c <= 0x10FFFF);

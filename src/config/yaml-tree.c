@@ -51,7 +51,7 @@ static int refuse(Reader *reader, const yaml_mark_t *mark, const char *format, .
         return -EBADMSG;
 }
 
-/* libyaml's reader knows an offset only, as do we for bytes that are no UTF-8 */
+/* Encoding errors have only an offset. */
 static yaml_mark_t mark_at(const char *text, size_t offset) {
         yaml_mark_t mark = { .index = offset };
 
@@ -77,7 +77,7 @@ static bool is_indented_by_tab(const char *text, size_t size, size_t line) {
         return p && p < end && *p == '\t';
 }
 
-/* What people do wrong most is said in their words; libyaml's are its scanner's. NULL: those */
+/* A clearer message than libyaml's for common mistakes, or NULL. */
 static const char *common_mistake(const Reader *reader, const yaml_mark_t *mark) {
         const char *problem = reader->yaml.problem;
 
@@ -198,7 +198,7 @@ static int check_keys(Reader *reader, const Tree *mapping) {
                                         "duplicate key \"%s\", first used in line %u; remove one of them",
                                         key->text, first->line);
                 g_hash_table_insert(seen, (void *) key->text, (void *) key);
-                /* what is wrong with a list or mapping as a whole is shown where its key stands */
+                /* report errors about a whole list or mapping at its key */
                 if (value->line > key->line) {
                         value->line = key->line;
                         value->column = key->column;
@@ -313,8 +313,7 @@ int tree_parse(const char *text, size_t size, Tree **ret, Diagnostic **reterr) {
         if (size > DOCUMENT_MAX_BYTES)
                 return refuse(&reader, &start, "the text is larger than %d bytes", DOCUMENT_MAX_BYTES);
 
-        if (size >= 3 &&
-                        memcmp(text, "\xEF\xBB\xBF", 3) == 0) { /* a byte order mark says nothing in UTF-8 */
+        if (size >= 3 && memcmp(text, "\xEF\xBB\xBF", 3) == 0) { /* skip the byte order mark */
                 reader.text += 3;
                 reader.size -= 3;
         }

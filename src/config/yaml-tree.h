@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* YAML text -> a tree of scalars, sequences and mappings, each with its place in the text. All that quptime
- * does not want of YAML is refused here: anchors, aliases, tags, more than one document, duplicate keys,
- * keys that are no scalars, NUL characters, depth over DEPTH_MAX_YAML, size over DOCUMENT_MAX_BYTES. */
+/* Parses YAML into a tree with positions. Rejects anchors, aliases, tags, multiple documents, duplicate or
+ * non-scalar keys, NUL, and input over the limits. */
 
 #include <stdbool.h>
 

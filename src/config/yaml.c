@@ -18,7 +18,7 @@ static void locate(Diagnostic *diagnostic, const Tree *tree) {
         diagnostic->column = at->column;
 }
 
-/* Of the codec's sentence, which begins with the path if the mistake has one. */
+/* Splits the codec's message into path and text. */
 static Diagnostic *diagnose(const char *sentence, const Tree *tree) {
         const char *colon = strstr(sentence, ": ");
         g_autofree char *path = colon ? g_strndup(sentence, (size_t) (colon - sentence)) : NULL;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* An alert: one channel to people, with its own texts. Rules of its fields: config/validate.h. */
+/* An alert is one destination for notifications. Validation is in config/validate.h. */
 
 #include "model/field.h"
 
@@ -14,8 +14,8 @@ typedef struct Alert {
         char *id; /* UUID */
         char *name;
         AlertKind type;
-        bool is_default; /* "default" outside: attached to every check */
-        bool disabled;   /* nobody is told through it */
+        bool is_default; /* "default" in YAML and JSON: applies to every check */
+        bool disabled;
         char *smtp_host;
         uint64_t smtp_port; /* 0: SMTP_PORT_DEFAULT; 465 is implicit TLS */
         char *smtp_user;

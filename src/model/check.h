@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A check: what is watched, how often, and who is told. Rules of its fields: config/validate.h. */
+/* A check defines a target, how to probe it, and which alerts to notify. Validation is in
+ * config/validate.h. */
 
 #include "model/field.h"
 
@@ -22,9 +23,9 @@ typedef struct Check {
         char *body_match;
         char **alert_ids;          /* ids or names */
         char **suppress_alert_ids; /* ids or names */
-        bool disabled;             /* neither probed nor judged; keeps its state */
-        uint64_t order;            /* place in lists and files, then id */
-        uint64_t revision;         /* the document version that last changed this object */
+        bool disabled;
+        uint64_t order;    /* place in lists and files, then id */
+        uint64_t revision; /* configuration version that last changed this object */
         char *extra;
 } Check;
 DECLARE_OBJECT(Check, check);
@@ -33,19 +34,18 @@ DECLARE_OBJECT(Check, check);
 usec_t check_interval(const Check *check);        /* effective */
 usec_t check_timeout(const Check *check);         /* effective */
 uint64_t check_expect_status(const Check *check); /* effective: 200 for 0 */
-/* whether what is probed differs, so that fresh rounds are due (type, target, expectation, time-out,
- * or that it is probed at all) */
+/* Whether an edit changes the probe, so that earlier votes no longer count. */
 bool check_probes_differently(const Check *a, const Check *b);
 /* the target with any user information of a URL as "***"; caller frees */
 char *check_target_masked(const Check *check);
 
-/* What the cluster has agreed on about a check: one record of the register per check. */
+/* The agreed state of a check: one record in the cluster state. */
 typedef struct CheckStatus {
         char *check_id;
         CheckState state;
         usec_t since;         /* CLOCK_REALTIME of the transition */
         uint64_t transitions; /* how many so far; numbers the transition and its notices */
-        bool was_up;          /* has ever been up: the first UP is told once in its life */
+        bool was_up;          /* UP is notified only once in the life of a check */
         uint64_t ok;          /* votes of the round that decided */
         uint64_t not_ok;
         char *detail;     /* of the failing voter with the smallest NodeID, or empty */

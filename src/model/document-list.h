@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The three lists of a document as one table, for what treats peers, checks and alerts alike. */
+/* Describes the three lists of a Document, for code that treats peers, checks and alerts alike. */
 
 #include "model/document.h"
 
@@ -14,7 +14,7 @@ typedef struct DocumentList {
         size_t max;
         size_t offset; /* of the GPtrArray * in Document */
         /* offsets in the object */
-        size_t id;    /* objects with the same one are the same */
+        size_t id;    /* identifies the object */
         size_t label; /* its name; of a peer, the NodeID */
         size_t order;
         size_t revision;

@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The cluster document, as people see it in cluster.yaml: peers, checks, alerts, and what the cluster itself
- * keeps about them. The register holds the same objects one record each (cluster/value.h); this struct is
- * the form that is read, written, compared and merged as a whole. */
+/* The cluster configuration as in cluster.yaml. This struct is read, written, compared and merged as a
+ * whole. The cluster state stores the same objects as one record each (cluster/value.h). */
 
 #include "model/alert.h"
 #include "model/check.h"
 #include "model/peer.h"
 
 typedef struct Document {
-        uint64_t version;        /* +1 per change; put right, not obeyed, in an edited file */
+        uint64_t version;        /* increases with each change; an edit cannot set it */
         usec_t updated_at;       /* CLOCK_REALTIME */
         char *updated_by;        /* NodeID */
         usec_t election_timeout; /* E; 0: ELECTION_DEFAULT_USEC. Pings go out every E/10 */
@@ -21,14 +20,13 @@ typedef struct Document {
 } Document;
 DECLARE_OBJECT(Document, document);
 
-/* questions; what they return is borrowed from the document, NULL: none */
+/* The results are borrowed. NULL: not found. */
 Check *document_check(const Document *document, const char *id_or_name);
 Alert *document_alert(const Document *document, const char *id_or_name);
 Peer *document_peer(const Document *document, const char *node_id);
 
-/* The alerts that hear of a check: its alert_ids in their order (first match by id, then by name), then
- * every default one in the order of the list, minus suppress_alert_ids, each once. alerts: of Alert. The
- * caller frees the array; the elements are borrowed. */
+/* The enabled alerts that apply to a check, without duplicates: alert_ids in order, then the default alerts,
+ * minus suppress_alert_ids. The caller frees the array; the elements are borrowed. */
 GPtrArray *effective_alerts(const Check *check, const GPtrArray *alerts);
 
 /* node.yaml: this node's own identity, never replicated. */
@@ -39,7 +37,7 @@ typedef struct NodeConfig {
         char *advertise;    /* "": bind:port, with 127.0.0.1 for an unspecified address */
         char *cluster_secret;
         char *join_key; /* PBKDF2(cluster_secret) and a check value: manager/identity-files.c */
-        char *state_id; /* random, the same as in the register's database */
+        char *state_id; /* random; must match the database */
 } NodeConfig;
 DECLARE_OBJECT(NodeConfig, node_config);
 

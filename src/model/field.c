@@ -73,7 +73,6 @@ void *object_free(const ObjectType *type, void *object) {
 }
 
 GPtrArray *object_list_new(const ObjectType *type) {
-        /* the element's type is known to the field that owns the list, which frees the elements */
         (void) type;
         return g_ptr_array_new();
 }
@@ -285,7 +284,7 @@ const char *object_nearest_field(const ObjectType *type, const char *name) {
         assert(type);
         assert(name);
 
-        if (strlen(name) > 64) /* nobody mistypes that; keeps the row small */
+        if (strlen(name) > 64) /* not a typo; bounds the work */
                 return NULL;
 
         best = strlen(name) / 3 + 1;

@@ -10,7 +10,7 @@
 
 /* Rules: config/validate-address.c. */
 typedef enum TargetForm { TARGET_URL, TARGET_ADDRESS, TARGET_HOST, _TARGET_FORM_MAX } TargetForm;
-const char *target_form_value(TargetForm form); /* what stands for a target in help: "HOST:PORT" */
+const char *target_form_value(TargetForm form); /* placeholder in help: "HOST:PORT" */
 
 typedef struct CheckKindInfo {
         const char *name; /* in the configuration and on the bus */
@@ -18,7 +18,7 @@ typedef struct CheckKindInfo {
         TargetForm form;  /* of the target */
         struct {
                 const char *name, *target;
-                const char *down, *up; /* what a probe says of them */
+                const char *down, *up; /* sample probe details */
         } example;
         struct {
                 const char *title;  /* in subjects */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A transition is a committed change of a check's state; a notice is what one alert owes its people about
- * it. A notice is data: what it will say is rendered purely from it, so every node makes the same bytes. */
+/* A Transition is a committed change of a check's state. A Notice is the notification of one alert about a
+ * transition. The message is rendered from the Notice alone, so every node sends the same bytes. */
 
 #include "model/check.h"
 
@@ -37,8 +37,8 @@ DECLARE_OBJECT(Transition, transition);
 typedef enum DeliveryState {
         DELIVERY_OWED,
         DELIVERY_DELIVERED,
-        DELIVERY_REFUSED, /* for good, by the relay */
-        DELIVERY_GAVE_UP  /* after GIVE_UP_USEC */
+        DELIVERY_REFUSED, /* failed permanently */
+        DELIVERY_GAVE_UP  /* expired after GIVE_UP_USEC */
 } DeliveryState;
 DECLARE_STRTAB(delivery_state, DeliveryState);
 
@@ -47,15 +47,15 @@ typedef struct Recipient {
         char *address;
         DeliveryState state;
         uint64_t attempts;
-        char *answer;    /* the last words of the relay, secrets removed */
+        char *answer;    /* the server's last reply, without secrets */
         usec_t at;       /* CLOCK_REALTIME of the last attempt */
         usec_t retry_at; /* CLOCK_REALTIME before which the next attempt is not made, 0: at once */
         uint64_t pauses; /* of the plan (alerts/retry.h) that were begun */
         char **tried;    /* NodeIDs: each node that can send tries once, then all begin again */
-        /* NodeIDs: the nodes that the server refused for good, in this round or an earlier one */
+        /* IDs of the nodes that the server rejected permanently, in any round */
         char **refused;
-        uint64_t met;  /* what they met, or the last ones: 1 << AttemptResult (alerts/alerts.h) */
-        bool in_doubt; /* an attempt may have arrived without anybody knowing it, whatever came later */
+        uint64_t met;  /* recent results, as bits 1 << AttemptResult */
+        bool in_doubt; /* an attempt had an unknown outcome; never reset */
 } Recipient;
 DECLARE_OBJECT(Recipient, recipient);
 
@@ -71,18 +71,18 @@ typedef struct Notice {
         char *body_template_hash;
         GPtrArray *recipients; /* of Recipient */
         usec_t created;        /* CLOCK_REALTIME */
-        uint64_t collapsed;    /* how many older notices this one stands for */
+        uint64_t collapsed;    /* number of older notifications that this one replaces */
 } Notice;
 DECLARE_OBJECT(Notice, notice);
 
-/* Whether this recipient must be told how it ended, too: the message is owed, was delivered, or may have
- * been. */
+/* Whether the recipient has or may get the message, and so must also be notified when the outage ends. */
 bool recipient_may_know(const Recipient *recipient);
 
-/* whether any recipient is still owed */
+/* whether any recipient is still pending */
 bool notice_is_owed(const Notice *notice);
 
-/* Whether it is the DOWN of an outage that lasts: RECOVERED goes by it. status NULL: the check is gone. */
+/* Whether this is the DOWN of an ongoing outage, which RECOVERED needs. status is NULL for a removed
+ * check. */
 bool notice_is_current_down(const Notice *notice, const CheckStatus *status);
 
 /* What is sent: made by alerts/ from a notice, the same bytes on every node and every try. */

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What one node saw in one probe of one check. It is a fact with its circumstances, never an opinion; on the
- * master it becomes the vote of the peer whose connection carried it. Observations are never relayed. */
+/* The result of one probe on one node. On the master it becomes the vote of the peer whose connection
+ * carried it. Observations are never forwarded. */
 
 #include "model/field.h"
 

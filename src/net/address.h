@@ -26,7 +26,7 @@ typedef enum AddressScope {
 AddressScope address_scope(const Address *address);
 
 bool address_is_same_host(const Address *a, const Address *b);
-/* "this host" and groups answer from an address of their own */
+/* unspecified or multicast: replies come from a different address */
 bool address_is_of_many(const Address *address);
 
 /* numeric, without port; caller frees with g_free() */
@@ -38,8 +38,7 @@ int address_from_string(const char *text, Address *ret);
 void address_set_port(Address *address, uint16_t port);
 uint16_t address_port(const Address *address);
 
-/* What counts as one place when connections are counted: an IPv4 address (mapped ones too), or an IPv6 /64,
- * which is what one customer has at the least. */
+/* The key for per-address limits: an IPv4 address or an IPv6 /64, since one customer has at least a /64. */
 typedef struct AddressKey {
         uint8_t bytes[16];
 } AddressKey;

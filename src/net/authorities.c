@@ -21,7 +21,7 @@ struct Authorities {
         usec_t checked_usec;
 };
 
-/* A bundle that cannot be read now does not take away the one that could be. */
+/* Keeps the old list if the bundle cannot be read. */
 static void authorities_load(Authorities *authorities) {
         gnutls_x509_trust_list_t list;
 
@@ -152,7 +152,7 @@ TrustResult authorities_verify(
         assert(host);
         assert(reterr_words);
 
-        if (g_str_has_suffix(name, ".")) /* a name's root is no part of it in certificates */
+        if (g_str_has_suffix(name, ".")) /* certificates omit the trailing dot */
                 name[strlen(name) - 1] = 0;
 
         authorities_refresh(authorities);

@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The certificates of the authorities this node trusts, read once and again only when the file has changed.
- * libcurl with GnuTLS reads its bundle for each connection, which costs ten times the handshake. So libcurl
- * does not verify. Its callers do, here, after the handshake and before anything else leaves. */
+/* The trusted CA certificates, cached until the file changes.
+ *
+ * libcurl with GnuTLS reads the bundle for each connection, which costs ten times the handshake. So
+ * libcurl's verification is off, and callers must call authorities_verify() before they send anything. */
 
 #include <gnutls/gnutls.h>
 
@@ -13,8 +14,8 @@ typedef struct Authorities Authorities;
 
 typedef enum TrustResult {
         TRUST_GOOD,
-        TRUST_BAD,   /* the certificate */
-        TRUST_UNABLE /* no authorities to measure it with */
+        TRUST_BAD,   /* the certificate is invalid */
+        TRUST_UNABLE /* this node has no CA certificates */
 } TrustResult;
 
 /* file: PEM; NULL: FILE_CA_BUNDLE. It need not be there yet. */

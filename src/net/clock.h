@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The clock of probes and senders: CLOCK_BOOTTIME, read afresh. What the loop remembers of its last wake-up
- * is too coarse for phases. */
+/* Reads CLOCK_BOOTTIME. The event loop's cached time is too coarse for timing the phases of a probe. */
 
 #include <time.h>
 

@@ -41,7 +41,7 @@ static void curl_loop_collect(CurlLoop *loop) {
                 if (message->msg != CURLMSG_DONE)
                         continue;
                 (void) curl_easy_getinfo(message->easy_handle, CURLINFO_PRIVATE, (char **) &transfer);
-                if (transfer->connect_only) { /* removed, it would lose its connection */
+                if (transfer->connect_only) { /* removing the handle would close the connection */
                         transfer->done(transfer->userdata, transfer->easy, code, transfer->error);
                         continue;
                 }
@@ -78,8 +78,8 @@ static int on_socket_wanted(CURL *easy, curl_socket_t fd, int what, void *userda
                 return sd_event_source_set_io_events(source, events) < 0 ? -1 : 0;
         if (sd_event_add_io(loop->event, &source, fd, events, on_ready, loop) < 0)
                 return -1;
-        /* sd-event asks epoll before each event that it dispatches, and epoll would name all ready sockets
-         * again each time. One that is ready once is named once. */
+        /* sd-event polls before each dispatch. One-shot mode stops epoll from returning all ready sockets
+         * every time. */
         (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
         return curl_multi_assign(loop->multi, fd, source) == CURLM_OK ? 0 : -1;
 }
@@ -110,7 +110,7 @@ int curl_loop_new(sd_event *event, CurlLoop **ret) {
         assert(event);
         assert(ret);
 
-        /* transfer_tls() gives its sessions away */
+        /* transfer_tls() returns GnuTLS sessions */
         if (curl_global_sslset(CURLSSLBACKEND_GNUTLS, NULL, NULL) != CURLSSLSET_OK)
                 return -ENOTSUP;
         if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* libcurl's multi interface on the loop: many transfers, one thread, no signals, no blocking. A transfer
- * gets a connected socket from a Dial; libcurl never resolves and never connects, so it starts no resolver
- * thread, and what a failed connect means is decided in one place. */
+/* libcurl's multi interface on sd-event. Each transfer gets a connected socket from a Dial. So libcurl
+ * starts no resolver thread, and only dial.c classifies connection errors. */
 
 #include <curl/curl.h>
 #include <gnutls/gnutls.h>
@@ -22,8 +21,8 @@ DEFINE_CLEANUP(CurlLoop, curl_loop_free);
 /* error: libcurl's sentence, "" for none. All borrowed for the call; the transfer is freed after it. */
 typedef void (*transfer_done_t)(void *userdata, CURL *easy, CURLcode code, const char *error);
 
-/* A handle with what all transfers have in common set: no proxy, no signals, no reuse, no CA files of its
- * own; address: numeric, where fd leads. fd: consumed. */
+/* Creates a transfer without proxy, connection reuse or CA files. fd is consumed; address is its numeric
+ * peer. */
 int transfer_new(CurlLoop *loop, const char *address, int fd, transfer_done_t done, void *userdata,
                 Transfer **ret);
 CURL *transfer_easy(Transfer *transfer); /* borrowed: for the options of the protocol, before the start */
@@ -41,5 +40,5 @@ DEFINE_CLEANUP(Transfer, transfer_free);
 /* Borrowed; NULL: the connection has no TLS, or not yet. Also from within libcurl's call-backs. */
 gnutls_session_t transfer_tls(Transfer *transfer);
 
-/* What went wrong, in words that need no knowledge of libcurl; caller frees. */
+/* Describes an error for users. The caller frees. */
 char *transfer_error_words(CURLcode code, const char *error);

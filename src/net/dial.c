@@ -32,7 +32,7 @@ struct Dial {
         usec_t resolved_usec;
         char *address;
         AddressScope scope; /* of the present address */
-        char *failure;      /* the target's first, which beats ours */
+        char *failure;      /* the target's first error; takes precedence over `unable` */
         char *unable;
 };
 
@@ -111,7 +111,7 @@ static void dial_finish(Dial *dial, DialResult result, const char *detail) {
 
 static void dial_next(Dial *dial);
 
-/* The current address is done with: error is its errno, at once or later. */
+/* Records the error and tries the next address. */
 static void dial_drop_address(Dial *dial, int error, bool at_once) {
         if (at_once && dial_error_is_ours(error)) {
                 if (!dial->unable)
@@ -144,7 +144,7 @@ static int on_address_timeout(sd_event_source *source, uint64_t usec, void *user
         return 0;
 }
 
-/* An address that swallows everything must not eat the time of those behind it: what is left is shared. */
+/* Divides the remaining time, so that an unresponsive address leaves time for the next ones. */
 static int dial_arm_share(Dial *dial) {
         usec_t left = usec_sub(dial->deadline_usec, now_boottime());
         size_t n = dial->n_addresses - dial->next;
@@ -170,7 +170,7 @@ static int dial_connect(Dial *dial, const Address *address) {
 
         r = sd_event_add_io(dial->options.event, &dial->io, dial->fd, EPOLLOUT, on_connected, dial);
         if (r >= 0)
-                r = sd_event_source_set_enabled(dial->io, SD_EVENT_ONESHOT); /* see transfer.c */
+                r = sd_event_source_set_enabled(dial->io, SD_EVENT_ONESHOT); /* see curl-loop.c */
         if (r < 0)
                 return r;
         return dial_arm_share(dial);

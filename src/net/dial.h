@@ -1,13 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* From a host and a port to a connected TCP socket: the name is resolved, then each address is tried in
- * order. TCP probes end here; HTTP probes and mail hand the socket to libcurl, so that only this file
- * decides what a failed connect means.
+/* Resolves a host and tries each address in order, until a TCP socket is connected.
  *
- * Ours and no failure of the target: no descriptors, no permission, and a connect that is refused at once
- * for want of a route, an address or an address family. Any address where the target itself failed makes it
- * a failure of the target. */
+ * DIAL_UNABLE is a local problem: no descriptors, no permission, or an immediate error about the route or
+ * address family. If the target itself failed on any address, the result is DIAL_FAILED. */
 
 #include <stdbool.h>
 
@@ -34,19 +31,18 @@ typedef struct DialOptions {
         sd_event *event;
         Resolver *resolver;
         int (*make_socket)(int family, int type, int protocol);
-        AddressScope redirected; /* by an address of this scope: narrower ones are refused */
+        AddressScope redirected; /* scope of the redirecting server; narrower scopes are rejected */
 } DialOptions;
 
 /* deadline_usec: CLOCK_BOOTTIME; only divides the time among several addresses, the caller ends a dial by
  * dial_expire(). recent_usec: as for resolve_start(). done is never called from within. */
 Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, usec_t deadline_usec,
                 usec_t recent_usec, dial_done_t done, void *userdata);
-/* The caller's time is up: done, in place of the one given at the start, is called from within with what
- * that means (a failure "dial timeout" once there is an address), and the dial is freed. */
+/* Ends the dial at the caller's deadline. Calls this `done` synchronously, then frees the dial. */
 void dial_expire(Dial *dial, dial_done_t done);
 Dial *dial_cancel(Dial *dial); /* no call-back follows; returns NULL */
 
 /* whether errno, from a socket or a connect that failed at once, is about this node and not the target */
 bool dial_error_is_ours(int error);
-/* how such an error reads */
+/* describes such an error */
 char *dial_error_words(int error);

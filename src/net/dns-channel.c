@@ -61,7 +61,7 @@ static ares_ssize_t receive(ares_socket_t fd, void *buffer, size_t size, int fla
         DnsChannel *channel = userdata;
         ssize_t n = recvfrom(fd, buffer, size, flags, from, length);
 
-        /* a stream's pieces are not packets; what comes by it came truncated by UDP before */
+        /* UDP only: a reply over TCP was already seen truncated over UDP */
         if (n > 0 && from)
                 channel->handler->answered(channel->userdata, buffer, (size_t) n);
         return n;
@@ -132,7 +132,7 @@ void dns_channel_ask(DnsChannel *channel, const char *host, ares_addrinfo_callba
                 arm_tick(channel);
 }
 
-/* ---- what the channel is made from ---- */
+/* ---- configuration ---- */
 
 static int open_ares(DnsChannel *channel, ares_channel *ret) {
         struct ares_options options = {
@@ -183,7 +183,7 @@ void dns_channel_renew(DnsChannel *channel) {
 
         (void) files_changed(channel);
         if (open_ares(channel, &ares) < 0)
-                return; /* the old one still works as well as before */
+                return; /* keep the old channel */
 
         old = channel->ares;
         channel->ares = ares;
@@ -215,7 +215,7 @@ static void watch_folder(DnsChannel *channel, const char *path, sd_event_source 
                         IN_CLOSE_WRITE | IN_MOVED_TO | IN_CREATE | IN_DELETE, on_folder_changed, channel);
 }
 
-/* resolv.conf is often a link: both where the link lies and where it leads are watched. */
+/* resolv.conf is often a symlink, so watch the directory of its target too. */
 static void watch_files(DnsChannel *channel) {
         for (size_t i = 0; i < G_N_ELEMENTS(channel->files); i++) {
                 char real[PATH_MAX];

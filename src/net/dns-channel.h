@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* c-ares on the event loop: its sockets and time-outs, and the files that it reads. When resolv.conf or
- * hosts change, the channel is made anew. */
+/* c-ares on the event loop. The channel is recreated when resolv.conf or hosts changes. */
 
 #include <ares.h>
 #include <stdbool.h>
@@ -14,14 +13,14 @@ typedef struct DnsChannel DnsChannel;
 typedef struct DnsChannelHandler {
         /* one packet from a resolver, before c-ares reads it */
         void (*answered)(void *userdata, const uint8_t *packet, size_t n);
-        /* The channel is a new one. All that the old one was asked has ended with ARES_EDESTRUCTION. */
+        /* The channel was recreated. All earlier queries have ended with ARES_EDESTRUCTION. */
         void (*renewed)(void *userdata);
 } DnsChannelHandler;
 
 /* handler: borrowed; not called from within */
 int dns_channel_new(sd_event *event, const ResolverOptions *options, const DnsChannelHandler *handler,
                 void *userdata, DnsChannel **ret);
-/* ends what it was asked with ARES_EDESTRUCTION */
+/* ends pending queries with ARES_EDESTRUCTION */
 DnsChannel *dns_channel_free(DnsChannel *channel);
 DEFINE_CLEANUP(DnsChannel, dns_channel_free);
 
@@ -29,9 +28,9 @@ DEFINE_CLEANUP(DnsChannel, dns_channel_free);
 void dns_channel_ask(DnsChannel *channel, const char *host, ares_addrinfo_callback done, void *userdata);
 /* looks at the files, if inotify may have missed a change */
 void dns_channel_refresh(DnsChannel *channel);
-/* makes the channel anew, whether the files look changed or not */
+/* recreates the channel unconditionally */
 void dns_channel_renew(DnsChannel *channel);
 
-/* whether the last socket could not be made for want of a descriptor */
+/* whether the last socket() failed with EMFILE or ENFILE */
 bool dns_channel_lacks_descriptors(const DnsChannel *channel);
 unsigned dns_channel_generation(const DnsChannel *channel);

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* As much of a DNS answer as tells who was asked for and how it went: header and first question, RFC 1035
- * section 4.1. */
+/* Parses the header and the first question of a DNS response (RFC 1035 section 4.1). */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -20,7 +19,7 @@ typedef struct DnsMessage {
 
 /* -EBADMSG: not an answer, or cut off */
 int dns_message_parse(const uint8_t *packet, size_t n, DnsMessage *ret);
-/* whether host, or host with a search domain behind it, was asked for */
+/* whether the question is for host, with or without a search domain */
 bool dns_message_is_for(const DnsMessage *message, const char *host);
 /* of a name, whatever its case */
 unsigned dns_name_hash(const char *name);

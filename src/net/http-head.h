@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The head of a web server's answer: its status, and the value of one header. The lines come as libcurl
- * hands them over, whatever the version of HTTP. No I/O. */
+/* Parses the status and one header of an HTTP response, from the lines that libcurl delivers. */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -11,7 +10,7 @@
 
 typedef struct HttpHead {
         const char *wanted; /* the name of that header; a literal, set by the owner */
-        unsigned status;    /* 0: none that HTTP has */
+        unsigned status;    /* 0: invalid */
         char *reason;       /* NULL or "": HTTP/2 has none */
         char *value;        /* of the wanted header; NULL: the server did not send it */
         size_t n_bytes;

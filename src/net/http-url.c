@@ -27,8 +27,8 @@ static char *url_part(CURLU *parsed, CURLUPart part, unsigned flags) {
         return copy;
 }
 
-/* User information leaves the URL here. What decodes to control characters libcurl does not give out, so it
- * could neither be sent nor be taken out. */
+/* Moves user and password out of the URL. Fails on control characters, because libcurl does not return
+ * them. */
 static int take_user(HttpUrl *url) {
         static const struct {
                 CURLUPart part;

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The URL of an HTTP request, taken apart, and where a redirect leads from there. No I/O. */
+/* Parses HTTP URLs and resolves redirects. */
 
 #include <curl/curl.h>
 #include <stdbool.h>
@@ -20,8 +20,8 @@ typedef struct HttpUrl {
 
 /* -EINVAL: no URL, or not HTTP */
 int http_url_new(const char *url, HttpUrl **ret);
-/* location: relative to `from`, RFC 9110 section 10.2.2. User information goes along to the same scheme,
- * host and port only: whom it was meant for is not anywhere else. -EINVAL and a phrase. */
+/* Resolves location against `from` (RFC 9110 section 10.2.2). User and password are kept only for the same
+ * scheme, host and port. Returns -EINVAL and a static message. */
 int http_url_follow(const HttpUrl *from, const char *location, HttpUrl **ret, const char **reterr_phrase);
 HttpUrl *http_url_free(HttpUrl *url);
 DEFINE_CLEANUP(HttpUrl, http_url_free);

@@ -29,5 +29,5 @@ int network_new(sd_event *event, const NetworkOptions *options, Network **ret);
 Network *network_free(Network *network); /* after all its connections */
 DEFINE_CLEANUP(Network, network_free);
 
-/* reads resolv.conf, hosts and the authorities' certificates again; what is in flight goes on */
+/* Reloads resolv.conf, hosts and the CA certificates. Open connections continue. */
 void network_reload(Network *network);

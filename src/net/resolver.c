@@ -13,7 +13,7 @@
 struct Resolver {
         DnsChannel *channel;
 
-        GQueue asking;   /* the channel holds these, also those whose asker has gone */
+        GQueue asking;   /* pending in c-ares, including cancelled lookups */
         GQueue finished; /* answered, not yet delivered */
         GQueue again;    /* to be asked once more on a new channel */
         sd_event_source *deliver;
@@ -34,9 +34,9 @@ struct Resolve {
         resolve_done_t done;
         void *userdata;
         bool asking;  /* c-ares will call back */
-        bool gone;    /* the asker is no longer there */
+        bool gone;    /* cancelled */
         bool failing; /* a resolver answered SERVFAIL */
-        bool refused; /* a resolver would not work for us */
+        bool refused; /* a resolver answered with another error */
 
         ResolveResult result;
         const char *detail; /* literal */
@@ -69,7 +69,7 @@ static bool resolver_answered_other(const Resolver *resolver, const char *host, 
         return at > 0 && now_boottime() - at < recent_usec;
 }
 
-/* Nobody has given an answer to work with: whose fault is it? */
+/* Classifies a lookup that got no usable answer. */
 static ResolveResult judge_silence(const Resolve *resolve, const char **ret_detail) {
         const Resolver *resolver = resolve->resolver;
 
@@ -169,8 +169,7 @@ static void resolve_ask(Resolve *resolve) {
 
 /* ---- the channel ---- */
 
-/* c-ares gives up its knowledge of an answer it does not like (SERVFAIL from all ends as "refused"), so
- * answers are looked at as they come in. */
+/* c-ares reports SERVFAIL from all servers as "refused", so inspect the packets directly. */
 static void on_packet(void *userdata, const uint8_t *packet, size_t n) {
         Resolver *resolver = userdata;
         DnsMessage message;
@@ -315,7 +314,7 @@ Resolve *resolve_cancel(Resolve *resolve) {
                 return NULL;
 
         if (resolve->asking) {
-                resolve->gone = true; /* c-ares cannot forget a single query: it ends by itself */
+                resolve->gone = true; /* c-ares cannot cancel a single query */
                 return NULL;
         }
         g_queue_unlink(&resolve->resolver->finished, &resolve->link);

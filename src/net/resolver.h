@@ -1,12 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Names to addresses without a thread and without blocking. Numeric hosts are answered without a question,
- * /etc/hosts is honoured, and when resolv.conf or hosts change, what was under way is asked again.
+/* Asynchronous name resolution. Honours /etc/hosts, and repeats pending queries when the configuration
+ * changes.
  *
- * What the answer means is decided here, because only here is known who answered: a name that does not
- * exist, has no addresses, or whose servers fail (SERVFAIL) is the target's fault; a resolver that refuses
- * us or says nothing is ours, unless it has just answered for another name. */
+ * NXDOMAIN, SERVFAIL and a name without addresses are failures of the target. A resolver that refuses the
+ * query is a local problem. So is a silent resolver, unless it recently answered for another name. */
 
 #include <systemd/sd-event.h>
 
@@ -34,7 +33,7 @@ void resolver_reload(Resolver *resolver);
 typedef enum ResolveResult {
         RESOLVE_FOUND,
         RESOLVE_FAILED, /* the target's fault */
-        RESOLVE_UNABLE  /* ours: this node could not ask */
+        RESOLVE_UNABLE  /* a local problem */
 } ResolveResult;
 
 typedef struct ResolveAnswer {
@@ -47,14 +46,13 @@ typedef struct ResolveAnswer {
 /* answer: borrowed for the call. The look-up is freed after it. */
 typedef void (*resolve_done_t)(void *userdata, const ResolveAnswer *answer);
 
-/* port: of the addresses. done is never called from within. recent_usec: when nobody answers, the target is
- * to blame only if a resolver answered for another name less than this ago (the check's interval). */
+/* done is never called synchronously. A timeout counts against the target only if a resolver answered for
+ * another name within recent_usec. */
 Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec_t recent_usec,
                 resolve_done_t done, void *userdata);
-/* The asker's time is up: what silence so far means. Replaces done, which is not called any more; frees the
- * look-up. detail: a literal. */
+/* Ends the lookup at the caller's deadline and frees it, without calling done. *ret_detail is static. */
 ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail);
 Resolve *resolve_cancel(Resolve *resolve); /* no call-back follows; NULL is fine; returns NULL */
 
-/* How often the channel was made; for tests and doctor. */
+/* How often the channel was recreated; for tests. */
 unsigned resolver_generation(const Resolver *resolver);

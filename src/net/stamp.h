@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Whether a file is still the one that was read. */
+/* Detects that a file has changed. */
 
 #include <stdbool.h>
 #include <sys/stat.h>

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the kinds of probes share; not for other rooms. */
+/* Private to probes/. */
 
 #include <glib.h>
 
@@ -16,9 +16,9 @@ struct ProbeContext {
         Network *network; /* borrowed */
         IcmpSockets *icmp;
 
-        /* to begin, the oldest first: answers to rounds. The master bounds how many. */
+        /* Probes for the master's rounds start first. The master limits their number. */
         GQueue asked;
-        GQueue waiting;         /* and after them all others */
+        GQueue waiting;         /* all other probes that have not started */
         GQueue young;           /* began less than PROBE_YOUNG_USEC ago */
         GQueue running;         /* longer ago: they wait for their targets */
         GQueue finished;        /* waiting for their done function */
@@ -26,7 +26,7 @@ struct ProbeContext {
         unsigned cost;          /* and with those in `running` */
         usec_t overloaded_usec; /* see probe_context_overloaded() */
         sd_event_source *begin;
-        sd_event_source *again; /* looks whether some have grown up */
+        sd_event_source *again; /* rechecks the cost of `young` */
         sd_event_source *deliver;
 };
 
@@ -50,12 +50,12 @@ struct Probe {
         sd_event_source *timer;
 
         Observation *observation;
-        void *work; /* the kind's own */
+        void *work; /* private to the kind */
 };
 
-/* Ends the probe: later its done function hears of it. detail: copied and cleaned. At most once. */
+/* Ends the probe; call it only once. detail is copied and cleaned. done is called asynchronously. */
 void probe_finish(Probe *probe, ObservationResult result, const char *detail);
-/* the usual translation of what a dial has come to; for a connected one only the phases are noted */
+/* Records the dial's timings and address. */
 void probe_note_dial(Probe *probe, const DialOutcome *outcome);
 ObservationResult probe_result_of_dial(DialResult result);
 

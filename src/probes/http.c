@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* http: a GET on a fresh connection gives the expected status, and the body the expected text within its
- * first BODY_MATCH_WINDOW_BYTES. Redirects are followed here, each host through our own
- * resolver; a check that expects a redirect's status gets it and follows nothing. What is not needed is not
- * read: without a text to look for the connection is closed after the headers. */
+/* Sends a GET on a new connection and checks the status and body_match. Follows redirects itself, so that
+ * each host goes through net/dial.h. Without body_match the connection is closed after the headers. */
 
 #include <curl/curl.h>
 
@@ -81,7 +79,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         http_finish(http, OBSERVATION_FAILED, words);
 }
 
-/* The handshake is over and nothing of the request has left. */
+/* Called after the handshake and before the request is sent. */
 static int on_connected(void *userdata, char *to, char *from, int to_port, int from_port) {
         Http *http = userdata;
         usec_t now = now_boottime();
@@ -108,7 +106,7 @@ static size_t on_header(char *line, size_t size, size_t n, void *userdata) {
         Http *http = userdata;
 
         if (http->url->tls && !http->verified)
-                return 0; /* cannot be: nothing was asked yet */
+                return 0; /* unreachable: no request was sent */
         if (!http->head_seen) {
                 http->head_seen = true;
                 http->probe->observation->first_byte += now_boottime() - http->phase_usec;
@@ -183,7 +181,8 @@ static int http_start(Probe *probe) {
         return 0;
 }
 
-/* A time-out while connecting reads like one later; one while resolving is the dial's to judge. */
+/* Reports a timeout while connecting like any later timeout. The dial classifies a timeout while
+ * resolving. */
 static void on_dial_expired(void *userdata, const DialOutcome *outcome) {
         Http *http = userdata;
 

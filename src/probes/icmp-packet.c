@@ -69,7 +69,7 @@ bool icmp_packet_read_quoted(const uint8_t *data, size_t n, IcmpPacket *ret) {
         return true;
 }
 
-/* RFC 792, RFC 1812 section 5.2.7.1; NULL: nothing that says the target cannot be reached */
+/* RFC 792, RFC 1812 section 5.2.7.1 */
 static const char *icmp_words(const struct sock_extended_err *error) {
         static const char *const unreachable[] = {
                 [ICMP_NET_UNREACH] = "network unreachable",

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The bytes of an echo request and its answer, and the words for what a router says instead. */
+/* Builds and parses ICMP echo packets, and describes ICMP errors. */
 
 #include <time.h> /* linux/errqueue.h uses struct timespec and does not include it */
 
@@ -18,7 +18,7 @@ typedef struct IcmpPacket {
         uint16_t id;
         uint16_t sequence;
         uint64_t token;      /* random, of one Echo: other targets do not learn it */
-        uint8_t padding[40]; /* as long as ping's, some filters look */
+        uint8_t padding[40]; /* same size as ping(8), for filters that check it */
 } IcmpPacket;
 
 /* An echo request of that family. id: of a raw socket; the kernel puts that of a datagram socket in. */
@@ -30,6 +30,6 @@ bool icmp_packet_read(const uint8_t *data, size_t n, int family, bool raw, IcmpP
  * bytes (RFC 792), but so could any host that forges an error. */
 bool icmp_packet_read_quoted(const uint8_t *data, size_t n, IcmpPacket *ret);
 
-/* NULL: nothing that says the target cannot be reached. The offender's address follows the structure, as in
- * recvmsg(2) of the error queue. Caller frees. */
+/* NULL if the error does not mean that the target is unreachable. The offender's address must follow the
+ * struct, as from recvmsg(2). The caller frees. */
 char *icmp_error_words(const struct sock_extended_err *error);

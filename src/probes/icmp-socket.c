@@ -21,7 +21,7 @@
 #define BATCH 64                     /* messages of one system call, and of one turn */
 #define RECEIVE_BUFFER (1024 * 1024) /* a tick's answers come in one burst */
 #define PACKET_MAX 512               /* an answer of ours is far smaller */
-/* after resolver and probes had their say in this turn, so that what they ask for leaves together */
+/* lower than resolver and probes, so that their requests are batched */
 #define FLUSH_PRIORITY (SD_EVENT_PRIORITY_NORMAL + 5)
 
 typedef struct IcmpSocket {
@@ -73,7 +73,7 @@ static unsigned echo_index(const Echo *echo, uint16_t sequence) {
         return i;
 }
 
-/* ---- what comes back ---- */
+/* ---- receiving ---- */
 
 static void hear_answer(IcmpSocket *s, const Address *from, const uint8_t *data, size_t n) {
         IcmpPacket packet;
@@ -153,7 +153,7 @@ static void read_answers(IcmpSocket *s) {
                 hear_answer(s, from + i, data[i], messages[i].msg_len);
 }
 
-/* ---- what goes out ---- */
+/* ---- sending ---- */
 
 /* The first n of the waiting; how many of them the kernel took, or -errno of the first. */
 static int send_some(IcmpSocket *s, unsigned n) {
@@ -189,8 +189,7 @@ static void refuse_first(IcmpSocket *s, int error) {
                         error == EPERM || error == EACCES ? "no permission to send" : words);
 }
 
-/* A shared socket tells each error once, to whoever calls next, so an error counts only when it comes twice.
- */
+/* A shared socket reports a pending error to the next caller, so an error counts only if it repeats. */
 static void flush(IcmpSocket *s) {
         int r = 0;
 
@@ -285,7 +284,7 @@ static void icmp_socket_close(IcmpSocket *s) {
         s->fd = close_fd(s->fd);
 }
 
-/* Tried anew until it works: the sysctl may change while we run. */
+/* Retried for each probe, because the sysctl may change. */
 static int icmp_socket_open(IcmpSocket *s) {
         sd_event *event = s->sockets->network->event;
         int r;

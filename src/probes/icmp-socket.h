@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* ICMP echo requests and what comes back, over one socket per family for all targets: the unprivileged
- * datagram socket of icmp(7) where net.ipv4.ping_group_range allows it, else a raw one where CAP_NET_RAW
- * does. Requests of one loop turn leave by one sendmmsg(2), a quarter of the cost of one by one. */
+/* One ICMP socket per address family, shared by all targets. Uses a datagram socket if
+ * net.ipv4.ping_group_range allows it, otherwise a raw socket. The requests of one loop iteration are
+ * batched with sendmmsg(2). */
 
 #include "net/network.h"
 
@@ -31,8 +31,7 @@ typedef void (*echo_heard_t)(void *userdata, EchoResult result, usec_t round_tri
 
 /* -EACCES, -EPERM: not allowed to; other -errno: no socket of that family. Sends nothing yet. */
 int echo_new(IcmpSockets *sockets, const Address *to, echo_heard_t heard, void *userdata, Echo **ret);
-/* One more request, at most ECHO_PACKETS in all; leaves with others at the end of the turn.
- * -EBUSY: all sequence numbers are in flight; -E2BIG: was the last already. */
+/* Queues a request. -EBUSY: no free sequence number. -E2BIG: ECHO_PACKETS were already sent. */
 int echo_send(Echo *echo);
 Echo *echo_free(Echo *echo); /* no call-back follows; returns NULL */
 DEFINE_CLEANUP(Echo, echo_free);

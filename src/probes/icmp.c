@@ -50,7 +50,7 @@ static int on_next(sd_event_source *source, uint64_t usec, void *userdata) {
                 r = sd_event_source_set_time_relative(source, icmp->probe->timeout / ECHO_PACKETS);
         if (r >= 0)
                 (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
-        return 0; /* without a further one those before still may be answered */
+        return 0; /* earlier requests may still be answered */
 }
 
 static int icmp_ask(Icmp *icmp) {

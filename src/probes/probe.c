@@ -40,7 +40,7 @@ static Probe *next_waiting(const ProbeContext *context) {
         return first ? first->data : NULL;
 }
 
-/* from queue to queue; NULL: it leaves */
+/* to: NULL only unlinks */
 static void probe_move(Probe *probe, GQueue *to) {
         ProbeContext *context = probe->context;
 
@@ -83,7 +83,7 @@ static Probe *probe_free(Probe *probe) {
 }
 DEFINE_CLEANUP(Probe, probe_free);
 
-/* Whether a failure may be this node's own doing. */
+/* Why this node may have caused the failure, or NULL. */
 static const char *probe_doubt(const Probe *probe) {
         const ProbeContext *context = probe->context;
 
@@ -188,7 +188,7 @@ static int probe_begin(Probe *probe) {
         return probe->vtable->start(probe);
 }
 
-/* One that has waited for as long as it may take answers no question any more. */
+/* A probe that has waited longer than its timeout abstains. */
 static void begin_next(ProbeContext *context) {
         Probe *probe = next_waiting(context);
         g_autofree char *detail = NULL;
@@ -252,7 +252,7 @@ Probe *probe_cancel(Probe *probe) {
         return probe_free(probe);
 }
 
-/* ---- what all share ---- */
+/* ---- context ---- */
 
 static int on_deliver(sd_event_source *source, void *userdata) {
         ProbeContext *context = userdata;

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A probe asks one target once and gives an Observation, never an opinion. One ProbeVTable per kind of
- * check; all run on the one sd-event loop and never block it. A cancelled probe gives nothing.
+/* A probe tests one target once and produces an Observation. Probes never block the event loop.
  *
- * "I cannot probe" is not "it is down": want of permission, descriptors, route, address family or resolver
- * makes an abstention, and so does a failure that this node may have made itself, by beginning late or by a
- * loop that stood still. Only a failure can be doubted; ok is ok. */
+ * A node that cannot probe abstains, for example without permission, descriptors, route or resolver. A
+ * failure also becomes an abstention if the probe started late or the loop stalled. */
 
 #include "model/check.h"
 #include "model/observation.h"
@@ -41,10 +39,10 @@ Probe *probe_start(ProbeContext *context, const Check *check, uint64_t round, us
                 probe_done_t done, void *userdata);
 Probe *probe_cancel(Probe *probe); /* no call-back follows; NULL is fine; returns NULL */
 
-/* One line per kind, gathered in one table by CheckKind. The work of a probe ends by probe_finish(). */
+/* One per kind of check. A probe ends by calling probe_finish(). */
 typedef struct ProbeVTable {
         int (*start)(Probe *probe);
         void (*expired)(Probe *probe); /* its time-out has come; finishes the probe */
-        void (*cancel)(Probe *probe);  /* lets go of all the probe holds; also called when it has finished */
+        void (*cancel)(Probe *probe);  /* frees probe->work; also called after probe_finish() */
 } ProbeVTable;
 extern const ProbeVTable *const probe_vtables[_CHECK_KIND_MAX];

@@ -8,7 +8,7 @@
 struct StreamSearch {
         char *needle;
         size_t n;
-        size_t *borders; /* of each prefix: the longest that is both its begin and its end */
+        size_t *borders; /* for each prefix: the longest proper prefix that is also a suffix */
         size_t matched;
 };
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* tcp: the target takes a connection. Nothing is sent. */
+/* Checks that the target accepts a TCP connection. Sends nothing. */
 
 #include "probes/context.h"
 #include "probes/kinds.h"

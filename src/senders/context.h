@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the kinds of senders share; not for other rooms. */
+/* Private to senders/. */
 
 #include <glib.h>
 
@@ -28,15 +28,15 @@ struct Sending {
         send_done_t done;
         void *userdata;
         bool finished;
-        bool released; /* the last bytes were let go, at least some of them */
+        bool released;
 
         SendResult result;
         usec_t retry_after_usec;
         char *answer;
-        void *work; /* the kind's own */
+        void *work; /* private to the kind */
 };
 
-/* Ends the sending: later its done function hears of it. answer: copied, cleaned, and without secrets. */
+/* Ends the attempt. answer is copied, cleaned and redacted. done is called asynchronously. */
 void sending_finish(Sending *sending, SendResult result, usec_t retry_after_usec, const char *answer);
 bool sending_is_allowed(Sending *sending);
 

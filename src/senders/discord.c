@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* discord: a POST of JSON by libcurl, on a fresh connection. The URL is the secret, so no sentence of ours
- * has it. */
+/* Posts JSON to a webhook on a new connection. The URL is secret and must not appear in any message. */
 
 #include <string.h>
 
@@ -24,7 +23,7 @@ typedef struct Discord {
 
         const char *content; /* borrowed from the message; NULL: only connects */
         size_t n_left;       /* of it, not yet with libcurl */
-        bool reached;        /* the server, which has shown the right certificate */
+        bool reached;        /* connected, and the certificate is valid */
         bool forbidden;      /* to send the content */
         char *distrust;      /* what is wrong with the certificate */
         HttpHead head;
@@ -42,7 +41,7 @@ static bool is_released(const Discord *discord) {
         return discord->content && discord->n_left == 0;
 }
 
-/* Without the server's answer: what has left decides. */
+/* Without a reply, the result depends on whether the whole message was sent. */
 static void discord_lost(Discord *discord, const char *words) {
         discord_finish(discord, is_released(discord) ? SEND_UNKNOWN : SEND_UNREACHED, 0, words);
 }
@@ -53,8 +52,7 @@ static void discord_answered(Discord *discord) {
         SendResult result = webhook_judge(&discord->head, discord->body->str, discord->body->len,
                         (usec_t) g_get_real_time(), &retry_after_usec, &words);
 
-        /* a server, or a proxy before it, that failed (RFC 9110, section 15.6) may have passed it on
-         * before */
+        /* after a 5xx (RFC 9110 section 15.6), the message may still have been delivered */
         if (result == SEND_RETRY && discord->head.status >= 500 && is_released(discord))
                 result = SEND_UNKNOWN;
         discord_finish(discord, result, retry_after_usec, words);
@@ -80,7 +78,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
 
 /* ---- libcurl's call-backs ---- */
 
-/* The handshake is over and nothing of the request has left. */
+/* Called after the handshake and before the request is sent. */
 static int on_connected(void *userdata, char *to, char *from, int to_port, int from_port) {
         Discord *discord = userdata;
 

@@ -252,7 +252,7 @@ char *mail_build(const Alert *alert, const char *recipient, const Message *messa
         date = mail_date(message->date);
         body = mail_quoted_printable(message->body ?: "");
 
-        /* RFC 3834: out-of-office replies to a monitor help nobody */
+        /* Auto-Submitted (RFC 3834) suppresses out-of-office replies */
         return g_strdup_printf("%s%s%sDate: %s\r\n%s"
                                "MIME-Version: 1.0\r\n"
                                "Content-Type: text/plain; charset=utf-8\r\n"

@@ -1,15 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The bytes of a mail: headers (RFC 5322), their encoded words (RFC 2047), and quoted-printable bodies (RFC
- * 2045). Pure. Lines end with CRLF. Whatever comes in, no header line can be added, and no line is over 998
- * bytes. */
+/* Builds a mail (RFC 5322, 2047 and 2045). Lines end with CRLF. No input can inject a header or make a line
+ * longer than 998 bytes. */
 
 #include "model/alert.h"
 #include "model/notice.h"
 
-/* One mail to one recipient, without what SMTP adds. The same message gives the same bytes at every try.
- * Caller frees; NULL: sender or recipient is no address. */
+/* Gives the same bytes on every attempt. NULL if the sender or recipient is invalid. The caller frees. */
 char *mail_build(const Alert *alert, const char *recipient, const Message *message);
 
 /* "Subject: text", folded, with the line's end. Plain ASCII stays as it is; all else becomes base64 words of

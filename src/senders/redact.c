@@ -6,7 +6,7 @@
 
 #include "net/detail.h"
 
-#define SHORTEST 4        /* shorter ones would blot out words by chance, and are no secrets */
+#define SHORTEST 4        /* shorter strings would match by chance */
 #define SHORTEST_TOKEN 12 /* the same for any part of a URL, such as "webhooks" */
 
 static void blot(GString *text, const char *secret) {
@@ -34,7 +34,7 @@ static void blot_password(GString *text, const char *user, const char *password)
         blot(text, password);
 }
 
-/* Path and query have the token; a server may say it alone. */
+/* A server may echo only the token from the path or query. */
 static void blot_url(GString *text, const char *url) {
         const char *host = url ? strstr(url, "://") : NULL, *path = host ? strchr(host + 3, '/') : NULL;
         g_autofree char *place = NULL;
@@ -75,6 +75,6 @@ char *redact_answer(const Alert *alert, const char *text) {
         g_autofree char *redacted = redact_alert(alert, text);
         g_autofree char *clean = detail_clean(redacted, strlen(redacted));
 
-        /* a byte's escape may stand for the letter that was missing */
+        /* escaping may have completed a secret */
         return redact_alert(alert, clean);
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What a mail relay said before the session (greeting, EHLO, STARTTLS, AUTH), line by line as libcurl hands
- * it over: the last reply is kept, all its lines (RFC 5321 section 4.2.1). No I/O. */
+/* Keeps the mail server's last reply (RFC 5321 section 4.2.1) while libcurl handles greeting, STARTTLS and
+ * AUTH. */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -18,7 +18,7 @@ DEFINE_CLEANUP(RelayReply, relay_reply_free);
 /* steps: one line with its end; past RELAY_ANSWER_MAX_BYTES of one reply the rest is dropped */
 void relay_reply_line(RelayReply *reply, const char *line, size_t n);
 
-/* What the code of the reply that decides means for the message. */
+/* Classifies the final reply code. */
 SendResult relay_result(unsigned code);
 
 /* questions */

@@ -102,7 +102,7 @@ Sending *send_cancel(Sending *sending) {
         return sending_free(sending);
 }
 
-/* ---- what all share ---- */
+/* ---- context ---- */
 
 static int on_deliver(sd_event_source *source, void *userdata) {
         SenderContext *context = userdata;

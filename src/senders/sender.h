@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A sender hands one rendered message to one recipient's relay, once, and says what came of it. Retrying is
- * not its business (alerts/retry.h). It never blocks the loop and never delays a probe. */
+/* A sender makes one attempt to deliver one message to one recipient. It never blocks the event loop.
+ * Retries are in alerts/retry.h. */
 
 #include "model/alert.h"
 #include "model/notice.h"
@@ -13,23 +13,23 @@ typedef struct Sending Sending; /* one attempt in flight */
 
 typedef enum SendResult {
         SEND_DELIVERED,
-        SEND_RETRY, /* not now; retry_after_usec when the relay named a time (0: it did not) */
+        SEND_RETRY, /* temporary failure; the server may set retry_after_usec */
         /* the server was not reached from here, or this node lacks something: nothing was sent */
         SEND_UNREACHED,
-        SEND_REFUSED,    /* for good */
-        SEND_NEEDS_EDIT, /* refused, and a change of the alert can cure it: a wrong password or URL */
+        SEND_REFUSED,    /* permanent failure */
+        SEND_NEEDS_EDIT, /* rejected until the alert is edited: wrong password or URL */
         SEND_UNKNOWN /* the last bytes went out and no answer came: treated as retry, a repeat is possible */
 } SendResult;
 
 typedef struct SendOutcome {
         SendResult result;
         usec_t retry_after_usec;
-        const char *answer; /* the relay's words or ours, secrets removed, at most DETAIL_MAX_BYTES */
+        const char *answer; /* server reply or local error; redacted, at most DETAIL_MAX_BYTES */
 } SendOutcome;
 
 typedef void (*send_done_t)(void *userdata, const SendOutcome *outcome);
-/* Asked right before the last bytes leave; false ends the attempt without them (result SEND_RETRY). It
- * starts and cancels no sending. */
+/* Called right before the last bytes are sent; false aborts with SEND_RETRY. Must not start or cancel a
+ * Sending. */
 typedef bool (*send_allowed_t)(void *userdata);
 
 /* for tests */

@@ -64,7 +64,7 @@ SmtpSession *smtp_session_free(SmtpSession *session) {
         return NULL;
 }
 
-/* ---- what goes out ---- */
+/* ---- sending ---- */
 
 const char *smtp_session_output(const SmtpSession *session, size_t *ret_n) {
         assert(session);
@@ -101,18 +101,16 @@ void smtp_session_sent(SmtpSession *session, size_t n) {
                 smtp_session_step(session, STEP_DOT);
 }
 
-/* ---- what comes in ---- */
+/* ---- receiving ---- */
 
-/* A refusal before we have asked (421 and closing) counts as the answer to what is being asked; nothing is
- * granted before. */
+/* An early error, such as 421, applies to the current command. An early or unexpected success counts as a
+ * temporary failure. */
 static void on_reply(SmtpSession *session) {
         bool good = session->step == STEP_DATA ? session->code / 100 == 3 : session->code / 100 == 2;
 
         if (session->step == STEP_OVER)
                 return;
-        if (session->code < 400 &&
-                        (!good || smtp_session_has_output(
-                                                  session))) /* from another conversation than ours */
+        if (session->code < 400 && (!good || smtp_session_has_output(session)))
                 session->code = 400;
         if (session->code >= 400 || session->step >= STEP_MESSAGE) {
                 smtp_session_step(session, STEP_OVER);

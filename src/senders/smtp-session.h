@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The SMTP commands that carry one mail over an authenticated session (RFC 5321 section 4.1), as a function
- * from the relay's bytes to ours: MAIL, RCPT, DATA, the message, its dot. No I/O. */
+/* The SMTP state machine after authentication (RFC 5321 section 4.1): MAIL, RCPT, DATA, message, final dot.
+ * No I/O. */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -25,11 +25,10 @@ void smtp_session_sent(SmtpSession *session, size_t n);
 int smtp_session_feed(SmtpSession *session, const char *bytes, size_t n);
 
 /* questions */
-/* whether the output is the begin of the message or its dot: the moments to ask whether it may still leave
- */
+/* True before the message and before the final dot. The caller must then check send_allowed_t. */
 bool smtp_session_wants_leave(const SmtpSession *session);
 bool smtp_session_is_complete(const SmtpSession *session); /* the dot is out, at least in part */
-bool smtp_session_is_over(const SmtpSession *session);     /* the reply that decides is there */
+bool smtp_session_is_over(const SmtpSession *session);     /* the final reply has arrived */
 unsigned smtp_session_code(const SmtpSession *session);    /* of that reply */
 const char *smtp_session_reply(
                 const SmtpSession *session); /* borrowed; all its lines, without the last line end */

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* smtp: one mail to one recipient. libcurl does what is hard and does not block: TLS, STARTTLS,
- * authentication. The few commands after that are ours (smtp-session.h), over libcurl's connection, because
- * libcurl waits for the answers to the message and to QUIT by blocking the thread, and ends the message with
- * its dot even when the transfer is given up; and because the lead has to be asked for right before that
- * dot. */
+/* Sends one mail to one recipient. libcurl handles TLS, STARTTLS and authentication; smtp-session.h does the
+ * rest. libcurl would block while it waits for the replies to the message and to QUIT. It would also send
+ * the final dot of an aborted transfer, and the lease must be checked right before that dot. */
 
 #include <curl/curl.h>
 #include <errno.h>
@@ -37,7 +35,7 @@ typedef struct Smtp {
 
         SmtpSession *session;
         sd_event_source *io;
-        bool verified;     /* the relay has shown the right certificate */
+        bool verified;     /* the certificate is valid */
         char *distrust;    /* what is wrong with it */
         bool connected;    /* and authenticated: the session has begun */
         RelayReply *reply; /* the last one before the session */
@@ -49,7 +47,7 @@ static void smtp_finish(Smtp *smtp, SendResult result, const char *answer) {
 
 /* ---- the session, over libcurl's connection ---- */
 
-/* Without the relay's answer: what has left decides. */
+/* Without a reply, the result depends on whether the whole message was sent. */
 static void smtp_lost(Smtp *smtp, const char *words) {
         if (smtp->session && smtp_session_is_complete(smtp->session))
                 smtp_finish(smtp, SEND_UNKNOWN, words);
@@ -81,7 +79,7 @@ static int write_some(Smtp *smtp) {
 
 /* As write_some(); 1: nothing more for now */
 static int read_some(Smtp *smtp) {
-        while (!smtp_session_is_over(smtp->session)) { /* a relay may go on for ever */
+        while (!smtp_session_is_over(smtp->session)) { /* a server may never stop sending */
                 char bytes[1024];
                 size_t n = 0;
 
@@ -102,7 +100,7 @@ static int read_some(Smtp *smtp) {
 static void smtp_goodbye(Smtp *smtp) {
         size_t sent;
 
-        /* nobody waits for its answer */
+        /* the reply is not awaited */
         (void) curl_easy_send(transfer_easy(smtp->transfer), "QUIT\r\n", 6, &sent);
 }
 
@@ -118,7 +116,7 @@ static void smtp_pump(Smtp *smtp) {
                 w = write_some(smtp);
                 if (w == -EPERM)
                         return smtp_finish(smtp, SEND_RETRY, ANSWER_NOT_ALLOWED);
-                r = read_some(smtp); /* last words may wait where nothing can be written any more */
+                r = read_some(smtp); /* a reply may be readable even if writing failed */
                 if (smtp_session_is_over(smtp->session))
                         return smtp_conclude(smtp);
                 if (w < 0 || r < 0)
@@ -183,8 +181,8 @@ static void on_connected(void *userdata, CURL *easy, CURLcode code, const char *
         smtp_pump(smtp);
 }
 
-/* Libcurl gives each line of a reply away before it acts on it. So the first line that comes over TLS is the
- * moment to verify the certificate: the password has not left. */
+/* libcurl passes on each reply line before acting on it. Verify the certificate at the first line over TLS,
+ * before the password is sent. */
 static size_t on_reply(char *line, size_t size, size_t n, void *userdata) {
         Smtp *smtp = userdata;
         gnutls_session_t tls = transfer_tls(smtp->transfer);

@@ -8,7 +8,7 @@
 #include "base/limits.h"
 #include "wire/codec.h"
 
-/* {"message": "…", "retry_after": 0.5}: what Discord says about a refusal; NULL: it is not that. */
+/* Discord's errors look like {"message": "…", "retry_after": 0.5}. NULL if the body is not a JSON object. */
 static JsonObject *parse_body(const char *body, size_t size, JsonParser *parser) {
         JsonNode *root;
 

@@ -44,7 +44,7 @@ Guest *admission_leave(Admission *admission, Guest *guest) {
         return NULL;
 }
 
-/* the oldest of this address when it has all its places, else the oldest of all when those are taken */
+/* If the address is at its limit, evict its oldest slot. If the pool is full, evict the oldest of all. */
 static Guest *find_evicted(const GQueue *pool, const AddressKey *address) {
         Guest *oldest_here = NULL;
         unsigned here = 0;

@@ -6,21 +6,20 @@
 #include "base/limits.h"
 #include "transport/mesh.h"
 
-/* our calls
- * -------------------------------------------------------------------------------------------------- */
+/* ---- outgoing calls ---- */
 
 typedef struct PendingCall {
-        CallTable *table; /* NULL: taken out of it */
+        CallTable *table; /* NULL after removal */
         uint64_t id;
         uint64_t serial; /* of the connection it went out by */
         sd_event_source *timer;
         transport_answer_t answer;
         void *userdata;
-        int error; /* that it ends with, once out of the table */
+        int error; /* for end_later() */
         const char *text;
 } PendingCall;
 
-/* ends it: the answer may do what it likes, the call is gone from everywhere */
+/* Unlinks the call first, because the callback may change the table. */
 static void call_end(PendingCall *call, int error, const char *result, const char *text) {
         if (call->table)
                 (void) g_hash_table_remove(call->table->pending, &call->id);
@@ -112,7 +111,7 @@ void call_table_answer(CallTable *table, const Envelope *envelope) {
                 call_end(call, 0, envelope->result && *envelope->result ? envelope->result : "{}", NULL);
 }
 
-/* one that went by the connection; answers may add calls, so each search begins anew */
+/* Callbacks may add calls, so each search starts from the beginning. */
 static PendingCall *find_by_serial(CallTable *table, uint64_t serial) {
         GHashTableIter iter;
         void *value;
@@ -133,8 +132,7 @@ void call_table_fail(CallTable *table, const Connection *connection, int error, 
                 call_end(call, error, NULL, text);
 }
 
-/* their calls
- * ------------------------------------------------------------------------------------------------ */
+/* ---- incoming calls ---- */
 
 struct TransportCall {
         Transport *transport; /* NULL: freed meanwhile */

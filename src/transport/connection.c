@@ -14,9 +14,8 @@
 #define READ_BYTES 16384          /* one TLS record */
 #define READ_BUDGET (256 * 1024)  /* of one turn, so that one fast peer does not hold the loop */
 #define WRITE_ENOUGH 16384        /* gathers short messages into one record */
-#define UNSENT_BYTES (128 * 1024) /* in the kernel: more would lie there when something urgent comes */
+#define UNSENT_BYTES (128 * 1024) /* limits the kernel's queue, which urgent messages cannot overtake */
 
-/* CLOCK_BOOTTIME of this turn */
 static usec_t connection_now(const Connection *connection) {
         uint64_t now = 0;
 
@@ -25,10 +24,7 @@ static usec_t connection_now(const Connection *connection) {
         return now;
 }
 
-/* lifecycle
- * -------------------------------------------------------------------------------------------------- */
-
-/* everything but the memory itself; the object may still be on the stack of a dispatch */
+/* Releases everything but the struct, which a running callback may still use. */
 static void shut(Connection *connection) {
         connection->state = CONNECTION_CLOSED;
         connection->io = sd_event_source_disable_unref(connection->io);
@@ -78,7 +74,7 @@ void connection_end(Connection *connection, int error, const char *why) {
         if (connection->state == CONNECTION_CLOSED)
                 return;
         if (connection->tls && connection->state == CONNECTION_OPEN && !connection->said_bye)
-                (void) tls_bye(connection->tls); /* if it can be said at once */
+                (void) tls_bye(connection->tls); /* best effort */
         shut(connection);
         if (connection->handler && connection->handler->closed)
                 connection->handler->closed(connection, error, why);
@@ -91,7 +87,7 @@ static int on_flush(sd_event_source *source, void *userdata);
 static int connection_new(sd_event *event, const TransportIdentity *identity, int fd_consumed,
                 const Address *address, const ConnectionHandler *handler, ConnectionState state,
                 Connection **ret) {
-        static uint64_t last_serial; /* only tells connections apart */
+        static uint64_t last_serial;
         _cleanup_(connection_unrefp) Connection *connection = g_new0(Connection, 1);
         int r;
 
@@ -170,9 +166,6 @@ int connection_dial(sd_event *event, const TransportIdentity *identity, const Ad
         return 0;
 }
 
-/* settings
- * --------------------------------------------------------------------------------------------------- */
-
 void connection_set_handler(Connection *connection, const ConnectionHandler *handler, void *owner) {
         assert(connection);
         connection->handler = handler;
@@ -229,7 +222,7 @@ void connection_set_deadline(Connection *connection, usec_t boottime_usec, int e
                 return;
         if (sd_event_add_time(connection->event, &connection->timer, CLOCK_BOOTTIME, boottime_usec,
                             10 * USEC_PER_MSEC, on_timer, connection) < 0)
-                g_error("no timer"); /* only where a descriptor for the clock cannot be had at all */
+                g_error("no timer"); /* timerfd_create() failed */
 }
 
 void connection_linger(Connection *connection, usec_t usec, int error, const char *why) {
@@ -245,9 +238,6 @@ static void watch(Connection *connection, bool for_writing) {
         (void) sd_event_source_set_io_events(
                         connection->io, (reading ? EPOLLIN : 0) | (for_writing ? EPOLLOUT : 0));
 }
-
-/* sending
- * ---------------------------------------------------------------------------------------------------- */
 
 static void wake_flush(Connection *connection) {
         if (connection->state == CONNECTION_OPEN)
@@ -294,8 +284,8 @@ static void say_bye(Connection *connection) {
         }
 }
 
-/* Writes until nothing waits or the socket is full. What lies in `out` has its place; what is pulled after
- * it may be more urgent than what waited when the last was pulled. */
+/* Writes until the queue is empty or the socket is full. Pulls little at a time, so that urgent messages can
+ * overtake. */
 static void flush(Connection *connection) {
         if (connection->overflow) {
                 connection_end(connection, -ENOBUFS, "send queue is full");
@@ -338,7 +328,7 @@ static void flush(Connection *connection) {
                 watch(connection, /* for_writing= */ false);
 }
 
-static const ConnectionHandler finishing_handler; /* hears nothing any more */
+static const ConnectionHandler finishing_handler; /* ignores everything */
 
 void connection_finish(Connection *connection, usec_t wait_usec) {
         assert(connection);
@@ -355,9 +345,6 @@ void connection_finish(Connection *connection, usec_t wait_usec) {
         connection->finishing = true;
         wake_flush(connection);
 }
-
-/* receiving
- * -------------------------------------------------------------------------------------------------- */
 
 static void handle_message(Connection *connection, GBytes *message) {
         g_autofree char *text = NULL;
@@ -413,7 +400,7 @@ static void receive(Connection *connection) {
                 if (connection->state != CONNECTION_OPEN)
                         return;
                 if ((size_t) n >= budget) {
-                        /* what GnuTLS holds does not make the socket readable: come back by ourselves */
+                        /* data buffered in GnuTLS does not make the socket readable */
                         if (tls_has_pending(connection->tls))
                                 wake_flush(connection);
                         return;
@@ -421,9 +408,6 @@ static void receive(Connection *connection) {
                 budget -= (size_t) n;
         }
 }
-
-/* beginning
- * -------------------------------------------------------------------------------------------------- */
 
 static void handshake(Connection *connection) {
         int r = tls_handshake(connection->tls);
@@ -442,7 +426,7 @@ static void handshake(Connection *connection) {
         connection->last_received = connection_now(connection);
         watch(connection, /* for_writing= */ false);
         connection->handler->open(connection);
-        receive(connection); /* what came with the last of the handshake */
+        receive(connection); /* data may have arrived with the handshake */
 }
 
 static void begin(Connection *connection, bool is_server) {

@@ -1,14 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* One connection: a socket, its TLS session, messages in and out. It knows nothing of peers or joining: what
- * it is for is its handler's business, and that changes as a connection moves from stranger to peer. An
- * accepted connection has no TLS session before its first bytes have come, so one that stays silent costs a
- * descriptor.
+/* A TLS connection that carries messages. Its handler implements the protocol and changes as the other side
+ * authenticates. An accepted connection gets a TLS session only when the first bytes arrive.
  *
- * It belongs to itself: it lives until connection_end(), or until it ends by its own (error, end of
- * stream, deadline); then handler->closed is called, once, and it is gone after that. Sending never calls
- * back and never closes at once. */
+ * A connection owns itself. After connection_end(), an error or its deadline, it calls handler->closed once
+ * and is freed. Sending never calls the handler and never closes the connection synchronously. */
 
 #include <systemd/sd-event.h>
 
@@ -22,7 +19,7 @@
 typedef struct Connection Connection;
 
 typedef struct ConnectionHandler {
-        /* accepted, and the first bytes are there: may a handshake begin? NULL: yes. false closes it. */
+        /* Optional. Called before the handshake of an accepted connection; false closes it. */
         bool (*starting)(Connection *connection);
         void (*open)(Connection *connection); /* the handshake is done, the other side's key is known */
         void (*message)(Connection *connection, const Envelope *envelope);
@@ -69,7 +66,7 @@ struct Connection {
         sd_event_source *timer;
         int timer_error;
         const char *timer_why;
-        usec_t linger; /* > 0: the timer puts itself off as long as anything moves */
+        usec_t linger; /* > 0: traffic postpones the timer */
 };
 
 /* fd: a connected, non-blocking socket, consumed also on failure */
@@ -88,23 +85,23 @@ DEFINE_CLEANUP(Connection, connection_unref);
 void connection_set_handler(Connection *connection, const ConnectionHandler *handler, void *owner);
 /* Closes it with error and why at that time; USEC_INFINITY: never. why: a literal */
 void connection_set_deadline(Connection *connection, usec_t boottime_usec, int error, const char *why);
-/* Closes it once nothing has moved either way for so long. */
+/* Closes the connection after it has been idle for usec. */
 void connection_linger(Connection *connection, usec_t usec, int error, const char *why);
-/* Puts it into that list, which it leaves by itself when it closes. */
+/* Adds the connection to the list until it closes. */
 void connection_enlist(Connection *connection, Transport *transport, GQueue *list);
-/* It is no guest any more. */
+/* Releases the admission slot. */
 void connection_trust(Connection *connection);
 /* The largest message that is read, and how much may wait to be sent. An accepted connection begins with the
  * limits of an unauthenticated client. */
 void connection_set_limits(Connection *connection, size_t message_bytes, size_t queue_bytes);
 /* -ENOTCONN, -EMSGSIZE, -ENOBUFS as transport_send(); the flush comes on the same turn of the loop */
 int connection_send(Connection *connection, const Envelope *envelope, bool urgent);
-/* Sends what waits, says goodbye, and closes when the other side has, or after wait_usec. What still comes
- * in is thrown away. */
+/* Flushes the queue, sends close_notify and waits up to wait_usec for the other side. Discards further
+ * input. */
 void connection_finish(Connection *connection, usec_t wait_usec);
-/* At once; what waits is lost. Calls handler->closed before it returns. */
+/* Closes immediately and discards the queue. Calls handler->closed synchronously. */
 void connection_end(Connection *connection, int error, const char *why);
-/* The same without telling the handler. */
+/* The same without calling the handler. */
 void connection_drop(Connection *connection);
 
 /* questions, once open */

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The invited node's side of joining: what a stranger may ask. After its hello that is join.probe, then
- * join.prove; only who has proven the secret reaches the manager. All of this fits into 4 KiB frames and ten
- * seconds. */
+/* Serves clients whose key is not pinned: the new node's side of joining. After hello, a client may call
+ * only join.probe and join.prove. Calls reach the manager only after a valid proof. */
 
 #include <assert.h>
 #include <errno.h>
@@ -13,7 +12,7 @@
 #include "transport/mesh.h"
 #include "wire/codec.h"
 
-/* The stranger; owner of the connection from its hello on. */
+/* Connection.owner after the hello */
 typedef struct Stranger {
         char *node_id;
         char *cluster_id; /* proven for; NULL: not yet */
@@ -43,7 +42,7 @@ static void on_stranger_closed(Connection *connection, int error, const char *wh
         connection->owner = stranger_free(stranger);
 }
 
-/* closes it by our own decision; its owner goes with it */
+/* Logs the reason and closes the connection, which frees the client. */
 static void turn_away(Connection *connection, TransportEventKind kind, const char *text) {
         transport_notify(connection->transport, kind, connection->address_text, NULL,
                         connection_fingerprint(connection), text);
@@ -56,7 +55,6 @@ static void answer(Connection *connection, uint64_t id, const char *result, cons
                         /* urgent= */ false);
 }
 
-/* the last word to someone that is refused */
 static void answer_and_finish(Connection *connection, uint64_t id, const char *result, const char *error) {
         answer(connection, id, result, error);
         connection->owner = stranger_free(connection->owner);
@@ -70,7 +68,7 @@ static void ask_state(Transport *transport, JoinState *state) {
                 transport->callbacks.join_state(transport->userdata, state);
 }
 
-/* Each question costs an answer, and some an entry in the journal. */
+/* Each call costs a reply, and may cost a journal entry. */
 static bool has_asked_enough(Connection *connection) {
         Stranger *stranger = connection->owner;
 
@@ -89,14 +87,11 @@ static void on_probe(Connection *connection, const Envelope *envelope) {
         answer(connection, envelope->id, result, NULL);
 }
 
-/* proving
- * ---------------------------------------------------------------------------------------------------- */
-
 static char *hex_of(const uint8_t bytes[static JOIN_PROOF_BYTES]) {
         return join_key_to_string((const JoinKey *) (const void *) bytes);
 }
 
-/* Whether the dialler's proof is right; fills in ours. */
+/* Verifies the client's proof and computes this node's. */
 static bool check_proof(Connection *connection, const Proof *proof, char **ret_answer) {
         Transport *transport = connection->transport;
         const Fingerprint *dialler = connection_fingerprint(connection);
@@ -117,7 +112,7 @@ static bool check_proof(Connection *connection, const Proof *proof, char **ret_a
         return true;
 }
 
-/* A sentence why nobody may prove anything now; NULL: go on. */
+/* Why this node cannot join now, or NULL. */
 static char *find_obstacle(Connection *connection) {
         Transport *transport = connection->transport;
         _cleanup_(join_state_freep) JoinState *state = join_state_new();
@@ -185,9 +180,6 @@ static void on_prove(Connection *connection, const Envelope *envelope) {
                 on_wrong_proof(connection, envelope);
 }
 
-/* what comes in
- * ---------------------------------------------------------------------------------------------- */
-
 static void on_joiner_message(Connection *connection, const Envelope *envelope) {
         Transport *transport = connection->transport;
         Stranger *stranger = connection->owner;
@@ -201,7 +193,7 @@ static void on_joiner_message(Connection *connection, const Envelope *envelope) 
         TransportCall *call;
 
         if (!envelope->method || !*envelope->method || envelope->id == 0)
-                return; /* the inviter asks, nothing else */
+                return; /* only calls are expected */
         if (has_asked_enough(connection))
                 return;
         call = incoming_call_new(transport, NULL, connection, envelope->id);
@@ -219,7 +211,7 @@ static void on_question(Connection *connection, const Envelope *envelope) {
         } else if (envelope->id > 0 && g_strcmp0(envelope->method, METHOD_JOIN_PROVE) == 0)
                 on_prove(connection, envelope);
         else if (g_strcmp0(envelope->method, METHOD_REFUSED) ==
-                        0) /* a member that has us as joining already */
+                        0) /* from a member that already lists this node as joining */
                 connection_end(connection, -EREMOTE, "refused");
         else
                 turn_away(connection, TRANSPORT_EVENT_STRANGER,

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The messages that this room itself speaks: hello, refused, join.probe and join.prove.
- * docs/development/wire.md has their meaning; the manager never sees them. */
+/* The transport's own messages, which the manager never sees. See docs/development/wire.md. */
 
 #include "model/field.h"
 #include "wire/envelope.h"
@@ -18,7 +17,7 @@ typedef struct Hello {
         char *cluster_id;
         uint64_t value_format;
         uint64_t incarnation; /* of the process: consensus/sightings.h; 0: an older version */
-        bool stranger;        /* of the listener: your key is no member's, only joining is open to you */
+        bool stranger;        /* from the listener: the key is unknown, so only joining is allowed */
 } Hello;
 DECLARE_OBJECT(Hello, hello);
 
@@ -35,18 +34,18 @@ typedef struct Refusal {
         RefusalKind kind;
         char *reason; /* a sentence */
         char *cluster_id;
-        uint64_t version;     /* barred: since this version of the document */
-        uint64_t incarnation; /* duplicate: whose connection has the place, */
-        char *address;        /* and where it comes from */
+        uint64_t version;     /* barred: configuration version of the removal */
+        uint64_t incarnation; /* duplicate: of the existing connection */
+        char *address;        /* duplicate: of the existing connection */
 } Refusal;
 DECLARE_OBJECT(Refusal, refusal);
 
 typedef struct Proof {
-        char *cluster_id; /* the dialler's: into which it invites */
+        char *cluster_id; /* from the dialler: the cluster to join */
         char *proof;      /* 64 hex digits */
         bool wrong;       /* the listener's answer: the dialler's proof is not right */
 } Proof;
 DECLARE_OBJECT(Proof, proof);
 
-/* The params of a message as an object of the type; NULL when they are none. */
+/* Decodes the params of a message. NULL if they are missing or invalid. */
 void *message_params(const ObjectType *type, const Envelope *envelope);

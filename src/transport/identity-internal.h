@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the TLS side of this room sees of an identity. */
+/* The parts of an identity that tls.c needs. */
 
 #include <gnutls/gnutls.h>
 #include <gnutls/x509.h>

@@ -18,7 +18,6 @@ DEFINE_STRTAB(key_type, KeyType, "ed25519", "rsa3072");
 #define CERTIFICATE_SERIAL_BYTES 16
 #define CERTIFICATE_VALID_USEC (10 * 365 * 24 * USEC_PER_HOUR)
 
-/* what a GnuTLS handle's own deinit looks like to _cleanup_ */
 static void privkey_deinitp(gnutls_x509_privkey_t *p) {
         if (*p)
                 gnutls_x509_privkey_deinit(*p);
@@ -54,9 +53,6 @@ static int refuse(char **reterr_text, const char *what, int gnutls_error) {
                                                 : g_strdup(what);
         return -EINVAL;
 }
-
-/* fingerprints
- * ----------------------------------------------------------------------------------------------- */
 
 int x509_fingerprint(gnutls_x509_crt_t crt, Fingerprint *ret) {
         _cleanup_(pubkey_deinitp) gnutls_pubkey_t pubkey = NULL;
@@ -97,10 +93,7 @@ int certificate_fingerprint(const char *cert_pem, Fingerprint *ret) {
         return x509_fingerprint(crt, ret);
 }
 
-/* loading
- * ---------------------------------------------------------------------------------------------------- */
-
-/* GnuTLS does not notice in every case */
+/* GnuTLS does not detect every mismatch. */
 static bool belong_together(gnutls_x509_crt_t crt, gnutls_x509_privkey_t key) {
         uint8_t of_crt[FINGERPRINT_BYTES], of_key[FINGERPRINT_BYTES];
         size_t n_crt = sizeof of_crt, n_key = sizeof of_key;
@@ -151,7 +144,7 @@ int identity_load(const char *node_id, const char *key_pem, const char *cert_pem
         if (r < 0)
                 return refuse(reterr_text, "cannot allocate a private key", r);
         pem = text_datum(key_pem);
-        /* import2 takes PKCS#8 as well as the PKCS#1 that the original wrote */
+        /* import2 also accepts the PKCS#1 keys of qu */
         r = gnutls_x509_privkey_import2(key, &pem, GNUTLS_X509_FMT_PEM, NULL, GNUTLS_PKCS_PLAIN);
         if (r < 0)
                 return refuse(reterr_text, "not a private key in PEM format", r);
@@ -206,9 +199,6 @@ const char *identity_certificate(const TransportIdentity *identity) {
         assert(identity);
         return identity->certificate;
 }
-
-/* making
- * ----------------------------------------------------------------------------------------------------- */
 
 static int set_certificate_fields(gnutls_x509_crt_t crt, gnutls_x509_privkey_t key, KeyType type,
                 const char *node_id, usec_t now_realtime_usec) {
@@ -298,9 +288,6 @@ void new_identity_done(NewIdentity *identity) {
         *identity = (NewIdentity){};
 }
 
-/* random things
- * ---------------------------------------------------------------------------------------------- */
-
 /* Without randomness nothing here is safe; GnuTLS fails only where the kernel has none to give. */
 static void draw(gnutls_rnd_level_t level, uint8_t *bytes, size_t size) {
         if (gnutls_rnd(level, bytes, size) < 0)
@@ -339,9 +326,6 @@ char *random_secret(void) {
                 }
         return text;
 }
-
-/* the join key
- * ----------------------------------------------------------------------------------------------- */
 
 int join_key_derive(const char *secret, JoinKey *ret) {
         gnutls_datum_t password, salt = text_datum(JOIN_PBKDF2_SALT);

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What this node is to others: a NodeID, a private key and a self-signed certificate. Others pin the SHA-256
- * of its SubjectPublicKeyInfo, so nothing in the certificate but the key matters; its other fields are those
- * of the original's. Also what else an installation draws at random. These functions block for the time of a
- * key generation or derivation (RSA-3072: up to seconds; the join key: about half a second). */
+/* A node's identity: node ID, private key and self-signed certificate. Peers pin the SHA-256 of the public
+ * key and ignore the rest of the certificate. Generating an RSA key can block for seconds. */
 
 #include "base/cleanup.h"
 #include "base/strtab.h"
@@ -16,8 +14,8 @@ DECLARE_STRTAB(key_type, KeyType); /* "ed25519", "rsa3072" */
 
 typedef struct TransportIdentity TransportIdentity;
 
-/* lifecycle: key as PKCS#8 or PKCS#1 PEM, both texts copied. -EINVAL with a sentence: not a key, not a
- * certificate, a key of another kind than it should be, or the two do not belong together. */
+/* key_pem is PKCS#8 or PKCS#1. The arguments are copied. Returns -EINVAL and a message if the key or
+ * certificate is invalid, or if they do not match. */
 int identity_load(const char *node_id, const char *key_pem, const char *cert_pem, TransportIdentity **ret,
                 char **reterr_text);
 TransportIdentity *identity_free(TransportIdentity *identity);
@@ -29,10 +27,10 @@ const Fingerprint *identity_fingerprint(const TransportIdentity *identity);
 const char *identity_fingerprint_text(const TransportIdentity *identity);
 const char *identity_certificate(const TransportIdentity *identity); /* PEM */
 
-/* The fingerprint of a certificate in PEM; -EINVAL: it is none. */
+/* -EINVAL: not a certificate */
 int certificate_fingerprint(const char *cert_pem, Fingerprint *ret);
 
-/* making one: a new key with its certificate (PKCS#8, X.509 and SPKI in PEM); all callers' */
+/* A new key and certificate: PKCS#8, X.509 and SPKI in PEM. */
 typedef struct NewIdentity {
         char *key_pem;
         char *cert_pem;
@@ -43,12 +41,12 @@ int identity_generate(KeyType type, const char *node_id, usec_t now_realtime_use
                 char **reterr_text);
 void new_identity_done(NewIdentity *identity); /* wipes the key */
 
-/* random things; the caller frees */
+/* the caller frees */
 char *random_id(void);     /* a UUID, version 4, in small letters */
 char *random_secret(void); /* 32 bytes, base64url without padding */
 
-/* What the join proof uses in place of the cluster secret: PBKDF2-HMAC-SHA256 (RFC 8018). Written as 64 hex
- * digits in node.yaml. */
+/* Derived from the cluster secret with PBKDF2-HMAC-SHA256 (RFC 8018), which blocks for about half a second.
+ * node.yaml caches it as 64 hex digits. */
 #define JOIN_KEY_BYTES 32
 typedef struct JoinKey {
         uint8_t bytes[JOIN_KEY_BYTES];

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The inviter's side: one object for a probe and for an invitation, as the second goes on where the first
- * ends. Address after address is tried until one connects; then hello, join.probe, and for an invitation
- * join.prove. */
+/* The dialling side of joining. Tries each address, then sends hello and join.probe. A probe ends there; a
+ * join session continues with join.prove. */
 
 #include <assert.h>
 #include <errno.h>
@@ -20,7 +19,7 @@ struct Invitation {
         char *address;
         usec_t deadline;
         bool is_probe;
-        bool over; /* told the caller, or never shall */
+        bool over; /* the callback has run, or was cancelled */
 
         join_probe_t probed;
         invite_t invited;
@@ -46,9 +45,6 @@ struct Invitation {
 
 static const ConnectionHandler inviting_handler;
 
-/* ends
- * ------------------------------------------------------------------------------------------------------- */
-
 static void release(void *userdata) {
         Invitation *invitation = userdata;
 
@@ -70,17 +66,18 @@ Invitation *invitation_free(Invitation *invitation) {
         if (invitation->connection)
                 connection_drop(invitation->connection);
         invitation->connection = NULL;
-        if (!invitation->transport) { /* which went before */
+        if (!invitation->transport) { /* already freed */
                 release(invitation);
                 return NULL;
         }
         call_table_done(&invitation->calls, -ECANCELED, "cancelled");
         g_queue_unlink(&invitation->transport->invitations, &invitation->in_invitations);
-        transport_later(invitation->transport, release, invitation); /* a dispatch may still be in it */
+        transport_later(invitation->transport, release,
+                        invitation); /* a running callback may still use it */
         return NULL;
 }
 
-/* the end of a probe, or of an invitation that did not come about */
+/* Reports the error and frees the session. */
 static void fail(Invitation *invitation, int error, const char *text) {
         g_autofree char *sentence = g_strdup(text);
 
@@ -119,7 +116,7 @@ void invitation_abandon(Invitation *invitation) {
                                 "This node is shutting down. Run \"quctl node add\" on another node.");
                 return;
         }
-        /* the caller's: stays as a shell until the caller frees it */
+        /* the caller owns the session and frees it later */
         invitation->timer = sd_event_source_disable_unref(invitation->timer);
         if (invitation->connection)
                 connection_drop(invitation->connection);
@@ -132,7 +129,7 @@ void invitation_abandon(Invitation *invitation) {
 static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         Invitation *invitation = userdata;
 
-        if (invitation->over) { /* the caller has it: only its connection ends */
+        if (invitation->over) { /* the caller owns the session */
                 if (invitation->connection)
                         connection_end(invitation->connection, -ETIMEDOUT, "joining took too long");
         } else
@@ -142,9 +139,6 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
                                 invitation->address);
         return 0;
 }
-
-/* proving
- * ---------------------------------------------------------------------------------------------------- */
 
 static bool make_proof(const Invitation *invitation, JoinRole role, JoinKey *ret) {
         uint8_t exporter[32];
@@ -224,9 +218,6 @@ static void prove(Invitation *invitation) {
                 fail(invitation, -ECONNRESET, "The connection was lost. Run \"quctl node add\" again.");
 }
 
-/* probing
- * ---------------------------------------------------------------------------------------------------- */
-
 static void on_state(void *userdata, int error, const char *result, const char *text) {
         Invitation *invitation = userdata;
 
@@ -257,9 +248,6 @@ static void probe(Invitation *invitation) {
                             /* urgent= */ false, invitation->deadline, on_state, invitation) < 0)
                 fail(invitation, -ECONNRESET, "The connection was lost. Run \"quctl node add\" again.");
 }
-
-/* the connection
- * --------------------------------------------------------------------------------------------- */
 
 static void on_open(Connection *connection) {
         Invitation *invitation = connection->owner;
@@ -449,9 +437,6 @@ Invitation *transport_invite(Transport *transport, const char *address, const Fi
         start(invitation);
         return invitation;
 }
-
-/* questions and verbs
- * ---------------------------------------------------------------------------------------- */
 
 const char *invitation_node_id(const Invitation *invitation) {
         assert(invitation);

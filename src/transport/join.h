@@ -1,33 +1,32 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Joining, the part before trust. Probe: what is at this address? The operator compares the fingerprint and
- * confirms. Invite: a second connection to the same key, on which both sides prove that they know the
- * cluster secret (docs/development/wire.md, "The proof") before anything else is said; then the inviter
- * makes its calls on it, with methods of the manager's choice. Nothing here stores trust: that is the
- * manager's, and it does so after the proofs, on both sides. When the manager has added the new peer by
- * transport_set_peers(), the mesh dials it at once; the invitation's own connection serves joining alone. */
+/* Authentication of a new node, in two connections. A probe fetches the fingerprint, which the user
+ * confirms. In a join session, both sides then prove that they know the cluster secret
+ * (docs/development/wire.md). After that the manager makes its own calls in the session.
+ *
+ * Only the manager stores trust. Once it calls transport_set_peers(), the nodes open a regular
+ * connection. */
 
 #include "transport/transport.h"
 
-/* What a node tells a stranger about itself: enough to refuse an invitation in words. */
+/* What a node reveals to an unauthenticated client: enough to explain why it cannot join. */
 struct JoinState {
         char *node_id;
         char *advertise;
         char *cluster_id;
-        bool is_free; /* sole voter, no checks, no alerts: may be invited */
+        bool is_free; /* can join: only voter, no checks, no alerts */
         uint64_t n_peers;
         uint64_t n_checks;
         uint64_t n_alerts;
 };
 DECLARE_OBJECT(JoinState, join_state);
 
-/* the inviter
- * ------------------------------------------------------------------------------------------------ */
+/* ---- on the node that runs "quctl node add" ---- */
 
-/* Errors, with a sentence: -EHOSTUNREACH no such host; -ECONNREFUSED, -ETIMEDOUT, …; -EPROTO it does not
- * speak our protocol; -ELOOP it is this node itself; -EKEYREJECTED another key than expected; -EACCES the
- * secrets differ; -EREMOTE it refuses, in its words; -ECANCELED the transport was freed. */
+/* Errors come with a message. -EHOSTUNREACH: unknown host. -EPROTO: wrong protocol. -ELOOP: this node
+ * itself. -EKEYREJECTED: unexpected key. -EACCES: different secret. -EREMOTE: rejected by the other node.
+ * -ECANCELED: the transport was freed. Socket errors are passed through. */
 typedef void (*join_probe_t)(void *userdata, int error, const char *fingerprint, const JoinState *state,
                 const char *text);
 /* address: host:port. deadline_usec: CLOCK_BOOTTIME. probed is called once, never before this returns. */
@@ -36,14 +35,12 @@ void transport_join_probe(Transport *transport, const char *address, usec_t dead
 
 typedef struct Invitation Invitation;
 typedef void (*invite_t)(void *userdata, int error, Invitation *invitation, const char *text);
-/* Until both proofs are right, or an error; never called from within. The invitation returned may be given
- * up by invitation_free() before that. With an error it is gone after the call; without, it is the caller's
- * up to invitation_free(), and its connection lives until deadline_usec at the latest. */
+/* Calls `done` asynchronously after both proofs, or on an error. An error frees the session. Otherwise the
+ * caller frees it, and may do so early to cancel. The connection closes at deadline_usec. */
 Invitation *transport_invite(Transport *transport, const char *address, const Fingerprint *expected,
                 const char *cluster_id, const JoinKey *key, usec_t deadline_usec, invite_t invited,
                 void *userdata);
-Invitation *invitation_free(
-                Invitation *invitation); /* calls under way end with -ECANCELED, on the next turn */
+Invitation *invitation_free(Invitation *invitation); /* pending calls end with -ECANCELED, asynchronously */
 DEFINE_CLEANUP(Invitation, invitation_free);
 
 /* borrowed */
@@ -54,21 +51,16 @@ const char *invitation_certificate(const Invitation *invitation); /* PEM, of the
 int invitation_call(Invitation *invitation, const char *method, const char *params, usec_t deadline_usec,
                 transport_answer_t answer, void *userdata);
 
-/* the invited
- * ------------------------------------------------------------------------------------------------ */
+/* ---- on the new node ---- */
 
-/* Who asks, in TransportCallbacks.join_call: it has proven the secret for this cluster id, on a connection
- * of this key. Borrowed for the call. */
+/* The caller of TransportCallbacks.join_call, which has proven the secret. Borrowed for the call. */
 struct Joiner {
         const char *node_id;
         const char *fingerprint;
         const char *certificate; /* PEM */
-        const char *cluster_id;  /* that it invites into */
+        const char *cluster_id;  /* the cluster to join */
         const char *address;
 };
-
-/* the proof, for both and for tests
- * -------------------------------------------------------------------------- */
 
 #define JOIN_PROOF_BYTES 32
 typedef enum JoinRole { JOIN_DIALLER, JOIN_LISTENER } JoinRole;

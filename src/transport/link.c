@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* One configured peer. Both sides dial; of two connections the one that the smaller NodeID dialled stays.
- * Neither side asks the other which: each applies the same rule to what it sees, and the loser of two is not
- * cut but retired, that is still read for a while, so nothing that was sent on it before the other side knew
- * is lost. */
+/* Keeps one connection to each peer. Both sides dial, and both keep the connection that the smaller node ID
+ * dialled. The other connection is retired: it is still read for a while, so that messages in flight are not
+ * lost. */
 
 #include <assert.h>
 #include <errno.h>
@@ -36,9 +35,6 @@ struct Link {
 };
 
 static const ConnectionHandler dialling_handler, awaiting_handler, up_handler, retired_handler;
-
-/* questions
- * -------------------------------------------------------------------------------------------------- */
 
 Link *link_by_node_id(const Transport *transport, const char *node_id) {
         for (unsigned i = 0; i < transport->links->len; i++) {
@@ -101,9 +97,6 @@ static bool takes_the_place(const Link *link, const Connection *connection) {
                (is_preferred(link, connection) && !is_preferred(link, link->current));
 }
 
-/* what comes in
- * ---------------------------------------------------------------------------------------------- */
-
 static void handle_call(Link *link, Connection *connection, const Envelope *envelope) {
         const TransportCallbacks *callbacks = &link->transport->callbacks;
         TransportCall *call = incoming_call_new(link->transport, link, NULL, envelope->id);
@@ -153,11 +146,11 @@ static void handle_message(Connection *connection, const Envelope *envelope) {
                 call_table_answer(&link->calls, envelope);
                 return;
         }
-        if (strcmp(envelope->method, METHOD_REFUSED) == 0) { /* it has removed us meanwhile */
+        if (strcmp(envelope->method, METHOD_REFUSED) == 0) { /* the peer has removed this node */
                 on_refused(link, connection, envelope);
                 return;
         }
-        if (strcmp(envelope->method, METHOD_HELLO) == 0) /* said already */
+        if (strcmp(envelope->method, METHOD_HELLO) == 0)
                 return;
         if (envelope->id > 0)
                 handle_call(link, connection, envelope);
@@ -165,9 +158,6 @@ static void handle_message(Connection *connection, const Envelope *envelope) {
                 callbacks->message(link->transport->userdata, link->node_id, envelope->method,
                                 envelope->params ?: "{}");
 }
-
-/* dialling
- * --------------------------------------------------------------------------------------------------- */
 
 static void dial(Link *link);
 
@@ -257,12 +247,11 @@ static void dial(Link *link) {
                 return;
         }
         if (!link->advertise || address_split(link->advertise, &host, &port) < 0)
-                return; /* it has to dial us */
+                return; /* the peer must dial */
         link->resolve = resolve_start(link->transport->resolver, host, port, 0, on_resolved, link);
 }
 
-/* up and down
- * ------------------------------------------------------------------------------------------------ */
+/* ---- up and down ---- */
 
 static void tell_down(Link *link, const char *reason) {
         if (!link->told_up)
@@ -324,8 +313,8 @@ static void adopt(Link *link, Connection *connection, const Hello *hello) {
 
         link->current = connection;
         link->incarnation = hello->incarnation;
-        /* Once our own dial has said hello the other side may have taken it already: it must see it retire,
-         * not cut. */
+        /* If our own dial has sent hello, the peer may already use that connection. It must be retired, not
+         * closed. */
         if (!link->dialling || link->dialling->state != CONNECTION_OPEN)
                 stop_dialling(link);
         tell_up(link, connection, hello);
@@ -353,8 +342,7 @@ static void on_retired_closed(Connection *connection, int error, const char *why
         call_table_fail(&link->calls, connection, error, why);
 }
 
-/* hellos
- * ----------------------------------------------------------------------------------------------------- */
+/* ---- hello ---- */
 
 static void send_hello(Connection *connection, Transport *transport) {
         const Hello hello = {
@@ -370,7 +358,7 @@ static void send_hello(Connection *connection, Transport *transport) {
                         /* urgent= */ true);
 }
 
-/* NULL: fine; else a sentence */
+/* Why the hello is unacceptable, or NULL. */
 static char *find_fault(const Link *link, const Hello *hello) {
         const char *ours = link->transport->cluster_id;
 
@@ -391,7 +379,7 @@ static void refuse_hello(Link *link, Connection *connection, const char *fault) 
         transport_notify(link->transport, TRANSPORT_EVENT_REFUSED, connection->address_text, link->node_id,
                         &link->fingerprint, text);
         connection_refuse(connection, &(Refusal){ .kind = REFUSAL_CLUSTER, .reason = (char *) fault }, NULL);
-        if (link->dialling == connection) { /* it finishes without us */
+        if (link->dialling == connection) { /* the connection closes by itself */
                 link->dialling = NULL;
                 dial_again(link);
         }
@@ -506,8 +494,7 @@ static const ConnectionHandler awaiting_handler = { .message = on_awaited_hello 
 static const ConnectionHandler up_handler = { .message = handle_message, .closed = on_up_closed };
 static const ConnectionHandler retired_handler = { .message = handle_message, .closed = on_retired_closed };
 
-/* lifecycle
- * -------------------------------------------------------------------------------------------------- */
+/* ---- lifecycle ---- */
 
 Link *link_new(Transport *transport, const Peer *peer, const Fingerprint *fingerprint) {
         Link *link = g_new0(Link, 1);

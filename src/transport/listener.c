@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Accepting: who comes is a guest until it has shown a pinned key or proven the secret. */
+/* Accepts connections and classifies them by key: peer, removed node or unauthenticated client. */
 
 #include <errno.h>
 #include <sys/epoll.h>
@@ -23,9 +23,6 @@ struct Listener {
 int listener_fd(const Listener *listener) {
         return listener->fd;
 }
-
-/* telling apart
- * ---------------------------------------------------------------------------------------------- */
 
 static const Barred *find_barred(const Transport *transport, const Fingerprint *fingerprint) {
         for (unsigned i = 0; i < transport->barred->len; i++) {
@@ -60,7 +57,7 @@ static void on_open(Connection *connection) {
                                 &(Refusal){ .reason = (char *) "the node connected to itself" }, NULL);
                 return;
         }
-        /* the value never lists a key both ways; if it did, barred must win */
+        /* checked first, in case a key is listed as both removed and a peer */
         barred = find_barred(transport, fingerprint);
         if (barred) {
                 transport_notify(transport, TRANSPORT_EVENT_BARRED, connection->address_text,
@@ -101,7 +98,7 @@ void connection_refuse(Connection *connection, const Refusal *why, const Barred 
                 refusal.version = barred->version;
         }
         params = codec_encode_text(&refusal_type, &refusal);
-        /* nothing else that waits is for it any more */
+        /* a rejected node must not receive queued messages */
         frame_queue_done(&connection->queue);
         frame_queue_init(&connection->queue);
         (void) connection_send(connection,
@@ -109,9 +106,6 @@ void connection_refuse(Connection *connection, const Refusal *why, const Barred 
                         /* urgent= */ true);
         connection_finish(connection, USEC_PER_SEC);
 }
-
-/* accepting
- * -------------------------------------------------------------------------------------------------- */
 
 static bool is_expected(const Transport *transport, const AddressKey *address) {
         for (unsigned i = 0; i < transport->links->len; i++)

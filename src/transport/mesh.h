@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What the files of this room know of each other. transport.c: the whole; listener.c: accepting and telling
- * apart who came; link.c: one configured peer; call.c: calls in both directions; join.c: the inviter,
- * guest.c: the stranger's side of the invited; notify.c: events, rate-limited. */
+/* State and functions that are private to transport/. */
 
 #include "net/resolver.h"
 #include "transport/connection.h"
@@ -37,7 +35,7 @@ struct Transport {
         GQueue invitations;   /* of Invitation */
         GQueue later_queue;
         sd_event_source *later;
-        GHashTable *told; /* see notify.c */
+        GHashTable *told; /* see events.c */
         unsigned untold;
         char *untold_address;
         sd_event_source *untold_timer;
@@ -53,18 +51,18 @@ void transport_notify(Transport *transport, TransportEventKind kind, const char 
                 const char *node_id, const Fingerprint *fingerprint, /* NULL: none */
                 const char *text);
 
-/* call.c: our calls that wait for an answer; ids are unique in the transport, so an answer may come by any
- * connection of the same peer. */
+/* calls.c: pending outgoing calls. IDs are unique in the transport, so a reply may arrive on any connection
+ * of the same peer. */
 typedef struct CallTable {
         Transport *transport;
         GHashTable *pending;
 } CallTable;
 void call_table_init(CallTable *table, Transport *transport);
-void call_table_done(CallTable *table, int error, const char *text); /* the calls end so on the next turn */
+void call_table_done(CallTable *table, int error, const char *text); /* fails the calls asynchronously */
 int call_table_send(CallTable *table, Connection *connection, const char *method, const char *params,
                 bool urgent, usec_t deadline_usec, transport_answer_t answer, void *userdata);
 void call_table_answer(CallTable *table, const Envelope *envelope);
-/* those that went out by this connection end now */
+/* fails the calls that were sent on this connection */
 void call_table_fail(CallTable *table, const Connection *connection, int error, const char *text);
 
 /* A peer's call (link), or a joiner's (connection). */
@@ -79,8 +77,8 @@ int listener_fd(const Listener *listener);
 
 /* link.c */
 Link *link_new(Transport *transport, const Peer *peer, const Fingerprint *fingerprint);
-/* Its connections are gone when this returns, a barred one after having been told so; what it owes to
- * callbacks comes on the next turn, after which it is freed. */
+/* Closes the link's connections; a barred peer is sent the reason first. Callbacks run on the next loop
+ * iteration, and then the link is freed. */
 void link_remove(Link *link, const Barred *barred);
 void link_update(Link *link, const Peer *peer);
 Link *link_again(const Link *link); /* a new one of the same peer */
@@ -90,15 +88,13 @@ bool link_is_at(const Link *link, const AddressKey *address);
 bool link_is(const Link *link, const char *node_id, const Fingerprint *fingerprint);
 Connection *link_connection(const Link *link); /* NULL: not up */
 CallTable *link_calls(Link *link);
-void link_welcome(Link *link,
-                Connection *connection); /* accepted, with this link's key: waits for its hello */
+void link_welcome(Link *link, Connection *connection); /* accepted with this link's key */
 
 /* guest.c */
-void guest_welcome(Transport *transport, Connection *connection); /* accepted, with a key nobody pinned */
-void guest_forget(Connection *connection); /* frees what it holds of a stranger; the connection is dropped
-                                              next */
-/* Tells it why it is not taken, and closes. barred: NULL, or what to say of its key. */
+void guest_welcome(Transport *transport, Connection *connection); /* accepted with an unknown key */
+void guest_forget(Connection *connection); /* frees the client before the connection is dropped */
+/* Sends the reason and closes the connection. barred is set for a removed key. */
 void connection_refuse(Connection *connection, const Refusal *refusal, const Barred *barred);
 
 /* join.c */
-void invitation_abandon(Invitation *invitation); /* the transport goes */
+void invitation_abandon(Invitation *invitation); /* the transport is being freed */

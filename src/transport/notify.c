@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Events for the journal. Other hosts decide how often they happen, so of one kind, address and peer only
- * the first in each interval is told. An attacker may have any number of addresses: all that concerns no
- * peer has one share in common, and the rest is counted and told when the interval is over. Each failed join
- * is told, as their number is limited where they are checked. */
+/* Rate limits for journal events, which other hosts can trigger at will. Each combination of kind, address
+ * and peer is logged once per interval. An attacker may have many addresses, so all unauthenticated clients
+ * also share one budget; the excess is logged as a count. Failed joins are always logged, because
+ * admission.c limits them. */
 
 #include <assert.h>
 
 #include "transport/mesh.h"
 
-#define TOLD_MAX 256 /* then all is forgotten: a flood from many addresses must not cost memory */
+#define TOLD_MAX 256 /* then the table is cleared, to bound memory */
 
 DEFINE_STRTAB(transport_event_kind, TransportEventKind, "stranger", "flood", "join-failed", "join-proven",
                 "barred", "wrong-key", "refused", "unreachable", "protocol");
@@ -68,7 +68,7 @@ static void count_untold(Transport *transport, const char *address) {
                                 transport->times.event, 0, on_untold, transport);
 }
 
-/* false: not now. ret_suppressed: how many like it were not told since the last. */
+/* ret_suppressed: similar events that were dropped since the last one */
 static bool may_tell(Transport *transport, TransportEventKind kind, const char *address, const char *node_id,
                 unsigned *ret_suppressed) {
         /* a client that knows the secret may claim any NodeID */

@@ -8,7 +8,7 @@
 void join_proof(const JoinKey *key, JoinRole role, const uint8_t exporter[static 32],
                 const Fingerprint *dialler, const Fingerprint *listener, const char *cluster_id,
                 uint8_t ret[static JOIN_PROOF_BYTES]) {
-        /* the role makes the two proofs differ, so that one sent back is not the other */
+        /* the role prevents a reflection attack */
         const char *name = role == JOIN_DIALLER ? "dialler" : "listener";
         gnutls_hmac_hd_t hmac;
 

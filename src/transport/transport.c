@@ -32,9 +32,6 @@ usec_t transport_now(const Transport *transport) {
         return now;
 }
 
-/* later
- * ------------------------------------------------------------------------------------------------------ */
-
 typedef struct Later {
         later_t function;
         void *userdata;
@@ -62,8 +59,7 @@ void transport_later(Transport *transport, later_t function, void *userdata) {
                 (void) sd_event_source_set_enabled(transport->later, SD_EVENT_ONESHOT);
 }
 
-/* lifecycle
- * -------------------------------------------------------------------------------------------------- */
+/* ---- lifecycle ---- */
 
 int transport_new(const TransportOptions *options, const TransportCallbacks *callbacks, void *userdata,
                 Transport **ret) {
@@ -95,7 +91,7 @@ int transport_new(const TransportOptions *options, const TransportCallbacks *cal
         r = sd_event_source_set_enabled(transport->later, SD_EVENT_OFF);
         if (r < 0)
                 return r;
-        /* begins anywhere: an answer to a call of the process before this one must find no call of ours */
+        /* random, so that a late reply to the previous process matches no call */
         if (gnutls_rnd(GNUTLS_RND_NONCE, &transport->next_call_id, sizeof transport->next_call_id) < 0)
                 return -EIO;
         transport->next_call_id = transport->next_call_id >> 8 | 1;
@@ -145,8 +141,7 @@ Transport *transport_free(Transport *transport) {
         return NULL;
 }
 
-/* listening
- * -------------------------------------------------------------------------------------------------- */
+/* ---- listening ---- */
 
 static int complain(char **reterr_text, const char *why, const char *address, int error) {
         if (reterr_text)
@@ -163,7 +158,7 @@ static int open_socket(const Address *address, int *ret) {
         if (fd < 0)
                 return -errno;
         (void) setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-        if (address->sa.sa_family == AF_INET6) /* whatever the system's default: "::" takes both */
+        if (address->sa.sa_family == AF_INET6) /* "::" covers IPv4 regardless of the sysctl */
                 (void) setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
         if (bind(fd, &address->sa, address->length) < 0)
                 return -errno;
@@ -243,8 +238,7 @@ uint16_t transport_port(const Transport *transport) {
         return address_port(&address);
 }
 
-/* peers
- * ------------------------------------------------------------------------------------------------------ */
+/* ---- peers ---- */
 
 static const Peer *find_peer(const Peer *const *peers, size_t n, const Link *link) {
         for (size_t i = 0; i < n; i++) {
@@ -257,7 +251,7 @@ static const Peer *find_peer(const Peer *const *peers, size_t n, const Link *lin
         return NULL;
 }
 
-/* what the barred list has about a link that goes; NULL: nothing */
+/* NULL if the link's key is not barred */
 static const Barred *barred_of(const Transport *transport, const Link *link) {
         for (unsigned i = 0; i < transport->barred->len; i++) {
                 const Barred *barred = g_ptr_array_index(transport->barred, i);
@@ -322,9 +316,6 @@ void transport_set_join_key(Transport *transport, const JoinKey *key) {
         if (key)
                 transport->join_key = *key;
 }
-
-/* questions and verbs
- * ---------------------------------------------------------------------------------------- */
 
 static Connection *connection_to(const Transport *transport, const char *node_id) {
         Link *link = link_by_node_id(transport, node_id);

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The mesh: one TLS 1.3 connection per configured peer, kept up by redialling, over which messages and calls
- * go. Who speaks is decided by the pinned key of the connection alone. All of it runs on one sd-event loop;
- * nothing blocks. Functions called from outside (send, call, reply, set_peers) never call back before they
- * return. docs/development/wire.md describes the bytes. */
+/* Messages and calls between peers, over one TLS 1.3 connection per peer. The connection's pinned key alone
+ * identifies the sender. Nothing blocks, and no function runs a callback synchronously.
+ * docs/development/wire.md describes the protocol. */
 
 #include <systemd/sd-event.h>
 
@@ -15,16 +14,16 @@
 typedef struct Transport Transport;
 typedef struct TransportCall TransportCall; /* a call of a peer, or of a joiner, that waits for its answer */
 
-/* Every duration of the room; tests shrink them. */
+/* Tests shorten these. */
 typedef struct TransportTimes {
-        usec_t untrusted;    /* from accepting or dialling to trust */
+        usec_t untrusted;    /* deadline for authentication */
         usec_t silent;       /* then a newer connection of the same key replaces an older */
         usec_t user_timeout; /* TCP_USER_TIMEOUT */
         usec_t redial_min;   /* doubles up to redial_max */
         usec_t redial_max;
-        usec_t retire;  /* how long a connection that lost against another is still read */
+        usec_t retire;  /* how long a replaced connection is still read */
         usec_t resolve; /* peers' host names are looked up again after this */
-        usec_t event;   /* events of one kind and address are told at most this often */
+        usec_t event;   /* minimum interval between similar events */
 } TransportTimes;
 extern const TransportTimes transport_times_default;
 
@@ -37,7 +36,7 @@ typedef struct TransportOptions {
         const TransportTimes *times; /* copied; NULL: the defaults */
 } TransportOptions;
 
-/* What a peer told about itself when its connection came up; borrowed for the call. */
+/* From the peer's hello. Borrowed for the call. */
 typedef struct TransportPeerInfo {
         const char *node_id;
         const char *address; /* numeric, with port */
@@ -46,17 +45,17 @@ typedef struct TransportPeerInfo {
         bool dialled; /* by us */
 } TransportPeerInfo;
 
-/* Something for the journal. Rate-limited: `suppressed` like ones were not told since the last. */
+/* Rate-limited events for the journal. `suppressed` counts similar events that were dropped. */
 typedef enum TransportEventKind {
-        TRANSPORT_EVENT_STRANGER,    /* a key that is no peer's connected and did not join */
+        TRANSPORT_EVENT_STRANGER,    /* a client with an unknown key was rejected */
         TRANSPORT_EVENT_FLOOD,       /* connections were dropped because there were too many */
         TRANSPORT_EVENT_JOIN_FAILED, /* a wrong or missing proof */
-        TRANSPORT_EVENT_JOIN_PROVEN, /* a stranger knows the secret: joining begins */
-        TRANSPORT_EVENT_BARRED,      /* a removed key came back and was told so */
-        TRANSPORT_EVENT_WRONG_KEY,   /* where a peer should be, another key answered */
-        TRANSPORT_EVENT_REFUSED,     /* a peer does not take us, or we it (other cluster, other NodeID) */
+        TRANSPORT_EVENT_JOIN_PROVEN, /* a client proved the secret */
+        TRANSPORT_EVENT_BARRED,      /* a removed node tried to connect */
+        TRANSPORT_EVENT_WRONG_KEY,   /* an unexpected key at a peer's address */
+        TRANSPORT_EVENT_REFUSED,     /* either side rejected the hello */
         TRANSPORT_EVENT_UNREACHABLE, /* dialling a peer failed */
-        TRANSPORT_EVENT_PROTOCOL,    /* a connection broke the rules of the wire */
+        TRANSPORT_EVENT_PROTOCOL,    /* protocol violation */
         _TRANSPORT_EVENT_KIND_MAX
 } TransportEventKind;
 DECLARE_STRTAB(transport_event_kind, TransportEventKind);
@@ -77,8 +76,8 @@ typedef struct Joiner Joiner;
 typedef struct TransportCallbacks {
         void (*peer_up)(void *userdata, const TransportPeerInfo *info);
         void (*peer_down)(void *userdata, const char *node_id, const char *reason);
-        /* A connection, taken or not, has shown that peer's identity; the address is the other end's.
-         * node_id may be this node's own: a peer refused it because another host has its place. */
+        /* A connection presented this identity, even if it was then rejected. node_id is this node's own if
+         * a peer reports another host with the same identity. */
         void (*sighted)(void *userdata, const char *node_id, uint64_t incarnation, const char *address);
         /* node_id is the peer whose pinned key carried it; params is one JSON object (decode it with its
          * table) */
@@ -89,36 +88,33 @@ typedef struct TransportCallbacks {
         /* node_id, a member, says that this node's key was removed */
         void (*barred)(void *userdata, const char *node_id, const char *cluster_id, uint64_t version);
         void (*event)(void *userdata, const TransportEvent *event);
-        /* joining, see join.h. join_state: what a stranger may know of us; node_id and cluster_id are filled
-         * in, the strings that are set belong to the state (g_strdup). join_call: what one that has proven
-         * the secret asks; answer it as any call. */
+        /* See joining.h. join_state fills in the state, except node_id and cluster_id; the state owns its
+         * strings. join_call is like call, from a client that has proven the secret. */
         void (*join_state)(void *userdata, JoinState *state);
         void (*join_call)(void *userdata, const Joiner *joiner, const char *method, const char *params,
                         TransportCall *call);
 } TransportCallbacks;
 
-/* lifecycle. free closes everything; calls under way end with -ECANCELED; TransportCalls not yet answered
- * stay valid and are answered into the void. */
+/* transport_free() ends pending calls with -ECANCELED. Unanswered TransportCalls stay valid, and their
+ * replies are discarded. */
 int transport_new(const TransportOptions *options, const TransportCallbacks *callbacks, /* copied */
                 void *userdata, Transport **ret);
 Transport *transport_free(Transport *transport);
 DEFINE_CLEANUP(Transport, transport_free);
 
-/* listening: any number of sockets. -EADDRINUSE and the like, with a sentence that names the address.
- * address is numeric, IPv4 or IPv6 ("::" takes both, also in brackets); port 0 takes a free one. */
+/* Adds a listening socket. address is numeric; "::" covers IPv4 too. Port 0 picks a free port. */
 int transport_listen(Transport *transport, const char *address, uint16_t port, char **reterr_text);
 int transport_listen_fd(
                 Transport *transport, int fd_consumed, char **reterr_text); /* from socket activation */
 uint16_t transport_port(const Transport *transport); /* of the first socket; 0: none */
 
-/* Who are the peers: dials the new ones, closes the connections of those gone (or with another key) before
- * it returns, each with peer_down() on the next turn of the loop. This node itself in the list is passed
- * over. All is copied. A barred key gets one answer and no connection. */
+/* Sets the peers; the arguments are copied and this node is skipped. Dials new peers and closes the
+ * connections of removed ones. peer_down() follows asynchronously. */
 void transport_set_peers(Transport *transport, const Peer *const *peers, size_t n_peers,
                 const Barred *const *barred, size_t n_barred);
 /* Another cluster id closes all connections of peers. */
 void transport_set_cluster(Transport *transport, const char *cluster_id);
-/* What joiners must prove; NULL: nobody joins. Copied. */
+/* Copied. NULL disables joining. */
 void transport_set_join_key(Transport *transport, const JoinKey *key);
 
 /* questions */

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A message between nodes: one JSON-RPC 2.0-like object in a frame. A notification has a method and params,
- * a call has an id as well, an answer has the id and either result or error. Params and results are objects
- * of a table (model/field.h); whoever handles the method decodes them with codec_decode(). */
+/* A message between nodes, similar to JSON-RPC 2.0. A notification has a method and params. A call also has
+ * an ID. A reply has the ID and either a result or an error. The method's handler decodes params and
+ * result. */
 
 #include "model/field.h"
 

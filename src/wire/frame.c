@@ -168,7 +168,7 @@ static void pull_piece(FrameQueue *queue, GByteArray *out) {
         }
 }
 
-/* Ordinary ones and pieces share the line half and half, by bytes. */
+/* Ordinary messages and pieces each get half of the bandwidth. */
 static bool ordinary_is_next(const FrameQueue *queue) {
         if (queue->ordinary.length == 0)
                 return false;

@@ -1,19 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Frames: how messages share one stream of bytes.
+/* Framing of messages on a byte stream (docs/development/wire.md).
  *
- * A frame is a word of 4 bytes, big-endian, and a body. The word's low 30 bits are the body's length, which
- * is 1 .. FRAME_PIECE. A message of up to FRAME_PIECE bytes is one frame without flags. A longer one is cut
- * into pieces, each a frame with FRAME_PART set, all but the last with FRAME_MORE as well. Pieces of one
- * message come in order and at most one message is in pieces at a time, but whole messages may stand between
- * its pieces: so a ping waits for one piece of a large message, never for all of it, and the reader needs
- * one buffer for the message in pieces and one for a frame. The price: a short message may arrive before a
- * long one that was sent earlier. Short ones keep their order among themselves (the urgent before the
- * others), and so do long ones.
+ * A frame is a 4-byte big-endian header and a body of 1 to FRAME_PIECE bytes. The low 30 bits of the header
+ * are the length. A longer message is split into frames with FRAME_PART; all but the last also have
+ * FRAME_MORE.
  *
- * The reader never allocates what was only announced: its buffers grow with what arrives, and a length over
- * the limit is refused at its header. */
+ * Only one message is split at a time, but short messages may be sent between its pieces. So a ping waits
+ * for at most one piece, and a short message may overtake a long one.
+ *
+ * The reader's buffers grow with the bytes received, never with an announced length. */
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -42,7 +39,7 @@ int frame_reader_feed(FrameReader *reader, const void *bytes, size_t size, GByte
 /* The bytes of one message as frames, for tests and simple callers. */
 GBytes *frame_encode(const void *body, size_t size);
 
-/* What waits to be sent on one connection, and what goes next. */
+/* The send queue of one connection. */
 typedef struct FrameQueue {
         GQueue urgent; /* of GBytes, each at most FRAME_PIECE */
         GQueue ordinary;

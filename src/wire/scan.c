@@ -21,7 +21,7 @@ int scan_init(Scan *scan, const char *bytes, size_t size) {
         assert(scan);
         assert(bytes || size == 0);
 
-        if (!bytes) /* nothing can be added to NULL, not even 0 */
+        if (!bytes) /* NULL + 0 is undefined */
                 bytes = "";
         *scan = (Scan){ .start = bytes, .p = bytes, .end = bytes + size };
         if (size > 0 && !g_utf8_validate_len(bytes, size, &invalid)) {
@@ -100,7 +100,7 @@ static int scan_unicode_escape(Scan *scan) {
 }
 
 static int scan_escape(Scan *scan) {
-        scan->p++; /* the backslash */
+        scan->p++;
         if (scan->p >= scan->end)
                 return fail(scan, "an unterminated string");
 
@@ -309,8 +309,7 @@ int scan_forget(Scan *scan, size_t mark) {
         ScanText *names = scan->names ? scan->names + mark : NULL;
         bool twice = false;
 
-        /* Few names are compared each with each, many are sorted: no input makes this quadratic, which a
-         * hash with a known function would allow. */
+        /* Sort instead of hashing: crafted keys could make a hash table quadratic. */
         if (n > 8) {
                 qsort(names, n, sizeof *names, compare_names);
                 for (size_t i = 1; i < n && !twice; i++)
@@ -402,7 +401,7 @@ static unsigned hex4(const char *p) {
         return value;
 }
 
-/* one escape, already found good; returns what follows it */
+/* Decodes one validated escape and returns the position after it. */
 static const char *unescape(const char *p, char **out) {
         static const char from[] = "\"\\/bfnrt", to[] = "\"\\/\b\f\n\r\t";
         gunichar c;

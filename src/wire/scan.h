@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The one walker over JSON bytes (RFC 8259, and nothing more) that both json_guard() and codec_decode() use,
- * so that what is guarded and what is decoded cannot differ. It allocates only for the names of members,
- * which it keeps to find duplicates. A function returns 0, or -EBADMSG with scan->error and scan->p where it
- * stopped. Belongs to wire/ alone. */
+/* The strict JSON scanner (RFC 8259). json_guard() and the decoder share it, so both accept the same input.
+ * It allocates only to detect duplicate keys. Functions return 0, or -EBADMSG with scan->error and the
+ * position in scan->p. */
 
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-/* A string as it stands between its quotes. */
+/* The raw bytes between the quotes. */
 typedef struct ScanText {
         const char *text;
         size_t size;
@@ -40,14 +39,14 @@ int scan_literal(Scan *scan, const char *literal);
 int scan_skip(Scan *scan); /* one whole value of any kind */
 int scan_end(Scan *scan);  /* nothing but white space follows */
 
-/* Walking an object or array: enter it, then as long as scan_next() says 1 there is an element (or member,
- * whose name and colon scan_name() takes). It says 0 after having taken the closing bracket. */
+/* To iterate, call scan_enter(), then scan_next() while it returns 1. In an object, scan_name() consumes the
+ * key and the colon. scan_next() returns 0 after it has consumed the closing bracket. */
 int scan_enter(Scan *scan, char bracket);
 int scan_next(Scan *scan, char closing, bool *first);
 int scan_name(Scan *scan, ScanText *ret);
 
-/* Members' names: remember each, and at the end of the object find whether two were equal. mark is n_names
- * from before the first. */
+/* Detects duplicate keys: remember each key, then call scan_forget() at the end of the object. mark is
+ * n_names from before the first key. */
 void scan_remember(Scan *scan, const ScanText *name);
 int scan_forget(Scan *scan, size_t mark);
 
