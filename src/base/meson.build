@@ -1,2 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-room_sources = files('boolean.c', 'loglevel.c', 'noncharacter.c', 'strtab.c', 'text.c', 'usec.c', 'uuid.c')
+room_sources = files(
+        'boolean.c',
+        'loglevel.c',
+        'noncharacter.c',
+        'strtab.c',
+        'text.c',
+        'usec.c',
+        'uuid.c',
+)

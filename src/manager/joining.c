@@ -32,7 +32,7 @@ typedef struct Addition {
         Fingerprint fingerprint;
         Call *call;      /* NULL: answered */
         usec_t deadline; /* 0: not begun */
-        Invitation *invitation;
+        JoinSession *session;
         char *node_id; /* set when the new node has proven the secret */
         AdditionStage stage;
         char *busy; /* why it waits, while another node is joining */
@@ -58,7 +58,7 @@ static void addition_free(void *p) {
                                 "Check with \"quctl node list\".",
                                 addition->address);
         manager_forget(m, addition);
-        (void) invitation_free(addition->invitation);
+        (void) join_session_free(addition->session);
         sd_event_source_disable_unref(addition->retry);
         g_free(addition->busy);
         g_free(addition->address);
@@ -147,7 +147,7 @@ static int on_next(sd_event_source *source, void *userdata) {
         return 0;
 }
 
-/* Defers the next addition, because the caller may be a callback of the freed invitation. */
+/* Defers the next addition, because the caller may be a callback of the freed session. */
 static void end_first(Joining *joining) {
         (void) timer_arm(
                         joining->manager->event, &joining->deadline, USEC_INFINITY, TIMER_EXACT, NULL, NULL);
@@ -237,7 +237,7 @@ static void adopt(Addition *addition) {
                                         .version = value_meta(manager_value(m))->version,
                                         .peers = peers,
                         });
-        r = invitation_call(addition->invitation, METHOD_JOIN_ADOPT, params, addition->deadline, on_adopted,
+        r = join_session_call(addition->session, METHOD_JOIN_ADOPT, params, addition->deadline, on_adopted,
                         addition);
         if (r < 0)
                 lost_connection(addition);
@@ -267,8 +267,8 @@ static void admit(Addition *addition) {
         peer = (Peer){
                 .node_id = addition->node_id,
                 .advertise = addition->address,
-                .fingerprint = (char *) invitation_fingerprint(addition->invitation),
-                .cert_pem = (char *) invitation_certificate(addition->invitation),
+                .fingerprint = (char *) join_session_fingerprint(addition->session),
+                .cert_pem = (char *) join_session_certificate(addition->session),
                 .joining = true,
         };
         addition->stage = ADDITION_ADMITTING;
@@ -285,7 +285,7 @@ static void on_offered(void *userdata, int error, const char *result, const char
                 admit(userdata);
 }
 
-static void on_invited(void *userdata, int error, Invitation *invitation, const char *text) {
+static void on_authenticated(void *userdata, int error, JoinSession *session, const char *text) {
         Addition *addition = userdata;
         Manager *m = addition->joining->manager;
         const Value *value = manager_value(m);
@@ -293,18 +293,18 @@ static void on_invited(void *userdata, int error, Invitation *invitation, const 
         int r;
 
         if (error < 0) {
-                addition->invitation = NULL; /* frees itself */
+                addition->session = NULL; /* frees itself */
                 addition_failed(addition, CHANGE_REFUSED, text ?: g_strerror(-error));
                 return;
         }
 
-        addition->node_id = g_strdup(invitation_node_id(invitation));
+        addition->node_id = g_strdup(join_session_node_id(session));
         params = codec_encode_text(
                         &join_offer_type, &(JoinOffer){
                                                           .cluster_id = value_meta(value)->cluster_id,
                                                           .version = value_meta(value)->version,
                                           });
-        r = invitation_call(invitation, METHOD_JOIN_OFFER, params, addition->deadline, on_offered, addition);
+        r = join_session_call(session, METHOD_JOIN_OFFER, params, addition->deadline, on_offered, addition);
         if (r < 0)
                 lost_connection(addition);
 }
@@ -341,9 +341,9 @@ static void start_first(Joining *joining) {
                                 "\"quctl status\" to see which nodes are missing.");
                 return;
         }
-        addition->invitation = transport_invite(m->transport, addition->address, &addition->fingerprint,
+        addition->session = join_session_start(m->transport, addition->address, &addition->fingerprint,
                         value_meta(manager_value(m))->cluster_id, &m->files->join_key, addition->deadline,
-                        on_invited, addition);
+                        on_authenticated, addition);
 }
 
 void joining_add(Joining *joining, const char *address, const char *fingerprint, Call *call) {

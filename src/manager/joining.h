@@ -12,7 +12,7 @@
 
 #include "manager/calls.h"
 #include "manager/manager.h"
-#include "transport/join.h"
+#include "transport/joining.h"
 
 typedef struct Joining Joining;
 

@@ -122,7 +122,7 @@ static void on_barred(void *userdata, const char *node_id, const char *cluster_i
 
 static void on_event(void *userdata, const TransportEvent *event) {
         static const Event events[_TRANSPORT_EVENT_KIND_MAX] = {
-                [TRANSPORT_EVENT_STRANGER] = EVENT_UNAUTHENTICATED,
+                [TRANSPORT_EVENT_UNAUTHENTICATED] = EVENT_UNAUTHENTICATED,
                 [TRANSPORT_EVENT_FLOOD] = EVENT_UNAUTHENTICATED,
                 [TRANSPORT_EVENT_JOIN_FAILED] = EVENT_JOIN_FAILED,
                 [TRANSPORT_EVENT_JOIN_PROVEN] = EVENT_JOIN,

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
-        'http.c',
         'http-response.c',
-        'icmp.c',
+        'http.c',
         'icmp-packet.c',
         'icmp-socket.c',
+        'icmp.c',
         'probe.c',
         'stream-search.c',
         'target.c',

@@ -4,18 +4,18 @@
 #include <assert.h>
 
 /* brings the bucket up to now */
-static void refill(Allowance *allowance, double capacity, usec_t per_token_usec, usec_t now_usec) {
-        usec_t passed = usec_sub(now_usec, allowance->at);
+static void refill(TokenBucket *bucket, double capacity, usec_t per_token_usec, usec_t now_usec) {
+        usec_t passed = usec_sub(now_usec, bucket->at);
 
-        allowance->tokens = MIN(capacity, allowance->tokens + (double) passed / (double) per_token_usec);
-        allowance->at = now_usec;
+        bucket->tokens = MIN(capacity, bucket->tokens + (double) passed / (double) per_token_usec);
+        bucket->at = now_usec;
 }
 
-static bool take(Allowance *allowance, double capacity, usec_t per_token_usec, usec_t now_usec) {
-        refill(allowance, capacity, per_token_usec, now_usec);
-        if (allowance->tokens < 1)
+static bool take(TokenBucket *bucket, double capacity, usec_t per_token_usec, usec_t now_usec) {
+        refill(bucket, capacity, per_token_usec, now_usec);
+        if (bucket->tokens < 1)
                 return false;
-        allowance->tokens -= 1;
+        bucket->tokens -= 1;
         return true;
 }
 
@@ -28,33 +28,33 @@ void admission_init(Admission *admission, usec_t now_usec) {
                 .entries = { .tokens = UNTRUSTED_ENTRIES_MAX, .at = now_usec },
                 .joins = { .tokens = JOIN_FAILURES_MAX, .at = now_usec },
         };
-        g_queue_init(&admission->strangers);
+        g_queue_init(&admission->unexpected);
         g_queue_init(&admission->expected);
 }
 
-static GQueue *pool_of(Admission *admission, const Guest *guest) {
-        return guest->expected ? &admission->expected : &admission->strangers;
+static GQueue *pool_of(Admission *admission, const AdmissionSlot *slot) {
+        return slot->expected ? &admission->expected : &admission->unexpected;
 }
 
-Guest *admission_leave(Admission *admission, Guest *guest) {
-        if (!guest)
+AdmissionSlot *admission_leave(Admission *admission, AdmissionSlot *slot) {
+        if (!slot)
                 return NULL;
-        g_queue_unlink(pool_of(admission, guest), &guest->link);
-        g_free(guest);
+        g_queue_unlink(pool_of(admission, slot), &slot->link);
+        g_free(slot);
         return NULL;
 }
 
 /* If the address is at its limit, evict its oldest slot. If the pool is full, evict the oldest of all. */
-static Guest *find_evicted(const GQueue *pool, const AddressKey *address) {
-        Guest *oldest_here = NULL;
+static AdmissionSlot *find_evicted(const GQueue *pool, const AddressKey *address) {
+        AdmissionSlot *oldest_here = NULL;
         unsigned here = 0;
 
         for (GList *l = pool->head; l; l = l->next) {
-                Guest *guest = l->data;
+                AdmissionSlot *slot = l->data;
 
-                if (!address_key_equal(&guest->address, address))
+                if (!address_key_equal(&slot->address, address))
                         continue;
-                oldest_here = oldest_here ?: guest;
+                oldest_here = oldest_here ?: slot;
                 here++;
         }
         if (here >= UNTRUSTED_MAX_PER_ADDRESS)
@@ -62,32 +62,32 @@ static Guest *find_evicted(const GQueue *pool, const AddressKey *address) {
         return pool->length >= UNTRUSTED_MAX ? pool->head->data : NULL;
 }
 
-Guest *admission_enter(Admission *admission, const AddressKey *address, bool expected, void *userdata,
-                void **ret_evicted) {
-        Guest *guest, *evicted;
+AdmissionSlot *admission_enter(Admission *admission, const AddressKey *address, bool expected,
+                void *userdata, void **ret_evicted) {
+        AdmissionSlot *slot, *evicted;
 
         assert(admission);
         assert(address);
         assert(ret_evicted);
 
-        guest = g_new0(Guest, 1);
-        guest->address = *address;
-        guest->expected = expected;
-        guest->userdata = userdata;
-        guest->link.data = guest;
+        slot = g_new0(AdmissionSlot, 1);
+        slot->address = *address;
+        slot->expected = expected;
+        slot->userdata = userdata;
+        slot->link.data = slot;
 
-        evicted = find_evicted(pool_of(admission, guest), address);
+        evicted = find_evicted(pool_of(admission, slot), address);
         *ret_evicted = evicted ? evicted->userdata : NULL;
         (void) admission_leave(admission, evicted);
-        g_queue_push_tail_link(pool_of(admission, guest), &guest->link);
-        return guest;
+        g_queue_push_tail_link(pool_of(admission, slot), &slot->link);
+        return slot;
 }
 
-bool admission_handshake(Admission *admission, const Guest *guest, usec_t now_usec) {
+bool admission_handshake(Admission *admission, const AdmissionSlot *slot, usec_t now_usec) {
         assert(admission);
-        assert(guest);
+        assert(slot);
 
-        if (guest->expected) /* another host may share the peer's address, or its /64 */
+        if (slot->expected) /* another host may share the peer's address, or its /64 */
                 return take(&admission->expected_handshakes, PEER_HANDSHAKES_PER_SEC,
                                 USEC_PER_SEC / PEER_HANDSHAKES_PER_SEC, now_usec);
         return take(&admission->handshakes, UNTRUSTED_HANDSHAKES_PER_SEC,
@@ -107,12 +107,12 @@ static FailedJoins *failed_joins(Admission *admission, const AddressKey *address
         for (size_t i = 0; i < JOIN_ADDRESSES_MAX; i++) {
                 FailedJoins *entry = &admission->failed[i];
 
-                if (entry->allowance.at > 0 && address_key_equal(&entry->address, address))
+                if (entry->bucket.at > 0 && address_key_equal(&entry->address, address))
                         return entry;
-                if (entry->allowance.at < oldest->allowance.at)
+                if (entry->bucket.at < oldest->bucket.at)
                         oldest = entry;
         }
-        *oldest = (FailedJoins){ .address = *address, .allowance = { .tokens = JOIN_FAILURES_PER_ADDRESS } };
+        *oldest = (FailedJoins){ .address = *address, .bucket = { .tokens = JOIN_FAILURES_PER_ADDRESS } };
         return oldest;
 }
 
@@ -124,8 +124,8 @@ bool admission_may_join(Admission *admission, const AddressKey *address, usec_t 
 
         entry = failed_joins(admission, address);
         refill(&admission->joins, JOIN_FAILURES_MAX, JOIN_FAILURE_USEC / 10, now_usec);
-        refill(&entry->allowance, JOIN_FAILURES_PER_ADDRESS, JOIN_FAILURE_USEC, now_usec);
-        return admission->joins.tokens >= 1 && entry->allowance.tokens >= 1;
+        refill(&entry->bucket, JOIN_FAILURES_PER_ADDRESS, JOIN_FAILURE_USEC, now_usec);
+        return admission->joins.tokens >= 1 && entry->bucket.tokens >= 1;
 }
 
 void admission_join_failed(Admission *admission, const AddressKey *address, usec_t now_usec) {
@@ -134,5 +134,5 @@ void admission_join_failed(Admission *admission, const AddressKey *address, usec
         if (!admission_may_join(admission, address, now_usec))
                 return;
         admission->joins.tokens -= 1;
-        failed_joins(admission, address)->allowance.tokens -= 1;
+        failed_joins(admission, address)->bucket.tokens -= 1;
 }

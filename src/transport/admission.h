@@ -11,30 +11,30 @@
 #include "base/limits.h"
 #include "net/address.h"
 
-typedef struct Guest {
+typedef struct AdmissionSlot {
         AddressKey address;
         bool expected; /* the address belongs to a peer */
         void *userdata;
         GList link;
-} Guest;
+} AdmissionSlot;
 
 /* A bucket of tokens, refilled evenly. */
-typedef struct Allowance {
+typedef struct TokenBucket {
         double tokens;
         usec_t at;
-} Allowance;
+} TokenBucket;
 
 typedef struct FailedJoins {
         AddressKey address;
-        Allowance allowance;
+        TokenBucket bucket;
 } FailedJoins;
 
 typedef struct Admission {
-        GQueue strangers; /* of AdmissionSlot, the oldest first */
+        GQueue unexpected; /* of AdmissionSlot, the oldest first */
         GQueue expected;
-        Allowance handshakes, expected_handshakes;
-        Allowance entries; /* in the journal */
-        Allowance joins;   /* in all */
+        TokenBucket handshakes, expected_handshakes;
+        TokenBucket entries; /* in the journal */
+        TokenBucket joins;   /* in all */
         FailedJoins failed[JOIN_ADDRESSES_MAX];
 } Admission;
 
@@ -42,12 +42,12 @@ void admission_init(Admission *admission, usec_t now_usec);
 
 /* Assigns a slot. If that evicts another connection, its slot is freed and *ret_evicted is its userdata. The
  * caller must close that connection. */
-Guest *admission_enter(Admission *admission, const AddressKey *address, bool expected, void *userdata,
-                void **ret_evicted);
-Guest *admission_leave(Admission *admission, Guest *guest); /* NULL is fine; returns NULL */
+AdmissionSlot *admission_enter(Admission *admission, const AddressKey *address, bool expected,
+                void *userdata, void **ret_evicted);
+AdmissionSlot *admission_leave(Admission *admission, AdmissionSlot *slot); /* NULL is fine; returns NULL */
 
 /* Whether the client may begin a handshake, which costs this node a signature. */
-bool admission_handshake(Admission *admission, const Guest *guest, usec_t now_usec);
+bool admission_handshake(Admission *admission, const AdmissionSlot *slot, usec_t now_usec);
 
 /* Whether the journal may get one more entry about unauthenticated clients. */
 bool admission_may_log(Admission *admission, usec_t now_usec);

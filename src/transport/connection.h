@@ -45,11 +45,11 @@ struct Connection {
         GQueue *list; /* that holds it as long as it lives; may be NULL */
         GList link;
         Admission *admission;
-        Guest *guest; /* NULL once trusted, or dialled */
+        AdmissionSlot *slot; /* NULL once trusted, or dialled */
         ConnectionState state;
         bool dialled;
         bool finishing; /* no more to send after what waits */
-        bool said_bye;
+        bool sent_close;
         bool overflow; /* the queue is over its limit: closed on the next turn */
         int fd;
         Tls *tls;
@@ -106,3 +106,7 @@ void connection_drop(Connection *connection);
 
 /* questions, once open */
 const Fingerprint *connection_fingerprint(const Connection *connection);
+
+/* for connection-io.c */
+usec_t connection_now(const Connection *connection); /* CLOCK_BOOTTIME of this loop iteration */
+void connection_schedule_flush(Connection *connection);

@@ -94,7 +94,7 @@ int certificate_fingerprint(const char *cert_pem, Fingerprint *ret) {
 }
 
 /* GnuTLS does not detect every mismatch. */
-static bool belong_together(gnutls_x509_crt_t crt, gnutls_x509_privkey_t key) {
+static bool key_matches(gnutls_x509_crt_t crt, gnutls_x509_privkey_t key) {
         uint8_t of_crt[FINGERPRINT_BYTES], of_key[FINGERPRINT_BYTES];
         size_t n_crt = sizeof of_crt, n_key = sizeof of_key;
 
@@ -107,7 +107,7 @@ static int fill_credentials(TransportIdentity *identity, gnutls_x509_crt_t crt, 
                 char **reterr_text) {
         int r;
 
-        if (!belong_together(crt, key))
+        if (!key_matches(crt, key))
                 return refuse(reterr_text, "the certificate does not match the private key", 0);
         r = gnutls_certificate_allocate_credentials(&identity->credentials);
         if (r < 0)

@@ -7,7 +7,7 @@
 
 #include "base/limits.h"
 #include "base/names.h"
-#include "transport/mesh.h"
+#include "transport/state.h"
 #include "wire/codec.h"
 
 #define ACCEPT_AT_ONCE 16
@@ -39,9 +39,9 @@ static const Barred *find_barred(const Transport *transport, const Fingerprint *
 static bool on_starting(Connection *connection) {
         Transport *transport = connection->transport;
 
-        if (admission_handshake(&transport->admission, connection->guest, transport_now(transport)))
+        if (admission_handshake(&transport->admission, connection->slot, transport_now(transport)))
                 return true;
-        transport_notify(transport, TRANSPORT_EVENT_FLOOD, connection->address_text, NULL, NULL,
+        transport_log(transport, TRANSPORT_EVENT_FLOOD, connection->address_text, NULL, NULL,
                         "too many handshakes from unauthenticated clients");
         return false;
 }
@@ -53,59 +53,37 @@ static void on_open(Connection *connection) {
         Link *link;
 
         if (fingerprint_equal(fingerprint, identity_fingerprint(transport->identity))) {
-                connection_refuse(connection,
-                                &(Refusal){ .reason = (char *) "the node connected to itself" }, NULL);
+                handshake_reject(connection, &(Refusal){ .reason = (char *) "the node connected to itself" },
+                                NULL);
                 return;
         }
         /* checked first, in case a key is listed as both removed and a peer */
         barred = find_barred(transport, fingerprint);
         if (barred) {
-                transport_notify(transport, TRANSPORT_EVENT_BARRED, connection->address_text,
-                                barred->node_id, fingerprint, "a removed node tried to connect");
-                connection_refuse(connection, &(Refusal){ .kind = REFUSAL_BARRED }, barred);
+                transport_log(transport, TRANSPORT_EVENT_BARRED, connection->address_text, barred->node_id,
+                                fingerprint, "a removed node tried to connect");
+                handshake_reject(connection, &(Refusal){ .kind = REFUSAL_BARRED }, barred);
                 return;
         }
         link = link_by_fingerprint(transport, fingerprint);
         if (link) {
                 connection_trust(connection);
-                link_welcome(link, connection);
+                link_accept(link, connection);
         } else
-                guest_welcome(transport, connection);
+                unauthenticated_accept(transport, connection);
 }
 
 static void on_closed(Connection *connection, int error, const char *why) {
         if (error == -EPROTO || error == -EBADMSG || error == -EMSGSIZE)
-                transport_notify(connection->transport, TRANSPORT_EVENT_PROTOCOL, connection->address_text,
+                transport_log(connection->transport, TRANSPORT_EVENT_PROTOCOL, connection->address_text,
                                 NULL, NULL, why);
 }
 
-static const ConnectionHandler arriving_handler = {
+static const ConnectionHandler accepted_handler = {
         .starting = on_starting,
         .open = on_open,
         .closed = on_closed,
 };
-
-void connection_refuse(Connection *connection, const Refusal *why, const Barred *barred) {
-        Transport *transport = connection->transport;
-        g_autofree char *sentence = NULL, *params = NULL;
-        Refusal refusal = *why;
-
-        if (barred) {
-                sentence = g_strdup_printf("removed from cluster %s at version %" G_GUINT64_FORMAT,
-                                transport->cluster_id, barred->version);
-                refusal.reason = sentence;
-                refusal.cluster_id = transport->cluster_id;
-                refusal.version = barred->version;
-        }
-        params = codec_encode_text(&refusal_type, &refusal);
-        /* a rejected node must not receive queued messages */
-        frame_queue_done(&connection->queue);
-        frame_queue_init(&connection->queue);
-        (void) connection_send(connection,
-                        &(Envelope){ .method = (char *) METHOD_REFUSED, .params = params },
-                        /* urgent= */ true);
-        connection_finish(connection, USEC_PER_SEC);
-}
 
 static bool is_expected(const Transport *transport, const AddressKey *address) {
         for (unsigned i = 0; i < transport->links->len; i++)
@@ -119,20 +97,20 @@ static void admit(Transport *transport, Connection *connection) {
         void *evicted;
 
         connection->admission = &transport->admission;
-        connection->guest = admission_enter(
+        connection->slot = admission_enter(
                         &transport->admission, &key, is_expected(transport, &key), connection, &evicted);
         if (!evicted)
                 return;
-        ((Connection *) evicted)->guest = NULL;
-        transport_notify(transport, TRANSPORT_EVENT_FLOOD, ((Connection *) evicted)->address_text, NULL,
-                        NULL, "too many unauthenticated connections");
+        ((Connection *) evicted)->slot = NULL;
+        transport_log(transport, TRANSPORT_EVENT_FLOOD, ((Connection *) evicted)->address_text, NULL, NULL,
+                        "too many unauthenticated connections");
         connection_end(evicted, -EBUSY, "closed to make room for a newer connection");
 }
 
-static void welcome(Transport *transport, int fd, const Address *address) {
+static void accept_connection(Transport *transport, int fd, const Address *address) {
         Connection *connection;
 
-        if (connection_accepted(transport->event, transport->identity, fd, address, &arriving_handler,
+        if (connection_accepted(transport->event, transport->identity, fd, address, &accepted_handler,
                             &connection) < 0)
                 return;
         (void) connection_set_user_timeout(connection, transport->times.user_timeout);
@@ -150,12 +128,12 @@ static int on_pause_over(sd_event_source *source, uint64_t usec, void *userdata)
 }
 
 /* the socket stays readable: without a pause the loop would spin */
-static void take_a_pause(Listener *listener) {
+static void pause_accepting(Listener *listener) {
         (void) sd_event_source_set_enabled(listener->io, SD_EVENT_OFF);
         listener->pause = sd_event_source_disable_unref(listener->pause);
         (void) sd_event_add_time_relative(listener->transport->event, &listener->pause, CLOCK_BOOTTIME,
                         ACCEPT_PAUSE_USEC, 0, on_pause_over, listener);
-        transport_notify(listener->transport, TRANSPORT_EVENT_FLOOD, "?", NULL, NULL,
+        transport_log(listener->transport, TRANSPORT_EVENT_FLOOD, "?", NULL, NULL,
                         "cannot accept connections: no file descriptors left");
 }
 
@@ -167,11 +145,11 @@ static int on_accept(sd_event_source *source, int fd, uint32_t revents, void *us
                 int accepted = accept4(fd, &address.sa, &address.length, SOCK_NONBLOCK | SOCK_CLOEXEC);
 
                 if (accepted >= 0) {
-                        welcome(listener->transport, accepted, &address);
+                        accept_connection(listener->transport, accepted, &address);
                         continue;
                 }
                 if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM)
-                        take_a_pause(listener);
+                        pause_accepting(listener);
                 else if (errno != EAGAIN)
                         continue; /* ECONNABORTED and the like concern one connection */
                 return 0;

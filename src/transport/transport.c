@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "transport/mesh.h"
+#include "transport/state.h"
 
 #define LISTEN_BACKLOG 128
 
@@ -82,7 +82,7 @@ int transport_new(const TransportOptions *options, const TransportCallbacks *cal
         transport->listeners = g_ptr_array_new_with_free_func(listener_free);
         transport->links = g_ptr_array_new();
         transport->barred = g_ptr_array_new_with_free_func(barred_free_item);
-        transport->told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        transport->logged = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
         admission_init(&transport->admission, transport_now(transport));
 
         r = sd_event_add_defer(transport->event, &transport->later, on_later, transport);
@@ -118,12 +118,12 @@ Transport *transport_free(Transport *transport) {
         while (transport->links->len > 0)
                 remove_link(transport, transport->links->len - 1, NULL);
         incoming_calls_forget(transport, NULL);
-        while (!g_queue_is_empty(&transport->invitations))
-                invitation_abandon(g_queue_peek_head(&transport->invitations));
+        while (!g_queue_is_empty(&transport->sessions))
+                join_session_abandon(g_queue_peek_head(&transport->sessions));
         while (!g_queue_is_empty(&transport->connections)) {
                 Connection *connection = g_queue_peek_head(&transport->connections);
 
-                guest_forget(connection);
+                unauthenticated_free(connection);
                 connection_drop(connection);
         }
         while (!g_queue_is_empty(&transport->later_queue))
@@ -131,9 +131,9 @@ Transport *transport_free(Transport *transport) {
 
         g_ptr_array_unref(transport->links);
         g_ptr_array_unref(transport->barred);
-        g_hash_table_unref(transport->told);
-        g_free(transport->untold_address);
-        (void) sd_event_source_disable_unref(transport->untold_timer);
+        g_hash_table_unref(transport->logged);
+        g_free(transport->dropped_address);
+        (void) sd_event_source_disable_unref(transport->dropped_timer);
         gnutls_memset(&transport->join_key, 0, sizeof transport->join_key);
         g_free(transport->cluster_id);
         (void) sd_event_unref(transport->event);
@@ -303,7 +303,7 @@ void transport_set_cluster(Transport *transport, const char *cluster_id) {
         for (unsigned i = 0; i < transport->links->len; i++) {
                 Link *link = g_ptr_array_index(transport->links, i);
 
-                g_ptr_array_index(transport->links, i) = link_again(link);
+                g_ptr_array_index(transport->links, i) = link_clone(link);
                 link_remove(link, NULL);
         }
 }
@@ -320,7 +320,7 @@ void transport_set_join_key(Transport *transport, const JoinKey *key) {
 static Connection *connection_to(const Transport *transport, const char *node_id) {
         Link *link = link_by_node_id(transport, node_id);
 
-        return link ? link_connection(link) : NULL;
+        return link ? link->current : NULL;
 }
 
 bool transport_is_up(const Transport *transport, const char *node_id) {
@@ -360,8 +360,8 @@ int transport_call(Transport *transport, const char *node_id, const char *method
         assert(answer);
 
         link = link_by_node_id(transport, node_id);
-        if (!link || !link_connection(link))
+        if (!link || !link->current)
                 return -ENOTCONN;
-        return call_table_send(link_calls(link), link_connection(link), method, params, urgent,
-                        deadline_usec, answer, userdata);
+        return call_table_send(&link->calls, link->current, method, params, urgent, deadline_usec, answer,
+                        userdata);
 }

@@ -47,15 +47,15 @@ typedef struct TransportPeerInfo {
 
 /* Rate-limited events for the journal. `suppressed` counts similar events that were dropped. */
 typedef enum TransportEventKind {
-        TRANSPORT_EVENT_STRANGER,    /* a client with an unknown key was rejected */
-        TRANSPORT_EVENT_FLOOD,       /* connections were dropped because there were too many */
-        TRANSPORT_EVENT_JOIN_FAILED, /* a wrong or missing proof */
-        TRANSPORT_EVENT_JOIN_PROVEN, /* a client proved the secret */
-        TRANSPORT_EVENT_BARRED,      /* a removed node tried to connect */
-        TRANSPORT_EVENT_WRONG_KEY,   /* an unexpected key at a peer's address */
-        TRANSPORT_EVENT_REFUSED,     /* either side rejected the hello */
-        TRANSPORT_EVENT_UNREACHABLE, /* dialling a peer failed */
-        TRANSPORT_EVENT_PROTOCOL,    /* protocol violation */
+        TRANSPORT_EVENT_UNAUTHENTICATED, /* a client with an unknown key was rejected */
+        TRANSPORT_EVENT_FLOOD,           /* connections were dropped because there were too many */
+        TRANSPORT_EVENT_JOIN_FAILED,     /* a wrong or missing proof */
+        TRANSPORT_EVENT_JOIN_PROVEN,     /* a client proved the secret */
+        TRANSPORT_EVENT_BARRED,          /* a removed node tried to connect */
+        TRANSPORT_EVENT_WRONG_KEY,       /* an unexpected key at a peer's address */
+        TRANSPORT_EVENT_REFUSED,         /* either side rejected the hello */
+        TRANSPORT_EVENT_UNREACHABLE,     /* dialling a peer failed */
+        TRANSPORT_EVENT_PROTOCOL,        /* protocol violation */
         _TRANSPORT_EVENT_KIND_MAX
 } TransportEventKind;
 DECLARE_STRTAB(transport_event_kind, TransportEventKind);

@@ -8,8 +8,8 @@
 #include "core/messages.h"
 #include "manager/messages.h"
 #include "promise.h"
-#include "transport/hello.h"
-#include "transport/join.h"
+#include "transport/handshake.h"
+#include "transport/joining.h"
 #include "verdict/messages.h"
 #include "wire/codec.h"
 

@@ -296,7 +296,7 @@ void answer_done(Answer *answer) {
         g_free(answer->text);
         g_free(answer->fingerprint);
         (void) join_state_free(answer->state);
-        (void) invitation_free(answer->invitation);
+        (void) join_session_free(answer->invitation);
         *answer = (Answer){};
 }
 

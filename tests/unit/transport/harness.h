@@ -7,7 +7,7 @@
 #include <glib.h>
 #include <systemd/sd-event.h>
 
-#include "transport/join.h"
+#include "transport/joining.h"
 #include "transport/transport.h"
 
 #define CLUSTER "11111111-2222-4333-8444-555555555555"
@@ -41,7 +41,7 @@ typedef struct Answer {
         char *text;
         char *fingerprint;
         JoinState *state;
-        Invitation *invitation;
+        JoinSession *invitation;
 } Answer;
 
 extern KeyType test_key_type; /* of nodes made from now on; each test runs with each */

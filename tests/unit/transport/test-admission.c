@@ -22,8 +22,8 @@ static void test_keys(void) {
 }
 
 static void empty(Admission *admission) {
-        while (admission->strangers.head)
-                (void) admission_leave(admission, admission->strangers.head->data);
+        while (admission->unexpected.head)
+                (void) admission_leave(admission, admission->unexpected.head->data);
         while (admission->expected.head)
                 (void) admission_leave(admission, admission->expected.head->data);
 }
@@ -62,14 +62,14 @@ static void test_in_all(void) {
         /* peers' addresses have places of their own */
         (void) admission_enter(&admission, &key, true, GINT_TO_POINTER(201), &evicted);
         g_assert_null(evicted);
-        g_assert_cmpuint(admission.strangers.length, ==, UNTRUSTED_MAX);
+        g_assert_cmpuint(admission.unexpected.length, ==, UNTRUSTED_MAX);
         empty(&admission);
 }
 
 static void test_handshakes(void) {
         AddressKey key = key_of("192.0.2.1");
         Admission admission;
-        Guest *stranger, *expected;
+        AdmissionSlot *stranger, *expected;
         void *evicted;
 
         admission_init(&admission, 5 * USEC_PER_SEC);

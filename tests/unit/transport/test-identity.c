@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "transport/identity.h"
-#include "transport/join.h"
+#include "transport/joining.h"
 
 #define NOW (UINT64_C(1700000000) * USEC_PER_SEC)
 #define ID "0b0e7a57-1111-4222-8333-444444444444"

@@ -6,7 +6,7 @@
 #include "base/names.h"
 #include "harness.h"
 #include "transport/connection.h"
-#include "transport/hello.h"
+#include "transport/handshake.h"
 #include "wire/codec.h"
 
 static JoinKey test_key, other_key;
@@ -20,7 +20,7 @@ static void on_probed(void *userdata, int error, const char *fingerprint, const 
         answer->state = join_state_copy(state);
 }
 
-static void on_invited(void *userdata, int error, Invitation *invitation_consumed, const char *text) {
+static void on_invited(void *userdata, int error, JoinSession *invitation_consumed, const char *text) {
         Answer *answer = userdata;
 
         on_answer(userdata, error, NULL, text);
@@ -35,7 +35,7 @@ static void probe(Node *node, const char *address, Answer *answer) {
 
 static void invite(Node *node, const char *address, const Fingerprint *expected, const JoinKey *key,
                 Answer *answer) {
-        transport_invite(node->transport, address, expected, CLUSTER, key, now_usec() + BOUND_USEC / 2,
+        join_session_start(node->transport, address, expected, CLUSTER, key, now_usec() + BOUND_USEC / 2,
                         on_invited, answer);
         g_assert_false(answer->done);
         run_until(answered, answer);
@@ -98,14 +98,14 @@ static void test_invite(void) {
         pair(&a, &b);
         invite(a, b->address, identity_fingerprint(b->identity), &test_key, &answer);
         g_assert_cmpint(answer.error, ==, 0);
-        g_assert_cmpstr(invitation_node_id(answer.invitation), ==, b->node_id);
-        g_assert_cmpstr(invitation_fingerprint(answer.invitation), ==,
+        g_assert_cmpstr(join_session_node_id(answer.invitation), ==, b->node_id);
+        g_assert_cmpstr(join_session_fingerprint(answer.invitation), ==,
                         identity_fingerprint_text(b->identity));
-        g_assert_cmpstr(invitation_certificate(answer.invitation), ==, identity_certificate(b->identity));
+        g_assert_cmpstr(join_session_certificate(answer.invitation), ==, identity_certificate(b->identity));
         g_assert_cmpuint(a->n_events[TRANSPORT_EVENT_JOIN_PROVEN], ==, 1);
         g_assert_cmpuint(b->n_events[TRANSPORT_EVENT_JOIN_PROVEN], ==, 1);
 
-        g_assert_cmpint(invitation_call(answer.invitation, "echo", "{\"members\":[]}",
+        g_assert_cmpint(join_session_call(answer.invitation, "echo", "{\"members\":[]}",
                                         now_usec() + BOUND_USEC, on_answer, &called),
                         ==, 0);
         run_until(answered, &called);
@@ -118,8 +118,8 @@ static void test_invite(void) {
         /* it survives the change of state that joining is */
         transport_set_cluster(b->transport, CLUSTER);
         node_set_peers(b, (Node *[]){ a }, 1, NULL, 0);
-        g_assert_cmpint(invitation_call(answer.invitation, "echo", NULL, now_usec() + BOUND_USEC, on_answer,
-                                        &called),
+        g_assert_cmpint(join_session_call(answer.invitation, "echo", NULL, now_usec() + BOUND_USEC,
+                                        on_answer, &called),
                         ==, 0);
         run_until(answered, &called);
         g_assert_cmpint(called.error, ==, 0);
@@ -130,7 +130,7 @@ static void test_invite(void) {
 
         /* the caller keeps what it was given, whatever goes first */
         node_free(a);
-        g_assert_cmpstr(invitation_node_id(answer.invitation), ==, b->node_id);
+        g_assert_cmpstr(join_session_node_id(answer.invitation), ==, b->node_id);
         answer_done(&answer);
         node_free(b);
 }

@@ -153,7 +153,7 @@ static void test_many_probes(void) {
         g_assert_false(stranger.closed);
         send_frame(&stranger, "{\"method\":\"join.probe\",\"id\":1}");
         run_until(is_closed, &stranger);
-        g_assert_cmpuint(node->n_events[TRANSPORT_EVENT_STRANGER], ==, 1);
+        g_assert_cmpuint(node->n_events[TRANSPORT_EVENT_UNAUTHENTICATED], ==, 1);
         stranger_done(&stranger);
         node_free(node);
 }

@@ -7,20 +7,20 @@
 
 #include <assert.h>
 
-#include "transport/mesh.h"
+#include "transport/state.h"
 
-#define TOLD_MAX 256 /* then the table is cleared, to bound memory */
+#define LOGGED_MAX 256 /* then the table is cleared, to bound memory */
 
 DEFINE_STRTAB(transport_event_kind, TransportEventKind, "stranger", "flood", "join-failed", "join-proven",
                 "barred", "wrong-key", "refused", "unreachable", "protocol");
 
-typedef struct Told {
+typedef struct LoggedEvent {
         usec_t at;
         unsigned suppressed;
-} Told;
+} LoggedEvent;
 
 /* the address as connections are counted: AddressKey */
-static char *place_of(const char *address) {
+static char *address_group(const char *address) {
         g_autofree char *host = NULL;
         Address numeric;
         AddressKey key;
@@ -31,7 +31,7 @@ static char *place_of(const char *address) {
         return g_base64_encode(key.bytes, sizeof key.bytes);
 }
 
-static void tell(Transport *transport, TransportEventKind kind, const char *address, const char *node_id,
+static void emit(Transport *transport, TransportEventKind kind, const char *address, const char *node_id,
                 const Fingerprint *fingerprint, const char *text, unsigned suppressed) {
         char buffer[FINGERPRINT_TEXT_SIZE];
         const TransportEvent event = {
@@ -47,63 +47,63 @@ static void tell(Transport *transport, TransportEventKind kind, const char *addr
                 transport->callbacks.event(transport->userdata, &event);
 }
 
-static int on_untold(sd_event_source *source, uint64_t usec, void *userdata) {
+static int on_dropped(sd_event_source *source, uint64_t usec, void *userdata) {
         Transport *transport = userdata;
         g_autofree char *text =
                         g_strdup_printf("the last of %u more unauthenticated connections that were rejected",
-                                        transport->untold);
+                                        transport->n_dropped);
 
-        transport->untold = 0;
-        transport->untold_timer = sd_event_source_disable_unref(transport->untold_timer);
-        tell(transport, TRANSPORT_EVENT_STRANGER, transport->untold_address, NULL, NULL, text, 0);
+        transport->n_dropped = 0;
+        transport->dropped_timer = sd_event_source_disable_unref(transport->dropped_timer);
+        emit(transport, TRANSPORT_EVENT_UNAUTHENTICATED, transport->dropped_address, NULL, NULL, text, 0);
         return 0;
 }
 
-static void count_untold(Transport *transport, const char *address) {
-        transport->untold++;
-        g_free(transport->untold_address);
-        transport->untold_address = g_strdup(address);
-        if (!transport->untold_timer)
-                (void) sd_event_add_time_relative(transport->event, &transport->untold_timer, CLOCK_BOOTTIME,
-                                transport->times.event, 0, on_untold, transport);
+static void count_dropped(Transport *transport, const char *address) {
+        transport->n_dropped++;
+        g_free(transport->dropped_address);
+        transport->dropped_address = g_strdup(address);
+        if (!transport->dropped_timer)
+                (void) sd_event_add_time_relative(transport->event, &transport->dropped_timer,
+                                CLOCK_BOOTTIME, transport->times.event, 0, on_dropped, transport);
 }
 
 /* ret_suppressed: similar events that were dropped since the last one */
-static bool may_tell(Transport *transport, TransportEventKind kind, const char *address, const char *node_id,
+static bool may_log(Transport *transport, TransportEventKind kind, const char *address, const char *node_id,
                 unsigned *ret_suppressed) {
         /* a client that knows the secret may claim any NodeID */
         bool is_peer = kind != TRANSPORT_EVENT_JOIN_PROVEN && node_id && link_by_node_id(transport, node_id);
         bool is_dialled = kind == TRANSPORT_EVENT_UNREACHABLE || kind == TRANSPORT_EVENT_WRONG_KEY;
-        g_autofree char *place = is_peer && !is_dialled ? g_strdup("") : place_of(address);
+        g_autofree char *place = is_peer && !is_dialled ? g_strdup("") : address_group(address);
         g_autofree char *key = g_strdup_printf("%d %s %s", (int) kind, place, is_peer ? node_id : "");
         usec_t now = transport_now(transport);
-        Told *told = g_hash_table_lookup(transport->told, key);
+        LoggedEvent *logged = g_hash_table_lookup(transport->logged, key);
 
-        if (told && usec_sub(now, told->at) < transport->times.event) {
-                told->suppressed++;
+        if (logged && usec_sub(now, logged->at) < transport->times.event) {
+                logged->suppressed++;
                 if (!is_peer)
-                        count_untold(transport, address);
+                        count_dropped(transport, address);
                 return false;
         }
         if (!is_peer && !admission_may_log(&transport->admission, now)) {
-                count_untold(transport, address);
+                count_dropped(transport, address);
                 return false;
         }
-        *ret_suppressed = told && is_peer ? told->suppressed : 0;
-        if (g_hash_table_size(transport->told) >= TOLD_MAX)
-                g_hash_table_remove_all(transport->told);
-        told = g_new0(Told, 1);
-        told->at = now;
-        (void) g_hash_table_insert(transport->told, g_steal_pointer(&key), told);
+        *ret_suppressed = logged && is_peer ? logged->suppressed : 0;
+        if (g_hash_table_size(transport->logged) >= LOGGED_MAX)
+                g_hash_table_remove_all(transport->logged);
+        logged = g_new0(LoggedEvent, 1);
+        logged->at = now;
+        (void) g_hash_table_insert(transport->logged, g_steal_pointer(&key), logged);
         return true;
 }
 
-void transport_notify(Transport *transport, TransportEventKind kind, const char *address,
-                const char *node_id, const Fingerprint *fingerprint, const char *text) {
+void transport_log(Transport *transport, TransportEventKind kind, const char *address, const char *node_id,
+                const Fingerprint *fingerprint, const char *text) {
         unsigned suppressed = 0;
 
         assert(transport);
 
-        if (kind == TRANSPORT_EVENT_JOIN_FAILED || may_tell(transport, kind, address, node_id, &suppressed))
-                tell(transport, kind, address, node_id, fingerprint, text, suppressed);
+        if (kind == TRANSPORT_EVENT_JOIN_FAILED || may_log(transport, kind, address, node_id, &suppressed))
+                emit(transport, kind, address, node_id, fingerprint, text, suppressed);
 }

@@ -8,43 +8,42 @@
 #include <gnutls/gnutls.h>
 
 #include "base/limits.h"
-#include "base/names.h"
-#include "transport/mesh.h"
+#include "transport/state.h"
 #include "wire/codec.h"
 
 /* Connection.owner after the hello */
-typedef struct Stranger {
+typedef struct JoinClient {
         char *node_id;
         char *cluster_id; /* proven for; NULL: not yet */
         char *certificate;
         char fingerprint[FINGERPRINT_TEXT_SIZE];
         unsigned n_calls;
-} Stranger;
+} JoinClient;
 
-static const ConnectionHandler greeting_handler, asking_handler, joining_handler;
+static const ConnectionHandler hello_handler, call_handler, joining_handler;
 
-static Stranger *stranger_free(Stranger *stranger) {
-        if (!stranger)
+static JoinClient *join_client_free(JoinClient *client) {
+        if (!client)
                 return NULL;
-        g_free(stranger->node_id);
-        g_free(stranger->cluster_id);
-        g_free(stranger->certificate);
-        g_free(stranger);
+        g_free(client->node_id);
+        g_free(client->cluster_id);
+        g_free(client->certificate);
+        g_free(client);
         return NULL;
 }
 
-static void on_stranger_closed(Connection *connection, int error, const char *why) {
-        Stranger *stranger = connection->owner;
+static void on_closed(Connection *connection, int error, const char *why) {
+        JoinClient *client = connection->owner;
 
         if (error == -EBADMSG || error == -EMSGSIZE || error == -EPROTO)
-                transport_notify(connection->transport, TRANSPORT_EVENT_PROTOCOL, connection->address_text,
+                transport_log(connection->transport, TRANSPORT_EVENT_PROTOCOL, connection->address_text,
                                 NULL, NULL, why);
-        connection->owner = stranger_free(stranger);
+        connection->owner = join_client_free(client);
 }
 
 /* Logs the reason and closes the connection, which frees the client. */
-static void turn_away(Connection *connection, TransportEventKind kind, const char *text) {
-        transport_notify(connection->transport, kind, connection->address_text, NULL,
+static void reject(Connection *connection, TransportEventKind kind, const char *text) {
+        transport_log(connection->transport, kind, connection->address_text, NULL,
                         connection_fingerprint(connection), text);
         connection_end(connection, -ECONNABORTED, text);
 }
@@ -57,11 +56,11 @@ static void answer(Connection *connection, uint64_t id, const char *result, cons
 
 static void answer_and_finish(Connection *connection, uint64_t id, const char *result, const char *error) {
         answer(connection, id, result, error);
-        connection->owner = stranger_free(connection->owner);
+        connection->owner = join_client_free(connection->owner);
         connection_finish(connection, USEC_PER_SEC);
 }
 
-static void ask_state(Transport *transport, JoinState *state) {
+static void get_state(Transport *transport, JoinState *state) {
         state->node_id = g_strdup(identity_node_id(transport->identity));
         state->cluster_id = g_strdup(transport->cluster_id);
         if (transport->callbacks.join_state)
@@ -69,12 +68,12 @@ static void ask_state(Transport *transport, JoinState *state) {
 }
 
 /* Each call costs a reply, and may cost a journal entry. */
-static bool has_asked_enough(Connection *connection) {
-        Stranger *stranger = connection->owner;
+static bool exceeds_call_limit(Connection *connection) {
+        JoinClient *client = connection->owner;
 
-        if (++stranger->n_calls <= UNTRUSTED_CALLS_MAX)
+        if (++client->n_calls <= UNTRUSTED_CALLS_MAX)
                 return false;
-        turn_away(connection, TRANSPORT_EVENT_STRANGER, "unauthenticated client sent too many calls");
+        reject(connection, TRANSPORT_EVENT_UNAUTHENTICATED, "unauthenticated client sent too many calls");
         return true;
 }
 
@@ -82,38 +81,13 @@ static void on_probe(Connection *connection, const Envelope *envelope) {
         _cleanup_(join_state_freep) JoinState *state = join_state_new();
         g_autofree char *result = NULL;
 
-        ask_state(connection->transport, state);
+        get_state(connection->transport, state);
         result = codec_encode_text(&join_state_type, state);
         answer(connection, envelope->id, result, NULL);
 }
 
-static char *hex_of(const uint8_t bytes[static JOIN_PROOF_BYTES]) {
-        return join_key_to_string((const JoinKey *) (const void *) bytes);
-}
-
-/* Verifies the client's proof and computes this node's. */
-static bool check_proof(Connection *connection, const Proof *proof, char **ret_answer) {
-        Transport *transport = connection->transport;
-        const Fingerprint *dialler = connection_fingerprint(connection);
-        const Fingerprint *listener = identity_fingerprint(transport->identity);
-        uint8_t exporter[32], expected[JOIN_PROOF_BYTES], ours[JOIN_PROOF_BYTES];
-        JoinKey given;
-
-        if (join_key_from_string(proof->proof, &given) < 0 ||
-                        tls_export(connection->tls, JOIN_EXPORTER_LABEL, exporter, sizeof exporter) < 0)
-                return false;
-        join_proof(&transport->join_key, JOIN_DIALLER, exporter, dialler, listener, proof->cluster_id ?: "",
-                        expected);
-        if (gnutls_memcmp(expected, given.bytes, sizeof expected) != 0) /* in constant time */
-                return false;
-        join_proof(&transport->join_key, JOIN_LISTENER, exporter, dialler, listener, proof->cluster_id ?: "",
-                        ours);
-        *ret_answer = hex_of(ours);
-        return true;
-}
-
 /* Why this node cannot join now, or NULL. */
-static char *find_obstacle(Connection *connection) {
+static char *why_not_joinable(Connection *connection) {
         Transport *transport = connection->transport;
         _cleanup_(join_state_freep) JoinState *state = join_state_new();
         AddressKey key = address_key(&connection->address);
@@ -123,7 +97,7 @@ static char *find_obstacle(Connection *connection) {
                                 "and restart it.");
         if (!admission_may_join(&transport->admission, &key, transport_now(transport)))
                 return g_strdup("The new node has seen too many failed joins. Wait a minute and try again.");
-        ask_state(transport, state);
+        get_state(transport, state);
         if (!state->is_free)
                 return g_strdup_printf("The new node is already in cluster %s with %" G_GUINT64_FORMAT
                                        " nodes and %" G_GUINT64_FORMAT
@@ -138,8 +112,8 @@ static void on_wrong_proof(Connection *connection, const Envelope *envelope) {
         AddressKey key = address_key(&connection->address);
 
         admission_join_failed(&transport->admission, &key, transport_now(transport));
-        transport_notify(transport, TRANSPORT_EVENT_JOIN_FAILED, connection->address_text,
-                        ((Stranger *) connection->owner)->node_id, connection_fingerprint(connection),
+        transport_log(transport, TRANSPORT_EVENT_JOIN_FAILED, connection->address_text,
+                        ((JoinClient *) connection->owner)->node_id, connection_fingerprint(connection),
                         "does not know the cluster secret");
         answer_and_finish(connection, envelope->id, "{\"wrong\":true}", NULL);
 }
@@ -147,34 +121,37 @@ static void on_wrong_proof(Connection *connection, const Envelope *envelope) {
 static void on_right_proof(
                 Connection *connection, const Envelope *envelope, const Proof *proof, const char *ours) {
         Transport *transport = connection->transport;
-        Stranger *stranger = connection->owner;
+        JoinClient *client = connection->owner;
         g_autofree char *result = codec_encode_text(&proof_type, &(Proof){ .proof = (char *) ours });
 
-        stranger->cluster_id = g_strdup(proof->cluster_id ?: "");
-        stranger->n_calls = 0;
-        stranger->certificate = tls_peer_certificate(connection->tls);
+        client->cluster_id = g_strdup(proof->cluster_id ?: "");
+        client->n_calls = 0;
+        client->certificate = tls_peer_certificate(connection->tls);
         connection_trust(connection);
         connection_set_limits(connection, SMALL_FILE_MAX_BYTES, UNTRUSTED_QUEUE_MAX_BYTES);
         connection_set_deadline(connection, usec_add(transport_now(transport), JOIN_SESSION_USEC),
                         -ETIMEDOUT, "joining took too long");
-        connection_set_handler(connection, &joining_handler, stranger);
+        connection_set_handler(connection, &joining_handler, client);
         answer(connection, envelope->id, result, NULL);
-        transport_notify(transport, TRANSPORT_EVENT_JOIN_PROVEN, connection->address_text, stranger->node_id,
+        transport_log(transport, TRANSPORT_EVENT_JOIN_PROVEN, connection->address_text, client->node_id,
                         connection_fingerprint(connection), "authenticated with the cluster secret");
 }
 
 static void on_prove(Connection *connection, const Envelope *envelope) {
-        g_autofree char *obstacle = find_obstacle(connection), *ours = NULL;
+        g_autofree char *problem = why_not_joinable(connection), *ours = NULL;
         _cleanup_(proof_freep) Proof *proof = NULL;
+        const JoinKey *key = &connection->transport->join_key;
 
-        if (obstacle) {
-                transport_notify(connection->transport, TRANSPORT_EVENT_STRANGER, connection->address_text,
-                                NULL, connection_fingerprint(connection), obstacle);
-                answer_and_finish(connection, envelope->id, NULL, obstacle);
+        if (problem) {
+                transport_log(connection->transport, TRANSPORT_EVENT_UNAUTHENTICATED,
+                                connection->address_text, NULL, connection_fingerprint(connection), problem);
+                answer_and_finish(connection, envelope->id, NULL, problem);
                 return;
         }
         proof = message_params(&proof_type, envelope);
-        if (proof && check_proof(connection, proof, &ours))
+        if (proof && join_proof_verify(connection, key, JOIN_DIALLER, proof->cluster_id, proof->proof))
+                ours = join_proof_make(connection, key, JOIN_LISTENER, proof->cluster_id);
+        if (ours)
                 on_right_proof(connection, envelope, proof, ours);
         else
                 on_wrong_proof(connection, envelope);
@@ -182,19 +159,19 @@ static void on_prove(Connection *connection, const Envelope *envelope) {
 
 static void on_joiner_message(Connection *connection, const Envelope *envelope) {
         Transport *transport = connection->transport;
-        Stranger *stranger = connection->owner;
+        JoinClient *client = connection->owner;
         const Joiner joiner = {
-                .node_id = stranger->node_id,
-                .fingerprint = stranger->fingerprint,
-                .certificate = stranger->certificate,
-                .cluster_id = stranger->cluster_id,
+                .node_id = client->node_id,
+                .fingerprint = client->fingerprint,
+                .certificate = client->certificate,
+                .cluster_id = client->cluster_id,
                 .address = connection->address_text,
         };
         TransportCall *call;
 
         if (!envelope->method || !*envelope->method || envelope->id == 0)
                 return; /* only calls are expected */
-        if (has_asked_enough(connection))
+        if (exceeds_call_limit(connection))
                 return;
         call = incoming_call_new(transport, NULL, connection, envelope->id);
         if (transport->callbacks.join_call)
@@ -204,9 +181,9 @@ static void on_joiner_message(Connection *connection, const Envelope *envelope) 
                 transport_call_fail(call, "no such method");
 }
 
-static void on_question(Connection *connection, const Envelope *envelope) {
+static void on_call(Connection *connection, const Envelope *envelope) {
         if (envelope->id > 0 && g_strcmp0(envelope->method, METHOD_JOIN_PROBE) == 0) {
-                if (!has_asked_enough(connection))
+                if (!exceeds_call_limit(connection))
                         on_probe(connection, envelope);
         } else if (envelope->id > 0 && g_strcmp0(envelope->method, METHOD_JOIN_PROVE) == 0)
                 on_prove(connection, envelope);
@@ -214,53 +191,36 @@ static void on_question(Connection *connection, const Envelope *envelope) {
                         0) /* from a member that already lists this node as joining */
                 connection_end(connection, -EREMOTE, "refused");
         else
-                turn_away(connection, TRANSPORT_EVENT_STRANGER,
+                reject(connection, TRANSPORT_EVENT_UNAUTHENTICATED,
                                 "unauthenticated client sent a message that only nodes may send");
 }
 
-static void greet(Connection *connection) {
-        Transport *transport = connection->transport;
-        const Hello hello = {
-                .protocol = WIRE_PROTOCOL_VERSION,
-                .node_id = (char *) identity_node_id(transport->identity),
-                .value_format = transport->value_format,
-                .stranger = true,
-        };
-        g_autofree char *params = codec_encode_text(&hello_type, &hello);
+static void on_hello(Connection *connection, const Envelope *envelope) {
+        _cleanup_(hello_freep) Hello *hello = handshake_read_hello(envelope);
+        JoinClient *client;
 
-        (void) connection_send(connection, &(Envelope){ .method = (char *) METHOD_HELLO, .params = params },
-                        /* urgent= */ true);
-}
-
-static void on_greeting(Connection *connection, const Envelope *envelope) {
-        _cleanup_(hello_freep) Hello *hello = NULL;
-        Stranger *stranger;
-
-        hello = g_strcmp0(envelope->method, METHOD_HELLO) == 0 ? message_params(&hello_type, envelope)
-                                                               : NULL;
         if (!hello) {
-                turn_away(connection, TRANSPORT_EVENT_STRANGER,
+                reject(connection, TRANSPORT_EVENT_UNAUTHENTICATED,
                                 "unauthenticated client did not begin with hello");
                 return;
         }
-        stranger = g_new0(Stranger, 1);
-        stranger->node_id = g_strdup(hello->node_id);
-        (void) fingerprint_to_string(connection_fingerprint(connection), stranger->fingerprint);
-        connection_set_handler(connection, &asking_handler, stranger);
-        greet(connection);
+        client = g_new0(JoinClient, 1);
+        client->node_id = g_strdup(hello->node_id);
+        (void) fingerprint_to_string(connection_fingerprint(connection), client->fingerprint);
+        connection_set_handler(connection, &call_handler, client);
+        handshake_send_hello(connection, (Hello){ .stranger = true });
 }
 
-static const ConnectionHandler greeting_handler = { .message = on_greeting, .closed = on_stranger_closed };
-static const ConnectionHandler asking_handler = { .message = on_question, .closed = on_stranger_closed };
-static const ConnectionHandler joining_handler = { .message = on_joiner_message,
-        .closed = on_stranger_closed };
+static const ConnectionHandler hello_handler = { .message = on_hello, .closed = on_closed };
+static const ConnectionHandler call_handler = { .message = on_call, .closed = on_closed };
+static const ConnectionHandler joining_handler = { .message = on_joiner_message, .closed = on_closed };
 
-void guest_welcome(Transport *transport, Connection *connection) {
+void unauthenticated_accept(Transport *transport, Connection *connection) {
         assert(connection->transport == transport);
-        connection_set_handler(connection, &greeting_handler, NULL);
+        connection_set_handler(connection, &hello_handler, NULL);
 }
 
-void guest_forget(Connection *connection) {
-        if (connection->handler == &asking_handler || connection->handler == &joining_handler)
-                connection->owner = stranger_free(connection->owner);
+void unauthenticated_free(Connection *connection) {
+        if (connection->handler == &call_handler || connection->handler == &joining_handler)
+                connection->owner = join_client_free(connection->owner);
 }

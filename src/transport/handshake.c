@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "transport/hello.h"
+#include "transport/handshake.h"
 
 #include <assert.h>
 #include <string.h>
 
 #include "base/limits.h"
-#include "transport/join.h"
+#include "base/names.h"
+#include "transport/state.h"
 #include "wire/codec.h"
 
 DEFINE_STRTAB(refusal_kind, RefusalKind, "other", "barred", "duplicate", "cluster");
@@ -57,4 +58,42 @@ void *message_params(const ObjectType *type, const Envelope *envelope) {
                         codec_decode(type, envelope->params, strlen(envelope->params), &object, NULL) < 0)
                 return NULL;
         return object;
+}
+
+Hello *handshake_read_hello(const Envelope *envelope) {
+        return g_strcmp0(envelope->method, METHOD_HELLO) == 0 ? message_params(&hello_type, envelope) : NULL;
+}
+
+static void send_urgent(
+                Connection *connection, const char *method, const ObjectType *type, const void *object) {
+        g_autofree char *params = codec_encode_text(type, object);
+
+        (void) connection_send(connection, &(Envelope){ .method = (char *) method, .params = params },
+                        /* urgent= */ true);
+}
+
+void handshake_send_hello(Connection *connection, Hello hello) {
+        hello.protocol = WIRE_PROTOCOL_VERSION;
+        hello.node_id = (char *) identity_node_id(connection->identity);
+        hello.value_format = connection->transport->value_format;
+        send_urgent(connection, METHOD_HELLO, &hello_type, &hello);
+}
+
+void handshake_reject(Connection *connection, const Refusal *why, const Barred *barred) {
+        Transport *transport = connection->transport;
+        g_autofree char *sentence = NULL;
+        Refusal refusal = *why;
+
+        if (barred) {
+                sentence = g_strdup_printf("removed from cluster %s at version %" G_GUINT64_FORMAT,
+                                transport->cluster_id, barred->version);
+                refusal.reason = sentence;
+                refusal.cluster_id = transport->cluster_id;
+                refusal.version = barred->version;
+        }
+        /* a rejected node must not receive queued messages */
+        frame_queue_done(&connection->queue);
+        frame_queue_init(&connection->queue);
+        send_urgent(connection, METHOD_REFUSED, &refusal_type, &refusal);
+        connection_finish(connection, USEC_PER_SEC);
 }

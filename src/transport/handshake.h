@@ -4,6 +4,7 @@
 /* The transport's own messages, which the manager never sees. See docs/development/wire.md. */
 
 #include "model/field.h"
+#include "transport/connection.h"
 #include "wire/envelope.h"
 
 #define METHOD_HELLO "hello"
@@ -49,3 +50,10 @@ DECLARE_OBJECT(Proof, proof);
 
 /* Decodes the params of a message. NULL if they are missing or invalid. */
 void *message_params(const ObjectType *type, const Envelope *envelope);
+
+/* NULL if the message is not a valid hello. */
+Hello *handshake_read_hello(const Envelope *envelope);
+/* Fills in protocol, node_id and value_format. */
+void handshake_send_hello(Connection *connection, Hello hello);
+/* Sends the reason and closes the connection. barred is set for a removed key. */
+void handshake_reject(Connection *connection, const Refusal *refusal, const Barred *barred);

@@ -33,22 +33,22 @@ typedef void (*join_probe_t)(void *userdata, int error, const char *fingerprint,
 void transport_join_probe(Transport *transport, const char *address, usec_t deadline_usec,
                 join_probe_t probed, void *userdata);
 
-typedef struct Invitation Invitation;
-typedef void (*invite_t)(void *userdata, int error, Invitation *invitation, const char *text);
+typedef struct JoinSession JoinSession;
+typedef void (*join_done_t)(void *userdata, int error, JoinSession *session, const char *text);
 /* Calls `done` asynchronously after both proofs, or on an error. An error frees the session. Otherwise the
  * caller frees it, and may do so early to cancel. The connection closes at deadline_usec. */
-Invitation *transport_invite(Transport *transport, const char *address, const Fingerprint *expected,
-                const char *cluster_id, const JoinKey *key, usec_t deadline_usec, invite_t invited,
+JoinSession *join_session_start(Transport *transport, const char *address, const Fingerprint *expected,
+                const char *cluster_id, const JoinKey *key, usec_t deadline_usec, join_done_t done,
                 void *userdata);
-Invitation *invitation_free(Invitation *invitation); /* pending calls end with -ECANCELED, asynchronously */
-DEFINE_CLEANUP(Invitation, invitation_free);
+JoinSession *join_session_free(JoinSession *session); /* pending calls end with -ECANCELED, asynchronously */
+DEFINE_CLEANUP(JoinSession, join_session_free);
 
 /* borrowed */
-const char *invitation_node_id(const Invitation *invitation);
-const char *invitation_fingerprint(const Invitation *invitation);
-const char *invitation_certificate(const Invitation *invitation); /* PEM, of the connection */
+const char *join_session_node_id(const JoinSession *session);
+const char *join_session_fingerprint(const JoinSession *session);
+const char *join_session_certificate(const JoinSession *session); /* PEM, of the connection */
 /* as transport_call(); -ENOTCONN: the connection is gone */
-int invitation_call(Invitation *invitation, const char *method, const char *params, usec_t deadline_usec,
+int join_session_call(JoinSession *session, const char *method, const char *params, usec_t deadline_usec,
                 transport_answer_t answer, void *userdata);
 
 /* ---- on the new node ---- */

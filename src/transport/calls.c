@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "transport/mesh.h"
+#include "transport/state.h"
 
 /* ---- outgoing calls ---- */
 
@@ -182,7 +182,7 @@ unsigned incoming_calls_count(const Transport *transport, const Link *link) {
 
 static void answer_call(TransportCall *call, const char *result, const char *error) {
         Envelope envelope = { .id = call->id, .result = (char *) result, .error = (char *) error };
-        Connection *connection = call->link ? link_connection(call->link) : call->connection;
+        Connection *connection = call->link ? call->link->current : call->connection;
 
         if (connection && connection_send(connection, &envelope, /* urgent= */ false) == -EMSGSIZE) {
                 envelope.result = NULL;

@@ -3,10 +3,11 @@
 
 /* State and functions that are private to transport/. */
 
+#include "base/limits.h"
 #include "net/resolver.h"
 #include "transport/connection.h"
-#include "transport/hello.h"
-#include "transport/join.h"
+#include "transport/handshake.h"
+#include "transport/joining.h"
 
 typedef struct Link Link;
 typedef struct Listener Listener;
@@ -32,13 +33,13 @@ struct Transport {
         GPtrArray *barred;    /* of Barred */
         GQueue connections;   /* of Connection, all that live */
         GQueue calls;         /* of TransportCall, that wait for our answer */
-        GQueue invitations;   /* of Invitation */
+        GQueue sessions;      /* of JoinSession */
         GQueue later_queue;
         sd_event_source *later;
-        GHashTable *told; /* see events.c */
-        unsigned untold;
-        char *untold_address;
-        sd_event_source *untold_timer;
+        GHashTable *logged; /* see events.c */
+        unsigned n_dropped;
+        char *dropped_address;
+        sd_event_source *dropped_timer;
         uint64_t next_call_id;
 };
 
@@ -46,9 +47,9 @@ usec_t transport_now(const Transport *transport);
 /* Calls it on the next turn of the loop, or when the transport is freed. */
 void transport_later(Transport *transport, later_t function, void *userdata);
 
-/* notify.c */
-void transport_notify(Transport *transport, TransportEventKind kind, const char *address,
-                const char *node_id, const Fingerprint *fingerprint, /* NULL: none */
+/* events.c */
+void transport_log(Transport *transport, TransportEventKind kind, const char *address, const char *node_id,
+                const Fingerprint *fingerprint, /* NULL: none */
                 const char *text);
 
 /* calls.c: pending outgoing calls. IDs are unique in the transport, so a reply may arrive on any connection
@@ -75,26 +76,54 @@ int listener_new(Transport *transport, int fd_consumed, Listener **ret);
 void listener_free(void *listener);
 int listener_fd(const Listener *listener);
 
-/* link.c */
+/* link.c: one configured peer */
+struct Link {
+        Transport *transport;
+        char *node_id;
+        char *advertise;
+        Fingerprint fingerprint;
+        Connection *current;  /* up: hellos have been exchanged */
+        bool reported_up;     /* peer_up() has been called, peer_down() not yet */
+        uint64_t incarnation; /* of `current` */
+        bool removed;
+        CallTable calls;
+
+        Connection *dialling; /* up to the listener's hello */
+        const ConnectionHandler *dial_handler;
+        Resolve *resolve;
+        sd_event_source *redial;
+        usec_t wait; /* before the next dial */
+        Address addresses[ADDRESSES_MAX];
+        size_t n_addresses;
+        size_t next_address;
+        usec_t looked_up;
+};
+
+Link *link_by_node_id(const Transport *transport, const char *node_id);
+Link *link_by_fingerprint(const Transport *transport, const Fingerprint *fingerprint);
+bool link_is_at(const Link *link, const AddressKey *address);
+bool link_is(const Link *link, const char *node_id, const Fingerprint *fingerprint);
+void link_schedule_dial(Link *link, usec_t wait_usec);
+void link_redial(Link *link); /* after the back-off, unless connected or dialling */
+void link_stop_dialling(Link *link);
+
+/* peers.c */
 Link *link_new(Transport *transport, const Peer *peer, const Fingerprint *fingerprint);
 /* Closes the link's connections; a barred peer is sent the reason first. Callbacks run on the next loop
  * iteration, and then the link is freed. */
 void link_remove(Link *link, const Barred *barred);
 void link_update(Link *link, const Peer *peer);
-Link *link_again(const Link *link); /* a new one of the same peer */
-Link *link_by_node_id(const Transport *transport, const char *node_id);
-Link *link_by_fingerprint(const Transport *transport, const Fingerprint *fingerprint);
-bool link_is_at(const Link *link, const AddressKey *address);
-bool link_is(const Link *link, const char *node_id, const Fingerprint *fingerprint);
-Connection *link_connection(const Link *link); /* NULL: not up */
-CallTable *link_calls(Link *link);
-void link_welcome(Link *link, Connection *connection); /* accepted with this link's key */
+Link *link_clone(const Link *link);                   /* a new one of the same peer */
+void link_accept(Link *link, Connection *connection); /* accepted with this link's key */
 
-/* guest.c */
-void guest_welcome(Transport *transport, Connection *connection); /* accepted with an unknown key */
-void guest_forget(Connection *connection); /* frees the client before the connection is dropped */
-/* Sends the reason and closes the connection. barred is set for a removed key. */
-void connection_refuse(Connection *connection, const Refusal *refusal, const Barred *barred);
+/* unauthenticated.c */
+void unauthenticated_accept(Transport *transport, Connection *connection); /* accepted with an unknown key */
+void unauthenticated_free(Connection *connection); /* frees the client before the connection is dropped */
+/* joining.c */
+void join_session_abandon(JoinSession *session); /* the transport is being freed */
 
-/* join.c */
-void invitation_abandon(Invitation *invitation); /* the transport is being freed */
+/* join-proof.c: join_proof() for an open connection, as hex digits. NULL on failure; the caller frees. */
+char *join_proof_make(
+                const Connection *connection, const JoinKey *key, JoinRole role, const char *cluster_id);
+bool join_proof_verify(const Connection *connection, const JoinKey *key, JoinRole role,
+                const char *cluster_id, const char *proof);
