@@ -2,7 +2,6 @@
 room_sources = files(
         'boolean.c',
         'loglevel.c',
-        'noncharacter.c',
         'strtab.c',
         'text.c',
         'usec.c',

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/text.h"
 
+#include <assert.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
@@ -29,4 +30,43 @@ char *text_clean(const char *text, size_t max) {
                 if (is_unwanted(g_utf8_get_char(p)))
                         memset(p, ' ', (size_t) (g_utf8_next_char(p) - p));
         return TAKE_PTR(valid);
+}
+
+bool text_has_control(const char *text, const char *allowed) {
+        assert(text);
+        assert(allowed);
+
+        for (const char *p = text; *p; p = g_utf8_next_char(p))
+                if (g_unichar_iscntrl(g_utf8_get_char(p)) && !strchr(allowed, *p))
+                        return true;
+        return false;
+}
+
+bool text_has_blank_end(const char *text) {
+        size_t length = strlen(text);
+
+        return length > 0 &&
+               (g_unichar_isspace(g_utf8_get_char(text)) ||
+                               g_unichar_isspace(g_utf8_get_char(g_utf8_prev_char(text + length))));
+}
+
+/* p: three bytes of which the first is 0xEF, so U+F000 to U+FFFF */
+static bool of_last_page(const unsigned char *p) {
+        return is_noncharacter(0xf000u | (p[1] & 0x3fu) << 6 | (p[2] & 0x3fu));
+}
+
+/* p: four bytes, so U+10000 and up; matches U+xFFFE and U+xFFFF */
+static bool of_plane_end(const unsigned char *p) {
+        return (p[1] & 0x0f) == 0x0f && p[2] == 0xbf && p[3] >= 0xbe;
+}
+
+const char *noncharacter_find(const char *text, size_t size) {
+        const unsigned char *p = (const unsigned char *) text;
+
+        assert(text || size == 0);
+
+        for (size_t i = 0; i < size; i++)
+                if (p[i] >= 0xef && (p[i] == 0xef ? of_last_page(p + i) : of_plane_end(p + i)))
+                        return text + i;
+        return NULL;
 }

@@ -6,32 +6,32 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "config/secrets.h"
-#include "config/text.h"
 #include "config/validate.h"
 #include "config/yaml.h"
 #include "model/credential.h"
 #include "model/fingerprint.h"
 
-typedef struct Adopter {
+typedef struct Importer {
         Document *document;
         object_id_t next_id;
         void *userdata;
         GPtrArray *warnings;
         const DocumentList *list; /* with index: the current object's position in the file */
         unsigned index;
-} Adopter;
+} Importer;
 
-static void warn(Adopter *adopter, const char *field, const char *format, ...) G_GNUC_PRINTF(3, 4);
-static void warn(Adopter *adopter, const char *field, const char *format, ...) {
+static void warn(Importer *importer, const char *field, const char *format, ...) G_GNUC_PRINTF(3, 4);
+static void warn(Importer *importer, const char *field, const char *format, ...) {
         Diagnostic *diagnostic;
         va_list args;
 
         va_start(args, format);
         diagnostic = diagnostic_new(0, 0, field, g_strdup_vprintf(format, args));
         va_end(args);
-        diagnostic_prefix(diagnostic, adopter->list->name, adopter->index);
-        g_ptr_array_add(adopter->warnings, diagnostic);
+        diagnostic_prefix(diagnostic, importer->list->name, importer->index);
+        g_ptr_array_add(importer->warnings, diagnostic);
 }
 
 static void set_text(char **where, char *text_consumed) {
@@ -59,8 +59,8 @@ static char *without_controls(const char *text, const char *allowed) {
         return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
 }
 
-static void clean_texts(Adopter *adopter, void *object) {
-        const ObjectType *type = adopter->list->type;
+static void clean_texts(Importer *importer, void *object) {
+        const ObjectType *type = importer->list->type;
 
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
@@ -68,15 +68,15 @@ static void clean_texts(Adopter *adopter, void *object) {
 
                 if (field->type != FIELD_STRING || is_empty(*text) ||
                                 (field->flags & FIELD_CREDENTIAL && credential_of(*text)) ||
-                                !text_has_control(*text, text_allowed_controls(field)))
+                                !text_has_control(*text, field_allowed_controls(field)))
                         continue;
-                set_text(text, without_controls(*text, text_allowed_controls(field)));
-                warn(adopter, field->name, "control characters were removed");
+                set_text(text, without_controls(*text, field_allowed_controls(field)));
+                warn(importer, field->name, "control characters were removed");
         }
 }
 
-static void clear_foreign(Adopter *adopter, const char *kind, void *object) {
-        const ObjectType *type = adopter->list->type;
+static void clear_foreign(Importer *importer, const char *kind, void *object) {
+        const ObjectType *type = importer->list->type;
 
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
@@ -84,7 +84,7 @@ static void clear_foreign(Adopter *adopter, const char *kind, void *object) {
                 if (field_is_of_kind(field, kind) || object_field_is_empty(field, object))
                         continue;
                 object_clear_field(field, object);
-                warn(adopter, field->name, "not a field of %s %ss; removed", kind, type->name);
+                warn(importer, field->name, "not a field of %s %ss; removed", kind, type->name);
         }
 }
 
@@ -99,15 +99,15 @@ static char *cut_name(const char *name, const char *suffix) {
 
 /* Makes the name unique among names and IDs. `names` maps each name to its last suffix number, which avoids
  * quadratic time. */
-static void adopt_name(Adopter *adopter, void *object, GHashTable *ids, GHashTable *names) {
-        char **name = FIELD_AT(char *, object_field(adopter->list->type, "name"), object);
+static void import_name(Importer *importer, void *object, GHashTable *ids, GHashTable *names) {
+        char **name = FIELD_AT(char *, object_field(importer->list->type, "name"), object);
         g_autofree char *old = g_strdup(*name), *wanted = g_strdup(*name ?: "");
         g_autofree char *base = NULL;
         unsigned n;
 
         (void) g_strstrip(wanted);
         if (!*wanted || text_has_blank_end(wanted))
-                set_text(&wanted, g_strdup_printf("%s %u", adopter->list->type->name, adopter->index + 1));
+                set_text(&wanted, g_strdup_printf("%s %u", importer->list->type->name, importer->index + 1));
         set_text(name, cut_name(wanted, ""));
 
         base = g_strdup(*name);
@@ -122,21 +122,21 @@ static void adopt_name(Adopter *adopter, void *object, GHashTable *ids, GHashTab
                 g_hash_table_insert(names, base, GUINT_TO_POINTER(n)); /* keeps its own key */
         g_hash_table_insert(names, *name, GUINT_TO_POINTER(1));
         if (is_empty(old))
-                warn(adopter, "name", "missing; set to \"%s\"", *name);
+                warn(importer, "name", "missing; set to \"%s\"", *name);
         else if (strcmp(*name, base) != 0)
-                warn(adopter, "name", "\"%s\" is already in use; renamed to \"%s\"", wanted, *name);
+                warn(importer, "name", "\"%s\" is already in use; renamed to \"%s\"", wanted, *name);
 }
 
-static void adopt_id(Adopter *adopter, void *object, GHashTable *ids) {
-        char **id = FIELD_AT(char *, object_field(adopter->list->type, "id"), object);
+static void import_id(Importer *importer, void *object, GHashTable *ids) {
+        char **id = FIELD_AT(char *, object_field(importer->list->type, "id"), object);
 
         if (!is_empty(*id))
                 (void) g_strstrip(*id);
         if (is_empty(*id) || g_hash_table_contains(ids, *id)) {
                 bool missing = is_empty(*id);
 
-                set_text(id, adopter->next_id ? adopter->next_id(adopter->userdata) : NULL);
-                warn(adopter, "id", missing ? "missing; assigned %s" : "duplicate; assigned %s",
+                set_text(id, importer->next_id ? importer->next_id(importer->userdata) : NULL);
+                warn(importer, "id", missing ? "missing; assigned %s" : "duplicate; assigned %s",
                                 *id ?: "one");
         }
         if (*id)
@@ -145,67 +145,67 @@ static void adopt_id(Adopter *adopter, void *object, GHashTable *ids) {
 
 /* checks */
 
-static void adopt_times(Adopter *adopter, Check *check) {
+static void import_times(Importer *importer, Check *check) {
         g_autofree char *interval = usec_to_duration(check->interval);
         g_autofree char *timeout = usec_to_duration(check->timeout);
 
         if (check->interval > 0 && check->interval < INTERVAL_MIN_USEC) {
                 check->interval = INTERVAL_MIN_USEC;
-                warn(adopter, "interval", "%s is too short; raised to 1s", interval);
+                warn(importer, "interval", "%s is too short; raised to 1s", interval);
         } else if (check->interval > INTERVAL_MAX_USEC) {
                 check->interval = INTERVAL_MAX_USEC;
-                warn(adopter, "interval", "%s is too long; reduced to 24h", interval);
+                warn(importer, "interval", "%s is too long; reduced to 24h", interval);
         }
         if (check->timeout > 0 && check->timeout < TIMEOUT_MIN_USEC) {
                 check->timeout = TIMEOUT_MIN_USEC;
-                warn(adopter, "timeout", "%s is too short; raised to 100ms", timeout);
+                warn(importer, "timeout", "%s is too short; raised to 100ms", timeout);
         } else if (check->timeout > check_interval(check)) {
                 g_autofree char *limit = usec_to_duration(check_interval(check));
 
                 check->timeout = check_interval(check);
-                warn(adopter, "timeout", "%s is longer than the interval; reduced to %s", timeout, limit);
+                warn(importer, "timeout", "%s is longer than the interval; reduced to %s", timeout, limit);
         }
 }
 
-static void adopt_expectation(Adopter *adopter, Check *check) {
+static void import_expectation(Importer *importer, Check *check) {
         if (check->expect_status != 0 && (check->expect_status < 100 || check->expect_status > 599)) {
-                warn(adopter, "expect_status", "%" G_GUINT64_FORMAT " is not an HTTP status; set to 200",
+                warn(importer, "expect_status", "%" G_GUINT64_FORMAT " is not an HTTP status; set to 200",
                                 check->expect_status);
                 check->expect_status = 0;
         }
 }
 
 /* qu could not probe such a check either. */
-static bool is_probeable(Adopter *adopter, const Check *check) {
+static bool is_probeable(Importer *importer, const Check *check) {
         g_autofree char *problem = NULL;
 
         if (!check_kind_to_string(check->type)) {
-                warn(adopter, "type", "missing or unknown (http, tcp or icmp); check \"%s\" is skipped",
+                warn(importer, "type", "missing or unknown (http, tcp or icmp); check \"%s\" is skipped",
                                 check->name ?: "");
                 return false;
         }
         if (target_validate(check->type, check->target, &problem) < 0) {
-                warn(adopter, "target", "%s; check \"%s\" is skipped", problem, check->name ?: "");
+                warn(importer, "target", "%s; check \"%s\" is skipped", problem, check->name ?: "");
                 return false;
         }
         return true;
 }
 
-static bool adopt_check(Adopter *adopter, void *object) {
+static bool import_check(Importer *importer, void *object) {
         Check *check = object;
 
-        clean_texts(adopter, check);
-        if (!is_probeable(adopter, check))
+        clean_texts(importer, check);
+        if (!is_probeable(importer, check))
                 return false;
-        adopt_times(adopter, check);
-        clear_foreign(adopter, check_kind_to_string(check->type), check);
-        adopt_expectation(adopter, check);
+        import_times(importer, check);
+        clear_foreign(importer, check_kind_to_string(check->type), check);
+        import_expectation(importer, check);
         return true;
 }
 
 /* alerts */
 
-static void keep_valid_recipients(Adopter *adopter, Alert *alert) {
+static void keep_valid_recipients(Importer *importer, Alert *alert) {
         g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
 
         for (char **p = alert->smtp_to; p && *p; p++) {
@@ -214,29 +214,29 @@ static void keep_valid_recipients(Adopter *adopter, Alert *alert) {
                 if (mail_address_validate(*p, &problem) >= 0)
                         g_strv_builder_add(kept, *p);
                 else
-                        warn(adopter, "smtp_to", "%s; this recipient is skipped", problem);
+                        warn(importer, "smtp_to", "%s; this recipient is skipped", problem);
         }
         g_strfreev(alert->smtp_to);
         alert->smtp_to = g_strv_builder_end(kept);
 }
 
-static bool adopt_alert(Adopter *adopter, void *object) {
+static bool import_alert(Importer *importer, void *object) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         g_autofree char *name = NULL;
         Alert *alert = object;
         int r;
 
-        clean_texts(adopter, alert);
+        clean_texts(importer, alert);
         if (!alert_kind_to_string(alert->type)) {
-                warn(adopter, "type", "missing or unknown (smtp or discord); alert \"%s\" is skipped",
+                warn(importer, "type", "missing or unknown (smtp or discord); alert \"%s\" is skipped",
                                 alert->name ?: "");
                 return false;
         }
-        clear_foreign(adopter, alert_kind_to_string(alert->type), alert);
-        keep_valid_recipients(adopter, alert);
+        clear_foreign(importer, alert_kind_to_string(alert->type), alert);
+        keep_valid_recipients(importer, alert);
         if (alert->smtp_port > UINT16_MAX) {
                 alert->smtp_port = 0;
-                warn(adopter, "smtp_port", "not a port; set to 587");
+                warn(importer, "smtp_port", "not a port; set to 587");
         }
 
         /* the name is corrected later, so it must not fail validation here */
@@ -245,42 +245,42 @@ static bool adopt_alert(Adopter *adopter, void *object) {
         r = alert_validate(alert, &diagnostic);
         alert->name = TAKE_PTR(name);
         if (r < 0)
-                warn(adopter, diagnostic->field ?: "type", "%s; alert \"%s\" is skipped", diagnostic->text,
+                warn(importer, diagnostic->field ?: "type", "%s; alert \"%s\" is skipped", diagnostic->text,
                                 alert->name ?: "");
         return r >= 0;
 }
 
 /* peers */
 
-static bool adopt_peer(Adopter *adopter, void *object) {
+static bool import_peer(Importer *importer, void *object) {
         Peer *peer = object;
         Fingerprint fingerprint;
 
-        clean_texts(adopter, peer);
+        clean_texts(importer, peer);
         if (is_empty(peer->node_id)) {
-                warn(adopter, "node_id", "missing; the node is skipped");
+                warn(importer, "node_id", "missing; the node is skipped");
                 return false;
         }
         (void) g_strstrip(peer->node_id);
         if (!is_empty(peer->advertise) && address_split(peer->advertise, NULL, NULL) < 0) {
-                warn(adopter, "advertise", "\"%s\" is not host:port; removed", peer->advertise);
+                warn(importer, "advertise", "\"%s\" is not host:port; removed", peer->advertise);
                 set_text(&peer->advertise, NULL);
         }
         if (!is_empty(peer->fingerprint) && fingerprint_from_string(peer->fingerprint, &fingerprint) < 0) {
-                warn(adopter, "fingerprint", "not a fingerprint; removed");
+                warn(importer, "fingerprint", "not a fingerprint; removed");
                 set_text(&peer->fingerprint, NULL);
         }
         return true;
 }
 
 /* Two peers never share an id or a key: the first one stays. */
-static bool is_first(Adopter *adopter, Peer *peer, GHashTable *ids, GHashTable *fingerprints) {
+static bool is_first(Importer *importer, Peer *peer, GHashTable *ids, GHashTable *fingerprints) {
         if (g_hash_table_contains(ids, peer->node_id)) {
-                warn(adopter, "node_id", "duplicate; the second node is skipped");
+                warn(importer, "node_id", "duplicate; the second node is skipped");
                 return false;
         }
         if (!is_empty(peer->fingerprint) && g_hash_table_contains(fingerprints, peer->fingerprint)) {
-                warn(adopter, "fingerprint", "duplicate; the second node is skipped");
+                warn(importer, "fingerprint", "duplicate; the second node is skipped");
                 return false;
         }
         g_hash_table_add(ids, peer->node_id);
@@ -291,48 +291,48 @@ static bool is_first(Adopter *adopter, Peer *peer, GHashTable *ids, GHashTable *
 
 /* Skipped objects are removed last, so that the index in each warning matches the file. */
 
-static bool adopt_object(Adopter *adopter, void *object) {
-        if (adopter->list->type == &peer_type)
-                return adopt_peer(adopter, object);
-        if (adopter->list->type == &check_type)
-                return adopt_check(adopter, object);
-        return adopt_alert(adopter, object);
+static bool import_object(Importer *importer, void *object) {
+        if (importer->list->type == &peer_type)
+                return import_peer(importer, object);
+        if (importer->list->type == &check_type)
+                return import_check(importer, object);
+        return import_alert(importer, object);
 }
 
-static void adopt_identities(Adopter *adopter, const GPtrArray *objects, bool *kept) {
+static void import_identities(Importer *importer, const GPtrArray *objects, bool *kept) {
         g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GHashTable) names = g_hash_table_new(g_str_hash, g_str_equal);
 
         for (unsigned i = 0; i < objects->len; i++) {
-                adopter->index = i;
-                if (kept[i] && adopter->list->type == &peer_type)
-                        kept[i] = is_first(adopter, g_ptr_array_index(objects, i), ids, names);
+                importer->index = i;
+                if (kept[i] && importer->list->type == &peer_type)
+                        kept[i] = is_first(importer, g_ptr_array_index(objects, i), ids, names);
                 else if (kept[i])
-                        adopt_id(adopter, g_ptr_array_index(objects, i), ids);
+                        import_id(importer, g_ptr_array_index(objects, i), ids);
         }
-        for (unsigned i = 0; i < objects->len && adopter->list->type != &peer_type; i++) {
-                adopter->index = i;
+        for (unsigned i = 0; i < objects->len && importer->list->type != &peer_type; i++) {
+                importer->index = i;
                 if (kept[i])
-                        adopt_name(adopter, g_ptr_array_index(objects, i), ids, names);
+                        import_name(importer, g_ptr_array_index(objects, i), ids, names);
         }
 }
 
-static void adopt_list(Adopter *adopter, const DocumentList *list, bool **ret_kept) {
-        GPtrArray *objects = document_list_get(list, adopter->document);
+static void import_list(Importer *importer, const DocumentList *list, bool **ret_kept) {
+        GPtrArray *objects = document_list_get(list, importer->document);
         unsigned n = objects ? objects->len : 0;
 
-        adopter->list = list;
+        importer->list = list;
         *ret_kept = g_new0(bool, n + 1);
         for (unsigned i = 0; i < n; i++) {
-                adopter->index = i;
-                (*ret_kept)[i] = adopt_object(adopter, g_ptr_array_index(objects, i));
+                importer->index = i;
+                (*ret_kept)[i] = import_object(importer, g_ptr_array_index(objects, i));
         }
         if (n > 0)
-                adopt_identities(adopter, objects, *ret_kept);
+                import_identities(importer, objects, *ret_kept);
 }
 
-static void remove_left_out(Adopter *adopter, const DocumentList *list, const bool *kept) {
-        GPtrArray **objects = document_list_at(list, adopter->document);
+static void remove_skipped(Importer *importer, const DocumentList *list, const bool *kept) {
+        GPtrArray **objects = document_list_at(list, importer->document);
         GPtrArray *left;
 
         if (!*objects)
@@ -349,34 +349,34 @@ static void remove_left_out(Adopter *adopter, const DocumentList *list, const bo
 
 /* references to alerts; skipped alerts must have been removed */
 
-static void adopt_references(Adopter *adopter, const char *field, char ***references) {
+static void import_references(Importer *importer, const char *field, char ***references) {
         g_autoptr(GStrvBuilder) kept = g_strv_builder_new();
 
         for (char **p = *references; p && *p; p++)
-                if (document_alert(adopter->document, *p))
+                if (document_alert(importer->document, *p))
                         g_strv_builder_add(kept, *p);
                 else
-                        warn(adopter, field, "there is no alert \"%s\"; removed", *p);
+                        warn(importer, field, "there is no alert \"%s\"; removed", *p);
         g_strfreev(*references);
         *references = g_strv_builder_end(kept);
 }
 
-static void adopt_all_references(Adopter *adopter, const bool *kept) {
-        const GPtrArray *checks = adopter->document->checks;
+static void import_all_references(Importer *importer, const bool *kept) {
+        const GPtrArray *checks = importer->document->checks;
 
-        adopter->list = &document_lists[DOCUMENT_CHECKS];
+        importer->list = &document_lists[DOCUMENT_CHECKS];
         for (unsigned i = 0; checks && i < checks->len; i++) {
                 Check *check = g_ptr_array_index(checks, i);
 
-                adopter->index = i;
+                importer->index = i;
                 if (!kept[i])
                         continue;
-                adopt_references(adopter, "alert_ids", &check->alert_ids);
-                adopt_references(adopter, "suppress_alert_ids", &check->suppress_alert_ids);
+                import_references(importer, "alert_ids", &check->alert_ids);
+                import_references(importer, "suppress_alert_ids", &check->suppress_alert_ids);
         }
 }
 
-static void adopt_election_timeout(Document *document, GPtrArray *warnings) {
+static void import_election_timeout(Document *document, GPtrArray *warnings) {
         usec_t wanted = document->election_timeout;
 
         if (wanted == 0 || (wanted >= ELECTION_MIN_USEC && wanted <= ELECTION_MAX_USEC))
@@ -387,8 +387,8 @@ static void adopt_election_timeout(Document *document, GPtrArray *warnings) {
                                         g_strdup("not between 300ms and 10s; set to the nearest limit")));
 }
 
-static void adopt(Document *document, object_id_t next_id, void *userdata, GPtrArray *warnings) {
-        Adopter adopter = {
+static void import_document(Document *document, object_id_t next_id, void *userdata, GPtrArray *warnings) {
+        Importer importer = {
                 .document = document,
                 .next_id = next_id,
                 .userdata = userdata,
@@ -396,13 +396,13 @@ static void adopt(Document *document, object_id_t next_id, void *userdata, GPtrA
         };
         bool *kept[DOCUMENT_N_LISTS];
 
-        adopt_election_timeout(document, warnings);
+        import_election_timeout(document, warnings);
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
-                adopt_list(&adopter, &document_lists[i], &kept[i]);
-        remove_left_out(&adopter, &document_lists[DOCUMENT_ALERTS], kept[DOCUMENT_ALERTS]);
-        adopt_all_references(&adopter, kept[DOCUMENT_CHECKS]);
-        remove_left_out(&adopter, &document_lists[DOCUMENT_PEERS], kept[DOCUMENT_PEERS]);
-        remove_left_out(&adopter, &document_lists[DOCUMENT_CHECKS], kept[DOCUMENT_CHECKS]);
+                import_list(&importer, &document_lists[i], &kept[i]);
+        remove_skipped(&importer, &document_lists[DOCUMENT_ALERTS], kept[DOCUMENT_ALERTS]);
+        import_all_references(&importer, kept[DOCUMENT_CHECKS]);
+        remove_skipped(&importer, &document_lists[DOCUMENT_PEERS], kept[DOCUMENT_PEERS]);
+        remove_skipped(&importer, &document_lists[DOCUMENT_CHECKS], kept[DOCUMENT_CHECKS]);
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
                 g_free(kept[i]);
 }
@@ -419,7 +419,7 @@ static int refuse_marks(Document *document, Diagnostic **reterr) {
 
 int document_adopt_text(const char *text, size_t size, object_id_t next_id, void *userdata, Document **ret,
                 GPtrArray *warnings, Diagnostic **reterr) {
-        g_autoptr(GPtrArray) nobody_reads = warnings ? NULL : diagnostic_list_new();
+        g_autoptr(GPtrArray) ignored = warnings ? NULL : diagnostic_list_new();
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(document_freep) Document *document = NULL;
         void *parsed = NULL;
@@ -427,13 +427,13 @@ int document_adopt_text(const char *text, size_t size, object_id_t next_id, void
 
         assert(ret);
 
-        warnings = warnings ?: nobody_reads;
+        warnings = warnings ?: ignored;
         r = yaml_parse_leniently(&document_type, text, size, warnings, &parsed, &diagnostic);
         document = parsed;
         if (r >= 0)
                 r = refuse_marks(document, &diagnostic);
         if (r >= 0) {
-                adopt(document, next_id, userdata, warnings);
+                import_document(document, next_id, userdata, warnings);
                 yaml_locate(warnings, text, size);
                 r = document_validate(document, &diagnostic); /* fails on limits or missing IDs */
         }

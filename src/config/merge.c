@@ -170,7 +170,7 @@ static int merge_alert(
                 return r;
         if (g_strcmp0(((const Alert *) merged)->smtp_password, current->smtp_password) != 0 ||
                         g_strcmp0(given, current->smtp_password) == 0 ||
-                        !secret_password_strays(current, merged))
+                        !secret_password_is_redirected(current, merged))
                 return 0;
         return conflict(merge, -ENOKEY, "%s \"%s\": smtp_password: %s", list->type->name,
                         document_list_label(list, edited),

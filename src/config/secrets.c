@@ -93,7 +93,7 @@ static uint64_t relay_port(const Alert *alert) {
         return alert->smtp_port > 0 ? alert->smtp_port : SMTP_PORT_DEFAULT;
 }
 
-bool secret_password_strays(const Alert *base, const Alert *edited) {
+bool secret_password_is_redirected(const Alert *base, const Alert *edited) {
         assert(base);
         assert(edited);
 
@@ -115,7 +115,7 @@ static int resolve_field(const ObjectType *type, const Field *field, void *objec
         if (!base || object_field_is_empty(field, base))
                 return -ENOKEY;
         if (type == &alert_type && field->offset == offsetof(Alert, smtp_password) &&
-                        secret_password_strays(base, object))
+                        secret_password_is_redirected(base, object))
                 return -ENOKEY;
         object_copy_field(field, object, base);
         return 0;

@@ -22,5 +22,5 @@ int secret_resolve(const ObjectType *type, void *object, const void *base, const
 int document_resolve_secrets(Document *document, const Document *base, Diagnostic **reterr);
 /* Whether the edit would send base's password to another host or port, or without STARTTLS. Credentials are
  * exempt. */
-bool secret_password_strays(const Alert *base, const Alert *edited);
+bool secret_password_is_redirected(const Alert *base, const Alert *edited);
 const char *secret_nothing_kept(const Field *field); /* the sentence for -ENOKEY; static */

@@ -5,7 +5,8 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "config/text.h"
+#include "base/text.h"
+#include "config/host.h"
 #include "config/validate.h"
 #include "model/kinds.h"
 

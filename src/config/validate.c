@@ -6,8 +6,9 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
+#include "config/host.h"
 #include "config/secrets.h"
-#include "config/text.h"
 #include "model/credential.h"
 #include "model/fingerprint.h"
 
@@ -57,9 +58,9 @@ static int validate_string(const Field *field, const char *text, Diagnostic **re
                                 max);
         if (!g_utf8_validate(text, -1, NULL))
                 return refuse(reterr, field->name, "not valid UTF-8");
-        if (text_has_control(text, text_allowed_controls(field)))
+        if (text_has_control(text, field_allowed_controls(field)))
                 return refuse(reterr, field->name, "contains a control character%s; remove it",
-                                *text_allowed_controls(field) ? " other than tab and line break" : "");
+                                *field_allowed_controls(field) ? " other than tab and line break" : "");
         return 0;
 }
 

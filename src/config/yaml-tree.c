@@ -7,7 +7,7 @@
 #include <yaml.h>
 
 #include "base/limits.h"
-#include "base/noncharacter.h"
+#include "base/text.h"
 #include "config/yaml-scalar.h"
 
 typedef struct Reader {

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "config/text.h"
+#include "config/host.h"
 #include "manager/internal.h"
 #include "manager/poll.h"
 #include "manager/reach.h"

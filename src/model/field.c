@@ -155,6 +155,12 @@ bool field_is_of_kind(const Field *field, const char *kind) {
         return g_strv_contains((const char *const *) kinds, kind);
 }
 
+const char *field_allowed_controls(const Field *field) {
+        static const char *const of_lines[] = { "body_match", "cert_pem", NULL };
+
+        return field->flags & FIELD_TEXT || g_strv_contains(of_lines, field->name) ? "\n\r\t" : "";
+}
+
 const Field *object_field(const ObjectType *type, const char *name) {
         assert(type);
         assert(name);

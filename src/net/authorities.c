@@ -118,7 +118,7 @@ static int chain_import(Chain *chain, gnutls_session_t session) {
         return 0;
 }
 
-static char *status_words(unsigned status, const char *host) {
+static char *status_text(unsigned status, const char *host) {
         if (status & GNUTLS_CERT_EXPIRED)
                 return g_strdup("TLS: certificate has expired");
         if (status & GNUTLS_CERT_NOT_ACTIVATED)
@@ -137,7 +137,7 @@ static char *status_words(unsigned status, const char *host) {
 }
 
 TrustResult authorities_verify(
-                Authorities *authorities, gnutls_session_t session, const char *host, char **reterr_words) {
+                Authorities *authorities, gnutls_session_t session, const char *host, char **reterr_text) {
         _cleanup_(chain_clear) Chain chain = {};
         g_autofree char *name = g_strdup(host);
         gnutls_typed_vdata_st conditions[] = {
@@ -150,14 +150,14 @@ TrustResult authorities_verify(
         assert(authorities);
         assert(session);
         assert(host);
-        assert(reterr_words);
+        assert(reterr_text);
 
         if (g_str_has_suffix(name, ".")) /* certificates omit the trailing dot */
                 name[strlen(name) - 1] = 0;
 
         authorities_refresh(authorities);
         if (!authorities->list) {
-                *reterr_words = g_strdup_printf(
+                *reterr_text = g_strdup_printf(
                                 "no trusted certificates on this node (%s)", authorities->file);
                 return TRUST_UNABLE;
         }
@@ -167,11 +167,11 @@ TrustResult authorities_verify(
                 r = gnutls_x509_trust_list_verify_crt2(authorities->list, chain.certificates, chain.n,
                                 conditions, G_N_ELEMENTS(conditions), 0, &status, NULL);
         if (r < 0) {
-                *reterr_words = g_strdup_printf("TLS: %s", gnutls_strerror(r));
+                *reterr_text = g_strdup_printf("TLS: %s", gnutls_strerror(r));
                 return TRUST_BAD;
         }
         if (status != 0) {
-                *reterr_words = status_words(status, host);
+                *reterr_text = status_text(status, host);
                 return TRUST_BAD;
         }
         return TRUST_GOOD;

@@ -26,7 +26,7 @@ DEFINE_CLEANUP(Authorities, authorities_free);
 /* reads the file again, whether it looks changed or not */
 void authorities_reload(Authorities *authorities);
 
-/* host: name or numeric address that the certificate has to be for. reterr_words: what is wrong, caller
+/* host: name or numeric address that the certificate has to be for. reterr_text: what is wrong, caller
  * frees. */
 TrustResult authorities_verify(
-                Authorities *authorities, gnutls_session_t session, const char *host, char **reterr_words);
+                Authorities *authorities, gnutls_session_t session, const char *host, char **reterr_text);

@@ -293,17 +293,17 @@ Transfer *transfer_free(Transfer *transfer) {
  * received." */
 static char *after_colon(const char *error) {
         const char *colon = strstr(error, ": ");
-        char *words = g_strdup(colon ? colon + 2 : error);
+        char *text = g_strdup(colon ? colon + 2 : error);
 
-        if (g_str_has_suffix(words, "."))
-                words[strlen(words) - 1] = 0;
-        if (g_ascii_isupper(words[0]) && g_ascii_islower(words[1]))
-                words[0] = g_ascii_tolower(words[0]);
-        return words;
+        if (g_str_has_suffix(text, "."))
+                text[strlen(text) - 1] = 0;
+        if (g_ascii_isupper(text[0]) && g_ascii_islower(text[1]))
+                text[0] = g_ascii_tolower(text[0]);
+        return text;
 }
 
-char *transfer_error_words(CURLcode code, const char *error) {
-        g_autofree char *words = after_colon(error && *error ? error : curl_easy_strerror(code));
+char *transfer_error_text(CURLcode code, const char *error) {
+        g_autofree char *text = after_colon(error && *error ? error : curl_easy_strerror(code));
 
         switch (code) {
         case CURLE_GOT_NOTHING:
@@ -314,12 +314,12 @@ char *transfer_error_words(CURLcode code, const char *error) {
                 if (error && g_str_has_prefix(error, "server certificate verification failed"))
                         return g_strdup("TLS: certificate could not be verified"); /* the rest is file names
                                                                                     */
-                return g_strdup_printf("TLS: %s", words);
+                return g_strdup_printf("TLS: %s", text);
         case CURLE_SSL_CONNECT_ERROR:
         case CURLE_SSL_CIPHER:
         case CURLE_SSL_CACERT_BADFILE:
-                return g_strdup_printf("TLS: %s", words);
+                return g_strdup_printf("TLS: %s", text);
         default:
-                return g_steal_pointer(&words);
+                return g_steal_pointer(&text);
         }
 }

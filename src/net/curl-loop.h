@@ -41,4 +41,4 @@ DEFINE_CLEANUP(Transfer, transfer_free);
 gnutls_session_t transfer_tls(Transfer *transfer);
 
 /* Describes an error for users. The caller frees. */
-char *transfer_error_words(CURLcode code, const char *error);
+char *transfer_error_text(CURLcode code, const char *error);

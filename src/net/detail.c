@@ -8,10 +8,10 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/noncharacter.h"
+#include "base/text.h"
 
 /* Marks that change the direction of what follows (UAX #9), and line ends that are no control characters. */
-static bool turns_text(gunichar c) {
+static bool is_bidi_or_separator(gunichar c) {
         return c == 0x061c || c == 0x200e || c == 0x200f || (c >= 0x2028 && c <= 0x202e) ||
                (c >= 0x2066 && c <= 0x2069) || c == 0xfeff;
 }
@@ -29,7 +29,7 @@ static size_t clean_one(const char *text, size_t n, char out[static 16]) {
         length = (size_t) g_utf8_skip[(unsigned char) *text];
         if (c < 0x20 || (c >= 0x7f && c < 0xa0))
                 (void) g_snprintf(out, 16, "\\x%02x", c);
-        else if (turns_text(c) || is_noncharacter(c))
+        else if (is_bidi_or_separator(c) || is_noncharacter(c))
                 (void) g_snprintf(out, 16, c > 0xffff ? "\\U%08x" : "\\u%04x", c);
         else {
                 memcpy(out, text, length);
@@ -67,10 +67,10 @@ char *detail_clean_printf(const char *format, ...) {
 }
 
 char *detail_from_errno(int error) {
-        const char *words = g_strerror(error);
+        const char *text = g_strerror(error);
 
         /* "Connection refused" but "I/O error" */
-        if (g_ascii_isupper(words[0]) && !g_ascii_isupper(words[1]) && words[1] != '/')
-                return g_strdup_printf("%c%s", g_ascii_tolower(words[0]), words + 1);
-        return g_strdup(words);
+        if (g_ascii_isupper(text[0]) && !g_ascii_isupper(text[1]) && text[1] != '/')
+                return g_strdup_printf("%c%s", g_ascii_tolower(text[0]), text + 1);
+        return g_strdup(text);
 }

@@ -36,7 +36,7 @@ struct Dial {
         char *unable;
 };
 
-bool dial_error_is_ours(int error) {
+bool dial_error_is_local(int error) {
         switch (error) {
         case EMFILE:
         case ENFILE:
@@ -56,7 +56,7 @@ bool dial_error_is_ours(int error) {
         }
 }
 
-char *dial_error_words(int error) {
+char *dial_error_text(int error) {
         switch (error) {
         case EMFILE:
         case ENFILE:
@@ -113,9 +113,9 @@ static void dial_next(Dial *dial);
 
 /* Records the error and tries the next address. */
 static void dial_drop_address(Dial *dial, int error, bool at_once) {
-        if (at_once && dial_error_is_ours(error)) {
+        if (at_once && dial_error_is_local(error)) {
                 if (!dial->unable)
-                        dial->unable = dial_error_words(error);
+                        dial->unable = dial_error_text(error);
         } else if (!dial->failure)
                 dial->failure = error == ETIMEDOUT ? g_strdup("dial timeout") : detail_from_errno(error);
 

@@ -43,6 +43,6 @@ void dial_expire(Dial *dial, dial_done_t done);
 Dial *dial_cancel(Dial *dial); /* no call-back follows; returns NULL */
 
 /* whether errno, from a socket or a connect that failed at once, is about this node and not the target */
-bool dial_error_is_ours(int error);
+bool dial_error_is_local(int error);
 /* describes such an error */
-char *dial_error_words(int error);
+char *dial_error_text(int error);

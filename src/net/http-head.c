@@ -121,7 +121,7 @@ bool http_head_line(HttpHead *head, const char *line, size_t n) {
         return true;
 }
 
-char *http_head_status_words(const HttpHead *head) {
+char *http_head_status_text(const HttpHead *head) {
         assert(head);
         return g_strchomp(g_strdup_printf("status %u %s", head->status,
                         head->reason && *head->reason ? head->reason : usual_reason(head->status)));

@@ -23,4 +23,4 @@ void http_head_clear(HttpHead *head);
 /* One line with its end. false: the head is larger than ANSWER_HEAD_MAX_BYTES. Trailers are ignored. */
 bool http_head_line(HttpHead *head, const char *line, size_t n);
 /* "status 503 Service Unavailable"; caller frees */
-char *http_head_status_words(const HttpHead *head);
+char *http_head_status_text(const HttpHead *head);

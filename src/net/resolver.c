@@ -70,7 +70,7 @@ static bool resolver_answered_other(const Resolver *resolver, const char *host, 
 }
 
 /* Classifies a lookup that got no usable answer. */
-static ResolveResult judge_silence(const Resolve *resolve, const char **ret_detail) {
+static ResolveResult classify_timeout(const Resolve *resolve, const char **ret_detail) {
         const Resolver *resolver = resolve->resolver;
 
         if (resolve->failing) {
@@ -115,7 +115,7 @@ static void resolve_conclude(Resolve *resolve, int status) {
         case ARES_EFORMERR:
                 return resolve_finish(resolve, RESOLVE_UNABLE, "resolver refused to answer");
         default:
-                result = judge_silence(resolve, &detail);
+                result = classify_timeout(resolve, &detail);
                 return resolve_finish(resolve, result, detail);
         }
 }
@@ -327,7 +327,7 @@ ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail) {
         assert(resolve);
         assert(ret_detail);
 
-        result = judge_silence(resolve, ret_detail);
+        result = classify_timeout(resolve, ret_detail);
         (void) resolve_cancel(resolve);
         return result;
 }

@@ -85,7 +85,7 @@ ResponseVerdict http_response_judge(const HttpResponse *response, bool whole, ch
                         *ret_detail = g_strdup(response->head.value);
                         return RESPONSE_REDIRECTED;
                 }
-                *ret_detail = http_head_status_words(&response->head);
+                *ret_detail = http_head_status_text(&response->head);
                 return RESPONSE_FAILED;
         }
 

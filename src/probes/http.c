@@ -57,7 +57,7 @@ static void http_redirect(Http *http, const char *location) {
 
 static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
         Http *http = userdata;
-        g_autofree char *detail = NULL, *words = NULL;
+        g_autofree char *detail = NULL, *text = NULL;
 
         http->transfer = NULL;
         if (http->unable)
@@ -75,8 +75,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         case RESPONSE_BROKEN:
                 break;
         }
-        words = transfer_error_words(code, error);
-        http_finish(http, OBSERVATION_FAILED, words);
+        text = transfer_error_text(code, error);
+        http_finish(http, OBSERVATION_FAILED, text);
 }
 
 /* Called after the handshake and before the request is sent. */

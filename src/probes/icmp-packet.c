@@ -70,7 +70,7 @@ bool icmp_packet_read_quoted(const uint8_t *data, size_t n, IcmpPacket *ret) {
 }
 
 /* RFC 792, RFC 1812 section 5.2.7.1 */
-static const char *icmp_words(const struct sock_extended_err *error) {
+static const char *icmp_text(const struct sock_extended_err *error) {
         static const char *const unreachable[] = {
                 [ICMP_NET_UNREACH] = "network unreachable",
                 [ICMP_HOST_UNREACH] = "host unreachable",
@@ -93,7 +93,7 @@ static const char *icmp_words(const struct sock_extended_err *error) {
 }
 
 /* RFC 4443 section 3 */
-static const char *icmp6_words(const struct sock_extended_err *error) {
+static const char *icmp6_text(const struct sock_extended_err *error) {
         static const char *const unreachable[] = {
                 [ICMP6_DST_UNREACH_NOROUTE] = "network unreachable",
                 [ICMP6_DST_UNREACH_ADMIN] = "prohibited by a filter",
@@ -109,18 +109,18 @@ static const char *icmp6_words(const struct sock_extended_err *error) {
         return error->ee_code < G_N_ELEMENTS(unreachable) ? unreachable[error->ee_code] : "unreachable";
 }
 
-char *icmp_error_words(const struct sock_extended_err *error) {
+char *icmp_error_text(const struct sock_extended_err *error) {
         g_autofree char *from = NULL;
         Address offender = {};
-        const char *words;
+        const char *text;
 
         if (error->ee_origin == SO_EE_ORIGIN_ICMP)
-                words = icmp_words(error);
+                text = icmp_text(error);
         else if (error->ee_origin == SO_EE_ORIGIN_ICMP6)
-                words = icmp6_words(error);
+                text = icmp6_text(error);
         else
                 return error->ee_errno == EMSGSIZE ? NULL : detail_from_errno((int) error->ee_errno);
-        if (!words)
+        if (!text)
                 return NULL;
 
         if (SO_EE_OFFENDER(error)->sa_family == AF_INET)
@@ -128,7 +128,7 @@ char *icmp_error_words(const struct sock_extended_err *error) {
         else if (SO_EE_OFFENDER(error)->sa_family == AF_INET6)
                 memcpy(&offender.in6, SO_EE_OFFENDER(error), sizeof(offender.in6));
         else
-                return g_strdup(words);
+                return g_strdup(text);
         from = address_to_string(&offender);
-        return g_strdup_printf("%s, reported by %s", words, from);
+        return g_strdup_printf("%s, reported by %s", text, from);
 }

@@ -32,4 +32,4 @@ bool icmp_packet_read_quoted(const uint8_t *data, size_t n, IcmpPacket *ret);
 
 /* NULL if the error does not mean that the target is unreachable. The offender's address must follow the
  * struct, as from recvmsg(2). The caller frees. */
-char *icmp_error_words(const struct sock_extended_err *error);
+char *icmp_error_text(const struct sock_extended_err *error);

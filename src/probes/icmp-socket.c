@@ -46,7 +46,7 @@ struct Echo {
         IcmpSocket *socket;
         Address to;
         uint64_t token;
-        echo_heard_t heard;
+        echo_done_t done;
         void *userdata;
         bool over;
         unsigned n_sent;
@@ -58,7 +58,7 @@ static void echo_conclude(Echo *echo, EchoResult result, usec_t round_trip_usec,
         if (echo->over)
                 return;
         echo->over = true;
-        echo->heard(echo->userdata, result, round_trip_usec, detail);
+        echo->done(echo->userdata, result, round_trip_usec, detail);
 }
 
 static Echo *echo_find(IcmpSocket *s, uint16_t sequence) {
@@ -75,7 +75,7 @@ static unsigned echo_index(const Echo *echo, uint16_t sequence) {
 
 /* ---- receiving ---- */
 
-static void hear_answer(IcmpSocket *s, const Address *from, const uint8_t *data, size_t n) {
+static void handle_reply(IcmpSocket *s, const Address *from, const uint8_t *data, size_t n) {
         IcmpPacket packet;
         Echo *echo;
 
@@ -90,10 +90,10 @@ static void hear_answer(IcmpSocket *s, const Address *from, const uint8_t *data,
                                 "");
 }
 
-static void hear_error(IcmpSocket *s, struct msghdr *message, const uint8_t *data, size_t n) {
+static void handle_error(IcmpSocket *s, struct msghdr *message, const uint8_t *data, size_t n) {
         int level = s->family == AF_INET ? IPPROTO_IP : IPPROTO_IPV6;
         int type = s->family == AF_INET ? IP_RECVERR : IPV6_RECVERR;
-        g_autofree char *words = NULL;
+        g_autofree char *text = NULL;
         IcmpPacket packet;
         Echo *echo;
 
@@ -105,10 +105,10 @@ static void hear_error(IcmpSocket *s, struct msghdr *message, const uint8_t *dat
 
         for (struct cmsghdr *c = CMSG_FIRSTHDR(message); c; c = CMSG_NXTHDR(message, c))
                 if (c->cmsg_level == level && c->cmsg_type == type)
-                        words = icmp_error_words(
+                        text = icmp_error_text(
                                         (const struct sock_extended_err *) (const void *) CMSG_DATA(c));
-        if (words)
-                echo_conclude(echo, ECHO_FAILED, 0, words);
+        if (text)
+                echo_conclude(echo, ECHO_FAILED, 0, text);
 }
 
 static void read_errors(IcmpSocket *s) {
@@ -128,7 +128,7 @@ static void read_errors(IcmpSocket *s) {
 
                 if (n < 0)
                         return;
-                hear_error(s, &message, data, (size_t) n);
+                handle_error(s, &message, data, (size_t) n);
         }
 }
 
@@ -150,7 +150,7 @@ static void read_answers(IcmpSocket *s) {
         }
         n = recvmmsg(s->fd, messages, BATCH, MSG_DONTWAIT, NULL);
         for (int i = 0; i < n; i++)
-                hear_answer(s, from + i, data[i], messages[i].msg_len);
+                handle_reply(s, from + i, data[i], messages[i].msg_len);
 }
 
 /* ---- sending ---- */
@@ -182,11 +182,11 @@ static int send_some(IcmpSocket *s, unsigned n) {
 
 static void refuse_first(IcmpSocket *s, int error) {
         uint16_t sequence = g_array_index(s->waiting, uint16_t, 0);
-        g_autofree char *words = dial_error_words(error);
+        g_autofree char *text = dial_error_text(error);
 
         g_array_remove_index(s->waiting, 0);
-        echo_conclude(echo_find(s, sequence), dial_error_is_ours(error) ? ECHO_UNABLE : ECHO_FAILED, 0,
-                        error == EPERM || error == EACCES ? "no permission to send" : words);
+        echo_conclude(echo_find(s, sequence), dial_error_is_local(error) ? ECHO_UNABLE : ECHO_FAILED, 0,
+                        error == EPERM || error == EACCES ? "no permission to send" : text);
 }
 
 /* A shared socket reports a pending error to the next caller, so an error counts only if it repeats. */
@@ -344,14 +344,14 @@ IcmpSockets *icmp_sockets_free(IcmpSockets *sockets) {
 
 /* ---- one target ---- */
 
-int echo_new(IcmpSockets *sockets, const Address *to, echo_heard_t heard, void *userdata, Echo **ret) {
+int echo_new(IcmpSockets *sockets, const Address *to, echo_done_t done, void *userdata, Echo **ret) {
         IcmpSocket *s;
         Echo *echo;
         int r;
 
         assert(sockets);
         assert(to);
-        assert(heard);
+        assert(done);
         assert(ret);
 
         s = &sockets->of_family[to->sa.sa_family == AF_INET ? 0 : 1];
@@ -364,7 +364,7 @@ int echo_new(IcmpSockets *sockets, const Address *to, echo_heard_t heard, void *
         echo->to = *to;
         address_set_port(&echo->to, 0);
         echo->token = random_token();
-        echo->heard = heard;
+        echo->done = done;
         echo->userdata = userdata;
         return 0;
 }

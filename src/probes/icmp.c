@@ -20,16 +20,16 @@ typedef struct Icmp {
 } Icmp;
 
 static void icmp_unable(Icmp *icmp, int error) {
-        g_autofree char *words = dial_error_words(error);
+        g_autofree char *text = dial_error_text(error);
 
         if (error == EACCES || error == EPERM)
                 probe_finish(icmp->probe, OBSERVATION_ABSTAINED,
                                 "no ICMP permission (net.ipv4.ping_group_range)");
         else
-                probe_finish(icmp->probe, OBSERVATION_ABSTAINED, words);
+                probe_finish(icmp->probe, OBSERVATION_ABSTAINED, text);
 }
 
-static void on_heard(void *userdata, EchoResult result, usec_t round_trip_usec, const char *detail) {
+static void on_echo(void *userdata, EchoResult result, usec_t round_trip_usec, const char *detail) {
         static const ObservationResult results[] = {
                 [ECHO_ANSWERED] = OBSERVATION_OK,
                 [ECHO_FAILED] = OBSERVATION_FAILED,
@@ -70,7 +70,7 @@ static void icmp_use_addresses(Icmp *icmp, const Address *addresses, size_t n) {
         int r = -EADDRNOTAVAIL;
 
         for (size_t i = 0; i < n; i++) {
-                r = echo_new(icmp->probe->context->icmp, addresses + i, on_heard, icmp, &icmp->echo);
+                r = echo_new(icmp->probe->context->icmp, addresses + i, on_echo, icmp, &icmp->echo);
                 if (r < 0)
                         continue;
                 g_free(observation->address);

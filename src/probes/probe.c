@@ -210,9 +210,9 @@ static void begin_next(ProbeContext *context) {
  * others. */
 static int on_begin(sd_event_source *source, void *userdata) {
         ProbeContext *context = userdata;
-        usec_t grown_up = usec_sub(now_boottime(), PROBE_YOUNG_USEC);
+        usec_t young_since = usec_sub(now_boottime(), PROBE_YOUNG_USEC);
 
-        while (context->young.head && ((Probe *) context->young.head->data)->began_usec <= grown_up)
+        while (context->young.head && ((Probe *) context->young.head->data)->began_usec <= young_since)
                 probe_move(context->young.head->data, &context->running);
         for (unsigned n = 0; n < PROBES_BEGUN_AT_ONCE && next_waiting(context); n++) {
                 if (context->young_cost >= PROBES_YOUNG_COST_MAX || context->cost >= PROBES_COST_MAX) {

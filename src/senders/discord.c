@@ -25,7 +25,7 @@ typedef struct Discord {
         size_t n_left;       /* of it, not yet with libcurl */
         bool reached;        /* connected, and the certificate is valid */
         bool forbidden;      /* to send the content */
-        char *distrust;      /* what is wrong with the certificate */
+        char *tls_error;     /* what is wrong with the certificate */
         HttpHead head;
         GString *body; /* of the answer, at most RELAY_ANSWER_MAX_BYTES */
 } Discord;
@@ -42,29 +42,29 @@ static bool is_released(const Discord *discord) {
 }
 
 /* Without a reply, the result depends on whether the whole message was sent. */
-static void discord_lost(Discord *discord, const char *words) {
-        discord_finish(discord, is_released(discord) ? SEND_UNKNOWN : SEND_UNREACHED, 0, words);
+static void discord_lost(Discord *discord, const char *text) {
+        discord_finish(discord, is_released(discord) ? SEND_UNKNOWN : SEND_UNREACHED, 0, text);
 }
 
 static void discord_answered(Discord *discord) {
-        g_autofree char *words = NULL;
+        g_autofree char *text = NULL;
         usec_t retry_after_usec;
         SendResult result = webhook_judge(&discord->head, discord->body->str, discord->body->len,
-                        (usec_t) g_get_real_time(), &retry_after_usec, &words);
+                        (usec_t) g_get_real_time(), &retry_after_usec, &text);
 
         /* after a 5xx (RFC 9110 section 15.6), the message may still have been delivered */
         if (result == SEND_RETRY && discord->head.status >= 500 && is_released(discord))
                 result = SEND_UNKNOWN;
-        discord_finish(discord, result, retry_after_usec, words);
+        discord_finish(discord, result, retry_after_usec, text);
 }
 
 static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
         Discord *discord = userdata;
-        g_autofree char *words = NULL;
+        g_autofree char *text = NULL;
 
         discord->transfer = NULL;
-        if (discord->distrust)
-                return discord_finish(discord, SEND_UNREACHED, 0, discord->distrust);
+        if (discord->tls_error)
+                return discord_finish(discord, SEND_UNREACHED, 0, discord->tls_error);
         if (discord->forbidden)
                 return discord_finish(discord, SEND_RETRY, 0, ANSWER_NOT_ALLOWED);
         if (discord->reached && !discord->content)
@@ -72,8 +72,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         if (discord->head.is_complete) /* the status counts, whatever becomes of the body */
                 return discord_answered(discord);
 
-        words = transfer_error_words(code, error);
-        discord_lost(discord, words);
+        text = transfer_error_text(code, error);
+        discord_lost(discord, text);
 }
 
 /* ---- libcurl's call-backs ---- */
@@ -84,7 +84,7 @@ static int on_connected(void *userdata, char *to, char *from, int to_port, int f
 
         if (discord->url->tls && authorities_verify(discord->sending->context->network->authorities,
                                                  transfer_tls(discord->transfer), discord->url->host,
-                                                 &discord->distrust) != TRUST_GOOD)
+                                                 &discord->tls_error) != TRUST_GOOD)
                 return CURL_PREREQFUNC_ABORT;
         discord->reached = true;
         return discord->content ? CURL_PREREQFUNC_OK : CURL_PREREQFUNC_ABORT;
@@ -158,12 +158,12 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         Discord *discord = userdata;
         usec_t end = discord->began_usec + discord->sending->context->webhook_deadline_usec;
         g_autofree char *limit = usec_to_duration(usec - discord->began_usec);
-        g_autofree char *words = g_strdup_printf("timeout after %s", limit);
+        g_autofree char *text = g_strdup_printf("timeout after %s", limit);
 
         if (discord->dial)
                 dial_expire(discord->dial, on_dialled);
         else if (!is_released(discord) || usec >= end)
-                discord_lost(discord, words);
+                discord_lost(discord, text);
         else {
                 (void) sd_event_source_set_time(source, end);
                 return sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
@@ -210,7 +210,7 @@ static void discord_cancel(Sending *sending) {
         (void) http_url_free(discord->url);
         http_head_clear(&discord->head);
         g_string_free(discord->body, TRUE);
-        g_free(discord->distrust);
+        g_free(discord->tls_error);
         g_free(discord);
 }
 

@@ -9,13 +9,13 @@
 #define SHORTEST 4        /* shorter strings would match by chance */
 #define SHORTEST_TOKEN 12 /* the same for any part of a URL, such as "webhooks" */
 
-static void blot(GString *text, const char *secret) {
+static void redact(GString *text, const char *secret) {
         if (secret && strlen(secret) >= SHORTEST)
                 (void) g_string_replace(text, secret, "***", 0);
 }
 
 /* As AUTH LOGIN and AUTH PLAIN (RFC 4616) send it. */
-static void blot_password(GString *text, const char *user, const char *password) {
+static void redact_password(GString *text, const char *user, const char *password) {
         g_autofree char *login = NULL, *plain = NULL;
         g_autoptr(GString) both = g_string_new(NULL);
 
@@ -29,35 +29,35 @@ static void blot_password(GString *text, const char *user, const char *password)
         g_string_append(both, password);
         plain = g_base64_encode((const guchar *) both->str, both->len);
 
-        blot(text, plain);
-        blot(text, login);
-        blot(text, password);
+        redact(text, plain);
+        redact(text, login);
+        redact(text, password);
 }
 
 /* A server may echo only the token from the path or query. */
-static void blot_url(GString *text, const char *url) {
+static void redact_url(GString *text, const char *url) {
         const char *host = url ? strstr(url, "://") : NULL, *path = host ? strchr(host + 3, '/') : NULL;
         g_autofree char *place = NULL;
         g_auto(GStrv) parts = NULL;
         const char *last;
 
-        blot(text, url);
+        redact(text, url);
         if (!path)
                 return;
-        blot(text, path);
+        redact(text, path);
 
         place = g_strndup(path, strcspn(path, "?#"));
         if (g_str_has_suffix(place, "/"))
                 place[strlen(place) - 1] = 0;
-        blot(text, place);
+        redact(text, place);
         last = strrchr(place, '/');
         if (last && last != place)
-                blot(text, last + 1);
+                redact(text, last + 1);
 
         parts = g_strsplit_set(path, "/?#&=", -1);
         for (char **part = parts; *part; part++)
                 if (strlen(*part) >= SHORTEST_TOKEN)
-                        blot(text, *part);
+                        redact(text, *part);
 }
 
 char *redact_alert(const Alert *alert, const char *text) {
@@ -66,8 +66,8 @@ char *redact_alert(const Alert *alert, const char *text) {
         assert(alert);
         assert(text);
 
-        blot_password(out, alert->smtp_user, alert->smtp_password);
-        blot_url(out, alert->discord_webhook);
+        redact_password(out, alert->smtp_user, alert->smtp_password);
+        redact_url(out, alert->discord_webhook);
         return g_string_free(out, FALSE);
 }
 

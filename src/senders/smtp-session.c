@@ -167,7 +167,7 @@ int smtp_session_feed(SmtpSession *session, const char *bytes, size_t n) {
 
 /* ---- questions ---- */
 
-bool smtp_session_wants_leave(const SmtpSession *session) {
+bool smtp_session_needs_permission(const SmtpSession *session) {
         assert(session);
         return (session->step == STEP_MESSAGE || session->step == STEP_DOT) && session->sent == 0;
 }

@@ -36,7 +36,7 @@ typedef struct Smtp {
         SmtpSession *session;
         sd_event_source *io;
         bool verified;     /* the certificate is valid */
-        char *distrust;    /* what is wrong with it */
+        char *tls_error;   /* what is wrong with it */
         bool connected;    /* and authenticated: the session has begun */
         RelayReply *reply; /* the last one before the session */
 } Smtp;
@@ -48,11 +48,11 @@ static void smtp_finish(Smtp *smtp, SendResult result, const char *answer) {
 /* ---- the session, over libcurl's connection ---- */
 
 /* Without a reply, the result depends on whether the whole message was sent. */
-static void smtp_lost(Smtp *smtp, const char *words) {
+static void smtp_lost(Smtp *smtp, const char *text) {
         if (smtp->session && smtp_session_is_complete(smtp->session))
-                smtp_finish(smtp, SEND_UNKNOWN, words);
+                smtp_finish(smtp, SEND_UNKNOWN, text);
         else
-                smtp_finish(smtp, smtp->connected ? SEND_RETRY : SEND_UNREACHED, words);
+                smtp_finish(smtp, smtp->connected ? SEND_RETRY : SEND_UNREACHED, text);
 }
 
 /* 1: all is out, 0: the socket is full, negative: the connection is lost */
@@ -63,7 +63,7 @@ static int write_some(Smtp *smtp) {
 
                 if (n == 0)
                         return 1;
-                if (smtp_session_wants_leave(smtp->session) && !sending_is_allowed(smtp->sending))
+                if (smtp_session_needs_permission(smtp->session) && !sending_is_allowed(smtp->sending))
                         return -EPERM;
                 switch (curl_easy_send(transfer_easy(smtp->transfer), bytes, n, &sent)) {
                 case CURLE_OK:
@@ -97,7 +97,7 @@ static int read_some(Smtp *smtp) {
         return 1;
 }
 
-static void smtp_goodbye(Smtp *smtp) {
+static void smtp_quit(Smtp *smtp) {
         size_t sent;
 
         /* the reply is not awaited */
@@ -105,7 +105,7 @@ static void smtp_goodbye(Smtp *smtp) {
 }
 
 static void smtp_conclude(Smtp *smtp) {
-        smtp_goodbye(smtp);
+        smtp_quit(smtp);
         smtp_finish(smtp, relay_result(smtp_session_code(smtp->session)), smtp_session_reply(smtp->session));
 }
 
@@ -147,7 +147,7 @@ static bool wants_tls(const Alert *alert) {
 }
 
 static void smtp_not_connected(Smtp *smtp, CURLcode code, const char *error) {
-        g_autofree char *words = transfer_error_words(code, error), *denied = NULL;
+        g_autofree char *text = transfer_error_text(code, error), *denied = NULL;
         const char *reply = relay_reply_text(smtp->reply);
         unsigned status = relay_reply_code(smtp->reply);
 
@@ -155,13 +155,13 @@ static void smtp_not_connected(Smtp *smtp, CURLcode code, const char *error) {
                 denied = g_strdup_printf("authentication failed: %s", reply);
                 return smtp_finish(smtp, status >= 500 ? SEND_NEEDS_EDIT : SEND_RETRY, denied);
         }
-        if (smtp->distrust)
-                return smtp_finish(smtp, SEND_UNREACHED, smtp->distrust);
+        if (smtp->tls_error)
+                return smtp_finish(smtp, SEND_UNREACHED, smtp->tls_error);
         if (code == CURLE_USE_SSL_FAILED)
                 return smtp_finish(smtp, SEND_UNREACHED, "TLS: the mail server does not offer STARTTLS");
         if (status >= 400)
                 return smtp_finish(smtp, SEND_RETRY, reply);
-        smtp_finish(smtp, SEND_UNREACHED, words);
+        smtp_finish(smtp, SEND_UNREACHED, text);
 }
 
 static void on_connected(void *userdata, CURL *easy, CURLcode code, const char *error) {
@@ -172,7 +172,7 @@ static void on_connected(void *userdata, CURL *easy, CURLcode code, const char *
         if (wants_tls(smtp->sending->alert) && !smtp->verified)
                 return smtp_finish(smtp, SEND_UNREACHED, "TLS: the certificate was not verified");
         if (!smtp->session) {
-                smtp_goodbye(smtp);
+                smtp_quit(smtp);
                 return smtp_finish(smtp, SEND_DELIVERED, "");
         }
         if (watch(smtp) < 0)
@@ -189,7 +189,7 @@ static size_t on_reply(char *line, size_t size, size_t n, void *userdata) {
 
         if (tls && !smtp->verified) {
                 if (authorities_verify(smtp->sending->context->network->authorities, tls,
-                                    smtp->sending->alert->smtp_host, &smtp->distrust) != TRUST_GOOD)
+                                    smtp->sending->alert->smtp_host, &smtp->tls_error) != TRUST_GOOD)
                         return 0;
                 smtp->verified = true;
         }
@@ -219,9 +219,9 @@ static void set_options(Smtp *smtp, CURL *easy) {
 static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         Smtp *smtp = userdata;
         g_autofree char *limit = usec_to_duration(smtp->sending->context->mail_deadline_usec);
-        g_autofree char *words = g_strdup_printf("timeout after %s", limit);
+        g_autofree char *text = g_strdup_printf("timeout after %s", limit);
 
-        smtp_lost(smtp, words);
+        smtp_lost(smtp, text);
         return 0;
 }
 
@@ -307,7 +307,7 @@ static void smtp_cancel(Sending *sending) {
         (void) close_fd(smtp->fd);
         (void) smtp_session_free(smtp->session);
         (void) relay_reply_free(smtp->reply);
-        g_free(smtp->distrust);
+        g_free(smtp->tls_error);
         g_free(smtp);
 }
 

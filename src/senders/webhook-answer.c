@@ -69,7 +69,7 @@ static SendResult result_of_status(unsigned status) {
 }
 
 SendResult webhook_judge(const HttpHead *head, const char *body, size_t body_size, usec_t now_realtime_usec,
-                usec_t *ret_retry_after_usec, char **ret_words) {
+                usec_t *ret_retry_after_usec, char **ret_text) {
         g_autoptr(JsonParser) parser = json_parser_new();
         g_autofree char *status = NULL;
         JsonObject *object;
@@ -78,14 +78,14 @@ SendResult webhook_judge(const HttpHead *head, const char *body, size_t body_siz
 
         assert(head);
         assert(ret_retry_after_usec);
-        assert(ret_words);
+        assert(ret_text);
 
         object = parse_body(body, body_size, parser);
         said = value_member(object, "message");
         detail = said ? json_node_get_string(said) : NULL;
-        status = http_head_status_words(head);
+        status = http_head_status_text(head);
 
         *ret_retry_after_usec = asked_to_wait(head, object, now_realtime_usec);
-        *ret_words = g_strconcat(status, detail ? ": " : NULL, detail, NULL);
+        *ret_text = g_strconcat(status, detail ? ": " : NULL, detail, NULL);
         return result_of_status(head->status);
 }

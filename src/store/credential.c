@@ -7,7 +7,7 @@
 
 #include "base/cleanup.h"
 #include "base/limits.h"
-#include "config/text.h"
+#include "base/text.h"
 #include "model/credential.h"
 #include "store/error.h"
 #include "store/file.h"

@@ -13,7 +13,6 @@
 #include "transport/admission.h"
 #include "transport/tls.h"
 #include "transport/transport.h"
-#include "wire/envelope.h"
 #include "wire/frame.h"
 
 typedef struct Connection Connection;

@@ -5,7 +5,7 @@
 
 #include "model/field.h"
 #include "transport/connection.h"
-#include "wire/envelope.h"
+#include "wire/frame.h"
 
 #define METHOD_HELLO "hello"
 #define METHOD_REFUSED "refused"

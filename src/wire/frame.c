@@ -7,6 +7,15 @@
 
 #include "base/limits.h"
 
+static const Field envelope_fields[] = {
+        FIELD(Envelope, method, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Envelope, id, FIELD_UINT),
+        FIELD(Envelope, params, FIELD_JSON, .max = FRAME_MAX_TRUSTED),
+        FIELD(Envelope, result, FIELD_JSON, .max = FRAME_MAX_TRUSTED),
+        FIELD(Envelope, error, FIELD_STRING, .max = ERROR_MAX_BYTES),
+};
+const ObjectType envelope_type = OBJECT_TYPE(Envelope, "message", envelope_fields);
+
 void frame_reader_init(FrameReader *reader, size_t limit) {
         assert(reader);
         *reader = (FrameReader){ .limit = limit };

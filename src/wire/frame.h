@@ -17,6 +17,8 @@
 
 #include <glib.h>
 
+#include "model/field.h"
+
 #define FRAME_HEADER_BYTES 4
 #define FRAME_PART (UINT32_C(1) << 31)
 #define FRAME_MORE (UINT32_C(1) << 30)
@@ -57,3 +59,15 @@ bool frame_queue_is_empty(const FrameQueue *queue);
  * the urgent ones first, then pieces and ordinary ones by turns. A piece is always the last appended, so
  * that what becomes urgent meanwhile waits for one at most. */
 void frame_queue_pull(FrameQueue *queue, GByteArray *out, size_t enough);
+
+/* A message between nodes, similar to JSON-RPC 2.0. A notification has a method and params. A call also has
+ * an ID. A reply has the ID and either a result or an error. The method's handler decodes params and
+ * result. */
+typedef struct Envelope {
+        char *method; /* "" in an answer */
+        uint64_t id;  /* 0: notification */
+        char *params; /* JSON object as text */
+        char *result; /* JSON object as text */
+        char *error;  /* a sentence */
+} Envelope;
+DECLARE_OBJECT(Envelope, envelope);

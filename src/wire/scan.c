@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "base/noncharacter.h"
+#include "base/text.h"
 
 static int fail(Scan *scan, const char *error) {
         scan->error = error;

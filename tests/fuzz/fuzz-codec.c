@@ -5,7 +5,7 @@
 #include "model/document.h"
 #include "model/observation.h"
 #include "wire/codec.h"
-#include "wire/envelope.h"
+#include "wire/frame.h"
 
 /* What decodes encodes to bytes that decode to the same object and encode to the same bytes. */
 static void try(const ObjectType *type, const char *bytes, size_t size) {

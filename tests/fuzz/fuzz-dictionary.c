@@ -8,7 +8,7 @@
 #include <systemd/sd-bus.h>
 
 #include "base/names.h"
-#include "base/noncharacter.h"
+#include "base/text.h"
 #include "bus/error.h"
 #include "bus/json.h"
 #include "model/alert.h"

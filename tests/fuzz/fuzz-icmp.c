@@ -40,7 +40,7 @@ static void read_error(const uint8_t *data, size_t n) {
         g_autofree char *words = NULL;
 
         memcpy(&entry, data, MIN(n, sizeof(entry)));
-        words = icmp_error_words(&entry.error);
+        words = icmp_error_text(&entry.error);
         if (words)
                 promise_clean(words, WORDS_MAX);
 }

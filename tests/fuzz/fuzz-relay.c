@@ -74,7 +74,7 @@ static unsigned talk(Input input, size_t portion) {
                 size_t n;
 
                 for (;;) {
-                        bool leaves = smtp_session_wants_leave(session);
+                        bool leaves = smtp_session_needs_permission(session);
                         const char *out = smtp_session_output(session, &n);
 
                         if (n == 0)

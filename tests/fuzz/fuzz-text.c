@@ -5,8 +5,9 @@
 #include <errno.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "base/usec.h"
-#include "config/text.h"
+#include "config/host.h"
 #include "config/validate.h"
 #include "config/yaml-scalar.h"
 #include "manager/timing.h"

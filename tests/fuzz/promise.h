@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/noncharacter.h"
+#include "base/text.h"
 #include "fuzz.h"
 
 #define PROMISE(condition)                                                                                  \

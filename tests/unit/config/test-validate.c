@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "config/text.h"
 #include "config/validate.h"
 #include "config/yaml.h"
 

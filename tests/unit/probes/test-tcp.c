@@ -159,9 +159,9 @@ static void test_error_classes(void) {
         static const int theirs[] = { ECONNREFUSED, ECONNRESET, ETIMEDOUT, EPIPE };
 
         for (size_t i = 0; i < G_N_ELEMENTS(ours); i++)
-                g_assert_true(dial_error_is_ours(ours[i]));
+                g_assert_true(dial_error_is_local(ours[i]));
         for (size_t i = 0; i < G_N_ELEMENTS(theirs); i++)
-                g_assert_false(dial_error_is_ours(theirs[i]));
+                g_assert_false(dial_error_is_local(theirs[i]));
 }
 
 /* Only a failure is doubted. */

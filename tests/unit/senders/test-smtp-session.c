@@ -108,9 +108,9 @@ static void test_mail(void) {
         expect_out(session, "RCPT TO:<t@y>\r\n");
         feed(session, "250-first\r\n250 second\r\n");
         expect_out(session, "DATA\r\n");
-        g_assert_false(smtp_session_wants_leave(session));
+        g_assert_false(smtp_session_needs_permission(session));
         feed(session, "354 go\r\n");
-        g_assert_true(smtp_session_wants_leave(session));
+        g_assert_true(smtp_session_needs_permission(session));
         g_assert_false(smtp_session_is_complete(session));
         expect_out(session, "A: b\r\n\r\n..dot\r\n...\r\nend\r\n.\r\n");
         g_assert_true(smtp_session_is_complete(session));

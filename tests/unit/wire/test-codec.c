@@ -8,7 +8,7 @@
 #include "model/document.h"
 #include "model/observation.h"
 #include "wire/codec.h"
-#include "wire/envelope.h"
+#include "wire/frame.h"
 
 /* one of each type of field */
 typedef struct Thing {

@@ -1,34 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "config/text.h"
+#include "config/host.h"
 
 #include <assert.h>
 #include <errno.h>
+#include <glib.h>
 #include <string.h>
 
-bool text_has_control(const char *text, const char *allowed) {
-        assert(text);
-        assert(allowed);
-
-        for (const char *p = text; *p; p = g_utf8_next_char(p))
-                if (g_unichar_iscntrl(g_utf8_get_char(p)) && !strchr(allowed, *p))
-                        return true;
-        return false;
-}
-
-bool text_has_blank_end(const char *text) {
-        size_t length = strlen(text);
-
-        return length > 0 &&
-               (g_unichar_isspace(g_utf8_get_char(text)) ||
-                               g_unichar_isspace(g_utf8_get_char(g_utf8_prev_char(text + length))));
-}
-
-const char *text_allowed_controls(const Field *field) {
-        static const char *const of_lines[] = { "subject_template", "body_template", "body_match",
-                "cert_pem", NULL };
-
-        return g_strv_contains(of_lines, field->name) ? "\n\r\t" : "";
-}
+#include "base/text.h"
 
 static bool is_host_name(const char *host, size_t length) {
         if (length == 0 || length > 253 || host[0] == '.' || host[0] == '-')
