@@ -89,10 +89,6 @@ static int resolve_target(Check *check, const Check *base) {
 
 /* ---- mail ---- */
 
-static uint64_t relay_port(const Alert *alert) {
-        return alert->smtp_port > 0 ? alert->smtp_port : SMTP_PORT_DEFAULT;
-}
-
 bool secret_password_is_redirected(const Alert *base, const Alert *edited) {
         assert(base);
         assert(edited);
@@ -100,7 +96,8 @@ bool secret_password_is_redirected(const Alert *base, const Alert *edited) {
         if (!base->smtp_password || !*base->smtp_password || credential_of(base->smtp_password))
                 return false;
         return g_ascii_strcasecmp(base->smtp_host ?: "", edited->smtp_host ?: "") != 0 ||
-               relay_port(base) != relay_port(edited) || (base->smtp_starttls && !edited->smtp_starttls);
+               alert_smtp_port(base) != alert_smtp_port(edited) ||
+               (base->smtp_starttls && !edited->smtp_starttls);
 }
 
 /* ---- all ---- */

@@ -33,4 +33,5 @@ typedef struct Alert {
 } Alert;
 DECLARE_OBJECT(Alert, alert);
 
+uint64_t alert_smtp_port(const Alert *alert); /* effective */
 bool alert_may_send(const Alert *alert, const char *node_id);

@@ -58,6 +58,3 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail);
 /* Records the dial's timings and address. */
 void probe_note_dial(Probe *probe, const DialOutcome *outcome);
 ObservationResult probe_result_of_dial(DialResult result);
-
-/* "host:port", "[v6]:port" or, with default_port > 0, the host alone. -EINVAL: none of these. */
-int target_split(const char *target, uint16_t default_port, char **ret_host, uint16_t *ret_port);

@@ -6,6 +6,7 @@
 #include <errno.h>
 
 #include "base/limits.h"
+#include "config/host.h"
 #include "net/clock.h"
 #include "probes/context.h"
 #include "probes/icmp-socket.h"
@@ -98,18 +99,13 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 }
 
 static int icmp_start(Probe *probe) {
-        g_autofree char *host = NULL;
-        uint16_t port;
-        Address address;
+        const char *host = probe->check->target;
         Icmp *icmp;
 
         probe->work = icmp = g_new0(Icmp, 1);
         icmp->probe = probe;
 
-        if (address_from_string(probe->check->target, &address) >= 0)
-                host = g_strdup(probe->check->target);
-        else if (target_split(probe->check->target, 0, &host, &port) >= 0 ||
-                        target_split(probe->check->target, 1, &host, &port) < 0) {
+        if (!text_is_host(host)) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, "target is not a host");
                 return 0;
         }

@@ -7,6 +7,5 @@ room_sources = files(
         'icmp.c',
         'probe.c',
         'stream-search.c',
-        'target.c',
         'tcp.c',
 )

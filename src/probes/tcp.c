@@ -2,6 +2,7 @@
 
 /* Checks that the target accepts a TCP connection. Sends nothing. */
 
+#include "model/peer.h"
 #include "probes/context.h"
 #include "probes/kinds.h"
 
@@ -17,7 +18,7 @@ static int tcp_start(Probe *probe) {
         g_autofree char *host = NULL;
         uint16_t port;
 
-        if (target_split(probe->check->target, 0, &host, &port) < 0) {
+        if (address_split(probe->check->target, &host, &port) < 0) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
                 return 0;
         }

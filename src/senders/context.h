@@ -28,7 +28,6 @@ struct Sending {
         send_done_t done;
         void *userdata;
         bool finished;
-        bool released;
 
         SendResult result;
         usec_t retry_after_usec;

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "config/validate.h"
+
 #define LINE_MAX_BYTES 76       /* RFC 2045 section 6.7, RFC 2047 section 2 */
 #define WORD_BEGIN "=?UTF-8?B?" /* at most 75 bytes with what is between */
 #define WORD_END "?="
@@ -108,84 +110,17 @@ char *mail_header(const char *name, const char *text) {
         return g_string_free(out, FALSE);
 }
 
-/* RFC 5321 section 4.1.3, as far as a line can be told from it: [192.0.2.1], [IPv6:2001:db8::1] */
-static bool is_address_literal(const char *domain) {
-        size_t n = strlen(domain);
-
-        return n > 2 && domain[0] == '[' && domain[n - 1] == ']' &&
-               strspn(domain + 1, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS ".:-") == n - 2;
-}
-
-/* ASCII alone: what is beyond it needs SMTPUTF8 (RFC 6531) of every relay on the way */
-static bool is_address(const char *address) {
-        const char *at = strrchr(address, '@'), *end;
-
-        if (!at || at == address || !at[1] || strlen(address) > ADDRESS_MAX_BYTES)
-                return false;
-        end = is_address_literal(at + 1) ? at : at + strlen(at);
-        for (const char *p = address; p < end; p++)
-                if (!g_ascii_isgraph(*p) || strchr("<>,;:()[]\\\"", *p))
-                        return false;
-        return true;
-}
-
-/* Splits `Name <addr>`; ret_name may become empty. */
-static int split_mailbox(const char *mailbox, char **ret_name, char **ret_address) {
-        g_autofree char *name = NULL, *address = NULL;
-        const char *open = strrchr(mailbox, '<'), *close = open ? strchr(open, '>') : NULL;
-
-        for (const char *p = mailbox; *p; p++)
-                if (is_control((unsigned char) *p))
-                        return -1;
-        if (open && (!close || close[1 + strspn(close + 1, " ")]))
-                return -1;
-        address = open ? g_strndup(open + 1, (size_t) (close - open - 1)) : g_strdup(mailbox);
-        name = open ? g_strndup(mailbox, (size_t) (open - mailbox)) : g_strdup("");
-        (void) g_strstrip(address);
-        (void) g_strstrip(name);
-        if (!is_address(address) || strpbrk(name, "<>"))
-                return -1;
-
-        *ret_name = g_steal_pointer(&name);
-        *ret_address = g_steal_pointer(&address);
-        return 0;
-}
-
-char *mail_address(const char *mailbox) {
-        g_autofree char *name = NULL;
-        char *address = NULL;
-
-        assert(mailbox);
-
-        return split_mailbox(mailbox, &name, &address) < 0 ? NULL : address;
-}
-
-char *mail_mailbox_header(const char *name, const char *mailbox) {
-        g_autofree char *display = NULL, *address = NULL, *line = NULL, *bracketed = NULL;
+char *mail_address_header(const char *name, const char *address) {
         GString *out;
-        size_t n;
 
-        assert(name);
-        assert(mailbox);
-
-        if (split_mailbox(mailbox, &display, &address) < 0)
+        /* validated again, because a recipient may come from another node */
+        if (mail_address_validate(address, /* reterr_text= */ NULL) < 0 ||
+                        strlen(address) > ADDRESS_MAX_BYTES)
                 return NULL;
-
-        line = one_line(display);
-        n = strlen(line);
-        if (n >= 2 && line[0] == '"' && line[n - 1] == '"') { /* its quotes are syntax, not name */
-                memmove(line, line + 1, n - 2);
-                line[n - 2] = 0;
-        }
 
         out = g_string_new(name);
         g_string_append_c(out, ':');
-        if (strpbrk(line, "\"\\()<>[]:;@,.")) /* what RFC 5322 wants quoted is encoded, too */
-                append_encoded(out, line);
-        else if (*line)
-                append_text(out, line);
-        bracketed = g_strdup_printf(*line ? "<%s>" : "%s", address);
-        append_word(out, bracketed);
+        append_word(out, address);
         g_string_append(out, "\r\n");
         return g_string_free(out, FALSE);
 }
@@ -237,8 +172,8 @@ char *mail_build(const Alert *alert, const char *recipient, const Message *messa
         assert(recipient);
         assert(message);
 
-        from = mail_mailbox_header("From", alert->smtp_from ?: "");
-        to = mail_mailbox_header("To", recipient);
+        from = mail_address_header("From", alert->smtp_from ?: "");
+        to = mail_address_header("To", recipient);
         if (!from || !to)
                 return NULL;
 

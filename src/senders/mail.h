@@ -13,11 +13,8 @@ char *mail_build(const Alert *alert, const char *recipient, const Message *messa
 /* "Subject: text", folded, with the line's end. Plain ASCII stays as it is; all else becomes base64 words of
  * UTF-8, cut on code points. Control characters become blanks. Caller frees. */
 char *mail_header(const char *name, const char *text);
-/* "From: mailbox": `addr` or `Name <addr>`, the name encoded where needed. NULL: no single plausible
- * mailbox. */
-char *mail_mailbox_header(const char *name, const char *mailbox);
-/* the addr of a mailbox, without angle brackets; NULL as above */
-char *mail_address(const char *mailbox);
+/* "From: address". NULL if the address is invalid. */
+char *mail_address_header(const char *name, const char *address);
 /* LF becomes CRLF, RFC 2045 section 6.7 */
 char *mail_quoted_printable(const char *text);
 /* "Tue, 12 May 2026 15:01:32 +0000", whatever the locale */

@@ -32,10 +32,7 @@ static Sending *sending_free(Sending *sending) {
 DEFINE_CLEANUP(Sending, sending_free);
 
 bool sending_is_allowed(Sending *sending) {
-        bool allowed = !sending->allowed || sending->allowed(sending->userdata);
-
-        sending->released = sending->released || allowed;
-        return allowed;
+        return !sending->allowed || sending->allowed(sending->userdata);
 }
 
 void sending_finish(Sending *sending, SendResult result, usec_t retry_after_usec, const char *answer) {

@@ -19,7 +19,6 @@
 #include "senders/relay-reply.h"
 #include "senders/smtp-session.h"
 
-#define PORT_SUBMISSION 587
 #define PORT_SUBMISSIONS 465 /* implicit TLS, RFC 8314 */
 /* Those that need a password alone. Libcurl prefers Kerberos, which resolves names and asks servers while
  * the loop waits, and fails without a ticket. */
@@ -138,12 +137,8 @@ static int watch(Smtp *smtp) {
 
 /* ---- connecting and authenticating ---- */
 
-static uint16_t relay_port(const Alert *alert) {
-        return alert->smtp_port > 0 ? (uint16_t) alert->smtp_port : PORT_SUBMISSION;
-}
-
 static bool wants_tls(const Alert *alert) {
-        return alert->smtp_starttls || relay_port(alert) == PORT_SUBMISSIONS;
+        return alert->smtp_starttls || alert_smtp_port(alert) == PORT_SUBMISSIONS;
 }
 
 static void smtp_not_connected(Smtp *smtp, CURLcode code, const char *error) {
@@ -199,7 +194,7 @@ static size_t on_reply(char *line, size_t size, size_t n, void *userdata) {
 
 static void set_options(Smtp *smtp, CURL *easy) {
         const Alert *alert = smtp->sending->alert;
-        uint16_t port = relay_port(alert);
+        uint16_t port = (uint16_t) alert_smtp_port(alert);
         g_autofree char *url = g_strdup_printf(strchr(alert->smtp_host, ':') ? "%s://[%s]:%u" : "%s://%s:%u",
                         port == PORT_SUBMISSIONS ? "smtps" : "smtp", alert->smtp_host, port);
 
@@ -265,11 +260,10 @@ static int on_dial_expired(sd_event_source *source, uint64_t usec, void *userdat
 /* ---- the sender ---- */
 
 static SmtpSession *make_session(const Sending *sending) {
-        g_autofree char *from = mail_address(sending->alert->smtp_from ?: "");
-        g_autofree char *to = mail_address(sending->recipient);
         g_autofree char *mail = mail_build(sending->alert, sending->recipient, sending->message);
 
-        return from && to && mail ? smtp_session_new(from, to, mail) : NULL;
+        /* mail_build() has validated both addresses */
+        return mail ? smtp_session_new(sending->alert->smtp_from, sending->recipient, mail) : NULL;
 }
 
 static int smtp_start(Sending *sending) {
@@ -288,7 +282,7 @@ static int smtp_start(Sending *sending) {
                 return 0;
         }
 
-        smtp->dial = dial_start(&sending->context->network->dial, alert->smtp_host, relay_port(alert),
+        smtp->dial = dial_start(&sending->context->network->dial, alert->smtp_host, alert_smtp_port(alert),
                         now + SERVER_CONNECT_USEC, 0, on_dialled, smtp);
         return arm(smtp, now + SERVER_CONNECT_USEC, on_dial_expired);
 }

@@ -45,7 +45,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         Input input = input_of((const uint8_t *) text, strlen(text));
         g_autofree char *from = input_text(&input, '|'), *to = input_text(&input, '|'),
                         *subject = input_text(&input, '|'), *id = input_text(&input, '|');
-        g_autofree char *body = g_strndup(input.p, input.n), *address = NULL, *mail = NULL, *again = NULL;
+        g_autofree char *body = g_strndup(input.p, input.n), *mail = NULL, *again = NULL;
         const Alert alert = { .type = ALERT_SMTP, .smtp_from = from };
         const Message message = {
                 .subject = subject,
@@ -55,10 +55,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         };
 
         id[MIN(strlen(id), ID_BYTES)] = 0;
-        address = mail_address(to);
-        PROMISE(!address || (*address && !strpbrk(address, " \t\r\n<>")));
         mail = mail_build(&alert, to, &message);
-        PROMISE(!mail || address);
+        PROMISE(!mail || (*to && !strpbrk(to, " \t\r\n<>")));
+        PROMISE(!mail || (*from && !strpbrk(from, " \t\r\n<>")));
         if (!mail)
                 return 0;
         again = mail_build(&alert, to, &message);

@@ -15,7 +15,6 @@
 #include "model/peer.h"
 #include "net/address.h"
 #include "net/detail.h"
-#include "probes/context.h"
 #include "promise.h"
 #include "senders/webhook-answer.h"
 #include "transport/identity.h"
@@ -82,11 +81,10 @@ static void try_target(const char *text) {
         g_autofree char *host = NULL;
         uint16_t port = 0;
 
-        if (target_split(text, 0, &host, &port) == 0)
+        if (address_split(text, &host, &port) == 0)
                 PROMISE(port > 0 && *host && !strpbrk(host, "[] \t/"));
-        g_clear_pointer(&host, g_free);
-        if (target_split(text, 80, &host, &port) == 0)
-                PROMISE(port > 0 && *host && !strpbrk(host, "[] \t/"));
+        if (text_is_host(text))
+                PROMISE(*text && !strpbrk(text, "[] \t/"));
 }
 
 static void try_address(const char *text) {

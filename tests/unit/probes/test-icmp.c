@@ -51,7 +51,6 @@ static void test_ipv6(void) {
         if (!may_ping(AF_INET6))
                 return;
         check_ok("::1", "::1");
-        check_ok("[::1]", "::1");
         check_ok("six.test", "::1");
 }
 
@@ -122,7 +121,7 @@ static void test_unable(void) {
 }
 
 static void test_bad_target(void) {
-        static const char *const targets[] = { "", "a b", "host:80", "http://x/" };
+        static const char *const targets[] = { "", "a b", "host:80", "[::1]", "http://x/" };
         Fixture f;
 
         fixture_open(&f, NULL);

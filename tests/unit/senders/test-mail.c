@@ -52,35 +52,20 @@ static void test_folding(void) {
 }
 
 static void test_mailboxes(void) {
-        static const struct {
-                const char *mailbox;
-                const char *line;
-                const char *address;
-        } good[] = {
-                { "a@b.test", "To: a@b.test\r\n", "a@b.test" },
-                { "<a@b.test>", "To: a@b.test\r\n", "a@b.test" },
-                { "Ops Team <a@b.test>", "To: Ops Team <a@b.test>\r\n", "a@b.test" },
-                { "a@[192.0.2.1]", "To: a@[192.0.2.1]\r\n", "a@[192.0.2.1]" },
-                { "Ops <a@[IPv6:2001:db8::1]>", "To: Ops <a@[IPv6:2001:db8::1]>\r\n",
-                                "a@[IPv6:2001:db8::1]" },
-                { "\"Ops, Inc.\" <a@b.test>", "To: =?UTF-8?B?T3BzLCBJbmMu?= <a@b.test>\r\n", "a@b.test" },
-        };
+        static const char *const good[] = { "a@b.test", "a@[192.0.2.1]", "a@[IPv6:2001:db8::1]" };
         static const char *const bad[] = { "", "a", "@b", "a@", "a b@c", "a@b\r\nX:", "a@b, c@d",
                 "<a@b> c@d", "a@b\nx <c@d>", "<a@b", "<>", "a@b>c", "a@b\x7f", "<a@b><c@d>",
                 "a@b\u00fc.test", "\u00fc <\u00fc@b.test>", "jürgen@b", "a@bücher.test", "a@[b c]", "a@[",
-                "a@[]", "a[@b", "a@b[1]" };
+                "a@[]", "a[@b", "a@b[1]", "<a@b.test>", "Ops <a@b.test>" };
 
         for (size_t i = 0; i < G_N_ELEMENTS(good); i++) {
-                g_autofree char *line = mail_mailbox_header("To", good[i].mailbox);
-                g_autofree char *address = mail_address(good[i].mailbox);
+                g_autofree char *line = mail_address_header("To", good[i]);
+                g_autofree char *expected = g_strdup_printf("To: %s\r\n", good[i]);
 
-                g_assert_cmpstr(line, ==, good[i].line);
-                g_assert_cmpstr(address, ==, good[i].address);
+                g_assert_cmpstr(line, ==, expected);
         }
-        for (size_t i = 0; i < G_N_ELEMENTS(bad); i++) {
-                g_assert_null(mail_address(bad[i]));
-                g_assert_null(mail_mailbox_header("To", bad[i]));
-        }
+        for (size_t i = 0; i < G_N_ELEMENTS(bad); i++)
+                g_assert_null(mail_address_header("To", bad[i]));
 }
 
 static void test_quoted_printable(void) {

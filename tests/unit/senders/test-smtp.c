@@ -29,7 +29,7 @@ static Alert make_alert(const char *host, const char *socket) {
                 .type = ALERT_SMTP,
                 .smtp_host = (char *) host,
                 .smtp_port = helper_port(&server, socket),
-                .smtp_from = (char *) "Wächter <monitor@four.test>",
+                .smtp_from = (char *) "monitor@four.test",
         };
 }
 
@@ -74,12 +74,12 @@ static void test_delivered(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_message(&f, &alert, "Ops Team <ops@four.test>", SEND_DELIVERED, answer);
+        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, answer);
         mail = last_mail();
         g_assert_cmpstr(mail, ==,
                         "monitor@four.test ops@four.test\n"
-                        "From: =?UTF-8?B?V8OkY2h0ZXI=?= <monitor@four.test>\r\n"
-                        "To: Ops Team <ops@four.test>\r\n"
+                        "From: monitor@four.test\r\n"
+                        "To: ops@four.test\r\n"
                         "Subject: =?UTF-8?B?W3F1cHRpbWVdIGjDqWxsbyBET1dOIOKAlCBodHRwczovL3gudGVz?=\r\n"
                         " =?UTF-8?B?dCAgQmNjOiBhbGxAeC50ZXN0?=\r\n"
                         "Date: Tue, 12 May 2026 15:01:32 +0000\r\n"
