@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The generated manuals, given as arguments: quptime-cluster.yaml(5), then quptime-node.yaml(5). */
 
-#include "alerts/templates.h"
+#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/uuid.h"
 #include "config/merge.h"
