@@ -301,7 +301,7 @@
       compares the text with the version that the text names. It merges the differences, field by field, with later
       changes. Returns the resulting configuration version. All options are optional:
       - base_version (t): Overrides the version in the text.
-      - adopt (b): Imports a cluster.yaml of qu. Checks and alerts are added, or replace those with the same ID.
+      - adopt (b): Imports a backup or a file of qu. Checks and alerts are added, or replace those with the same ID.
         Nothing is removed, and peers are unchanged.
       - change_peers (b): Allows changes to peers, such as their addresses.
       - remove_node (s): Allows the text to omit this node, which is then removed.

@@ -286,7 +286,8 @@ static bool check_removals(Judge *judge) {
                                 return reject(judge, HAND_EDIT_OLD,
                                                 "The file has no \"version:\" that this node knows, and %s "
                                                 "\"%s\" is missing from it. To remove an entry, start from "
-                                                "%s.",
+                                                "%s. To restore a backup, run \"quctl config apply --adopt "
+                                                "FILE\".",
                                                 list->type->name, document_list_label(list, object),
                                                 judge->input->asked ? "the output of \"quctl config show\""
                                                                     : "the current " FILE_CLUSTER);

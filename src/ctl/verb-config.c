@@ -24,7 +24,7 @@
 #define ADOPT_FLAG                                                                                          \
         {                                                                                                   \
                 .name = "adopt", .type = FLAG_BOOL,                                                         \
-                .help = "Import a cluster.yaml of qu, and warn about each correction"                       \
+                .help = "Import checks and alerts from a backup or a file of qu"                            \
         }
 
 /* ---- show ---- */

@@ -215,7 +215,8 @@ static void check_cluster(Manager *m, GPtrArray *findings) {
         else if (!status.quorum)
                 finding_add(findings, "cluster", GRADE_FAIL,
                                 status.live < status.need
-                                                ? "start the other nodes, and check the peers listed below"
+                                                ? "start the other nodes; if they are lost, see \"man "
+                                                  "quptime-operations\""
                                                 : "an election takes a few seconds: run \"quctl doctor\" "
                                                   "again",
                                 "%s: %u of %u nodes live, %u needed",

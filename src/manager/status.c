@@ -60,27 +60,35 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
         if (status->n_voters == 2)
                 return "two nodes tolerate no failure; add a third";
         if (status->n_voters == 4)
-                return "four nodes tolerate only one failure, like three; add a fifth";
+                return "four nodes tolerate only one failure, like three; add or remove a node";
         return "";
 }
 
-/* Appends the missing credentials to the hint. */
-static const char *add_credentials(Manager *m, const char *hint) {
+/* Appends the alerts that lack a credential or a live sender. */
+static const char *add_alert_hints(Manager *m, const char *hint) {
         g_autoptr(GString) text = g_string_new(hint);
-        unsigned n_hints = 0, n_live;
+        unsigned n_hints = 0, n_live = 0;
         size_t n;
         Record *const *alerts = value_slice(m->value, RECORD_ALERT, &n);
 
         for (size_t i = 0; !core_is_removed(m->core) && i < n; i++) {
                 const Alert *alert = alerts[i]->object;
                 const char *name = alert_credential(alert);
-                g_auto(GStrv) lacking = name ? core_lacking(m->core, instant_now(), alert, &n_live) : NULL;
+                const bool has_senders = !alert->disabled && alert->senders && *alert->senders;
+                g_auto(GStrv) lacking =
+                                name || has_senders ? core_lacking(m->core, instant_now(), alert, &n_live)
+                                                    : NULL;
                 g_autofree char *nodes = lacking ? g_strjoinv(", ", lacking) : NULL;
 
-                if (!nodes || !*nodes || ++n_hints > HINT_ALERTS_MAX)
+                if (!nodes || (!*nodes && n_live > 0) || ++n_hints > HINT_ALERTS_MAX)
                         continue;
                 g_string_append(text, text->len > 0 ? "; " : "");
-                if (g_strv_length(lacking) == n_live)
+                if (n_live == 0)
+                        g_string_append_printf(text,
+                                        "alert %s: none of its senders is live, so notifications remain "
+                                        "pending",
+                                        alert->name);
+                else if (g_strv_length(lacking) == n_live)
                         g_string_append_printf(text,
                                         "alert %s: no live node has the credential %s, so notifications "
                                         "remain pending",
@@ -123,7 +131,7 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
         if (strcmp(status->master, status->node_id) == 0 && !manager_is_master(m))
                 status->master = ""; /* it leads, but has no lease now */
         status->quorum = status->live >= status->need && *status->master;
-        status->hint = add_credentials(m, find_hint(m, status, uncounted));
+        status->hint = add_alert_hints(m, find_hint(m, status, uncounted));
 }
 
 void manager_status(Manager *m, ManagerStatus *ret) {

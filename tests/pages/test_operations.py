@@ -37,11 +37,14 @@ def recover_from_a_lost_majority(hosts, page):
     destroy(hosts.bravo)
     destroy(hosts.charlie)
     wait_for("no quorum", lambda: hosts.alpha.quctl("status", check=False).returncode == 4, every=0.5)
+    wait_for("doctor's advice", lambda: "man quptime-operations" in hosts.alpha.quctl("doctor", check=False).stdout)
     hosts.run(page.take("Recover from a lost majority", 2))
+    assert "alert ops: none of its senders is live" in hosts.alpha.quctl("status", check=False).stdout
     hosts.alpha.quctl("alert", "test", "oncall")
     hosts.bravo.boot()
     hosts.charlie.boot()
     hosts.run(page.take("Recover from a lost majority") + page.take("Verify the alerts"))
+    assert "senders" not in hosts.bravo.quctl("status", check=False).stdout
     hosts.outage_is_mailed()
 
 
