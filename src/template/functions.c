@@ -38,7 +38,7 @@ static int read_index(Run *run, const char *function, const Datum *index, size_t
 }
 
 static int index_one(Run *run, Datum *item, const Datum *index) {
-        size_t n, at;
+        size_t n, at = 0;
         int r;
 
         *item = datum_follow(item);
