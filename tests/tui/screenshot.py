@@ -42,6 +42,7 @@ def capture():
             terminal.keys("2").wait("homepage")
             shop.status = 503
             terminal.wait("1 down", "503", "delivered")
+            terminal.gone("pending")
             return terminal.screen("-e", "-N")
 
 
