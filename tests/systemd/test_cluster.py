@@ -140,7 +140,7 @@ def test_a_link_is_cut():
     assert len(ALL.told(" DOWN ")) == before + 1
     for node, peer in ((master, other), (other, master)):
         story.is_told(node, LOST, FOUND, also=[
-            f"The connection to node {peer.node_id} ended", GO_ON, f"Node {peer.node_id} at "])
+            f"The connection to node {peer.node_id} is retried", GO_ON, f"Node {peer.node_id} at "])
         story.is_told(node, CHANGED, FLIPPED, FLIPPED)
     # the third has nothing to tell of the cut but what came of it
     assert LOST not in story.is_told(third, CHANGED, FLIPPED, DELIVERED, FLIPPED, DELIVERED)
@@ -182,7 +182,7 @@ def test_the_master_is_killed_in_the_middle_of_an_outage():
     for node in others:
         story.is_told(node, LEADER, FLIPPED, DELIVERED, FLIPPED, DELIVERED)
         story.is_told(node, LOST, FOUND, also=[
-            f"The connection to node {master.node_id} ended", f"Node {master.node_id} at "])
+            f"The connection to node {master.node_id} is retried", f"Node {master.node_id} at "])
 
 
 def test_a_host_loses_power_and_boots_again():
@@ -208,7 +208,7 @@ def test_a_host_loses_power_and_boots_again():
     assert "The uptime monitor stopped on this host" not in subjects, subjects
     for node in others:
         story.is_told(node, LEADER, CHANGED, FLIPPED, DELIVERED, FLIPPED, DELIVERED)
-        story.is_told(node, LOST, FOUND, also=[f"The connection to node {master.node_id} ended", GO_ON])
+        story.is_told(node, LOST, FOUND, also=[f"The connection to node {master.node_id} is retried", GO_ON])
     masters = [node for node in others if MASTER in story.is_told(node, LEADER)]
     assert masters, "nobody says that it took over"
 

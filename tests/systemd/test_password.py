@@ -108,7 +108,7 @@ def test_the_right_password():
     with a_node() as (node, bob):
         before = version(node)
         terminal = Terminal(node, f"quctl check add tcp of-bob {bed.WORLD}:25")
-        terminal.shows("Authentication is required to change the checks and alerts of the uptime monitor")
+        terminal.shows("Authentication is required to change quptime checks and alerts")
         terminal.shows("Authenticating as: dave")
         terminal.shows(ASKED)
         # while he thinks about it, nothing is done, and all others are served
