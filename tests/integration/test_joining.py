@@ -254,6 +254,7 @@ def test_a_journal_has_no_old_events_as_new_ones():
         first.quctl("check", "add", "http", "shop", http.url, *fast)
         cluster.all_see("homepage", "up")
         cluster.all_see("shop", "up")
+        wait_for("the node has logged both changes", lambda: away.text().count("unknown -> up") >= 2)
         away.stop()
         http.status = 500
         cluster.all_see("homepage", "down")
