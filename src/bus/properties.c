@@ -115,7 +115,7 @@ void *show_alert(Bus *bus, const void *object) {
                 info->alert.smtp_port = SMTP_PORT_DEFAULT;
         info->endpoint = endpoint_of(alert);
         info->lacking = manager_alert_lacking(bus->manager, alert->id ?: "");
-        info->owed = state->owed;
+        info->pending = state->pending;
         info->failing_since = state->failure.since;
         info->answer = g_strdup(state->failure.answer);
         return info;

@@ -73,7 +73,7 @@ static GHashTable *collect_alert_states(const Value *value) {
                         state = g_new0(AlertState, 1);
                         g_hash_table_insert(states, alert->id, state);
                 }
-                state->owed += notice_is_owed(notice);
+                state->pending += notice_is_owed(notice);
                 alert_failure_add(&state->failure, alert, notice);
         }
         return states;

@@ -18,7 +18,7 @@ const Value *snapshot_value(Snapshot *snapshot);
 const GPtrArray *snapshot_list(Snapshot *snapshot, RecordKind kind); /* of Check, Alert or Peer */
 
 typedef struct AlertState {
-        unsigned owed; /* notices */
+        unsigned pending; /* notifications */
         AlertFailure failure;
 } AlertState;
 const AlertState *snapshot_alert_state(Snapshot *snapshot, const char *alert_id);

@@ -135,7 +135,7 @@ static char *label_alert(const void *object) {
 }
 
 static void alert_pending(GString *text, const char *name, const char *labelled, const void *object) {
-        append_sample(text, name, labelled, ((const AlertInfo *) object)->owed);
+        append_sample(text, name, labelled, ((const AlertInfo *) object)->pending);
 }
 
 static void alert_failing(GString *text, const char *name, const char *labelled, const void *object) {

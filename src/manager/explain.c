@@ -68,33 +68,33 @@ void explain_sent(Manager *m, const CoreEffect *effect) {
                 .attempts = effect->attempt,
                 .answer = effect->text,
         };
-        ToldParams params = { .check = notice->check_id };
+        ReportParams params = { .check = notice->check_id };
         g_autofree char *text = NULL;
         Record *const *peers;
         size_t n;
 
         delivery_history_add(m->history, notice, &outcome, effect->node, now_realtime());
-        params.telling = (DeliveryReport *) delivery_history_find(m->history, notice->id, outcome.address);
-        text = codec_encode_text(&told_params_type, &params);
+        params.report = (DeliveryReport *) delivery_history_find(m->history, notice->id, outcome.address);
+        text = codec_encode_text(&report_params_type, &params);
         peers = value_slice(m->value, RECORD_PEER, &n);
         for (size_t i = 0; i < n; i++)
                 if (strcmp(peers[i]->id, manager_node_id(m)) != 0)
-                        (void) transport_send(
-                                        m->transport, peers[i]->id, METHOD_TOLD, text, /* urgent= */ false);
+                        (void) transport_send(m->transport, peers[i]->id, METHOD_REPORT, text,
+                                        /* urgent= */ false);
 }
 
 int explain_received(Manager *m, const char *from, const char *params, char **reterr_text) {
-        _cleanup_(told_params_freep) ToldParams *decoded = NULL;
+        _cleanup_(report_params_freep) ReportParams *decoded = NULL;
         int r;
 
         /* Only the master reports deliveries. */
         if (strcmp(from, manager_master(m)) != 0)
                 return 0;
-        r = codec_decode(&told_params_type, params, strlen(params), (void **) &decoded, reterr_text);
+        r = codec_decode(&report_params_type, params, strlen(params), (void **) &decoded, reterr_text);
         if (r < 0)
                 return r;
         if (value_find(m->value, RECORD_CHECK, decoded->check))
-                delivery_history_receive(m->history, decoded->check, TAKE_PTR(decoded->telling));
+                delivery_history_receive(m->history, decoded->check, TAKE_PTR(decoded->report));
         return 0;
 }
 

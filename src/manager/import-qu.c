@@ -22,10 +22,10 @@ static char *next_id(void *userdata) {
 /* Parses the text again to get correct line numbers, because the import may have dropped alerts. */
 static void warn_of_templates(const char *text, size_t size, GPtrArray *warnings) {
         _cleanup_(document_freep) Document *document = NULL;
-        g_autoptr(GPtrArray) found = diagnostic_list_new(), told = diagnostic_list_new();
+        g_autoptr(GPtrArray) found = diagnostic_list_new(), ignored = diagnostic_list_new();
         void *parsed = NULL;
 
-        if (yaml_parse_leniently(&document_type, text, size, told, &parsed, NULL) < 0)
+        if (yaml_parse_leniently(&document_type, text, size, ignored, &parsed, NULL) < 0)
                 return;
         document = parsed;
         document_templates_warn(document, found);

@@ -24,11 +24,11 @@ static const Field explain_params_fields[] = {
 };
 const ObjectType explain_params_type = OBJECT_TYPE(ExplainParams, "question", explain_params_fields);
 
-static const Field told_params_fields[] = {
-        FIELD(ToldParams, check, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
-        FIELD(ToldParams, telling, FIELD_OBJECT, .object = &delivery_report_type, .flags = FIELD_REQUIRED),
+static const Field report_params_fields[] = {
+        FIELD(ReportParams, check, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(ReportParams, report, FIELD_OBJECT, .object = &delivery_report_type, .flags = FIELD_REQUIRED),
 };
-const ObjectType told_params_type = OBJECT_TYPE(ToldParams, "delivery", told_params_fields);
+const ObjectType report_params_type = OBJECT_TYPE(ReportParams, "delivery", report_params_fields);
 
 static const Field test_check_params_fields[] = {
         FIELD(TestCheckParams, check, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),

@@ -10,7 +10,7 @@
 #define METHOD_TEST_ALERT "alert.test" /* call to the master: TestAlertParams -> TestResults */
 #define METHOD_REACH "alert.reach"     /* call to any member: {} -> ReachResult */
 #define METHOD_EXPLAIN "check.explain" /* call to any member: ExplainParams -> Explanation */
-#define METHOD_TOLD "check.told"       /* broadcast by the master: ToldParams */
+#define METHOD_REPORT "check.report"   /* broadcast by the master: ReportParams */
 #define METHOD_TEST_CHECK "check.test" /* call to the master: TestCheckParams -> TestResults */
 #define METHOD_CLOCK "node.clock"      /* call to any member: {} -> ClockResult */
 #define METHOD_JOIN_OFFER "join.offer" /* call to a new node, which changes nothing: JoinOffer -> {} */
@@ -32,11 +32,11 @@ typedef struct ExplainParams {
 DECLARE_OBJECT(ExplainParams, explain_params);
 
 /* The result of a delivery attempt. */
-typedef struct ToldParams {
+typedef struct ReportParams {
         char *check; /* its id */
-        DeliveryReport *telling;
-} ToldParams;
-DECLARE_OBJECT(ToldParams, told_params);
+        DeliveryReport *report;
+} ReportParams;
+DECLARE_OBJECT(ReportParams, report_params);
 
 typedef struct TestCheckParams {
         char *check;

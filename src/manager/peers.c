@@ -46,7 +46,7 @@ static void on_message(void *userdata, const char *from, const char *method, con
 
         if (!m->core)
                 return;
-        if (strcmp(method, METHOD_TOLD) == 0)
+        if (strcmp(method, METHOD_REPORT) == 0)
                 r = explain_received(m, from, params, &error);
         else
                 r = core_receive(m->core, instant_now(), from, method, params, strlen(params), &error);

@@ -17,7 +17,7 @@
 /* One request: it tests one alert, or all that apply to a check. */
 typedef struct Test {
         TestMessages *tests;
-        char *asker;         /* NodeID */
+        char *asker;         /* node ID */
         Call *caller;        /* a local caller, or NULL */
         TransportCall *call; /* a remote caller, or NULL */
         char *check_id;      /* NULL: the message is about an invented check */

@@ -182,8 +182,8 @@ static const char *removal_warning(Tab tab, const void *row) {
         if (tab == TAB_PEERS)
                 return peer->self ? "You are connected to this node.\n" NODE_WARNING : NODE_WARNING;
         if (tab == TAB_ALERTS)
-                return alert->owed > 0 ? ALERT_WARNING "\nIts pending notifications are discarded."
-                                       : ALERT_WARNING;
+                return alert->pending > 0 ? ALERT_WARNING "\nIts pending notifications are discarded."
+                                          : ALERT_WARNING;
         return "The state of the check is deleted too.";
 }
 

@@ -287,8 +287,8 @@ static char *alert_cell(const void *row, size_t column, usec_t now_realtime, Sty
         case ALERT_CUSTOM:
                 return g_strdup(custom_text(&alert->alert));
         case ALERT_PENDING:
-                *ret_style = alert->owed > 0 ? STYLE_NOTICE : STYLE_PLAIN;
-                return g_strdup_printf("%" G_GUINT64_FORMAT, alert->owed);
+                *ret_style = alert->pending > 0 ? STYLE_NOTICE : STYLE_PLAIN;
+                return g_strdup_printf("%" G_GUINT64_FORMAT, alert->pending);
         default:
                 return endpoint_cell(alert, ret_style);
         }
@@ -311,7 +311,7 @@ static int alert_compare(const void *a, const void *b, size_t column) {
         case ALERT_CUSTOM:
                 return compare_text(custom_text(&x->alert), custom_text(&y->alert));
         case ALERT_PENDING:
-                return compare_numbers(y->owed, x->owed);
+                return compare_numbers(y->pending, x->pending);
         default:
                 return compare_text(x->endpoint, y->endpoint);
         }

@@ -55,7 +55,7 @@ void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *check
                 layout->n_unknown += check_is(check, CHECK_UNKNOWN);
         }
         for (unsigned i = 0; i < alerts->len; i++)
-                layout->n_pending += ((const AlertInfo *) g_ptr_array_index(alerts, i))->owed;
+                layout->n_pending += ((const AlertInfo *) g_ptr_array_index(alerts, i))->pending;
 }
 
 void layout_set_event(Layout *layout, bool is_good, const char *text, usec_t when) {

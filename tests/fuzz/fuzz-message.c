@@ -35,7 +35,7 @@ static const struct {
         { METHOD_TEST_ALERT, &test_alert_params_type },
         { METHOD_TEST_CHECK, &test_check_params_type },
         { METHOD_EXPLAIN, &explain_params_type },
-        { METHOD_TOLD, &told_params_type },
+        { METHOD_REPORT, &report_params_type },
         { METHOD_CREDENTIALS, &credentials_held_type },
         { METHOD_DELIVER, &deliver_params_type },
         { METHOD_DELIVERED, &delivered_params_type },

@@ -98,7 +98,7 @@ METHODS = {
     "alert.reach": (),
     "check.test": ("check", "event"),
     "check.explain": ("check",),
-    "check.told": ("check", "telling"),
+    "check.report": ("check", "report"),
     "node.clock": (),
     "no.such": ("x",),
 }
@@ -336,14 +336,14 @@ def lies(liar, other, check):
     """Answers to check.explain: a name, what it says, and whether it counts as an answer."""
     vote = {"node_id": liar, "advertise": EVIL, "result": EVIL, "counts": True, "detail": EVIL + "x" * 400,
             "address": EVIL, "round": FAR, "age": LONG, "total": LONG, "resolve": LONG}
-    telling = {"notification_id": "n", "event": "DOWN", "number": FAR, "alert": EVIL, "alert_id": EVIL, "recipient": EVIL,
+    report = {"notification_id": "n", "event": "DOWN", "number": FAR, "alert": EVIL, "alert_id": EVIL, "recipient": EVIL,
                "result": "delivered", "attempts": FAR, "answer": EVIL, "node_id": EVIL, "kept": True,
                "created": "9999-12-31T23:59:59Z", "at": "9999-12-31T23:59:59Z", "retry_at": "9999-12-31T23:59:59Z"}
     true = {"id": check, "node_id": liar}
     leads = {**true, "source": "master", "master": EVIL, "term": FAR, "phase": EVIL, "candidate": EVIL, "detail": EVIL,
              "ok": FAR, "agreed": FAR, "rounds_needed": FAR, "due_in": LONG, "stale": True, "stale_for": LONG,
              "fresh_for": LONG, "confirm_delay": LONG, "alerts": [EVIL] * 1000, "name": EVIL,
-             "target": EVIL, "votes": [vote] * 64, "deliveries": [telling, {**telling, "event": "PARTY"}] * 128,
+             "target": EVIL, "votes": [vote] * 64, "deliveries": [report, {**report, "event": "PARTY"}] * 128,
              "rounds": [{"number": FAR, "age": LONG, "ok": FAR, "said": EVIL, "open": True}] * 64}
     return (("nothing", {}, False), ("a text", "x", False), ("a list", [leads], False), ("null", None, False),
             ("a number", 5, False), ("no id", {"node_id": liar}, False), ("another check", {**leads, "id": "x"}, False),
@@ -418,10 +418,10 @@ def test_answers_that_do_not_come_or_come_twice():
                 for number in late:
                     connection.send({"id": number, "result": lead})
                 # what nobody may tell but who leads
-                telling = {"notification_id": "n", "event": "DOWN", "alert": "party", "recipient": "x", "result": "delivered"}
-                for params in ({"check": check, "telling": telling}, {"check": check, "telling": None},
-                               {"check": check, "telling": {}}, {"check": "x" * 129, "telling": telling}, {}, None):
-                    connection.send({"method": "check.told", "params": params})
+                report = {"notification_id": "n", "event": "DOWN", "alert": "party", "recipient": "x", "result": "delivered"}
+                for params in ({"check": check, "report": report}, {"check": check, "report": None},
+                               {"check": check, "report": {}}, {"check": "x" * 129, "report": report}, {}, None):
+                    connection.send({"method": "check.report", "params": params})
                 assert "party" not in why(victim)
             victim.alive()
 

@@ -44,7 +44,7 @@ static void add_alert(World *world) {
         alert->alert.name = g_strdup("oncall");
         alert->alert.type = ALERT_DISCORD;
         alert->alert.is_default = true;
-        alert->owed = 2;
+        alert->pending = 2;
         alert->alert.body_template = g_strdup("x");
         alert->endpoint = g_strdup("discord.com");
         g_ptr_array_add(world->alerts, alert);
@@ -184,7 +184,7 @@ static void test_tab_line(void) {
         assert_tab_line(&world, 50, "│ 1 Peers (3)  2 Checks (3)  3 Alerts (1)        │");
         assert_tab_line(&world, 42, "│ 1 Peers  2 Checks  3 Alerts            │");
         ((PeerInfo *) g_ptr_array_index(world.peers, 2))->live = true;
-        ((AlertInfo *) g_ptr_array_index(world.alerts, 0))->owed = 0;
+        ((AlertInfo *) g_ptr_array_index(world.alerts, 0))->pending = 0;
         assert_tab_line(&world, 40, "│ 1 Peers  2 Checks (1 down)  3 Alerts │");
 }
 
