@@ -205,7 +205,7 @@ def test_a_host_loses_power_and_boots_again():
     others[0].quctl("check", "remove", "while-away")
     # no word of a stop: it had no time for one; and what it was told when it came back, as it had happened
     subjects = story.is_told(master, WORKS, FOUND, LEADER, FLIPPED, DELIVERED)
-    assert "The uptime monitor stopped on this host" not in subjects, subjects
+    assert "The quptime daemon stopped" not in subjects, subjects
     for node in others:
         story.is_told(node, LEADER, CHANGED, FLIPPED, DELIVERED, FLIPPED, DELIVERED)
         story.is_told(node, LOST, FOUND, also=[f"The connection to node {master.node_id} is retried", GO_ON])
