@@ -86,7 +86,7 @@ class Needles:
     def found_in(self, data):
         if isinstance(data, str):
             data = data.encode("utf-8", "surrogateescape")
-        return sorted({name for form, name in self.forms.items() if form in data})
+        return sorted({name for form, name in self.forms.copy().items() if form in data})
 
     def must_not_be_in(self, where, data):
         found = self.found_in(data)
