@@ -108,7 +108,8 @@ def test_what_an_original_has_is_kept():
             "  discord_webhook: https://example.com/x\n  body_template: 'a {{lower .Verb}}'\n")
         node.start()
         wait_for("it leads", lambda: node.status()["master"] == node.node_id)
-        warning = "cluster.yaml:9:18: alerts[1].body_template: line 1, column 5: function \"lower\" not defined; it is kept"
+        warning = "cluster.yaml:9:18: alerts[1].body_template: line 1, column 5: function \"lower\" not defined" \
+                  "; the default text is sent until the template is fixed"
         assert warning in node.text(), node.text()
         done = node.quctl("alert", "render", "oncall", check=False)
         assert done.returncode == 1 and 'function "lower" not defined' in done.stderr, done
