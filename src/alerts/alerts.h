@@ -64,7 +64,7 @@ typedef struct AttemptOutcome {
  * NULL if the recipient is gone or the outcome changes nothing.
  *
  * A refusal is final only once every live node that can send was refused, because one node may be blocked or
- * have a wrong credential. Until then the next node tries at once. A node without an answer for 20 minutes
+ * have a wrong credential. Until then the next node tries at once. A node without an answer for 35 minutes
  * counts as unable to send. ATTEMPT_NEEDS_EDIT is retried every 15 minutes, and at once after an edit. A
  * notification expires after GIVE_UP_USEC.
  *

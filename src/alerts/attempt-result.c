@@ -43,7 +43,7 @@ bool recipient_needs_edit(const Recipient *recipient) {
         return recipient->met & MET(ATTEMPT_NEEDS_EDIT);
 }
 
-/* Disconnected nodes might succeed. Wait for them for at most 20 minutes. */
+/* Disconnected nodes might succeed. Wait for them for about 35 minutes. */
 static bool may_be_final(const Recipient *recipient, const AttemptOutcome *outcome) {
         return !outcome->has_others || retry_is_late(recipient->pauses);
 }
@@ -55,7 +55,7 @@ static bool all_refused(const Recipient *recipient, const AttemptOutcome *outcom
                !retry_node(outcome->able, /* master= */ NULL, recipient->refused, /* master_last= */ false);
 }
 
-/* Called once all nodes have tried. A node without an answer for 20 minutes counts as unable to send. */
+/* Called once all nodes have tried. A node without an answer for 35 minutes counts as unable to send. */
 static bool refused_or_no_answer(const Recipient *recipient) {
         const uint64_t no_answer = MET(ATTEMPT_UNREACHED) | MET(ATTEMPT_UNKNOWN);
 

@@ -30,7 +30,7 @@ usec_t retry_delay(uint64_t pauses, usec_t retry_after_usec, uint64_t seed);
 /* The seed of one recipient's attempt: the same on every node. */
 uint64_t retry_seed(const char *notice_id, const char *recipient, uint64_t attempts);
 
-/* Whether the longest pause is reached, which takes about 20 minutes. */
+/* Whether each pause of the plan has passed once, which takes about 35 minutes. */
 bool retry_is_late(uint64_t pauses);
 
 /* Whether the notification expires, GIVE_UP_USEC after its creation. Wall clocks may be wrong. So it never
