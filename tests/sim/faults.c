@@ -233,6 +233,7 @@ static const struct {
         { relay_block, 2 },
         { lose_secret, 2 },
         { operators_test, 1 },
+        { operators_drop_recipient, 2 },
         { liars_speak, 2 },
         { plots_begin, 3 },
 };

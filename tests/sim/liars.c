@@ -104,9 +104,9 @@ static void claim_handover(Sim *sim, const SimNode *from, SimNode *to) {
                                         .handover = to->seen.false_vote_term - 1 });
 }
 
-/* The leader asks for a message that was delivered, and for one with an alert that the node does not have
- * yet. */
-static void ask_out_of_step(Sim *sim, const SimNode *leader, const SimNode *to) {
+/* A follower asks for a pending message. The leader asks for one that is settled, and for one with an alert
+ * that the node does not have yet. */
+static void ask_out_of_step(Sim *sim, const SimNode *from, const SimNode *to, bool leads) {
         size_t n;
         Record *const *notices = value_slice(core_value(to->core), RECORD_NOTICE, &n);
         const Notice *notice = n > 0 ? notices[sim_random(sim, n)]->object : NULL;
@@ -117,34 +117,38 @@ static void ask_out_of_step(Sim *sim, const SimNode *leader, const SimNode *to) 
                 return;
         recipient = g_ptr_array_index(notice->recipients, 0);
         params = (DeliverParams){
-                .term = consensus_term(node_consensus(to)),
+                .term = leads ? consensus_term(node_consensus(to)) : 1,
                 .notice = notice->id,
                 .recipient = recipient->address,
                 .attempt = 1000,
                 .within = USEC_PER_MINUTE,
                 .alert = notice->alert_id,
         };
-        if (recipient->state != DELIVERY_OWED)
-                net_inject(sim, leader, to, METHOD_DELIVER, &deliver_params_type, &params);
+        if (leads == (recipient->state != DELIVERY_OWED))
+                net_inject(sim, from, to, METHOD_DELIVER, &deliver_params_type, &params);
         params.notice = (char *) BAD_NAME;
         params.is_test = true;
+        params.check = notice->check_id;
         params.revision = UINT32_MAX;
-        net_inject(sim, leader, to, METHOD_DELIVER, &deliver_params_type, &params);
+        net_inject(sim, from, to, METHOD_DELIVER, &deliver_params_type, &params);
 }
 
 void liars_speak(Sim *sim) {
         SimNode *from = operators_someone(sim), *to = operators_someone(sim);
 
         lie_about_delivery(sim);
+        if (to && sim_chance(sim, 50))
+                from = faults_leader(sim) ?: from;
         if (from == to)
                 return;
         sim_say(sim, from, "asks n%d for things that it must not do", to->index);
         if (strcmp(consensus_leader(node_consensus(to)), from->id) == 0) {
                 ask_for_round(sim, from, to, BAD_ROUND, /* revisions_ahead= */ 1);
-                ask_out_of_step(sim, from, to);
+                ask_out_of_step(sim, from, to, /* leads= */ true);
         } else {
                 ask_for_round(sim, from, to, BAD_ROUND, /* revisions_ahead= */ 0);
                 claim_handover(sim, from, to);
+                ask_out_of_step(sim, from, to, /* leads= */ false);
         }
         node_carry_out(sim, to);
 }

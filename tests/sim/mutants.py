@@ -169,7 +169,8 @@ MUTANTS = {
     "whoever is not wanted any more was never told": (
         "alerts/alerts.c", "if (recipient->in_doubt && notice_is_current_down(notice, status)) {", "if (false) {"),
     "a transition nobody asked about": (
-        "alerts/alerts.c", "transition->from == (status ? status->state : CHECK_UNKNOWN)", "true"),
+        "alerts/alerts.c", "transition->from == (status ? status->state : CHECK_UNKNOWN)", "true",
+        "verdict/coordinator.c", "if (coordinator->n_committing == 0) drop_overtaken(coordinator);", ""),
     # alerts: deliveries
     "an owed notice leaves before its outcome is known": (
         "alerts/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
@@ -256,7 +257,7 @@ MUTANTS = {
         "core/edit.c", "step.change->base_version = version;",
         "step.change->base_version = job->tries ? 0 : version;"),
     "a bad edit is proposed": (
-        "config/hand-edit.c", "if (document_validate(judge->edited, &diagnostic) < 0)", "if (false)"),
+        "config/hand-edit.c", "document_validate(", "0 * document_validate("),
     "half a file is an edit": (
         "config/hand-edit.c", "if (!judge->input->in_place || has_end_mark(judge->input->text, judge->input->size))", "if (true)"),
     # schedule

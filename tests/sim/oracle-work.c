@@ -31,6 +31,18 @@ static void sends_empty_greeting(Sim *sim, const SimNode *node) {
                         sim_fail(sim, "n%d does not send its observations to a new leader", node->index);
 }
 
+/* If the change conflicts, its first half must be proposed again without new rounds. */
+void work_decides(Sim *sim, SimNode *node, const Change *change) {
+        const ChangeOp *first = g_ptr_array_index(change->ops, 0);
+        unsigned n = 0;
+
+        for (unsigned i = 0; i < change->ops->len; i++)
+                n += strcmp(((const ChangeOp *) g_ptr_array_index(change->ops, i))->kind, "status") == 0;
+        g_free(node->seen.first_of_batch);
+        node->seen.first_of_batch =
+                        n > 1 && !sim->faults && node->disk.stuck_until > 0 ? g_strdup(first->id) : NULL;
+}
+
 void work_committed(Sim *sim, SimNode *node, const CoreEffect *effect) {
         g_autoptr(GPtrArray) own = verdict_own_observations(core_verdict(node->core), sim_clock(sim, node));
 
@@ -44,6 +56,11 @@ void work_committed(Sim *sim, SimNode *node, const CoreEffect *effect) {
         }
         memset(node->seen.views_due, 0, sizeof node->seen.views_due); /* checks or peers may be gone */
         node->seen.is_reconfigured = true;
+        if (value_n_voters(effect->before) != value_n_voters(effect->after))
+                node->seen.voters_changed = sim->now;
+        if (value_find(effect->before, RECORD_STATUS, node->seen.first_of_batch) !=
+                        value_find(effect->after, RECORD_STATUS, node->seen.first_of_batch))
+                g_clear_pointer(&node->seen.first_of_batch, g_free);
 }
 
 void work_leader(Sim *sim, const SimNode *node) {
@@ -148,7 +165,17 @@ void work_lease_changed(Sim *sim, SimNode *node) {
                 sim_fail(sim, "n%d forgets that n%d may have sent a message", node->index,
                                 node->seen.request_to);
         node->seen.request = deliver_params_free(node->seen.request);
+        g_clear_pointer(&node->seen.first_of_batch, g_free);
         memset(node->seen.views_due, 0, sizeof node->seen.views_due);
+}
+
+static void cancelled_is_in_doubt(Sim *sim, SimNode *node) {
+        const SimAttempt *attempt = node->seen.cancelled;
+        const Recipient *recipient = find_pending(node, attempt->notice_id, attempt->recipient);
+
+        if (recipient && !recipient->in_doubt)
+                sim_fail(sim, "n%d forgets that %s may have arrived", node->index, attempt->name);
+        g_clear_pointer(&node->seen.cancelled, attempt_free);
 }
 
 /* ---- messages and turns ---- */
@@ -176,6 +203,8 @@ void work_turn_ended(Sim *sim, SimNode *node) {
         if (seen->is_reconfigured)
                 probes_are_current(sim, node);
         seen->is_reconfigured = false;
+        if (seen->cancelled && core_is_settled(node->core))
+                cancelled_is_in_doubt(sim, node);
         for (int i = 0; i < NODES_MAX; i++)
                 if (seen->views_due[i] > 0 && seen->views_due[i] < seen->turn_ended)
                         sim_fail(sim, "n%d sends no views to n%d, which asked for them", node->index, i);
