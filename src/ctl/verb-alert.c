@@ -16,7 +16,7 @@
 
 static const char variables[] = "Template variables, see quptime-templates(7):\n"
                                 "  {{.Check.Name}}         Name of the check\n"
-                                "  {{.Check.Type}}         http, tcp or icmp\n"
+                                "  {{.Check.Type}}         Type of the check, such as http\n"
                                 "  {{.Check.Target}}       Probed URL, host or host:port\n"
                                 "  {{.Check.ID}}           ID of the check\n"
                                 "  {{.From}}               Previous state: up, down or unknown\n"
