@@ -8,6 +8,11 @@
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST");
 DEFINE_STRTAB(delivery_state, DeliveryState, "pending", "delivered", "refused", "expired");
 
+/* DeliveryState in the database and in replicated records. Changing a name makes existing databases
+ * unreadable. */
+static const char *const stored_names[] = { "owed", "delivered", "refused", "gave-up" };
+static const StrTab stored_states = { stored_names, sizeof *stored_names, G_N_ELEMENTS(stored_names) };
+
 static const Field transition_fields[] = {
         FIELD(Transition, check, FIELD_OBJECT, .object = &check_type, .flags = FIELD_REQUIRED),
         FIELD(Transition, from, FIELD_ENUM, .names = &check_state_table, .flags = FIELD_KEEP_EMPTY),
@@ -27,7 +32,7 @@ const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transit
 static const Field recipient_fields[] = {
         FIELD(Recipient, address, FIELD_STRING, .max = ADVERTISE_MAX_BYTES + NAME_MAX_BYTES,
                         .flags = FIELD_REQUIRED),
-        FIELD(Recipient, state, FIELD_ENUM, .names = &delivery_state_table, .flags = FIELD_KEEP_EMPTY),
+        FIELD(Recipient, state, FIELD_ENUM, .names = &stored_states, .flags = FIELD_KEEP_EMPTY),
         FIELD(Recipient, attempts, FIELD_UINT),
         FIELD(Recipient, answer, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Recipient, at, FIELD_USEC),

@@ -389,7 +389,7 @@ static void owe(Fixture *f, char hex[static RECORD_DIGEST_TEXT_SIZE]) {
                 .body = (char *) "{\"id\":\"n1\",\"check_id\":\"c1\",\"alert_id\":\"id-1\",\"event\":"
                                  "\"DOWN\","
                                  "\"sequence\":2,\"transition\":{\"check\":{\"type\":\"tcp\"},\"term\":5},"
-                                 "\"recipients\":[{\"address\":\"a\",\"state\":\"pending\"},"
+                                 "\"recipients\":[{\"address\":\"a\",\"state\":\"owed\"},"
                                  "{\"address\":\"b\",\"state\":\"refused\"}]}",
         };
         g_autoptr(GPtrArray) ops = g_ptr_array_new();
@@ -427,7 +427,7 @@ static void test_outcomes_of_others(Fixture *f, gconstpointer data) {
                                 "\"refused\"}",
                                 "", true },
                 { "",
-                                "{\"address\":\"a\",\"state\":\"pending\",\"attempts\":3,\"answer\":"
+                                "{\"address\":\"a\",\"state\":\"owed\",\"attempts\":3,\"answer\":"
                                 "\"busy\","
                                 "\"in_doubt\":"
                                 "true},"
@@ -435,20 +435,20 @@ static void test_outcomes_of_others(Fixture *f, gconstpointer data) {
                                 "", true },
                 /* it was taken in an attempt after all */
                 { "",
-                                "{\"address\":\"a\",\"state\":\"pending\"},{\"address\":\"b\",\"state\":"
+                                "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":"
                                 "\"delivered\"}",
                                 "", true },
                 /* to be sent once more */
-                { "", "{\"address\":\"a\",\"state\":\"pending\"},{\"address\":\"b\",\"state\":\"pending\"}",
-                                "", false },
-                { "", "{\"address\":\"x\",\"state\":\"pending\"},{\"address\":\"b\",\"state\":\"refused\"}",
-                                "", false },
+                { "", "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"owed\"}", "",
+                                false },
+                { "", "{\"address\":\"x\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"refused\"}", "",
+                                false },
                 { "", "{\"address\":\"a\",\"state\":\"delivered\"}", "", false },
                 { ",\"detail\":\"log in here\"",
-                                "{\"address\":\"a\",\"state\":\"pending\"},{\"address\":\"b\",\"state\":"
+                                "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":"
                                 "\"refused\"}",
                                 "", false },
-                { "", "{\"address\":\"a\",\"state\":\"pending\"},{\"address\":\"b\",\"state\":\"refused\"}",
+                { "", "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"refused\"}",
                                 ",\"body_template_hash\":\"h\"", false },
         };
         char hex[RECORD_DIGEST_TEXT_SIZE];

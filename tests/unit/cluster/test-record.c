@@ -40,6 +40,32 @@ static void test_received_bytes_are_kept(void) {
         g_assert_cmpstr(((const Check *) read->object)->name, ==, "n");
 }
 
+/* Existing databases contain these names, whatever the states are called for users. */
+static void test_stored_delivery_states(void) {
+        static const char *const names[] = {
+                [DELIVERY_OWED] = "owed",
+                [DELIVERY_DELIVERED] = "delivered",
+                [DELIVERY_REFUSED] = "refused",
+                [DELIVERY_GAVE_UP] = "gave-up",
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
+                g_autofree char *body = g_strdup_printf(
+                                "{\"id\":\"n\",\"check_id\":\"c\",\"alert_id\":\"a\",\"event\":\"DOWN\","
+                                "\"transition\":{\"check\":{\"id\":\"c\",\"name\":\"c\",\"type\":\"tcp\"}},"
+                                "\"recipients\":[{\"address\":\"x\",\"state\":\"%s\"}]}",
+                                names[i]);
+                _cleanup_(record_unrefp) Record *read = NULL;
+                g_autofree char *error = NULL;
+                const Recipient *recipient;
+
+                if (record_decode(RECORD_NOTICE, "n", body, strlen(body), &read, &error) < 0)
+                        g_error("%s", error);
+                recipient = g_ptr_array_index(((const Notice *) read->object)->recipients, 0);
+                g_assert_cmpuint(recipient->state, ==, i);
+        }
+}
+
 static void test_wrong_records_are_refused(void) {
         static const struct {
                 RecordKind kind;
@@ -90,5 +116,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/record/wrong-records-are-refused", test_wrong_records_are_refused);
         g_test_add_func("/record/digest-covers-kind-and-id", test_digest_covers_kind_and_id);
         g_test_add_func("/record/every-kind-has-a-type", test_every_kind_has_a_type);
+        g_test_add_func("/record/stored-delivery-states", test_stored_delivery_states);
         return g_test_run();
 }
