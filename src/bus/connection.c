@@ -51,6 +51,10 @@ static int on_message(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
                 connection_close(c, "too many unread replies");
                 return 1;
         }
+        /* The daemon needs only broadcast signals. Any client can address a signal to it, and sd-bus would
+         * accept that as the bus's NameOwnerChanged. */
+        if (sd_bus_message_is_signal(m, NULL, NULL) > 0 && sd_bus_message_get_destination(m))
+                return 1;
         if (c->private && n > BUS_BIG_CALLS_MAX && sd_bus_message_is_method_call(m, NULL, NULL) > 0 &&
                         is_big(m))
                 return sd_bus_error_set(reterr, SD_BUS_ERROR_LIMITS_EXCEEDED,

@@ -382,9 +382,17 @@ static void on_delivery(Live *live, sd_bus_message *message) {
                 live->observer->delivery(live->userdata, &d);
 }
 
+/* Any client of the bus can address a signal to this connection. The bus applies match rules only to
+ * broadcasts, and sd-bus lets every sender match a well-known name. Genuine signals are broadcasts. */
+static bool is_forged(sd_bus_message *message) {
+        return sd_bus_message_get_destination(message) != NULL;
+}
+
 static int on_signal(sd_bus_message *message, void *userdata, sd_bus_error *reterr) {
         Live *live = userdata;
 
+        if (is_forged(message))
+                return 0;
         if (sd_bus_message_is_signal(message, INTERFACE_PROPERTIES, "PropertiesChanged"))
                 on_changed(live, message);
         else if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, "CheckStateChanged"))
@@ -400,7 +408,7 @@ static int on_owner(sd_bus_message *message, void *userdata, sd_bus_error *reter
         const char *name, *before, *after;
         Live *live = userdata;
 
-        if (sd_bus_message_read(message, "sss", &name, &before, &after) < 0)
+        if (is_forged(message) || sd_bus_message_read(message, "sss", &name, &before, &after) < 0)
                 return 0;
         clear_timer(live);
         if (*before)

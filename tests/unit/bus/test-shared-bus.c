@@ -286,6 +286,35 @@ static void test_caller_gone(void) {
         fake_manager_release(w.manager);
 }
 
+/* A client must not be able to cancel the call of another client. */
+static void test_caller_gone_is_forged(void) {
+        _cleanup_(sd_bus_unrefp) sd_bus *client = NULL, *forger = NULL;
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *forged = NULL;
+        const char *name;
+        _broker_ b;
+        _world_ w;
+
+        if (!shared_up(&b, &w))
+                return;
+        client = world_client(&w, b.address);
+        forger = world_client(&w, b.address);
+        w.manager->hold = true;
+        manager_begin(client, "TestAlert", "s", "pager");
+        WORLD_UNTIL(&w, w.manager->pending->len == 1);
+
+        g_assert_cmpint(sd_bus_get_unique_name(client, &name), >=, 0);
+        g_assert_cmpint(sd_bus_message_new_signal(forger, &forged, BUS_PATH_DRIVER, BUS_NAME_DRIVER,
+                                        "NameOwnerChanged"),
+                        >=, 0);
+        g_assert_cmpint(sd_bus_message_set_destination(forged, BUS_NAME), >=, 0);
+        g_assert_cmpint(sd_bus_message_append(forged, "sss", name, name, ""), >=, 0);
+        g_assert_cmpint(sd_bus_message_send(forged), >=, 0);
+        assert_done(manager_call(&w, forger, "ListPeers", "")); /* arrives after the signal */
+        g_assert_cmpuint(w.manager->n_forgotten, ==, 0);
+        fake_manager_release(w.manager);
+        world_turns(&w, 1000);
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         (void) signal(SIGPIPE, SIG_IGN);
@@ -298,5 +327,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/bus/shared/calls-per-caller", test_calls_per_caller);
         g_test_add_func("/bus/shared/refusals-per-user", test_refusals_per_user);
         g_test_add_func("/bus/shared/caller-gone", test_caller_gone);
+        g_test_add_func("/bus/shared/caller-gone-is-forged", test_caller_gone_is_forged);
         return g_test_run();
 }

@@ -1352,6 +1352,28 @@ class Monitor(Case):
         self.assertRegex(quorum, rf"\A{time}quorum      lost\Z")
         self.assertRegex(config, rf"\A{time}config      version 5\Z")
 
+    def test_forged_signals(self):
+        address = self.bus()
+        daemon = self.daemon(where=[f"--bus={address}"])
+        monitor = self.monitor("--json=short", env={"DBUS_SYSTEM_BUS_ADDRESS": address})
+
+        def next_event():
+            return json.loads(self.lines(monitor, 1)[0])["event"]
+
+        def busctl(*args):
+            return subprocess.check_output(["busctl", f"--address={address}", *args], timeout=WAIT)
+
+        self.assertEqual(next_event(), "connected")
+        (name,) = (row["name"] for row in json.loads(busctl("--json=short", "list")) if row["pid"] == monitor.pid)
+        busctl("emit", f"--destination={name}", "/org/quptime1", "org.quptime1.Manager", "CheckStateChanged",
+               "ssssss", "id", "homepage", "down", "up", "", "forged")
+        busctl("emit", f"--destination={name}", "/org/freedesktop/DBus", "org.freedesktop.DBus", "NameOwnerChanged",
+               "sss", "org.quptime1", ":1.0", "")
+        busctl("call", name, "/", "org.freedesktop.DBus.Peer", "Ping")  # answered after the signals
+        self.assertFalse(select.select([monitor.stdout], [], [], 0)[0], "a forged signal was printed")
+        self.end(daemon)
+        self.assertEqual(next_event(), "gone")
+
     def test_json(self):
         self.daemon("--chatter")
         for mode in ("short", "pretty"):  # one object, one line in any case
