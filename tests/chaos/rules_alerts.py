@@ -215,7 +215,7 @@ def the_outbox_is_empty(records, verdict):
     for final in records.final:
         for alert in final["alerts"]:
             if alert["pending"]:
-                yield f"{final['node']} still owes {alert['owed']} to {alert['name']}"
+                yield f"{final['node']} still owes {alert['pending']} to {alert['name']}"
 
 
 RULES = (
