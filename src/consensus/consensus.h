@@ -57,6 +57,8 @@ int consensus_receive(Consensus *c, usec_t now, const char *from, const char *me
                 size_t size, ConsensusEffects *effects, char **reterr_text);
 void consensus_persisted(Consensus *c, usec_t now, uint64_t number, int error, ConsensusEffects *effects);
 void consensus_connected(Consensus *c, usec_t now, const char *node, ConsensusEffects *effects);
+/* The leader does not hand over before `until`, unless it is being removed. */
+void consensus_delay_handover(Consensus *c, usec_t until);
 /* Reports the incarnation and host (copied) seen on a connection. If a peer reports that another host uses
  * this node's identity, `node` is this node. */
 void consensus_sighted(Consensus *c, usec_t now, const char *node, uint64_t incarnation, const char *host);

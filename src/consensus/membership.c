@@ -87,6 +87,10 @@ static void hand_over(Consensus *c, const char *successor) {
                         /* immediate= */ true);
 }
 
+void consensus_delay_handover(Consensus *c, usec_t until) {
+        c->handover_at = MAX(c->handover_at, until);
+}
+
 void membership_step(Consensus *c) {
         const char *successor;
 
@@ -100,6 +104,8 @@ void membership_step(Consensus *c) {
         /* A new leader first handles changes sent to the old leader, such as the old leader's removal. */
         if (!is_leaving(c) &&
                         c->now - c->lead_since < 2 * value_election_timeout(c, c->memory.accepted.value))
+                return;
+        if (!is_leaving(c) && c->now < c->handover_at)
                 return;
         successor = choose_successor(c);
         if (successor)

@@ -157,6 +157,7 @@ struct Consensus {
         Stamp short_at;        /* the newest value in this term whose successor raised E */
         usec_t short_election; /* the smallest E up to that value */
         usec_t ping_next;
+        usec_t handover_at;    /* no handover to a smaller node ID before this time */
         bool commit_announced; /* the last ping had the newest commit */
         usec_t leaving_until;  /* a pending change removes this node: hand over first */
         GQueue queue;          /* of Queued */

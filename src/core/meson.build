@@ -8,5 +8,6 @@ room_sources = files(
         'messages.c',
         'probing.c',
         'requests.c',
+        'sent-messages.c',
         'test-messages.c',
 )

@@ -5,7 +5,7 @@ came twice because nobody could know."""
 import hashlib
 import re
 
-from records import DELIVERED, GAVE_UP, MASTER_NO_MORE, REFUSED
+from records import DELIVERED, GAVE_UP, MASTER, MASTER_NO_MORE, REFUSED
 from rules_verdicts import spans, transitions
 
 NOTICE = re.compile(r"-# notification ([0-9a-f]{16})-(\d{10})-([0-9a-f]{16})$")
@@ -186,6 +186,16 @@ def why(records, trouble, a, b):
     for line in records.journal:
         if line.get("MESSAGE_ID") == MASTER_NO_MORE and line["node"] == a["node"] and a["begin"] <= line["t"] <= b["dot"]:
             return f"{a['node']} lost its lease"
+    return master_was_lost(records, a, b)
+
+
+def master_was_lost(records, a, b):
+    """A node that sends for the master reports to that master alone. It never repeats the message itself."""
+    events = [line for line in records.journal if line.get("MESSAGE_ID") in (MASTER, MASTER_NO_MORE)]
+    before = [line["node"] for line in events if line["MESSAGE_ID"] == MASTER and line["t"] <= a["begin"]]
+    if a["node"] != b["node"] and before and before[-1] != a["node"] and \
+            any(a["begin"] <= line["t"] <= b["dot"] for line in events):
+        return f"{a['node']} sent it for {before[-1]}, which lost its lease"
     return None
 
 

@@ -210,7 +210,11 @@ MUTANTS = {
     "what another node does not answer was not sent": (
         "core/deliveries.c", "delivery->started ? ATTEMPT_UNKNOWN : ATTEMPT_UNREACHED", "ATTEMPT_UNREACHED"),
     "what another node was asked for can be recalled": (
-        "core/deliveries.c", "CORE_SEND) { delivery->may_have_arrived = true;", "CORE_SEND) {"),
+        "core/deliveries.c", "CORE_SEND) { mark_irrevocable(core, now, delivery);", "CORE_SEND) {"),
+    "a node forgets what it sent for a master": (
+        "core/deliveries.c", "if (end_if_sent(core, now, delivery))", "if (false)"),
+    "hands over while a message is on its way": (
+        "consensus/membership.c", "c->now < c->handover_at", "false"),
     "a lost sender is waited for": (
         "core/core.c", "deliveries_lose(core, now, node_id);", ""),
     "a node sends for any master": (

@@ -73,6 +73,9 @@ static void sends_handover(Sim *sim, SimNode *node, const SimNode *to, const cha
         node->seen.ended_term = node->seen.led_term;
         if (node->has_backlog)
                 return;
+        if (!may_be_leaving && node->seen.last_bytes > 0 &&
+                        sim_clock(sim, node) < node->seen.last_bytes + USEC_PER_SEC)
+                sim_fail(sim, "n%d hands over right after it sent a message", node->index);
         if (!oracle_has_stored(sim, to, &node->disk))
                 sim_fail(sim, "n%d hands over to n%d, which is not up to date", node->index, to->index);
         if (!may_be_leaving && sim_clock(sim, node) < node->seen.heard_since[to->index] + sim->timing.settle)

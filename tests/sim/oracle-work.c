@@ -127,14 +127,25 @@ static void sends_request(Sim *sim, SimNode *node, const SimNode *to, const char
         node->seen.request_to = to->index;
 }
 
+static char *sent_key(const SimNode *node, const char *notice_id, const char *recipient) {
+        return g_strdup_printf("%d %u %s %s", node->index, node->life, notice_id, recipient);
+}
+
+void work_delivered(Sim *sim, const SimNode *node, const SimAttempt *attempt) {
+        g_hash_table_add(sim->oracle->sent, sent_key(node, attempt->notice_id, attempt->recipient));
+}
+
 void work_delivers(Sim *sim, const SimNode *node, const CoreEffect *effect) {
         const char *id = effect->message->notice_id;
         g_autofree char *request = g_strjoin(" ", node->id, id, effect->recipient, NULL);
+        g_autofree char *sent = sent_key(node, id, effect->recipient);
 
         if (strcmp(id, BAD_NAME) == 0)
                 sim_fail(sim, "n%d sends with an outdated alert", node->index);
         if (!value_find(core_value(node->core), RECORD_NOTICE, id))
                 return; /* a test */
+        if (g_hash_table_contains(sim->oracle->sent, sent))
+                sim_fail(sim, "n%d repeats a message that it has delivered itself", node->index);
         if (!find_pending(node, id, effect->recipient))
                 sim_fail(sim, "n%d sends a notification that is not pending", node->index);
         if (!node_acts(sim, node) && !g_hash_table_contains(sim->oracle->requests, request))

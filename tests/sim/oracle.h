@@ -20,6 +20,7 @@ struct Oracle {
         GHashTable *decided; /* "check/number/state/node/term" -> Value that it was decided on */
 
         /* oracle-work.c */
+        GHashTable *sent;     /* "node life notice recipient" that this process has delivered */
         GHashTable *requests; /* "node notice recipient" that a master asked for */
 
         /* oracle-notices.c */

@@ -371,6 +371,32 @@ static void test_late_answer(void) {
         finish();
 }
 
+/* The master dies before it gets the answer. The node that sent the message succeeds it. */
+static void test_sender_becomes_master(void) {
+        uint64_t number;
+
+        hold(0, "");
+        hold(1, "mail");
+        hold(2, "mail");
+        begin(3, "mail");
+        g_ptr_array_set_size(nodes[1].effects, 0);
+        for (unsigned i = 0; i < 3600 && count(&nodes[1], CORE_DELIVER) == 0; i++)
+                play(SEC);
+        number = last(&nodes[1], CORE_DELIVER)->number;
+        g_assert_true(core_may_deliver(nodes[1].core, instant(), number));
+        g_ptr_array_set_size(nodes[2].effects, 0);
+        stop(&nodes[0]);
+        core_delivered(nodes[1].core, instant(), number,
+                        &(AttemptOutcome){ .result = ATTEMPT_DELIVERED, .answer = "ok" });
+        play(20 * SEC);
+
+        g_assert_true(core_is_master(nodes[1].core, instant()));
+        g_assert_cmpuint(count(&nodes[1], CORE_DELIVER), ==, 1);
+        g_assert_cmpuint(count(&nodes[2], CORE_DELIVER), ==, 0);
+        g_assert_cmpuint(fixture_n(core_value(nodes[1].core), RECORD_NOTICE), ==, 0);
+        finish();
+}
+
 static void test_nobody(void) {
         const CoreEffect *tested;
 
@@ -545,6 +571,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/deliver/by-another", test_by_another);
         g_test_add_func("/core/deliver/lost-sender", test_lost_sender);
         g_test_add_func("/core/deliver/late-answer", test_late_answer);
+        g_test_add_func("/core/deliver/sender-becomes-master", test_sender_becomes_master);
         g_test_add_func("/core/deliver/nobody", test_nobody);
         g_test_add_func("/core/lies/flood", test_flood);
         g_test_add_func("/core/lies/other-alert", test_other_alert);

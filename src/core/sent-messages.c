@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Messages that this node has delivered, until the cluster state says so. The master that asked for a
+ * message may be gone before it commits the result. This node must then not send the message again. */
+
+#include <string.h>
+
+#include "alerts/notices.h"
+#include "core/state.h"
+
+void sent_add(Core *core, const DeliverParams *params, const char *answer) {
+        if (params->is_test || sent_find(core, params))
+                return;
+        g_ptr_array_add(core->sent, delivered_params_copy(&(DeliveredParams){ .notice = params->notice,
+                                                    .recipient = params->recipient,
+                                                    .answer = (char *) answer }));
+}
+
+const char *sent_find(const Core *core, const DeliverParams *params) {
+        for (unsigned i = 0; i < core->sent->len; i++) {
+                const DeliveredParams *sent = g_ptr_array_index(core->sent, i);
+
+                if (strcmp(sent->notice, params->notice) == 0 &&
+                                strcmp(sent->recipient, params->recipient) == 0)
+                        return sent->answer ?: "";
+        }
+        return NULL;
+}
+
+void sent_prune(Core *core) {
+        for (unsigned i = core->sent->len; i > 0; i--) {
+                const DeliveredParams *sent = g_ptr_array_index(core->sent, i - 1);
+                const Notice *notice = value_object(core->value, RECORD_NOTICE, sent->notice);
+                const Recipient *recipient = notice ? notice_recipient(notice, sent->recipient) : NULL;
+
+                if (!recipient || recipient->state != DELIVERY_OWED)
+                        g_ptr_array_remove_index_fast(core->sent, i - 1);
+        }
+}
