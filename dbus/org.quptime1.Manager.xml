@@ -326,7 +326,8 @@
     <!--
       ProbeNode: Returns the identity of the node at address (host:port), without trusting it. Compare the
       fingerprint with the output of "quctl fingerprint" on that node. The result state is a description for
-      display. Requires the polkit action org.quptime1.manage-peers.
+      display. Fails with Refused if the node has peers, checks or alerts.
+      Requires the polkit action org.quptime1.manage-peers.
     -->
     <method name="ProbeNode">
       <arg type="s" name="address" direction="in"/>

@@ -10,6 +10,7 @@
 #include "base/names.h"
 #include "base/usec.h"
 #include "client/connection.h"
+#include "client/internal.h"
 
 #define SYSTEMD "org.freedesktop.systemd1"
 #define SERVICE "quptime_2eservice"
@@ -121,34 +122,74 @@ int service_start(sd_bus *bus, ClientError *reterr) {
         return refuse(reterr, "timed out after 15 s. See \"systemctl status quptime\".");
 }
 
-/* whether systemd has this socket open, and no daemon behind it */
-static bool is_waiting(sd_bus *bus, const char *socket_path) {
+/* whether systemd has this socket open; where: a path or a D-Bus address */
+static bool is_control_socket(sd_bus *bus, const char *where) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *answer = NULL;
-        g_autofree char *socket = unit_text(bus, CONTROL_SOCKET, "Unit", "SubState"), *service = NULL;
+        g_autofree char *socket = unit_text(bus, CONTROL_SOCKET, "Unit", "SubState");
+        g_autofree char *wanted = address_from_text(where);
         const char *kind, *path;
-        bool found = false;
 
         if (g_strcmp0(socket, "listening") != 0 && g_strcmp0(socket, "running") != 0)
-                return false;
-        service = unit_text(bus, SERVICE, "Unit", "ActiveState");
-        if (g_strcmp0(service, "active") == 0 || g_strcmp0(service, "reloading") == 0)
                 return false;
         answer = ask_systemd(bus, CONTROL_SOCKET, "Socket", "Listen", "a(ss)");
         if (!answer || sd_bus_message_enter_container(answer, 'a', "(ss)") <= 0)
                 return false;
-        while (sd_bus_message_read(answer, "(ss)", &kind, &path) > 0)
-                found = found || g_str_equal(path, socket_path);
-        return found;
+        while (sd_bus_message_read(answer, "(ss)", &kind, &path) > 0) {
+                g_autofree char *address = address_from_text(path);
+
+                if (g_str_equal(address, wanted))
+                        return true;
+        }
+        return false;
+}
+
+/* The bus of the systemd instance that has this socket open, or NULL. */
+static sd_bus *open_bus_behind(const char *where) {
+        _cleanup_(sd_bus_flush_close_unrefp) sd_bus *bus = NULL;
+        const char *path = strchr(where, '/') ?: "";
+        int r;
+
+        if (!g_str_has_prefix(path, "/run/"))
+                return NULL;
+        r = g_str_has_prefix(path, "/run/user/") ? sd_bus_open_user(&bus) : sd_bus_open_system(&bus);
+        return r >= 0 && is_control_socket(bus, where) ? TAKE_PTR(bus) : NULL;
 }
 
 int service_start_behind(const char *socket_path, ClientError *reterr) {
-        _cleanup_(sd_bus_flush_close_unrefp) sd_bus *bus = NULL;
-        int r;
+        _cleanup_(sd_bus_flush_close_unrefp) sd_bus *bus = open_bus_behind(socket_path);
+        g_autofree char *state = bus ? unit_text(bus, SERVICE, "Unit", "ActiveState") : NULL;
 
-        assert(socket_path);
-
-        if (!g_str_has_prefix(socket_path, "/run/"))
+        if (!bus || g_strcmp0(state, "active") == 0 || g_strcmp0(state, "reloading") == 0)
                 return 0;
-        r = g_str_has_prefix(socket_path, "/run/user/") ? sd_bus_open_user(&bus) : sd_bus_open_system(&bus);
-        return r >= 0 && is_waiting(bus, socket_path) ? service_start(bus, reterr) : 0;
+        return service_start(bus, reterr);
+}
+
+static bool service_owns_name(sd_bus *bus) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *service = NULL, *owner = NULL;
+        uint32_t service_pid, owner_pid;
+
+        service = ask_systemd(bus, SERVICE, "Service", "MainPID", "u");
+        if (!service || sd_bus_call_method(bus, BUS_NAME_DRIVER, BUS_PATH_DRIVER, BUS_NAME_DRIVER,
+                                        "GetConnectionUnixProcessID", NULL, &owner, "s", BUS_NAME) < 0)
+                return false;
+        return sd_bus_message_read(service, "u", &service_pid) > 0 &&
+               sd_bus_message_read(owner, "u", &owner_pid) > 0 && service_pid == owner_pid;
+}
+
+const char *service_enable_command(const Client *client) {
+        _cleanup_(sd_bus_flush_close_unrefp) sd_bus *opened = NULL;
+        sd_bus *bus = client_message_bus(client);
+        g_autofree char *state = NULL, *group = NULL;
+
+        if (!bus && client->connection.address)
+                bus = opened = open_bus_behind(client->connection.address);
+        if (!bus || (!opened && !service_owns_name(bus)))
+                return NULL;
+
+        state = unit_text(bus, SERVICE, "Unit", "UnitFileState");
+        if (g_strcmp0(state, "disabled") != 0 && g_strcmp0(state, "enabled-runtime") != 0)
+                return NULL;
+        group = unit_text(bus, SERVICE, "Service", "ControlGroup");
+        return group && strstr(group, "/user@") ? "systemctl --user enable quptime"
+                                                : "systemctl enable quptime";
 }

@@ -12,5 +12,10 @@ int service_start(sd_bus *bus, ClientError *reterr);
 /* The same, if systemd listens on this socket for a daemon that does not run. */
 int service_start_behind(const char *socket_path, ClientError *reterr);
 
+/* If the connected daemon is quptime.service and the unit is not enabled, returns the command that enables
+ * it. Otherwise NULL. */
+const char *service_enable_command(const Client *client);
+#define NOT_ENABLED_TEXT "quptime.service is not enabled, so the daemon will not start after a reboot"
+
 /* The end of the errors of service_start(). */
 #define RESTART_COMMAND "Fix the cause, then run \"systemctl restart quptime\"."

@@ -284,10 +284,10 @@ static bool check_removals(Judge *judge) {
 
                         if (!g_hash_table_contains(edited, document_list_id(list, object)))
                                 return reject(judge, HAND_EDIT_OLD,
-                                                "The file has no \"version:\" that this node knows, and %s "
-                                                "\"%s\" is missing from it. To remove an entry, start from "
-                                                "%s. To restore a backup, run \"quctl config apply --adopt "
-                                                "FILE\".",
+                                                "To restore a backup, run \"quctl config apply --adopt "
+                                                "FILE\". The file would remove %s \"%s\", but has no "
+                                                "\"version:\" that this node knows. To remove an entry, "
+                                                "start from %s.",
                                                 list->type->name, document_list_label(list, object),
                                                 judge->input->asked ? "the output of \"quctl config show\""
                                                                     : "the current " FILE_CLUSTER);

@@ -225,7 +225,8 @@ static int validate_smtp(const Alert *alert, Diagnostic **reterr) {
         if (is_empty(alert->smtp_host))
                 return refuse(reterr, "smtp_host", "missing; enter the name or address of the mail server");
         if (!text_is_host(alert->smtp_host))
-                return refuse(reterr, "smtp_host", "not a host name or address; set the port in smtp_port");
+                return refuse(reterr, "smtp_host",
+                                "not a host name or address; set the port in smtp_port (--smtp-port)");
         if (alert->smtp_port > UINT16_MAX)
                 return refuse(reterr, "smtp_port",
                                 "%" G_GUINT64_FORMAT " is not a port; use 1 to 65535 (default: 587)",

@@ -93,11 +93,18 @@ ExitStatus id_complete_in(const GPtrArray *rows, const ObjectType *type, const c
                         return STATUS_DONE;
                 }
         }
-        for (unsigned i = 0; may_be_prefix(typed) && i < rows->len; i++) {
-                const char *id = row_id(type, g_ptr_array_index(rows, i));
+        for (unsigned i = 0; i < rows->len; i++) {
+                const void *row = g_ptr_array_index(rows, i);
+                const char *id = row_id(type, row);
+                const bool is_address = g_strcmp0(row_text(type, "advertise", row), typed) == 0;
 
-                if (g_ascii_strncasecmp(id, typed, strlen(typed)) != 0)
+                if (!is_address && !(may_be_prefix(typed) &&
+                                                   g_ascii_strncasecmp(id, typed, strlen(typed)) == 0))
                         continue;
+                if (found && is_address)
+                        return fail(STATUS_USAGE,
+                                        "Nodes %s and %s both have the address %s. Use the node ID.", found,
+                                        id, typed);
                 if (found)
                         return fail(STATUS_USAGE,
                                         "The prefix \"%s\" matches several IDs, including %s and %s. Use a "
@@ -116,7 +123,7 @@ ExitStatus id_complete(Context *context, const char *member, const char *typed, 
         assert(typed);
         assert(ret);
 
-        if (!may_be_prefix(typed)) {
+        if (!may_be_prefix(typed) && !(client_type(member) == &peer_info_type && strchr(typed, ':'))) {
                 *ret = g_strdup(typed);
                 return STATUS_DONE;
         }

@@ -2,7 +2,7 @@
 #pragma once
 
 /* An ID can be shortened to a unique prefix of at least four characters. An exact ID or name takes
- * precedence over a prefix. */
+ * precedence over a prefix. A node can also be named by its address. */
 
 #include "ctl/call.h"
 

@@ -145,6 +145,14 @@ char *check_state_text(const CheckInfo *check, usec_t now_realtime) {
         return g_strdup_printf("%s (stale %s)", check_state_to_string(check->state), age);
 }
 
+char *check_votes_text(const CheckInfo *check) {
+        /* "0/3" would suggest failed probes, but a failed probe always has a detail. */
+        if (check->ok == 0 && !check->check.disabled &&
+                        (check->stale_since > 0 || !check->detail || !*check->detail))
+                return g_strdup_printf("?/%" G_GUINT64_FORMAT, check->total);
+        return g_strdup_printf("%" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT, check->ok, check->total);
+}
+
 bool check_is(const CheckInfo *check, CheckState state) {
         return !check->check.disabled && check->state == state;
 }
@@ -173,7 +181,7 @@ void show_checks(const Context *context, const GPtrArray *checks, usec_t now_rea
 
                 state = check_state_text(check, now_realtime);
                 alerts = check_alerts_text(check->alerts);
-                votes = g_strdup_printf("%" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT, check->ok, check->total);
+                votes = check_votes_text(check);
                 table_add_start(table, check->check.id, shown);
                 table_add(table, check->check.name);
                 table_add_color(table, state, state_color(check));

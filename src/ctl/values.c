@@ -18,10 +18,15 @@ static ExitStatus set(Arguments *arguments, const Flag *flag, const char *text) 
         return STATUS_DONE;
 }
 
-static ExitStatus ask(Arguments *arguments, const Flag *flag) {
+static ExitStatus ask(Context *context, Arguments *arguments, const Flag *flag) {
         _cleanup_(secret_freep) char *secret = NULL;
         g_autofree char *prompt = g_strdup_printf("Enter %s (input is hidden):", flag->name);
+        ExitStatus status;
         int r;
+
+        status = context->verb->before_prompt ? context->verb->before_prompt(context) : STATUS_DONE;
+        if (status != STATUS_DONE)
+                return status;
 
         r = ask_hidden(prompt, flag->max ?: DETAIL_MAX_BYTES, &secret);
         if (r == -ECANCELED)
@@ -42,7 +47,7 @@ static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag,
         int r;
 
         if (flag->bits & FLAG_SECRET && g_str_equal(path, "-") && ask_possible())
-                return ask(arguments, flag);
+                return ask(context, arguments, flag);
 
         r = read_value(context, path, max + 2 /* its line end */, &text);
         if (r < 0)
@@ -92,7 +97,7 @@ static ExitStatus complete_secret(Context *context, const Flag *flag, Arguments 
         if (arguments_given(arguments, flag->name))
                 return STATUS_DONE;
         if (needed && ask_possible())
-                return ask(arguments, flag);
+                return ask(context, arguments, flag);
         if (arguments_wants_value(arguments, flag->name))
                 return fail(STATUS_USAGE, "--%s needs a value: %s.", flag->name, flag->value);
         return STATUS_DONE;

@@ -76,6 +76,7 @@ static int ask_daemon(Doctor *doctor, ClientError *reterr) {
         _cleanup_(answer_freep) Answer *answer = NULL;
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         Client **client = &doctor->context->client;
+        const char *enable;
         int r;
 
         r = client_new(&options, /* event= */ NULL, client, reterr);
@@ -88,6 +89,9 @@ static int ask_daemon(Doctor *doctor, ClientError *reterr) {
 
         doctor->answered = true;
         found(doctor, "daemon", "ok", "", "version %s is running", node->version);
+        enable = service_enable_command(*client);
+        if (enable)
+                found(doctor, "service", "warn", enable, NOT_ENABLED_TEXT);
         g_ptr_array_extend_and_steal(doctor->findings, answer_take(&answer->findings, finding_free_item));
         return 0;
 }

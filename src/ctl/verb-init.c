@@ -6,6 +6,8 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/secret.h"
+#include "client/service.h"
+#include "config/host.h"
 #include "ctl/call.h"
 #include "ctl/json.h"
 #include "ctl/text.h"
@@ -68,6 +70,23 @@ static void warn_of_directory(const char *daemon_directory) {
                                 own_path, daemon_path);
 }
 
+static void warn_of_setup(const Context *context, const Arguments *arguments, const char *advertise) {
+        const char *enable = service_enable_command(context->client);
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(node_info_freep) NodeInfo *node = NULL;
+        g_autofree char *host = NULL;
+
+        if (enable)
+                warn(NOT_ENABLED_TEXT ". Run \"%s\".", enable);
+        if (!arguments_given(arguments, "advertise") && address_split(advertise ?: "", &host, NULL) >= 0 &&
+                        text_is_loopback(host))
+                warn("Other hosts cannot reach this node at %s. Before you add nodes, run \"quctl node edit "
+                     "%s --advertise HOST:PORT\".",
+                                advertise, advertise);
+        if (client_read_node(context->client, &node, &error) >= 0 && node->hint && *node->hint)
+                warn("%c%s.", g_ascii_toupper(node->hint[0]), node->hint + 1);
+}
+
 static void print_line(const char *label, const char *text) {
         g_autofree char *escaped = text_escape(text);
 
@@ -92,10 +111,29 @@ static void print_node(const Context *context, const Answer *node) {
                 return;
         print_line("secret", node->secret);
         (void) printf("\n"
-                      "Copy the secret now. It is shown only once. Run this on each other node:\n"
-                      "  quctl init --advertise HOST:PORT --secret SECRET\n"
+                      "The secret is also stored in node.yaml. Run this on each other node, and paste the "
+                      "secret:\n"
+                      "  quctl init --advertise HOST:PORT --secret-file -\n"
                       "Then add each node from this node:\n"
                       "  quctl node add HOST:PORT\n");
+}
+
+/* The daemon also rejects a second init, but only after the user has typed the secret. */
+static ExitStatus check_uninitialized(Context *context) {
+        _cleanup_(node_info_freep) NodeInfo *node = NULL;
+        ClientError error;
+        ExitStatus status;
+
+        status = daemon_connect(context);
+        if (status != STATUS_DONE)
+                return status;
+        if (client_read_node(context->client, &node, &error) < 0)
+                return error_print(&error);
+        if (node->initialized)
+                return fail(STATUS_FAILED,
+                                "This host is already node %s. To start over, run \"quctl node reset\".",
+                                node->node_id);
+        return STATUS_DONE;
 }
 
 static ExitStatus run_init(Context *context, const Arguments *arguments) {
@@ -115,6 +153,7 @@ static ExitStatus run_init(Context *context, const Arguments *arguments) {
         warn_of_directory(node->directory);
         if (context->json == JSON_OFF)
                 print_node(context, node);
+        warn_of_setup(context, arguments, node->advertise);
         if (node->secret)
                 explicit_bzero(node->secret, strlen(node->secret));
         return STATUS_DONE;
@@ -128,6 +167,7 @@ const Verb verb_init = {
                 "Or end the command with --secret and no value, and quctl prompts for the secret.\n",
         .flags = init_flags,
         .method = "Init",
+        .before_prompt = check_uninitialized,
         .run = run_init,
 };
 

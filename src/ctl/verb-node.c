@@ -38,6 +38,12 @@ static ExitStatus compare(const Answer *node, const char *address, const Fingerp
                         address, node->fingerprint ?: "-", fingerprint_to_string(expected, buffer));
 }
 
+static ExitStatus aborted(const char *options) {
+        if (ask_possible())
+                return fail(STATUS_FAILED, ABORTED_TEXT);
+        return fail(STATUS_FAILED, ABORTED_TEXT " In a script, use %s.", options);
+}
+
 static ExitStatus confirm(const Context *context, const Answer *node, const char *address, bool yes) {
         g_autofree char *id = text_escape(node->node_id), *fingerprint = text_escape(node->fingerprint);
         g_autofree char *state = text_escape(node->state), *where = text_escape(address), *question = NULL;
@@ -51,7 +57,7 @@ static ExitStatus confirm(const Context *context, const Answer *node, const char
                 return STATUS_DONE;
 
         question = g_strdup_printf("Trust this fingerprint and add %s to the cluster?", where);
-        return ask_yes(question) ? STATUS_DONE : fail(STATUS_FAILED, ABORTED_TEXT);
+        return ask_yes(question) ? STATUS_DONE : aborted("--fingerprint or --yes");
 }
 
 static ExitStatus add(Context *context, const char *address, const Answer *node) {
@@ -194,7 +200,7 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
         question = g_strdup_printf("Reset node %s, including its key and its copy of the cluster state?",
                         node->node_id);
         if (!arguments_bool(arguments, "yes") && !ask_yes(question))
-                return fail(STATUS_FAILED, ABORTED_TEXT);
+                return aborted("--yes");
 
         json = client_arguments("node_id", node->node_id, NULL);
         status = daemon_call(context, "ResetNode", json, &answer);

@@ -66,13 +66,26 @@ static void add_node_problems(GString *problems, const GPtrArray *peers) {
         add_problem(problems, n_not_counted, "node", "not counted");
 }
 
-static void add_alert_problems(GString *problems, const GPtrArray *alerts) {
+static bool has_sender(const AlertInfo *alert, const GPtrArray *peers) {
+        for (unsigned i = 0; i < peers->len; i++) {
+                const PeerInfo *peer = g_ptr_array_index(peers, i);
+                const char *id = peer->peer.node_id;
+
+                if (peer->live && alert_may_send(&alert->alert, id) &&
+                                !(alert->lacking &&
+                                                g_strv_contains((const char *const *) alert->lacking, id)))
+                        return true;
+        }
+        return false;
+}
+
+static void add_alert_problems(GString *problems, const GPtrArray *alerts, const GPtrArray *peers) {
         unsigned n = 0;
 
         for (unsigned i = 0; i < alerts->len; i++) {
                 const AlertInfo *alert = g_ptr_array_index(alerts, i);
 
-                n += alert->failing_since > 0 && !alert->alert.disabled;
+                n += (alert->failing_since > 0 || !has_sender(alert, peers)) && !alert->alert.disabled;
         }
         add_problem(problems, n, "alert", "failing");
 }
@@ -87,7 +100,7 @@ static ExitStatus report_health(const Report *report, const Context *context) {
         if (counts(report, "checks"))
                 add_problem(problems, report->checks.n_down, "check", "down");
         if (counts(report, "alerts"))
-                add_alert_problems(problems, report->alerts);
+                add_alert_problems(problems, report->alerts, report->peers);
         if (problems->len == 0)
                 return STATUS_DONE;
 
@@ -106,7 +119,7 @@ static ExitStatus print_json(Report *report, Context *context) {
         static const char *const check_keys[] = { "id", "name", "type", "target", "state", "ok", "total",
                 "alerts", "detail", NULL };
         static const Field fields[] = {
-                FIELD_AS("node", NodeInfo, node_id, FIELD_STRING),
+                FIELD(NodeInfo, node_id, FIELD_STRING),
                 FIELD(NodeInfo, term, FIELD_UINT),
                 FIELD(NodeInfo, master, FIELD_STRING),
                 FIELD(NodeInfo, quorum, FIELD_BOOL),

@@ -18,6 +18,7 @@ typedef struct Verb {
         const char *more; /* printed below the options, or NULL */
         const Flag *flags;
         const char *listed_by; /* the method that lists the IDs for the first argument, or NULL */
+        ExitStatus (*before_prompt)(Context *context); /* can fail before a secret is typed; or NULL */
         ExitStatus (*run)(Context *context, const Arguments *arguments);
         /* The fields of this type become the options. Without listed_by the verb adds an object, and is
          * expanded to one verb for each kind. */

@@ -6,8 +6,11 @@
 #include "manager/diagnosis.h"
 #include "manager/internal.h"
 #include "manager/poll.h"
+#include "model/document.h"
 #include "net/detail.h"
 #include "wire/codec.h"
+
+#define ATTACH_REMEDY "run \"quctl alert default ALERT on\" or \"quctl check edit CHECK --alerts ALERT\""
 
 typedef struct Report {
         const char *node_id;
@@ -88,7 +91,7 @@ static void check_alert(const Manager *m, const Alert *alert, const GArray *repo
                 since = usec_to_rfc3339(failure.since, /* without_fraction= */ true);
                 finding_add(findings, name, GRADE_FAIL, remedy, "failing since %s: %s%s%s", since,
                                 failure.answer && *failure.answer ? failure.answer : "no answer",
-                                *problems ? "; server unreachable from " : "", problems);
+                                *problems ? "; cannot send from " : "", problems);
         } else if (!*able)
                 finding_add(findings, name, GRADE_FAIL, remedy,
                                 "none of the nodes that may send this alert is reachable");
@@ -97,7 +100,7 @@ static void check_alert(const Manager *m, const Alert *alert, const GArray *repo
                                 remedy
                                                 ?: "allow outgoing connections on these nodes; until then "
                                                    "the other nodes send",
-                                "server unreachable from %s", problems);
+                                "cannot send from %s", problems);
         else if (reached > 0)
                 finding_add(findings, name, GRADE_OK, NULL, "server reachable from %u node%s", reached,
                                 reached == 1 ? "" : "s");
@@ -111,4 +114,48 @@ void diagnosis_check_alerts(
         for (unsigned i = 0; i < alerts->len; i++)
                 if (!((const Alert *) g_ptr_array_index(alerts, i))->disabled)
                         check_alert(m, g_ptr_array_index(alerts, i), reports, findings);
+}
+
+/* Adds the alerts that apply to a check to the set "used". */
+static void check_coverage(
+                const Manager *m, const GPtrArray *alerts, GHashTable *used, GPtrArray *findings) {
+        g_autoptr(GPtrArray) checks = value_in_order(m->value, RECORD_CHECK);
+        const char *example = NULL;
+        unsigned n = 0;
+
+        for (unsigned i = 0; i < checks->len; i++) {
+                const Check *check = g_ptr_array_index(checks, i);
+                g_autoptr(GPtrArray) applying = effective_alerts(check, alerts);
+
+                for (unsigned j = 0; j < applying->len; j++)
+                        g_hash_table_add(used, g_ptr_array_index(applying, j));
+                if (applying->len == 0 && !check->disabled && n++ == 0)
+                        example = check->name;
+        }
+        if (n > 0)
+                finding_add(findings, "checks", GRADE_WARN,
+                                alerts->len > 0 ? ATTACH_REMEDY : "run \"quctl alert add\" with --default",
+                                "no alert applies to %u %s %s", n, n == 1 ? "check:" : "checks, such as",
+                                example);
+}
+
+void diagnosis_check_alert_settings(const Manager *m, GPtrArray *findings) {
+        g_autoptr(GPtrArray) alerts = value_in_order(m->value, RECORD_ALERT);
+        g_autoptr(GHashTable) used = g_hash_table_new(NULL, NULL);
+
+        check_coverage(m, alerts, used, findings);
+        for (unsigned i = 0; i < alerts->len; i++) {
+                const Alert *alert = g_ptr_array_index(alerts, i);
+
+                if (alert->disabled)
+                        continue;
+                if (!alert->is_default && !g_hash_table_contains(used, alert))
+                        finding_add(findings, "unused alert", GRADE_WARN, ATTACH_REMEDY,
+                                        "alert %s applies to no check", alert->name);
+                if (alert->smtp_password && *alert->smtp_password && !alert_smtp_uses_tls(alert))
+                        finding_add(findings, "encryption", GRADE_WARN,
+                                        "run \"quctl alert edit ALERT --smtp-starttls=true\", or use port "
+                                        "465",
+                                        "alert %s sends its password without TLS", alert->name);
+        }
 }

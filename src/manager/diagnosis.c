@@ -92,7 +92,7 @@ static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
                 return;
         if (!answer->answered) {
                 remedy = g_strdup_printf("check that quptimed is running on that node, and that no firewall "
-                                         "blocks %s",
+                                         "blocks %s; if the node is lost, see \"man quptime-operations\"",
                                 address);
                 finding_add(diagnosis->findings, name, GRADE_FAIL, remedy, "%s does not answer", address);
         } else if (answer->round_trip * 10 > election)
@@ -157,6 +157,7 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         if (m->core && diagnosis->servers)
                 diagnosis_check_alerts(m, diagnosis->own_servers, poll_answers(diagnosis->servers),
                                 diagnosis->findings);
+        diagnosis_check_alert_settings(m, diagnosis->findings);
         release(diagnosis);
         diagnosis->done_usec = now_boottime();
         diagnosis->waiting = g_ptr_array_new();

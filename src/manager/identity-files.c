@@ -222,6 +222,10 @@ static int check_init(const char *advertise, const char *secret, const char *key
                 return FAIL(-EINVAL, reterr_text,
                                 "Invalid --advertise \"%s\". Use host:port, such as alpha.example.com:9901.",
                                 advertise);
+        if (secret && strstr(secret, "cluster_secret:"))
+                return FAIL(-EINVAL, reterr_text,
+                                "The secret contains \"cluster_secret:\". Enter only the value after the "
+                                "colon, without quotes.");
         if (secret && *secret && g_utf8_strlen(secret, -1) < SECRET_MIN_CHARS)
                 return FAIL(-EINVAL, reterr_text,
                                 "The cluster secret is too short. Use at least %d "

@@ -122,13 +122,10 @@ void join_request_state(const Manager *m, JoinState *state) {
 
 static void refuse(const Manager *m, const Joiner *joiner, TransportCall *call) {
         _cleanup_(join_state_freep) JoinState *state = join_state_new();
-        g_autofree char *description = NULL, *text = NULL;
+        g_autofree char *text = NULL;
 
-        state->node_id = g_strdup(manager_node_id(m));
-        state->cluster_id = g_strdup(value_meta(m->value) ? value_meta(m->value)->cluster_id : "");
         join_request_state(m, state);
-        description = join_state_describe(state);
-        text = g_strdup_printf("The new node is %s.", description);
+        text = join_state_refusal(state);
         journal_event(EVENT_JOIN_FAILED,
                         JOURNAL_FIELDS({ JOURNAL_ADDRESS, joiner->address },
                                         { JOURNAL_NODE, joiner->node_id }),

@@ -89,31 +89,23 @@ Joining *joining_free(Joining *joining) {
 
 /* ---- probing ---- */
 
-char *join_state_describe(const JoinState *state) {
-        if (!state->node_id || !*state->node_id)
-                return g_strdup("not initialized: run \"quctl init\" on it first");
-        if (state->is_free)
-                return g_strdup("alone and empty: can be added");
-        return g_strdup_printf("a member of cluster %s with %" G_GUINT64_FORMAT
-                               " nodes and %" G_GUINT64_FORMAT
-                               " checks. Only a node that is alone and empty can be added. Run \"quctl node "
-                               "add\" on that node instead, or erase it with \"quctl node reset\"",
-                        state->cluster_id ?: "?", state->n_peers, state->n_checks);
-}
-
 static void on_probed(void *userdata, int error, const char *fingerprint, const JoinState *state,
                 const char *text) {
         Call *call = userdata; /* the manager's, which outlives the transport */
-        g_autofree char *description = NULL;
+        g_autofree char *refusal = NULL;
 
         if (error < 0) {
                 call_fail(call, CHANGE_REFUSED, "%s", text ?: g_strerror(-error));
                 return;
         }
-        description = join_state_describe(state);
+        if (!state->is_free) {
+                refusal = join_state_refusal(state);
+                call_fail(call, CHANGE_REFUSED, "%s", refusal);
+                return;
+        }
         call_answer(call, &(ManagerAnswer){
                                           .outcome = CHANGE_DONE,
-                                          .text = description,
+                                          .text = "alone and empty: can be added",
                                           .id = state->node_id,
                                           .fingerprint = fingerprint,
                           });

@@ -27,9 +27,6 @@ void joining_add(Joining *joining, const char *address, const char *fingerprint,
 /* events */
 void joining_committed(Joining *joining, const Value *value);
 
-/* Whether a node can be added, as a fragment of a sentence. The caller frees it. */
-char *join_state_describe(const JoinState *state);
-
 /* The side of the new node, in join-request.c. Only the state is available without the cluster secret. */
 void join_request_state(const Manager *manager, JoinState *state);
 void join_request_call(Manager *manager, const Joiner *joiner, const char *method, const char *params,

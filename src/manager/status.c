@@ -43,6 +43,14 @@ size_t manager_count(const Manager *m, RecordKind kind) {
 
 /* ---- the node ---- */
 
+static bool advertises_other_port(const Manager *m) {
+        const Peer *self = value_peer(m->value, manager_node_id(m));
+        uint16_t port;
+
+        return self && address_split(self->advertise ?: "", NULL, &port) >= 0 &&
+               port != identity_files_bind_port(m->files);
+}
+
 /* Returns the most important warning, or "". */
 static const char *find_hint(const Manager *m, const ManagerStatus *status, bool uncounted) {
         if (core_is_removed(m->core))
@@ -53,10 +61,18 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
                        "node reset\"";
         if (consensus_disk_failed(core_consensus(m->core)))
                 return "cannot write to disk: this node probes, but does not count towards the quorum";
+        if (status->live < status->need)
+                return "without a quorum, no notifications are sent; see \"man quptime-operations\"";
         if (uncounted)
                 return "a live node does not count: see \"quctl doctor\"";
         if (prober_is_overloaded(m->prober))
                 return "this node cannot keep up with its checks: see \"quctl doctor\"";
+        if (status->n_voters == 1 && advertises_other_port(m))
+                return "this node does not listen on its advertised port; unless that port is forwarded, "
+                       "correct the address with \"quctl node edit\"";
+        if (status->n_voters == 4 && status->live < 4)
+                return "no further node may fail; start the dead node, or remove it with \"quctl node "
+                       "remove\"";
         if (status->n_voters == 2)
                 return "two nodes tolerate no failure; add a third";
         if (status->n_voters == 4)

@@ -8,6 +8,7 @@
 typedef enum AlertKind { ALERT_SMTP, ALERT_DISCORD, _ALERT_KIND_MAX } AlertKind;
 DECLARE_STRTAB(alert_kind, AlertKind);
 
+#define SMTP_PORT_TLS 465     /* implicit TLS, RFC 8314 */
 #define SMTP_PORT_DEFAULT 587 /* submission, RFC 6409 */
 
 typedef struct Alert {
@@ -34,4 +35,5 @@ typedef struct Alert {
 DECLARE_OBJECT(Alert, alert);
 
 uint64_t alert_smtp_port(const Alert *alert); /* effective */
+bool alert_smtp_uses_tls(const Alert *alert);
 bool alert_may_send(const Alert *alert, const char *node_id);

@@ -12,6 +12,7 @@
 #include <sys/socket.h>
 
 #include "base/limits.h"
+#include "model/peer.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
 #include "senders/context.h"
@@ -19,7 +20,6 @@
 #include "senders/relay-reply.h"
 #include "senders/smtp-session.h"
 
-#define PORT_SUBMISSIONS 465 /* implicit TLS, RFC 8314 */
 /* Those that need a password alone. Libcurl prefers Kerberos, which resolves names and asks servers while
  * the loop waits, and fails without a ticket. */
 #define MECHANISMS "AUTH=DIGEST-MD5;AUTH=CRAM-MD5;AUTH=NTLM;AUTH=PLAIN;AUTH=LOGIN"
@@ -137,10 +137,6 @@ static int watch(Smtp *smtp) {
 
 /* ---- connecting and authenticating ---- */
 
-static bool wants_tls(const Alert *alert) {
-        return alert->smtp_starttls || alert_smtp_port(alert) == PORT_SUBMISSIONS;
-}
-
 static void smtp_not_connected(Smtp *smtp, CURLcode code, const char *error) {
         g_autofree char *text = transfer_error_text(code, error), *denied = NULL;
         const char *reply = relay_reply_text(smtp->reply);
@@ -153,7 +149,9 @@ static void smtp_not_connected(Smtp *smtp, CURLcode code, const char *error) {
         if (smtp->tls_error)
                 return smtp_finish(smtp, SEND_UNREACHED, smtp->tls_error);
         if (code == CURLE_USE_SSL_FAILED)
-                return smtp_finish(smtp, SEND_UNREACHED, "TLS: the mail server does not offer STARTTLS");
+                return smtp_finish(smtp, SEND_UNREACHED,
+                                "TLS: the mail server does not offer STARTTLS; check --smtp-port, or send "
+                                "unencrypted with --smtp-starttls=false");
         if (status >= 400)
                 return smtp_finish(smtp, SEND_RETRY, reply);
         smtp_finish(smtp, SEND_UNREACHED, text);
@@ -164,7 +162,7 @@ static void on_connected(void *userdata, CURL *easy, CURLcode code, const char *
 
         if (code != CURLE_OK)
                 return smtp_not_connected(smtp, code, error);
-        if (wants_tls(smtp->sending->alert) && !smtp->verified)
+        if (alert_smtp_uses_tls(smtp->sending->alert) && !smtp->verified)
                 return smtp_finish(smtp, SEND_UNREACHED, "TLS: the certificate was not verified");
         if (!smtp->session) {
                 smtp_quit(smtp);
@@ -196,7 +194,7 @@ static void set_options(Smtp *smtp, CURL *easy) {
         const Alert *alert = smtp->sending->alert;
         uint16_t port = (uint16_t) alert_smtp_port(alert);
         g_autofree char *url = g_strdup_printf(strchr(alert->smtp_host, ':') ? "%s://[%s]:%u" : "%s://%s:%u",
-                        port == PORT_SUBMISSIONS ? "smtps" : "smtp", alert->smtp_host, port);
+                        port == SMTP_PORT_TLS ? "smtps" : "smtp", alert->smtp_host, port);
 
         (void) curl_easy_setopt(easy, CURLOPT_URL, url);
         (void) curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
@@ -226,13 +224,21 @@ static int arm(Smtp *smtp, usec_t at_usec, sd_event_time_handler_t handler) {
                         at_usec, 10 * USEC_PER_MSEC, handler, smtp);
 }
 
+static void smtp_not_dialled(Smtp *smtp, const char *detail) {
+        const Alert *alert = smtp->sending->alert;
+        g_autofree char *server = address_join(alert->smtp_host, (uint16_t) alert_smtp_port(alert));
+        g_autofree char *text = g_strdup_printf("%s (%s)", detail, server);
+
+        smtp_finish(smtp, SEND_UNREACHED, text);
+}
+
 static void on_dialled(void *userdata, const DialOutcome *outcome) {
         Smtp *smtp = userdata;
         int r;
 
         smtp->dial = NULL;
         if (outcome->result != DIAL_CONNECTED)
-                return smtp_finish(smtp, SEND_UNREACHED, outcome->detail);
+                return smtp_not_dialled(smtp, outcome->detail);
 
         smtp->fd = fcntl(*outcome->fd, F_DUPFD_CLOEXEC, 3);
         if (smtp->fd < 0)

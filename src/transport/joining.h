@@ -21,6 +21,8 @@ struct JoinState {
         uint64_t n_alerts;
 };
 DECLARE_OBJECT(JoinState, join_state);
+/* The error for a node that is not free. The caller frees it. */
+char *join_state_refusal(const JoinState *state);
 
 /* ---- on the node that runs "quctl node add" ---- */
 

@@ -98,13 +98,7 @@ static char *why_not_joinable(Connection *connection) {
         if (!admission_may_join(&transport->admission, &key, transport_now(transport)))
                 return g_strdup("The new node has seen too many failed joins. Wait a minute and try again.");
         get_state(transport, state);
-        if (!state->is_free)
-                return g_strdup_printf("The new node is already in cluster %s with %" G_GUINT64_FORMAT
-                                       " nodes and %" G_GUINT64_FORMAT
-                                       " checks. Run \"quctl node add\" there instead, or \"quctl node "
-                                       "reset\" to erase its cluster state.",
-                                state->cluster_id, state->n_peers, state->n_checks);
-        return NULL;
+        return state->is_free ? NULL : join_state_refusal(state);
 }
 
 static void on_wrong_proof(Connection *connection, const Envelope *envelope) {

@@ -145,7 +145,7 @@ static char *check_cell(const void *row, size_t column, usec_t now_realtime, Sty
                 return g_strdup_printf("%s %s",
                                 check_is(check, CHECK_UP) || check_is(check, CHECK_DOWN) ? "●" : "○", state);
         case CHECK_VOTES:
-                return g_strdup_printf("%" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT, check->ok, check->total);
+                return check_votes_text(check);
         case CHECK_ALERTS:
                 return check_alerts_text(check->alerts);
         default:

@@ -194,7 +194,7 @@ class Node:
             args += ["--secret", secret]
         out = self.quctl(*args)
         status = self.status()
-        self.node_id = status["node"]
+        self.node_id = status["node_id"]
         return out
 
     def status(self):

@@ -37,7 +37,7 @@ def interrupt(sig, key_type, delay_ms):
         again = initialize(node, key_type)
         out, err = again.communicate(timeout=60 * harness.PATIENCE)
         assert again.returncode == (1 if begun else 0), (begun, out, err)
-        wait_for("it leads itself", lambda: node.status()["master"] == node.status()["node"])
+        wait_for("it leads itself", lambda: node.status()["master"] == node.status()["node_id"])
         node.quctl("check", "add", "tcp", "db", "127.0.0.1:1", *FAST)
         node.stop()
         return begun

@@ -30,6 +30,7 @@ def until(node, name, verdict):
 
 
 def test_one():
+    mail = harness.SmtpReceiver().start()
     with Cluster(1) as cluster:
         node = cluster.nodes[0]
         # without a daemon: what can be said all the same, and how it is started
@@ -46,11 +47,21 @@ def test_one():
         node.init(cluster.secret)
         node.quctl("check", "add", "http", "web", "http://u:hunter2-in-the-target@nowhere.invalid/")
         node.quctl("check", "add", "icmp", "router", "127.0.0.1")
+        added = node.quctl("alert", "add", "smtp", "ops", "--host", "127.0.0.1", "--port", mail.port, "--starttls=false",
+                           "--from", "q@example.com", "--to", "o@example.com", "--user", "q", "--password", "hunter2")
+        assert "quctl alert default ops on" in added.stdout, added
         until(node, "cluster", "ok")
         assert {"icmp", "ipv4", "ipv6", "files", "disk", "journal", "watchdog"} <= set(diagnose(node))
         found = wait_for("a name is looked up", lambda: "nowhere.invalid" in (all_ := diagnose(node))["resolver"]["detail"]
                          and all_)
         assert "hunter2" not in json.dumps(found)
+        assert "2 checks" in until(node, "checks", "warn")["detail"]
+        assert "quctl alert default" in until(node, "unused alert", "warn")["remedy"]
+        assert "ops" in until(node, "encryption", "warn")["detail"]
+        node.quctl("status", "--check=alerts")
+        node.quctl("alert", "edit", "ops", "--smtp-password-credential", "absent")
+        assert node.quctl("status", "--check=alerts", check=False).returncode == 6
+        node.quctl("alert", "edit", "ops", "--default", "--smtp-password", "")
         node.quctl("check", "remove", "web")  # the network of a test has no name server
 
         # an edit that was not taken; few descriptors
@@ -60,7 +71,9 @@ def test_one():
         resource.prlimit(node.process.pid, resource.RLIMIT_NOFILE, (128, 128))
         assert "LimitNOFILE" in until(node, "files", "warn")["remedy"]
         assert re.search(r"(?m)^warn  files .*\n +-> .*\n", node.quctl("doctor").stdout)
+        assert not {"checks", "unused alert", "encryption", "service"} & set(diagnose(node))
         assert node.quctl("doctor", "-q").stdout == ""
+    mail.stop()
 
 
 def test_peers():
@@ -85,9 +98,31 @@ def test_peers():
         # one that was removed is told the way back, and not that the others are gone
         b.start()
         until(a, names[0], "ok")
-        a.quctl("node", "remove", c.node_id)
+        a.quctl("node", "remove", c.advertise)
         found = wait_for("it knows", lambda: "removed" in (all_ := diagnose(c))["cluster"]["detail"] and all_)
         assert "quctl node reset" in found["cluster"]["remedy"] and not any(name.startswith("peer") for name in found), found
+
+
+def test_advice_for_dead_nodes():
+    with Cluster(4) as cluster:
+        a, b, c, d = cluster.up().nodes
+
+        def shows(text):
+            wait_for(text, lambda: text in a.quctl("status", check=False).stdout)
+
+        assert "quctl init" in a.quctl("node", "add", "127.0.0.1:1", check=False).stderr
+        a.quctl("check", "add", "tcp", "port", b.advertise)
+        a.quctl("alert", "add", "discord", "chat", "--webhook", "https://127.0.0.1:1/x", "--senders", d.node_id)
+        shows("four nodes tolerate")
+        d.kill()
+        shows("quctl node remove")
+        assert a.quctl("status", "--check=alerts", check=False).returncode == 6
+        assert "man quptime-operations" in until(a, f"peer {d.node_id[:8]}", "fail")["remedy"]
+        c.kill()
+        shows('no notifications are sent; see "man quptime-operations"')
+        shows("?/4")
+        refused = a.quctl("node", "remove", d.advertise, check=False)
+        assert refused.returncode == 4 and "man quptime-operations" in refused.stderr, refused
 
 
 if __name__ == "__main__":

@@ -303,7 +303,7 @@ class Run:
             done = self.quctl(node, "init", "--advertise", node.advertise, "--bind", node.address, "--port",
                               node.port, "--secret", CLUSTER_SECRET)
             assert "secret" not in done.stdout.lower(), "one that was given is not shown"
-            node.node_id = node.status()["node"]
+            node.node_id = node.status()["node_id"]
             self.needles.add_node(node)
         self.nodes.sort(key=lambda node: node.node_id)
         for node in self.nodes[1:]:
@@ -319,7 +319,7 @@ class Run:
         self.start(self.stranger)
         self.quctl(self.stranger, "init", "--advertise", self.stranger.advertise, "--bind", "127.0.0.1", "--port",
                    self.stranger.port, "--secret-file", "-", input=WRONG_SECRET + "\n")
-        self.stranger.node_id = self.stranger.status()["node"]
+        self.stranger.node_id = self.stranger.status()["node_id"]
         self.needles.add_node(self.stranger)
         self.quctl(self.nodes[0], "node", "add", self.stranger.advertise, "--yes", good=False)
         self.quctl(self.stranger, "node", "add", self.nodes[0].advertise, "--yes", good=False)

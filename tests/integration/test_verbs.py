@@ -33,7 +33,7 @@ NOW = r"\(cluster version now \d+\)\n"
 LISTS = {"status", "why", "node list", "check list", "alert list", "trust list", "config show", "alert render", "monitor",
          "doctor"}
 CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail"]
-STATUS_KEYS = ["node", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "peers", "alerts", "checks"]
+STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "peers", "alerts", "checks"]
 ALL_CHECK_KEYS = CHECK_KEYS + ["interval", "timeout", "expect_status", "body_match", "alert_ids", "suppress_alert_ids",
                                "disabled", "revision", "since", "stale_since"]
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
@@ -73,6 +73,11 @@ BEFORE = [
     no(REFUSED, "node reset", 'Run "quctl init" first', at="delta"),
     no(REFUSED, "check add tcp x 127.0.0.1:1", "quctl init", at="delta"),
     no(REFUSED, "init --advertise delta:1 --secret short", "20", at="delta"),
+    no(REFUSED, "init --secret-file -", "only the value", at="delta", input="cluster_secret: more-than-twenty-characters\n"),
+    ok("init --port {delta_port}", r"(?s).*--secret-file -.*", err="Other hosts cannot reach this node", at="delta"),
+    ok("-q node reset --yes", at="delta"),
+    ok("-q init --advertise delta:1 --port {delta_port}", r".+\n", err="not listen on its advertised port", at="delta"),
+    ok("-q node reset --yes", at="delta"),
     no(REFUSED, "init --advertise nonsense", "host:port", at="delta"),
     no(REFUSED, "init --advertise delta:1 --port 99999", "port", at="delta"),
     no(USAGE, "init --advertise delta:1 --key-type dsa", "ed25519", at="delta"),
@@ -240,7 +245,8 @@ CHECKS = [
 
 ALERTS = [
     ok("alert add smtp ops --host 127.0.0.1 --port {closed} --from a@example.com --to b@example.com,c@example.com"
-       " --user u --password-file - --subject '{{.Check.Name}}'", r"added alert ops \(smtp\) id=" + UUID + " — " + VERSION,
+       " --user u --password-file - --subject '{{.Check.Name}}'", r"added alert ops \(smtp\) id=" + UUID + " — " + VERSION
+       + r"The alert applies to no check yet\..*\n",
        input="a password\n"),
     ok("alert add discord oncall --webhook {hook} --default", r"added alert oncall \(discord\) id=" + UUID + " — " + VERSION),
     no(REFUSED, "alert add discord ops --webhook {hook}", 'already an alert named "ops"'),
@@ -440,7 +446,7 @@ class Play:
         for one in objects:
             assert set(row.keys) <= set(one) if row.words.endswith(("why database", "ops")) else set(one) == set(row.keys), list(one)
         for name, keys in (("peers", ["node_id", "advertise", "live", "last_seen", "problem"]), ("checks", CHECK_KEYS)):
-            for one in value.get(name, []) if isinstance(value, dict) and "quorum" in value and "node" in value else []:
+            for one in value.get(name, []) if isinstance(value, dict) and "quorum" in value and "peers" in value else []:
                 assert set(one) == set(keys), list(one)
 
 
@@ -524,7 +530,7 @@ def test_every_verb():
             play.play([row])
             if row.words.startswith("init") and row.at == "delta":
                 delta = play.nodes["delta"]
-                delta.node_id = delta.status()["node"]
+                delta.node_id = delta.status()["node_id"]
                 play.names |= {"delta_id": delta.node_id, "delta_begin": delta.node_id[:8]}
         for row in CHECKS:
             play.play([row])

@@ -89,14 +89,14 @@ class Hosts:
         wait_for(f"a healthy cluster of {names}", healthy, 60, every=0.3)
 
     def outage_is_mailed(self):
-        """homepage fails and recovers, and both mails arrive."""
-        self.alpha.quctl("check", "edit", "homepage", "--interval", "3s")
-        self.bed.all_see("homepage", "up", [self.alpha])
+        """website fails and recovers, and both mails arrive."""
+        self.alpha.quctl("check", "edit", "website", "--interval", "3s")
+        self.bed.all_see("website", "up", [self.alpha])
         for status, word in ((500, "DOWN"), (200, "RECOVERED")):
             self.smtp.mails.clear()
             self.web.status = status
-            wait_for(f"the mail {word}", lambda: any("homepage" in s for s in self.smtp.subjects(word)), 60)
-        self.alpha.quctl("check", "edit", "homepage", "--interval", "30s")
+            wait_for(f"the mail {word}", lambda: any("website" in s for s in self.smtp.subjects(word)), 60)
+        self.alpha.quctl("check", "edit", "website", "--interval", "30s")
 
 
 @contextlib.contextmanager

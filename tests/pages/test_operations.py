@@ -6,7 +6,7 @@ from page import Page
 
 
 def id_of(node):
-    return {"NODE_ID": node.status()["node"]}
+    return {"NODE_ID": node.status()["node_id"]}
 
 
 def checks_and_alerts(node):
@@ -33,7 +33,7 @@ def replace_a_dead_node(hosts, page):
 
 
 def recover_from_a_lost_majority(hosts, page):
-    hosts.alpha.quctl("alert", "edit", "ops", "--senders", hosts.bravo.status()["node"])
+    hosts.alpha.quctl("alert", "edit", "ops", "--senders", hosts.bravo.status()["node_id"])
     destroy(hosts.bravo)
     destroy(hosts.charlie)
     wait_for("no quorum", lambda: hosts.alpha.quctl("status", check=False).returncode == 4, every=0.5)
@@ -96,7 +96,7 @@ def move_a_node(hosts, page):
 def test_operations():
     with booted(4) as hosts, Page("docs/operations.md") as page:
         hosts.create_cluster()
-        hosts.alpha.quctl("check", "edit", "homepage", "--interval", "30s", "--target", "https://me:pw@example.com")
+        hosts.alpha.quctl("check", "edit", "website", "--interval", "30s", "--target", "https://me:pw@example.com")
         before = checks_and_alerts(hosts.alpha)
         assert all(secret in before for secret in ("first password", "/token", "me:pw@"))
         for procedure in (replace_a_dead_node, recover_from_a_lost_majority, reset_a_damaged_node,

@@ -52,7 +52,7 @@ def test_security():
 
         new_secret = "NEWSECRET" * 5
         hosts.smtp.passwords["monitor"] = "second password"
-        hosts.run(page.take("If a node is compromised"), replace={"NODE_ID": hosts.charlie.status()["node"]},
+        hosts.run(page.take("If a node is compromised"), replace={"NODE_ID": hosts.charlie.status()["node_id"]},
                   edit=f"s/^cluster_secret:.*/cluster_secret: {new_secret}/")
         for secret, status in ((hosts.secret, 1), (new_secret, 0)):
             hosts.charlie.sh("quctl node reset --yes && quctl init --secret-file -", input=secret)

@@ -11,7 +11,7 @@ from page import PAGES, ROOT, Page
 
 QU_CONFIGURATION = """version: 41
 checks:
-- {id: c1, name: homepage, type: http, target: 'https://example.com', interval: 5s, timeout: 30s}
+- {id: c1, name: website, type: http, target: 'https://example.com', interval: 5s, timeout: 30s}
 alerts:
 - {id: a1, name: ops, type: smtp, default: true, smtp_host: smtp.example.com, smtp_port: 587, smtp_starttls: true,
    smtp_user: monitor, smtp_password: first password, smtp_from: qu@example.com, smtp_to: [ops@example.com]}
@@ -116,7 +116,7 @@ def build_upgrade_and_uninstall():
         node.run("touch", "/srv/src/quptimed.c")
         node.run("env", "-C", "/srv", "sh", "-ec", upgrade, timeout=600)
         node.systemctl("restart", "quptime")
-        assert node.status()["node"] == node.node_id
+        assert node.status()["node_id"] == node.node_id
         node.fresh().run("env", "-C", "/srv", "sh", "-ec", uninstall)
         left = node.sh("find /usr/bin /usr/lib/systemd /usr/share/man -name '*quptime*' -o -name 'quctl*'")
         assert not left, left

@@ -122,7 +122,7 @@ class Node:
 
     def init(self):
         self.quctl("init", "--advertise", f"{self.address}:9901", "--secret", SECRET)
-        self.node_id = self.status()["node"]
+        self.node_id = self.status()["node_id"]
 
     # ---- the node itself ----
 

@@ -59,7 +59,7 @@ def same_as_quctl(node, words, rows_, fields):
 
 def has_status(node, properties):
     status = node.status()
-    assert properties["NodeId"] == status["node"] and properties["Quorum"] is status["quorum"] is True, properties
+    assert properties["NodeId"] == status["node_id"] and properties["Quorum"] is status["quorum"] is True, properties
     assert set(properties) >= {"Master", "Term", "ConfigVersion", "QuorumLive", "QuorumNeed", "Version", "Hint"}
 
 
@@ -70,7 +70,7 @@ def was_told(node, word):
 def expectations(node, other):
     """Verb -> what must be true when its calls have answered, given the last one's answer."""
     return {
-        "init": lambda a: node.status()["node"] == a[0] and a[-1] == "",  # the secret was given
+        "init": lambda a: node.status()["node_id"] == a[0] and a[-1] == "",  # the secret was given
         "status": lambda a: has_status(node, a[0]) or True,
         "fingerprint": lambda a: a == node.quctl("fingerprint").stdout.strip(),
         "node add": lambda a: a[0] == other.node_id and len(node.status()["peers"]) == 2,
@@ -119,7 +119,7 @@ def test_every_verb_as_a_plain_call():
     # one has its sockets alone, the other nothing but the bus, and that is enough for the first call and the first peer
     other.systemctl("start", "quptime.socket", "quptime-control.socket")
     other.quctl("init", "--advertise", f"{other.address}:9901", "--secret", bed.SECRET, socket=True)
-    other.node_id = other.status()["node"]
+    other.node_id = other.status()["node_id"]
     assert not node.is_active() and not node.is_active("quptime.socket")
     expected, done = expectations(node, other), set()
     for words, calls in rows():
@@ -143,7 +143,7 @@ def test_every_verb_as_a_plain_call():
         if not expected[verb](answer):
             raise Failure(f"{words}: {answer}")
         if verb == "init":
-            node.node_id = node.status()["node"]
+            node.node_id = node.status()["node_id"]
         done.add(verb)
     assert done == set(expected), set(expected) - done
 

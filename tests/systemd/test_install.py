@@ -109,7 +109,7 @@ def test_the_peer_port_alone_starts_the_daemon_for_the_first_peer():
         assert not node.is_active()
         greet_as_stranger(node)
         wait_for("the daemon was started", node.is_active)
-        assert node.status()["node"] == node.node_id
+        assert node.status()["node_id"] == node.node_id
 
 
 def greet_as_stranger(node):
@@ -176,7 +176,7 @@ def test_enable_now_survives_a_reboot():
         # started at boot and not by somebody who knocked
         assert "multi-user.target" in node.show("WantedBy")
         status = wait_for("it has quorum", lambda: (lambda s: s["quorum"] and s)(node.status()))
-        assert status["node"] == node.node_id
+        assert status["node_id"] == node.node_id
         assert node.sh("systemctl --failed --plain --no-legend") == ""
 
 

@@ -95,7 +95,7 @@ def test_a_cluster_is_formed_by_those_who_may():
     carol.quctl("init", "--advertise", f"{second.address}:9901", "--secret", bed.SECRET)
     people(third)[2].busctl("Init", "a{sv}", 2, "advertise", "s", f"{third.address}:9901", "secret", "s", bed.SECRET)
     for node in nodes:
-        node.node_id = node.status()["node"]
+        node.node_id = node.status()["node_id"]
     # manage-peers, on whichever node
     alice, bob, carol = people(first)
     fingerprints = {node: node.quctl("fingerprint").stdout.strip() for node in nodes}

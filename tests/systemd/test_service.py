@@ -26,7 +26,7 @@ def stays_open(node):
 
 
 def quptime_answers(node):
-    return node.status(socket=True)["node"] == node.node_id
+    return node.status(socket=True)["node_id"] == node.node_id
 
 
 def test_restart_then_status_by_the_private_socket():
@@ -158,7 +158,7 @@ def test_a_port_that_differs_is_refused_with_the_remedy():
         # what it says is what helps
         node.drop_in("quptime.socket", "[Socket]\nListenStream=\nListenStream=9902\n")
         node.sh("systemctl stop quptime.socket quptime.service && systemctl start quptime.service")
-        assert node.status()["node"] == node.node_id
+        assert node.status()["node_id"] == node.node_id
         with harness.in_namespace(ONE.world):
             socket.create_connection((node.address, 9902), timeout=10).close()
 
@@ -205,7 +205,20 @@ def test_quctl_says_at_once_why_the_daemon_does_not_start():
         done = node.quctl("doctor", check=False)
         assert done.returncode == 3 and "node.yaml" in done.stdout and "-> Fix the cause" in done.stdout, done
         node.sh("sed -i 1d /etc/quptime/node.yaml; systemctl restart quptime")
-        assert node.status()["node"] == node.node_id
+        assert node.status()["node_id"] == node.node_id
+
+
+def test_warning_if_not_enabled():
+    if WHY:
+        return WHY
+    with running_node(init=False) as node:
+        command = "systemctl enable quptime"
+        assert command in node.quctl("init", "--advertise", f"{node.address}:9901").stderr
+        for verb in ("enable", "disable"):
+            node.systemctl(verb, "quptime")
+            for way in ("--system", "--address=/run/quptime/quptime.sock"):
+                done = node.quctl(way, "doctor", check=False)
+                assert (command in done.stdout) == (verb == "disable"), done
 
 
 def test_init_obeys_the_socket():
@@ -247,7 +260,7 @@ def test_the_bus_may_go_and_come():
         node.systemctl("restart", "dbus.service")
         wait_for("the name is owned again", lambda: "org.quptime1" in node.sh("busctl --acquired --no-legend list"))
         assert node.pid() == before and node.show("NRestarts") == "0"
-        assert node.status()["node"] == node.node_id
+        assert node.status()["node_id"] == node.node_id
         # started without one: the private socket serves
         node.sh("systemctl stop quptime; systemctl stop dbus.socket dbus.service")
         node.sh("systemctl start quptime.service", timeout=90)

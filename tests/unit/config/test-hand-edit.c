@@ -181,9 +181,9 @@ static void test_removals(void) {
         edit = judge(&node, unversioned, /* in_place= */ true);
         g_assert_cmpint(edit->verdict, ==, HAND_EDIT_REJECT);
         g_assert_cmpstr(edit->reason, ==,
-                        "The file has no \"version:\" that this node knows, and check \"db\" is missing "
-                        "from it. To remove an entry, start from the current cluster.yaml. To restore a "
-                        "backup, run \"quctl config apply --adopt FILE\".");
+                        "To restore a backup, run \"quctl config apply --adopt FILE\". The file would "
+                        "remove check \"db\", but has no \"version:\" that this node knows. To remove an "
+                        "entry, start from the current cluster.yaml.");
         g_free(unversioned);
         unversioned = replace(without, "version: 5", "version: 1");
         again = judge(&node, unversioned, /* in_place= */ true);
@@ -421,9 +421,9 @@ static void test_asked(void) {
 
         nowhere = g_strdup("checks: []\n");
         assert_asked(&node, nowhere, 0, HAND_EDIT_OLD,
-                        "The file has no \"version:\" that this node knows, and peer \"p1\" is missing from "
-                        "it. To remove an entry, start from the output of \"quctl config show\". To restore "
-                        "a backup, run \"quctl config apply --adopt FILE\".");
+                        "To restore a backup, run \"quctl config apply --adopt FILE\". The file would "
+                        "remove peer \"p1\", but has no \"version:\" that this node knows. To remove an "
+                        "entry, start from the output of \"quctl config show\".");
         typo = replace(shown, "interval:", "intervall:");
         assert_asked(&node, typo, 0, HAND_EDIT_WRONG,
                         "line 16:16: checks[0].intervall: no such field; did you mean \"interval\"?");

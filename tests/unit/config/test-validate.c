@@ -194,8 +194,8 @@ static void test_alerts(void) {
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [c@d], smtp_port: 65535", NULL },
                 { "type: smtp, smtp_host: '::1', smtp_from: a@b, smtp_to: ['c@[192.0.2.1]']", NULL },
                 { "type: smtp", "smtp_host: missing; enter the name or address of the mail server" },
-                { "type: smtp, smtp_host: 'mx:25'",
-                                "smtp_host: not a host name or address; set the port in smtp_port" },
+                { "type: smtp, smtp_host: 'mx:25'", "smtp_host: not a host name or address; set the port in "
+                                                    "smtp_port (--smtp-port)" },
                 { "type: smtp, smtp_host: mx, smtp_port: 65536",
                                 "smtp_port: 65536 is not a port; use 1 to 65535 (default: 587)" },
                 { "type: smtp, smtp_host: mx",

@@ -186,7 +186,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
             self.assertEqual(
                 json.loads(text),
                 {
-                    "node": SELF,
+                    "node_id": SELF,
                     "term": 2,
                     "master": SELF,
                     "quorum": True,
@@ -500,7 +500,7 @@ class Node(Case):
     def test_no(self):
         self.daemon()
         for answer in ("n\n", "\n", "", "yep\n"):
-            self.assertEqual(self.error("node", "add", "bravo:9901", input=answer, status=1), "error: Aborted. Nothing was changed.\n")
+            self.assertEqual(self.error("node", "add", "bravo:9901", input=answer, status=1), "error: Aborted. Nothing was changed. In a script, use --fingerprint or --yes.\n")
         self.assertEqual({call["member"] for call in self.calls()}, {"ProbeNode"})
 
     def test_without_question(self):
@@ -656,7 +656,9 @@ class Alert(Case):
             *"alert add smtp ops --host smtp.example.com --port 587 --from monitor@example.com".split(),
             *"--to ops@example.com --user mailbot --password **** --starttls=true".split(),
         )
-        self.assertEqual(text, "added alert ops (smtp) id=new-id — cluster version 7\n")
+        self.assertEqual(text, "added alert ops (smtp) id=new-id — cluster version 7\n"
+                         'The alert applies to no check yet. Run "quctl alert default ops on" or '
+                         '"quctl check edit CHECK --alerts ops".\n')
         self.assertEqual(
             self.last("AddAlert"),
             [
@@ -904,7 +906,8 @@ class Errors(Case):
             with self.subTest(name):
                 daemon = self.daemon(f"--fail=RemoveCheck=org.quptime1.Error.{name}=a sentence")
                 done = self.run_quctl("check", "remove", "x", status=status)
-                self.assertEqual(done.stderr, "error: a sentence\n")
+                advice = ' If nodes are lost, see "man quptime-operations".' if name == "NoQuorum" else ""
+                self.assertEqual(done.stderr, f"error: a sentence{advice}\n")
                 self.end(daemon)
                 os.unlink(self.socket)
 
@@ -1137,7 +1140,7 @@ class Secrets(Terminal):
             self.end(process)
 
     def test_hidden(self):
-        self.daemon("--given-secret")
+        self.daemon("--given-secret", "--uninitialized")
         for args, member, field in (
             (["init", "--secret"], "Init", "secret"),
             (["init", "--secret-file=-"], "Init", "secret"),
@@ -1155,7 +1158,14 @@ class Secrets(Terminal):
                 self.assertNotIn("hunter2", self.read_until(master, "\n", text))
                 self.assertEqual(self.last(member)[-1][field], {"s": "hunter2"})
 
+    def test_second_init_asks_nothing(self):
+        self.daemon()
+        process, master = self.terminal("init", "--secret-file=-")
+        self.assertNotIn("input is hidden", self.read_until(master, "quctl node reset"))
+        self.assertEqual(process.wait(WAIT), 1)
+
     def test_hidden_ended(self):
+        self.daemon("--uninitialized")
         for end, status in ((b"\x04", 1), (b"\n", 2), (b"\x03", -signal.SIGINT)):
             process, master = self.terminal("init", "--secret")
             self.read_until(master, "input is hidden):")

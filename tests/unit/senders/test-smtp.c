@@ -116,7 +116,8 @@ static void test_security(void) {
         g_assert_cmpint(g_access(stolen, F_OK), <, 0); /* it was not shown the password */
         expect_message(&f, &name, "ops@four.test", SEND_UNREACHED, NULL);
         expect_message(&f, &plain, "ops@four.test", SEND_UNREACHED,
-                        "TLS: the mail server does not offer STARTTLS");
+                        "TLS: the mail server does not offer STARTTLS; check --smtp-port, or send "
+                        "unencrypted with --smtp-starttls=false");
         expect_message(&f, &open, "ops@four.test", SEND_NEEDS_EDIT, NULL); /* the relay insists */
         starttls.smtp_password = (char *) "wrong-password";
         expect_message(&f, &starttls, "ops@four.test", SEND_NEEDS_EDIT,
@@ -201,15 +202,18 @@ static void test_network(void) {
         int closed = make_listener(AF_INET, SOCK_STREAM, -1);
         _cleanup_(closep) int silent = make_listener(AF_INET, SOCK_STREAM, 16);
         Alert alert = make_alert("127.0.0.1", "plain");
+        g_autofree char *refused = g_strdup_printf("connection refused (127.0.0.1:%u)", port_of(closed));
+        g_autofree char *unknown =
+                        g_strdup_printf("resolve: no such host (nowhere.test:%u)", port_of(silent));
         Fixture f;
 
         fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = 300 * USEC_PER_MSEC });
         alert.smtp_port = port_of(closed);
-        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, "connection refused");
+        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, refused);
         alert.smtp_port = port_of(silent);
         expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, "timeout after 300ms");
         alert.smtp_host = (char *) "nowhere.test";
-        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, "resolve: no such host");
+        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, unknown);
         alert = make_alert("127.0.0.1", "plain");
         expect_message(&f, &alert, "hang@four.test", SEND_UNKNOWN, "timeout after 300ms");
         fixture_close(&f);

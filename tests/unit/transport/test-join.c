@@ -176,7 +176,7 @@ static void test_refusals(void) {
         b->join = (JoinState){ .n_peers = 3, .n_checks = 12 };
         invite(a, b->address, identity_fingerprint(b->identity), &test_key, &answer);
         g_assert_cmpint(answer.error, ==, -EREMOTE);
-        g_assert_nonnull(strstr(answer.text, "in cluster bbbb with 3 nodes and 12 checks"));
+        g_assert_nonnull(strstr(answer.text, "has a cluster (nodes: 3, checks: 12,"));
         g_assert_nonnull(strstr(answer.text, "quctl node reset"));
         answer_done(&answer);
 
