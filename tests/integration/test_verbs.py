@@ -506,6 +506,9 @@ def keys_are_documented(play):
         verb, _, about = part.partition("\n.PP\n")[0].partition("\n")
         told[verb] = set(re.findall(r"\b[a-z_0-9]+\b", " ".join(re.findall(r"(?m)^\.BR? (.*)", about))))
     told["check list"] |= set(CHECK_KEYS) | {"name", "default"}
+    settings = MANUAL.with_name("quptime-cluster.yaml.5.in").read_text()  # quctl(1) refers to it
+    told["check list"] |= set(re.findall(r"(?m)^@field=(\w+)", settings)) & play.keys["check list"]
+    told["check list"] -= {"quptime", "cluster", "yaml", "5"}
     for verb in LISTS - {"config show", "doctor", "monitor"}:
         seen = play.keys[verb]
         seen -= {"kept"} if verb == "alert list" else set()  # a secret, see SECRETS
