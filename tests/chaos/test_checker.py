@@ -252,6 +252,16 @@ def test_a_refusal_of_the_relay_is_no_fault():
     assert not broken_rules(story), checker.check(story.records()).broken
 
 
+def test_a_message_sent_for_a_lost_master_may_be_repeated_by_another_node():
+    def repeat(story, by):
+        story.first("hook", dot=26).update(node="C", answered=True)
+        story.first("hook", dot=36).update(node=by)
+    caught("repeats are explained", lambda s: repeat(s, "C"))
+    story = Story()
+    repeat(story, "B")
+    assert not broken_rules(story), checker.check(story.records()).broken
+
+
 def test_a_disk_that_works_again_shows_its_own_term():
     """A node that could not write showed whom it heard leading, in their term, and shows its own when it takes part again."""
     def goes_back(story):
