@@ -295,6 +295,8 @@ def test_a_journal_has_no_old_events_as_new_ones():
         before = len(away.text())
         away.start()
         wait_for("it says so", lambda: "down: 110, unknown: 0" in away.text()[before:])
+        wait_for("it names the checks", lambda: away.text()[before:].count(", changes missed: ") >= 100)
+        away.status()  # answered after the turn that writes these entries
         assert away.text()[before:].count(", changes missed: ") == 100
     http.stop()
 
