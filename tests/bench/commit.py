@@ -56,6 +56,7 @@ def whole(cluster):
 
 def set_election_timeout(cluster, value):
     """As people do, by hand."""
+    whole(cluster)  # a node that has just started knows no master yet, and rejects an edit
     node = cluster.nodes[0]
     lines = [line for line in (node.dir / "cluster.yaml").read_text().splitlines(True)
              if not line.startswith("election_timeout:")]
