@@ -68,6 +68,7 @@ def set_election_timeout(cluster, value):
     for one in cluster.nodes:
         harness.wait_for(f"{one.name} has it", lambda one=one: f"election_timeout: {value}" in
                          (one.dir / "cluster.yaml").read_text() and "version" in one.status())
+    time.sleep(1)  # followers keep the silence that they promised under the previous time-out, at most 1 s
 
 
 def failover(cluster, runs, title, bound):
