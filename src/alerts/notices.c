@@ -107,6 +107,13 @@ Recipient *notice_recipient(const Notice *notice, const char *address) {
         return NULL;
 }
 
+const Recipient *notices_find_pending(const Value *value, const char *notice_id, const char *address) {
+        const Notice *notice = value_object(value, RECORD_NOTICE, notice_id);
+        const Recipient *recipient = notice ? notice_recipient(notice, address) : NULL;
+
+        return recipient && recipient->state == DELIVERY_OWED ? recipient : NULL;
+}
+
 void notice_remove_recipient(Notice *notice, guint index) {
         (void) recipient_free(g_ptr_array_remove_index(notice->recipients, index));
 }

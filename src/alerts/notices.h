@@ -17,6 +17,8 @@ Record *const *notices_of_check(const Value *value, const char *check_id, size_t
 Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeEvent event);
 guint notice_n_recipients(const Notice *notice);
 Recipient *notice_recipient(const Notice *notice, const char *address); /* NULL: none */
+/* NULL: the value has no such notification, or it is not pending for this address. */
+const Recipient *notices_find_pending(const Value *value, const char *notice_id, const char *address);
 void notice_remove_recipient(Notice *notice, guint index);
 bool notice_has_failed(const Notice *notice); /* permanently, for any recipient */
 /* Forgets failed attempts. A pending notification is retried at once, and a final failure no longer marks

@@ -98,10 +98,9 @@ static bool is_known(const Core *core, const Delivery *delivery) {
 }
 
 static bool is_owed(const Core *core, const DeliverParams *params) {
-        const Notice *notice = value_object(core->value, RECORD_NOTICE, params->notice);
-        const Recipient *recipient = notice ? notice_recipient(notice, params->recipient) : NULL;
+        const Recipient *recipient = notices_find_pending(core->value, params->notice, params->recipient);
 
-        return recipient && recipient->state == DELIVERY_OWED && recipient->attempts < params->attempt;
+        return recipient && recipient->attempts < params->attempt;
 }
 
 const char *requests_objection(const Core *core, Instant now, const Delivery *delivery) {

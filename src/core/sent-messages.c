@@ -30,10 +30,8 @@ const char *sent_find(const Core *core, const DeliverParams *params) {
 void sent_prune(Core *core) {
         for (unsigned i = core->sent->len; i > 0; i--) {
                 const DeliveredParams *sent = g_ptr_array_index(core->sent, i - 1);
-                const Notice *notice = value_object(core->value, RECORD_NOTICE, sent->notice);
-                const Recipient *recipient = notice ? notice_recipient(notice, sent->recipient) : NULL;
 
-                if (!recipient || recipient->state != DELIVERY_OWED)
+                if (!notices_find_pending(core->value, sent->notice, sent->recipient))
                         g_ptr_array_remove_index_fast(core->sent, i - 1);
         }
 }
