@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/text.h"
 #include "ctl/table.h"
 
 enum {
@@ -17,10 +18,6 @@ typedef struct Page {
         GPtrArray *lines;
         int id_chars; /* of a NodeID that are shown */
 } Page;
-
-static bool is_set(const char *text) {
-        return text && *text;
-}
 
 static bool is_narrow(const Page *page) {
         return page->style->width > 0 && page->style->width < WIDE_LEAST;
@@ -45,7 +42,7 @@ static int id_chars(const Explanation *e) {
 
 /* caller frees */
 static char *node_text(const Page *page, const char *node_id) {
-        if (!is_set(node_id))
+        if (!text_is_set(node_id))
                 return g_strdup("-");
         return page->style->short_ids ? g_strdup_printf("%.*s", page->id_chars, node_id) : g_strdup(node_id);
 }
@@ -100,7 +97,7 @@ static void add_state(Page *page) {
         g_autofree char *age = text_age(usec_sub(page->style->now_realtime, e->since));
         Line *line = add_label(page, "state");
 
-        line_add(line, state_color(e->state), is_set(e->state) ? e->state : "unknown");
+        line_add(line, state_color(e->state), text_is_set(e->state) ? e->state : "unknown");
         if (e->disabled)
                 line_add(line, COLOR_DIM, " (disabled: not probed)");
         if (e->stale) {
@@ -119,7 +116,7 @@ static void add_state(Page *page) {
                         ": %" G_GUINT64_FORMAT " ok, %" G_GUINT64_FORMAT " failing",
                         e->transitions, plural(e->transitions), node, e->decided_term, e->decided_ok,
                         e->decided_not_ok);
-        if (is_set(e->decided_detail))
+        if (text_is_set(e->decided_detail))
                 line_printf(line, COLOR_NONE, ": %s", e->decided_detail);
 }
 
@@ -132,7 +129,7 @@ static void add_head(Page *page) {
         line_add(add_label(page, "target"), COLOR_NONE, e->target);
         add_state(page);
         line_add(add_label(page, "alerts"), COLOR_NONE,
-                        is_set(alerts) ? alerts : "none (no notifications are sent)");
+                        text_is_set(alerts) ? alerts : "none (no notifications are sent)");
 }
 
 static void add_rule(Page *page) {
@@ -183,7 +180,7 @@ static void add_vote(const Page *page, Table *table, const ExplainedVote *vote) 
         table_add(table, is_silent ? "-" : age);
         add_phases(table, vote);
         if (!is_narrow(page))
-                table_add(table, is_set(vote->address) ? vote->address : "-");
+                table_add(table, text_is_set(vote->address) ? vote->address : "-");
         table_add(table, vote->detail);
 }
 
@@ -233,7 +230,7 @@ static void add_phase(Page *page) {
         g_autofree char *due = phase_text(e->due_in);
         Line *line = lines_add(page->lines);
 
-        if (!is_set(e->phase))
+        if (!text_is_set(e->phase))
                 line_add(line, COLOR_NOTICE, "Rounds are not available, because no master responds.");
         else if (g_strcmp0(e->phase, "calm") == 0)
                 line_add(line, COLOR_NONE,
@@ -249,7 +246,7 @@ static void add_phase(Page *page) {
                                 " rounds agreed%s%s.",
                                 g_strcmp0(e->phase, "round") == 0 ? "A round is running and ends within"
                                                                   : "The next round starts in",
-                                due, e->agreed, e->rounds_needed, is_set(e->candidate) ? " on " : "",
+                                due, e->agreed, e->rounds_needed, text_is_set(e->candidate) ? " on " : "",
                                 e->candidate ?: "");
 }
 
@@ -277,10 +274,10 @@ static void add_round(Table *table, const RoundView *round) {
         add_count(table, round->abstained);
         add_count(table, round->silent);
         table_add_color(table,
-                        round->open           ? "(open)"
-                        : is_set(round->said) ? round->said
-                                              : "no majority",
-                        is_set(round->said) ? state_color(round->said) : COLOR_DIM);
+                        round->open                ? "(open)"
+                        : text_is_set(round->said) ? round->said
+                                                   : "no majority",
+                        text_is_set(round->said) ? state_color(round->said) : COLOR_DIM);
 }
 
 static void add_rounds(Page *page) {
