@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'boolean.c',
+        'calendar.c',
         'loglevel.c',
         'strtab.c',
         'text.c',

@@ -30,6 +30,7 @@ static const struct {
         { "s", 1000000000 },
         { "m", UINT64_C(60000000000) },
         { "h", UINT64_C(3600000000000) },
+        { "d", UINT64_C(86400000000000) },
 };
 
 static int parse_unit(const char **p, uint64_t *ret_nsec) {

@@ -4,6 +4,7 @@
 # test that replays its corpus; where the compiler has libFuzzer, fuzz-NAME is a fuzzer as well (tools/fuzz).
 fuzz_targets = [
         ['bus', files('fuzz-bus.c'), bus_test_dep, '20'],
+        ['calendar', files('fuzz-calendar.c'), pure_dep],
         ['change', files('fuzz-change.c'), pure_dep],
         ['codec', files('fuzz-codec.c'), pure_dep],
         ['credential', files('fuzz-credential.c'), shell_dep],

@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "base/calendar.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <glib.h>
+#include <string.h>
+#include <time.h>
+
+#define SECOND ((int64_t) USEC_PER_SEC)
+#define MINUTE ((int64_t) USEC_PER_MINUTE)
+#define HOUR ((int64_t) USEC_PER_HOUR)
+#define DAY ((int64_t) USEC_PER_DAY)
+#define YEAR_2200 (INT64_C(7258118400) * SECOND)
+#define NO_VALUE INT64_MAX
+
+typedef enum Part { YEARS, MONTHS, DAYS, HOURS, MINUTES, SECONDS, N_PARTS } Part;
+
+/* first, first + step, … up to last. Seconds are counted in microseconds, and days after "~" from -28 to
+ * -1. */
+typedef struct Series {
+        int64_t first, last, step;
+} Series;
+
+struct Calendar {
+        unsigned weekdays;      /* bit 0 is Monday; 0: all */
+        GArray *parts[N_PARTS]; /* of Series */
+        GTimeZone *zone;
+        bool names_zone;
+};
+
+static const Series wildcards[N_PARTS] = {
+        { 1970, 2199, 1 },
+        { 1, 12, 1 },
+        { 1, 31, 1 },
+        { 0, 23, 1 },
+        { 0, 59, 1 },
+        { 0, MINUTE - 1, SECOND },
+};
+
+static const struct {
+        const char *names, *expression;
+} shorthands[] = {
+        { " minutely ", "*:*" },
+        { " hourly ", "*:0" },
+        { " daily ", "0:0" },
+        { " weekly ", "Mon" },
+        { " monthly ", "*-1" },
+        { " quarterly ", "1/3-1" },
+        { " semiannually semi-annually biannually bi-annually ", "1,7-1" },
+        { " yearly annually ", "1-1" },
+};
+
+static bool skip(const char **p, const char *prefix) {
+        if (g_ascii_strncasecmp(*p, prefix, strlen(prefix)) != 0)
+                return false;
+        *p += strlen(prefix);
+        return true;
+}
+
+static int read_weekday(const char **p) {
+        static const char *const names[][2] = { { "mon", "day" }, { "tue", "sday" }, { "wed", "nesday" },
+                { "thu", "rsday" }, { "fri", "day" }, { "sat", "urday" }, { "sun", "day" } };
+
+        for (int i = 0; i < 7; i++)
+                if (skip(p, names[i][0])) {
+                        (void) skip(p, names[i][1]);
+                        return i;
+                }
+        return -1;
+}
+
+/* 0: not a list of weekdays */
+static unsigned parse_weekdays(const char *p) {
+        unsigned days = 0;
+
+        while (*p) {
+                int first = read_weekday(&p),
+                    last = skip(&p, "..") || skip(&p, "-") ? read_weekday(&p) : first;
+
+                if (first < 0 || last < first || (*p && !skip(&p, ",")))
+                        return 0;
+                days |= (2U << last) - (1U << first);
+        }
+        return days;
+}
+
+/* negative: no number */
+static int64_t read_number(const char **p, Part part) {
+        int64_t number = 0;
+
+        if (!g_ascii_isdigit(**p))
+                return -1;
+        for (; g_ascii_isdigit(**p); ++*p)
+                number = MIN(number * 10 + (**p - '0'), INT32_MAX);
+        if (part != SECONDS)
+                return number;
+
+        number *= 10 * SECOND; /* one digit more, for rounding */
+        if (**p == '.' && g_ascii_isdigit((*p)[1]))
+                for (int64_t weight = SECOND; g_ascii_isdigit(*++*p); weight /= 10)
+                        number += (**p - '0') * weight;
+        return (number + 5) / 10;
+}
+
+static int64_t read_value(const char **p, Part part) {
+        int64_t value = read_number(p, part);
+
+        return part == YEARS && value >= 0 && value < 100 ? value + (value < 70 ? 2000 : 1900) : value;
+}
+
+static bool read_series(const char **p, Part part, bool from_end, Series *ret) {
+        const Series *all = &wildcards[part];
+        int64_t first = read_value(p, part);
+        bool is_range = skip(p, "..");
+        int64_t last = is_range ? read_value(p, part) : first;
+        bool repeats = skip(p, "/");
+        int64_t step = repeats ? read_number(p, part) : all->step;
+        Series series;
+
+        if (first < all->first || last < first || step <= 0)
+                return false;
+        last -= (last - first) % step;
+        if (last > (from_end ? 28 : all->last))
+                return false;
+
+        series = from_end ? (Series){ -last, -first, step } : (Series){ first, last, step };
+        if (repeats && !is_range) {
+                series.last = from_end ? -1 : all->last;
+                if (series.first + step > series.last)
+                        return false;
+        }
+        *ret = series;
+        return true;
+}
+
+static bool read_part(Calendar *calendar, const char **p, Part part, bool from_end) {
+        Series series = wildcards[part];
+        bool is_any = skip(p, "*");
+
+        do {
+                if (!is_any && !read_series(p, part, from_end, &series))
+                        return false;
+                g_array_append_val(calendar->parts[part], series);
+        } while (!is_any && skip(p, ","));
+        return true;
+}
+
+static bool parse_date(Calendar *calendar, const char *text) {
+        bool has_year = strpbrk(strpbrk(text, "-~") + 1, "-~");
+        g_autofree char *full = g_strconcat(has_year ? "" : "*-", text, NULL);
+        const char *p = full;
+
+        return read_part(calendar, &p, YEARS, false) && skip(&p, "-") &&
+               read_part(calendar, &p, MONTHS, false) && (skip(&p, "-") || skip(&p, "~")) &&
+               read_part(calendar, &p, DAYS, /* from_end= */ p[-1] == '~') && !*p;
+}
+
+static bool parse_time(Calendar *calendar, const char *text) {
+        g_autofree char *full = g_strconcat(text, strchr(text, ':') == strrchr(text, ':') ? ":0" : "", NULL);
+        const char *p = full;
+
+        return read_part(calendar, &p, HOURS, false) && skip(&p, ":") &&
+               read_part(calendar, &p, MINUTES, false) && skip(&p, ":") &&
+               read_part(calendar, &p, SECONDS, false) && !*p;
+}
+
+/* GLib would also accept any path, and "UTC+2", which POSIX puts two hours behind UTC. */
+static GTimeZone *zone_new(const char *name) {
+        char after_area = name[strspn(name, G_CSET_A_2_Z G_CSET_a_2_z)];
+
+        if (g_ascii_strcasecmp(name, "UTC") == 0)
+                return g_time_zone_new_utc();
+        if (!g_ascii_isupper(*name) || (after_area && after_area != '/') ||
+                        name[strspn(name, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "/_+-")])
+                return NULL;
+        return g_time_zone_new_identifier(name);
+}
+
+/* The words of an expression, with a shorthand or "@SECONDS" written out. */
+static char **split(const char *text) {
+        int length = (int) strcspn(text, " ");
+        g_autofree char *first = g_strdup_printf(" %.*s ", length, text), *key = g_ascii_strdown(first, -1);
+        g_autofree char *expanded = NULL;
+        const char *rest = text + length;
+        uint64_t seconds;
+        char **words;
+        size_t n = 0;
+
+        for (size_t i = 0; i < G_N_ELEMENTS(shorthands); i++)
+                if (strstr(shorthands[i].names, key) && !strchr(rest, ':'))
+                        expanded = g_strconcat(shorthands[i].expression, rest, NULL);
+        if (*text == '@' &&
+                        g_ascii_string_to_unsigned(text + 1, 10, 0, YEAR_2200 / SECOND, &seconds, NULL)) {
+                g_autoptr(GDateTime) instant = g_date_time_new_from_unix_utc((int64_t) seconds);
+
+                expanded = g_date_time_format(instant, "%F %T UTC");
+        }
+
+        words = g_strsplit(expanded ?: text, " ", -1);
+        for (char **word = words; *word; word++)
+                if (**word)
+                        words[n++] = *word;
+                else
+                        g_free(*word);
+        words[n] = NULL;
+        return words;
+}
+
+/* Returns the error, or NULL. */
+static const char *parse(Calendar *calendar, const char *text) {
+        g_auto(GStrv) words = split(text);
+        const char *date = "*-*", *time = "0:0";
+        char **word = words;
+
+        if (*word && (calendar->weekdays = parse_weekdays(*word)) != 0)
+                word++;
+        if (*word && !g_ascii_isalpha(**word) && strpbrk(*word, "-~"))
+                date = *word++;
+        if (*word && !g_ascii_isalpha(**word))
+                time = *word++;
+        if (word == words || (*word && word[1]) || !parse_date(calendar, date) ||
+                        !parse_time(calendar, time))
+                return "The schedule is not a calendar expression. Use a form such as "
+                       "\"Sun 02:00 Europe/Berlin\" or \"*-*-01 04:30 UTC\"; see systemd.time(7).";
+
+        calendar->names_zone = *word;
+        calendar->zone = zone_new(*word ?: "UTC");
+        if (!calendar->zone)
+                return "The time zone of the schedule is unknown. "
+                       "Use UTC or a name from \"timedatectl list-timezones\".";
+        return NULL;
+}
+
+int calendar_new(const char *text, Calendar **ret, char **reterr_message) {
+        _cleanup_(calendar_freep) Calendar *calendar = g_new0(Calendar, 1);
+        const char *error = "The schedule is longer than " G_STRINGIFY(CALENDAR_MAX_BYTES) " bytes.";
+
+        assert(text);
+        assert(ret);
+
+        for (Part part = 0; part < N_PARTS; part++)
+                calendar->parts[part] = g_array_new(false, false, sizeof(Series));
+        if (strlen(text) <= CALENDAR_MAX_BYTES)
+                error = parse(calendar, text);
+        if (error) {
+                if (reterr_message)
+                        *reterr_message = g_strdup(error);
+                return -EINVAL;
+        }
+
+        *ret = TAKE_PTR(calendar);
+        return 0;
+}
+
+Calendar *calendar_free(Calendar *calendar) {
+        if (!calendar)
+                return NULL;
+
+        for (Part part = 0; part < N_PARTS; part++)
+                g_array_unref(calendar->parts[part]);
+        g_clear_pointer(&calendar->zone, g_time_zone_unref);
+        g_free(calendar);
+        return NULL;
+}
+
+bool calendar_names_zone(const Calendar *calendar) {
+        return calendar->names_zone;
+}
+
+/* the smallest matching value that is at least `from` */
+static int64_t next_value(const Calendar *calendar, Part part, int64_t from) {
+        int64_t best = NO_VALUE;
+
+        for (unsigned i = 0; i < calendar->parts[part]->len; i++) {
+                const Series *s = &g_array_index(calendar->parts[part], Series, i);
+                int64_t value = s->first + (MAX(from - s->first, 0) + s->step - 1) / s->step * s->step;
+
+                if (value <= s->last)
+                        best = MIN(best, value);
+        }
+        return best;
+}
+
+/* how far the next matching value is from `from`, or `end` if that is nearer */
+static int64_t distance(const Calendar *calendar, Part part, int64_t from, int64_t end) {
+        return MIN(next_value(calendar, part, from), end) - from;
+}
+
+/* Returns `local` if it matches. Otherwise a later local time, with no match in between. */
+static int64_t advance(const Calendar *calendar, int64_t local) {
+        time_t seconds = (time_t) (local / SECOND);
+        int64_t n, days_left;
+        struct tm tm;
+
+        if (seconds != local / SECOND || !gmtime_r(&seconds, &tm))
+                return YEAR_2200;
+
+        days_left = g_date_get_days_in_month(tm.tm_mon + 1, (GDateYear) (tm.tm_year + 1900)) - tm.tm_mday +
+                    1;
+        if (distance(calendar, YEARS, tm.tm_year + 1900, 2200) > 0 ||
+                        distance(calendar, MONTHS, tm.tm_mon + 1, 13) > 0)
+                return (local / DAY + days_left) * DAY;
+        n = MIN(distance(calendar, DAYS, tm.tm_mday, 32), distance(calendar, DAYS, -days_left, 0));
+        if (n > 0 || (calendar->weekdays && !(calendar->weekdays & 1U << (tm.tm_wday + 6) % 7)))
+                return (local / DAY + MAX(n, 1)) * DAY;
+        n = distance(calendar, HOURS, tm.tm_hour, 24);
+        if (n > 0)
+                return (local / HOUR + n) * HOUR;
+        n = distance(calendar, MINUTES, tm.tm_min, 60);
+        if (n > 0)
+                return (local / MINUTE + n) * MINUTE;
+        return local + distance(calendar, SECONDS, local % MINUTE, MINUTE);
+}
+
+static int64_t offset_at(const Calendar *calendar, int64_t instant) {
+        int interval = g_time_zone_find_interval(calendar->zone, G_TIME_TYPE_UNIVERSAL, instant / SECOND);
+
+        return g_time_zone_get_offset(calendar->zone, interval) * SECOND;
+}
+
+/* The first instant at which the zone's clocks show `local`. Negative: they skip it. */
+static int64_t instant_of(const Calendar *calendar, int64_t local) {
+        for (int64_t near = local - DAY; near <= local + DAY; near += 2 * DAY) {
+                int64_t offset = offset_at(calendar, near);
+
+                if (offset_at(calendar, local - offset) == offset)
+                        return local - offset;
+        }
+        return -1;
+}
+
+usec_t calendar_next(const Calendar *calendar, usec_t after_usec) {
+        int64_t after = (int64_t) MIN(after_usec, (usec_t) (YEAR_2200 + DAY));
+
+        assert(calendar);
+
+        for (int64_t local = MAX(after + offset_at(calendar, after) + 1, 0); local < YEAR_2200;) {
+                int64_t next = advance(calendar, local);
+
+                if (next == local) {
+                        int64_t instant = instant_of(calendar, local);
+
+                        if (instant > after)
+                                return (usec_t) instant;
+                        /* A skipped or repeated time. Clocks change at a full quarter of an hour. */
+                        next = (local / (15 * MINUTE) + 1) * 15 * MINUTE;
+                }
+                local = next;
+        }
+        return USEC_INFINITY;
+}
+
+char *calendar_format(const Calendar *calendar, usec_t realtime_usec) {
+        g_autoptr(GDateTime) utc = g_date_time_new_from_unix_utc(
+                        (int64_t) MIN(realtime_usec, (usec_t) YEAR_2200) / SECOND);
+        g_autoptr(GDateTime) local = g_date_time_to_timezone(utc, calendar->zone);
+
+        return g_date_time_format(local, "%a %F %T %Z");
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Calendar expressions of systemd.time(7), such as "Mon..Fri 02:00 Europe/Berlin".
+ *
+ * An expression means the same instants on every node, so one without a time zone is in UTC. A local time
+ * that a change of the clocks skips does not match. A local time that occurs twice matches the first time.
+ *
+ * GLib reads a named zone from the host's tzdata, which may differ between nodes. So decisions use committed
+ * instants, never a Calendar. Calendars that exist at the same time share their zone. */
+
+#include "base/cleanup.h"
+#include "base/usec.h"
+
+#define CALENDAR_MAX_BYTES 256
+
+typedef struct Calendar Calendar;
+
+/* -EINVAL: not an expression, or an unknown zone. reterr_message may be NULL; it gets full sentences. */
+int calendar_new(const char *text, Calendar **ret, char **reterr_message);
+Calendar *calendar_free(Calendar *calendar);
+DEFINE_CLEANUP(Calendar, calendar_free);
+
+bool calendar_names_zone(const Calendar *calendar);
+
+/* The first match later than after_usec, both CLOCK_REALTIME. USEC_INFINITY: none before the year 2200. */
+usec_t calendar_next(const Calendar *calendar, usec_t after_usec);
+
+/* "Sun 2027-01-03 02:00:00 CET", in the calendar's zone; the caller frees it */
+char *calendar_format(const Calendar *calendar, usec_t realtime_usec);

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <errno.h>
+#include <glib.h>
+#include <string.h>
+
+#include "base/calendar.h"
+
+#define N_MATCHES 8
+
+static usec_t instant(const char *text) {
+        usec_t usec;
+
+        g_assert_cmpint(usec_from_rfc3339(text, &usec), ==, 0);
+        return usec;
+}
+
+static char *our_matches(const char *text, usec_t at) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        GString *matches;
+
+        if (calendar_new(text, &calendar, NULL) < 0)
+                return g_strdup("invalid");
+
+        matches = g_string_new(NULL);
+        for (int i = 0; i < N_MATCHES && (at = calendar_next(calendar, at)) != USEC_INFINITY; i++) {
+                g_autofree char *match = usec_to_rfc3339(at, /* without_fraction= */ true);
+
+                g_string_append_printf(matches, "%.10s %.8s, ", match, match + 11);
+        }
+        return g_string_free(matches, false);
+}
+
+static char *systemd_matches(const char *text, usec_t at) {
+        g_autofree char *base = g_strdup_printf("--base-time=@%" G_GUINT64_FORMAT, at / USEC_PER_SEC),
+                        *out = NULL;
+        const char *iterations = "--iterations=" G_STRINGIFY(N_MATCHES);
+        const char *argv[] = { "systemd-analyze", "calendar", iterations, base, "--", text, NULL };
+        g_auto(GStrv) lines = NULL;
+        GString *matches;
+        int status;
+
+        g_assert_true(g_spawn_sync(NULL, (char **) argv, (char **) (const char *[]){ "TZ=UTC", NULL },
+                        G_SPAWN_SEARCH_PATH | G_SPAWN_STDERR_TO_DEV_NULL, NULL, NULL, &out, NULL, &status,
+                        NULL));
+        if (status != 0)
+                return g_strdup("invalid");
+
+        matches = g_string_new(NULL);
+        lines = g_strsplit(out, "\n", -1);
+        for (char **line = lines; *line; line++)
+                if ((strstr(*line, "Next elapse") || strchr(*line, '#')) && !strstr(*line, "never"))
+                        g_string_append_printf(matches, "%.19s, ", strchr(*line, ':') + strlen(": Mon "));
+        return g_string_free(matches, false);
+}
+
+static void compare(const char *text, const char *base) {
+        g_autofree char *ours = our_matches(text, instant(base)),
+                        *theirs = systemd_matches(text, instant(base));
+
+        if (strcmp(ours, theirs) != 0) {
+                g_test_message("\"%s\" after %s: %s but systemd: %s", text, base, ours, theirs);
+                g_test_fail();
+        }
+}
+
+static void test_forms_agree_with_systemd(void) {
+        g_auto(GStrv) texts = g_strsplit(
+                        "minutely|hourly|Daily|weekly Asia/Tokyo|monthly "
+                        "utc|quarterly|semiannually|yearly|annually|"
+                        "Sun 02:00 Europe/Berlin|mon..FRI 2:0|Tuesday,Thu-Sat|Fri, 9:15|Fri *-*-13|Sun "
+                        "UTC|*-02-29|"
+                        "*-02-30|*-31|28-3-1|99-1-1|2030/7-1-1|27..29-6-1|*-*~1|*-2~3|Sun *-*~7/1 "
+                        "1:00|*~2..7/2|"
+                        "*-*~*|Tue *-*-8..14 18:00 America/Los_Angeles|*:0/20|8..18/4:30|*:*:*|1:2:3.5/7.25|"
+                        "1:2:10..12|@1900000000|2199-12-31 23:59:59|3:00 Asia/Kathmandu|3:00 Etc/GMT+5|Mon  "
+                        "4:00|"
+                        "1..2/5:00||UTC|Sun 2|Sun "
+                        "2am|24:00|1:60|1:1:60|*-13-1|*-*-0|*-*~29|*~*-1|Fri..Mon|Mon..|Mond|"
+                        "5..3:00|1/0:00|20/5:00|1,:00|*,1:00|1:2:3:4|2200-1-1|1969-1-1|0 2 * * 0|daily "
+                        "2:00|weekly 2:00|"
+                        "2:00 Sun|2:00 Europe|2:00 Europe/Atlantis|2:00 UTC+2|2:00 +02:00|2:00 "
+                        "/etc/localtime|"
+                        "2:00 Europe/../UTC|2:00 tzdata.zi|99999999999999999999:00",
+                        "|", -1);
+
+        for (char **text = texts; *text; text++)
+                compare(*text, "2027-01-30T12:34:56Z");
+}
+
+static void test_clock_changes_agree_with_systemd(void) {
+        compare("Sun 02:00 Europe/Berlin", "2027-03-10T00:00:00Z");
+        compare("02:30 Europe/Berlin", "2027-10-28T00:00:00Z");
+        compare("*:0/30 Europe/Berlin", "2027-03-27T23:00:00Z");
+        compare("*:0/30 Europe/Berlin", "2027-10-30T23:00:00Z");
+        compare("02:30 America/New_York", "2027-03-11T00:00:00Z");
+        compare("01:30 America/New_York", "2027-11-04T00:00:00Z");
+        compare("daily America/Santiago", "2022-09-08T00:00:00Z");
+        compare("04:00 Australia/Lord_Howe", "2027-09-30T00:00:00Z");
+        compare("monthly Europe/Berlin", "2050-01-01T00:00:00Z");
+}
+
+static void test_combinations_agree_with_systemd(void) {
+        static const char *const choices[][4] = {
+                { "", "Mon ", "Tue..Thu,Sun ", "Sat,Sun " },
+                { "", "*-", "2028-", "2027..2035/3-" },
+                { "*", "2", "1..12/5", "3..10,12" }, /* systemd 252 fails on "1/5" in some zones */
+                { "-* ", "-29,31 ", "~1..9 ", "-3..20/4 " },
+                { "12", "5,23", "6..20/7", "0" },
+                { ":0", ":59:59", ":10,40", ":5:0/30" },
+                { "", " Europe/London", " Australia/Sydney", " America/St_Johns" },
+        };
+        g_autoptr(GRand) random = g_rand_new_with_seed(1);
+
+        for (int n = g_getenv("QUPTIME_LONG") ? 1000 : 40; n > 0; n--) {
+                g_autoptr(GString) text = g_string_new(NULL);
+
+                for (size_t i = 0; i < G_N_ELEMENTS(choices); i++)
+                        g_string_append(text, choices[i][g_rand_int_range(random, 0, 4)]);
+                compare(text->str, "2027-02-27T22:00:00Z");
+        }
+}
+
+/* A master that starts during the repeated hour must not find a match that the previous master did not. */
+static void test_repeated_time_matches_once(void) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        g_autofree char *next = NULL;
+
+        g_assert_cmpint(calendar_new("02:30 Europe/Berlin", &calendar, NULL), ==, 0);
+        next = calendar_format(calendar, calendar_next(calendar, instant("2027-10-31T02:10:00+01:00")));
+        g_assert_cmpstr(next, ==, "Mon 2027-11-01 02:30:00 CET");
+}
+
+static void test_limits(void) {
+        _cleanup_(calendar_freep) Calendar *skipped = NULL, *longest = NULL;
+        g_autofree char *text = g_strdup_printf("%0*d:00", CALENDAR_MAX_BYTES - 2, 1);
+
+        g_assert_cmpint(calendar_new("Sun *-3~7/1 2:*:0/0.000001 Europe/Berlin", &skipped, NULL), ==, 0);
+        g_assert_cmpuint(calendar_next(skipped, instant("2027-01-01T00:00:00Z")), ==, USEC_INFINITY);
+        g_assert_cmpint(calendar_new(text, &longest, NULL), ==, -EINVAL);
+        g_assert_cmpint(calendar_new(text + 1, &longest, NULL), ==, 0);
+        g_assert_cmpuint(calendar_next(longest, USEC_INFINITY), ==, USEC_INFINITY);
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_set_nonfatal_assertions();
+        g_test_add_func("/calendar/forms-agree-with-systemd", test_forms_agree_with_systemd);
+        g_test_add_func("/calendar/clock-changes-agree-with-systemd", test_clock_changes_agree_with_systemd);
+        g_test_add_func("/calendar/combinations-agree-with-systemd", test_combinations_agree_with_systemd);
+        g_test_add_func("/calendar/repeated-time-matches-once", test_repeated_time_matches_once);
+        g_test_add_func("/calendar/limits", test_limits);
+        return g_test_run();
+}
