@@ -45,6 +45,9 @@
     <!-- SmtpStarttls: Whether the connection is encrypted with STARTTLS. -->
     <property name="SmtpStarttls" type="b" access="read"/>
 
+    <!-- Remind: The times after DOWN at which reminders are sent, such as "1h". The last one repeats. -->
+    <property name="Remind" type="as" access="read"/>
+
     <!-- Senders: The IDs of the nodes that may send this alert. If empty, all nodes may. -->
     <property name="Senders" type="as" access="read"/>
 

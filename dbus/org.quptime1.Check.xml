@@ -42,6 +42,12 @@
     <!-- SuppressAlertIds: The IDs or names of the default alerts that do not apply to this check. -->
     <property name="SuppressAlertIds" type="as" access="read"/>
 
+    <!-- DependsOn: The IDs or names of the checks that this check depends on. -->
+    <property name="DependsOn" type="as" access="read"/>
+
+    <!-- Tags: The tags of the check. -->
+    <property name="Tags" type="as" access="read"/>
+
     <!-- Disabled: Whether the check is disabled. A disabled check is not probed and keeps its state. -->
     <property name="Disabled" type="b" access="read"/>
 

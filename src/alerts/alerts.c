@@ -155,7 +155,7 @@ static void put_status(Delta *delta, const CheckStatus *before, const Transition
         status->state = transition->to;
         status->since = transition->when;
         status->transitions = transition->number;
-        status->was_up = status->was_up || transition->to == CHECK_UP;
+        status->was_known = status->was_known || transition->to == CHECK_UP;
         status->ok = transition->ok;
         status->not_ok = transition->not_ok;
         status->decided_term = transition->term;
@@ -210,7 +210,7 @@ static void add_transition(const Value *value, Delta *delta, Transition *transit
                 owe_to_effective(value, delta, transition, NOTICE_DOWN);
         else if (transition->from == CHECK_DOWN)
                 owe_to_whom_down_went(value, value, delta, status, transition, NOTICE_RECOVERED);
-        else if (!status || !status->was_up)
+        else if (!status || !status->was_known)
                 owe_to_effective(value, delta, transition, NOTICE_UP);
 }
 
@@ -349,7 +349,7 @@ static void on_check_removed(const Value *before, const Value *after, Delta *del
         transition->node_id = g_strdup(node_id);
         transition->term = term;
         transition->when = realtime_usec;
-        owe_to_whom_down_went(before, after, delta, status, transition, NOTICE_UNWATCHED);
+        owe_to_whom_down_went(before, after, delta, status, transition, NOTICE_CLOSED);
 }
 
 Delta *alerts_on_change(const Value *before, const Value *after, const char *node_id, uint64_t term,

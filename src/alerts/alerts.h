@@ -9,8 +9,6 @@
 #include "cluster/value.h"
 #include "model/notice.h"
 
-#define RECIPIENT_WEBHOOK "webhook" /* the only recipient of a webhook alert */
-
 /* transitions and changes */
 
 /* Returns the new CheckStatus and its notifications:

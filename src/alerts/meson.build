@@ -4,6 +4,7 @@ room_sources = files(
         'attempt-result.c',
         'delivery-history.c',
         'explanation.c',
+        'holds.c',
         'mentions.c',
         'message.c',
         'notices.c',

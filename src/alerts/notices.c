@@ -67,6 +67,7 @@ static void add_recipient(Notice *notice, const char *address) {
 
 Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeEvent event) {
         _cleanup_(notice_freep) Notice *notice = notice_new();
+        g_auto(GStrv) addresses = alert_recipients(alert);
 
         assert(alert);
         assert(transition);
@@ -78,6 +79,7 @@ Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeE
         notice->sequence = transition->number;
         notice->event = event;
         notice->transition = transition_copy(transition);
+        (void) notice_add_item(notice, event, transition_copy(transition));
         notice->created = transition->when;
         if (text_is_set(alert->subject_template))
                 notice->subject_template_hash = hash_of(alert->subject_template);
@@ -85,11 +87,8 @@ Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeE
                 notice->body_template_hash = hash_of(alert->body_template);
 
         notice->recipients = object_list_new(&recipient_type);
-        if (alert->type != ALERT_SMTP)
-                add_recipient(notice, RECIPIENT_WEBHOOK);
-        else
-                for (char **p = alert->smtp_to; p && *p; p++)
-                        add_recipient(notice, *p);
+        for (char **p = addresses; p && *p; p++)
+                add_recipient(notice, *p);
         return notice->recipients->len > 0 ? TAKE_PTR(notice) : NULL;
 }
 
@@ -119,11 +118,9 @@ void notice_remove_recipient(Notice *notice, guint index) {
 }
 
 bool alert_has_recipient(const Alert *alert, const char *address) {
-        if (alert->disabled)
-                return false;
-        if (alert->type != ALERT_SMTP)
-                return g_strcmp0(address, RECIPIENT_WEBHOOK) == 0;
-        return alert->smtp_to && g_strv_contains((const char *const *) alert->smtp_to, address);
+        g_auto(GStrv) addresses = alert_recipients(alert);
+
+        return !alert->disabled && strv_has(addresses, address);
 }
 
 bool notice_has_failed(const Notice *notice) {

@@ -21,7 +21,7 @@ static const struct {
         [NOTICE_DOWN] = { "is now down", "\U0001f534" },
         [NOTICE_RECOVERED] = { "has recovered", "\U0001f7e2" },
         [NOTICE_UP] = { "is now up", "\U0001f7e2" },
-        [NOTICE_UNWATCHED] = { "is no longer watched", "\u26aa" },
+        [NOTICE_CLOSED] = { "is no longer watched", "\u26aa" },
         [NOTICE_TEST] = { "is now down", "\U0001f534" },
 };
 
@@ -147,7 +147,7 @@ char *text_body(const Notice *notice) {
         }
         g_string_append_printf(s, "%s \"%s\" %s.\n", check_kinds[check->type].message.noun, name,
                         events[notice->event].sentence);
-        if (notice->event == NOTICE_UNWATCHED)
+        if (notice->event == NOTICE_CLOSED)
                 g_string_append(s, "The check was removed while it was down. No further notifications will "
                                    "be sent.\n");
         g_string_append_c(s, '\n');

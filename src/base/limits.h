@@ -118,6 +118,8 @@
 #define SEQ_LEAP_MAX (UINT64_C(1) << 20)
 
 /* alerts */
+#define NOTICE_ITEMS_MAX 1024 /* of one message; the rest follows in the next one */
+#define REMINDERS_MAX 16
 #define GIVE_UP_USEC (72 * USEC_PER_HOUR)
 #define DISCORD_MAX_CHARS 2000
 #define DISCORD_MENTIONS_MAX 100 /* users, and roles, that one message may ping */

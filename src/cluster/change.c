@@ -7,8 +7,8 @@
 #include "base/limits.h"
 #include "cluster/plan.h"
 
-DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw",
-                "records");
+DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
+                "acknowledge");
 DEFINE_STRTAB(change_outcome, ChangeOutcome, "done", "invalid", "exists", "not-found", "conflict", "refused",
                 "no-quorum", "unknown-outcome");
 
@@ -115,9 +115,13 @@ static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
                 return;
         }
 
-        plan->meta->updated_at = now_realtime_usec;
-        g_free(plan->meta->updated_by);
-        plan->meta->updated_by = g_strdup(leader);
+        if (plan->change->kind == CHANGE_ACKNOWLEDGE) /* remembered, but not configuration */
+                plan->meta->version = plan->current->version;
+        else {
+                plan->meta->updated_at = now_realtime_usec;
+                g_free(plan->meta->updated_by);
+                plan->meta->updated_by = g_strdup(leader);
+        }
         plan->answer->version = plan->meta->version;
         remember(plan);
         delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));
@@ -139,6 +143,8 @@ static bool plan_kind(Plan *plan) {
                 return plan_withdraw(plan);
         case CHANGE_RECORDS:
                 return plan_records(plan);
+        case CHANGE_ACKNOWLEDGE:
+                return plan_acknowledge(plan);
         default:
                 return plan_refuse(plan, CHANGE_INVALID, "Unknown kind of change.");
         }

@@ -18,9 +18,10 @@ typedef enum ChangeKind {
         CHANGE_DOCUMENT, /* body: a whole Document; base_version */
         CHANGE_PROMOTE,  /* target: the node ID of a joining peer that becomes a voter */
         CHANGE_WITHDRAW, /* target: a joining peer that certainly has not joined; its key is not barred */
-        /* ops: statuses, notifications and templates. Only the leader may request this, except as
+        /* ops: records that are not configuration. Only the leader may request this, except as
          * change_reports_outcomes() allows. */
         CHANGE_RECORDS,
+        CHANGE_ACKNOWLEDGE, /* body: an Acknowledgement. The answer lists the affected checks. */
         _CHANGE_KIND_MAX
 } ChangeKind;
 DECLARE_STRTAB(change_kind, ChangeKind);

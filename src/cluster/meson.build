@@ -2,6 +2,8 @@
 room_sources = files(
         'change.c',
         'delta.c',
+        'dependencies.c',
+        'plan-acknowledge.c',
         'plan-document.c',
         'plan-object.c',
         'plan-peer.c',

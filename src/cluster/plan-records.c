@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Plans changes to statuses, notifications and templates. Each op names the record that it expects to
+/* Plans changes to the records that are not configuration. Each op names the record that it expects to
  * replace, so an outdated change cannot undo a newer one. */
 
 #include <assert.h>
@@ -21,7 +21,7 @@ static bool is_expected(const Record *record, const char *expect) {
 
 /* The check or alert may have been removed since the change was made. */
 static bool has_owner(Plan *plan, const Record *record) {
-        if (record->kind == RECORD_STATUS)
+        if (record->kind == RECORD_STATUS || record->kind == RECORD_CERTIFICATE)
                 return value_find(plan->value, RECORD_CHECK, record->id);
         if (record->kind == RECORD_NOTICE)
                 return value_find(plan->value, RECORD_ALERT, ((const Notice *) record->object)->alert_id);
@@ -34,7 +34,8 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
         g_autofree char *error = NULL;
         Record *record = NULL;
 
-        if (kind != RECORD_STATUS && kind != RECORD_NOTICE && kind != RECORD_TEMPLATE)
+        if (kind != RECORD_STATUS && kind != RECORD_NOTICE && kind != RECORD_TEMPLATE &&
+                        kind != RECORD_INCIDENT && kind != RECORD_PERIOD && kind != RECORD_CERTIFICATE)
                 return plan_refuse(plan, CHANGE_INVALID,
                                 "Records of kind \"%s\" cannot be changed directly.", op->kind ?: "");
         if (!is_expected(value_find(plan->value, (RecordKind) kind, id), op->expect))

@@ -39,6 +39,7 @@ bool plan_document(Plan *plan);
 bool plan_promote(Plan *plan);
 bool plan_withdraw(Plan *plan);
 bool plan_records(Plan *plan);
+bool plan_acknowledge(Plan *plan);
 
 /* shared between planners */
 bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object); /* by the rules of its fields */

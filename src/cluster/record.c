@@ -10,7 +10,7 @@
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
-                "notice", "change");
+                "notice", "change", "incident", "period", "certificate");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -45,6 +45,9 @@ static const struct {
         [RECORD_TEMPLATE] = { &template_text_type, offsetof(TemplateText, hash) },
         [RECORD_NOTICE] = { &notice_type, offsetof(Notice, id) },
         [RECORD_CHANGE] = { &change_answer_type, offsetof(ChangeAnswer, id) },
+        [RECORD_INCIDENT] = { &incident_type, offsetof(Incident, id) },
+        [RECORD_PERIOD] = { &period_type, offsetof(Period, id) },
+        [RECORD_CERTIFICATE] = { &certificate_type, offsetof(Certificate, check_id) },
 };
 
 const ObjectType *record_object_type(RecordKind kind) {

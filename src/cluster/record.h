@@ -9,18 +9,21 @@
 #include <stdint.h>
 
 #include "model/document.h"
-#include "model/notice.h"
+#include "model/incident.h"
 
 typedef enum RecordKind {
-        RECORD_META,     /* one, id "": ClusterMeta */
-        RECORD_PEER,     /* Peer, by node_id */
-        RECORD_BARRED,   /* Barred, by fingerprint */
-        RECORD_ALERT,    /* Alert, by id */
-        RECORD_CHECK,    /* Check, by id */
-        RECORD_STATUS,   /* CheckStatus, by check_id */
-        RECORD_TEMPLATE, /* TemplateText, by hash */
-        RECORD_NOTICE,   /* Notice, by id */
-        RECORD_CHANGE,   /* ChangeAnswer of a remembered change, by change id */
+        RECORD_META,        /* one, id "": ClusterMeta */
+        RECORD_PEER,        /* Peer, by node_id */
+        RECORD_BARRED,      /* Barred, by fingerprint */
+        RECORD_ALERT,       /* Alert, by id */
+        RECORD_CHECK,       /* Check, by id */
+        RECORD_STATUS,      /* CheckStatus, by check_id */
+        RECORD_TEMPLATE,    /* TemplateText, by hash */
+        RECORD_NOTICE,      /* Notice, by id */
+        RECORD_CHANGE,      /* ChangeAnswer of a remembered change, by change id */
+        RECORD_INCIDENT,    /* Incident, by id */
+        RECORD_PERIOD,      /* Period, by id */
+        RECORD_CERTIFICATE, /* Certificate, by check_id */
         _RECORD_KIND_MAX
 } RecordKind;
 DECLARE_STRTAB(record_kind, RecordKind);

@@ -299,6 +299,12 @@ const Alert *value_alert(const Value *value, const char *id_or_name) {
         return value_listed(value, &document_lists[DOCUMENT_ALERTS], id_or_name);
 }
 
+const Incident *value_incident(const Value *value, const char *check_id) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+
+        return status ? value_object(value, RECORD_INCIDENT, status->incident) : NULL;
+}
+
 const Peer *value_peer(const Value *value, const char *node_id) {
         return value_object(value, RECORD_PEER, node_id);
 }

@@ -46,6 +46,7 @@ const Check *value_check(const Value *value, const char *id_or_name);
 const Alert *value_alert(const Value *value, const char *id_or_name);
 const Peer *value_peer(const Value *value, const char *node_id);
 const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprint);
+const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
 const Barred *value_barred_node(const Value *value, const char *node_id);
 /* Checks, alerts or peers, sorted by (order, id). The caller frees the array; its elements are borrowed. */
 GPtrArray *value_in_order(const Value *value, RecordKind kind);

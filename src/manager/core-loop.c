@@ -214,6 +214,7 @@ void core_loop_start(Manager *m, Store *store, const Durable *durable) {
                                            .incarnation = m->incarnation,
                                            .cluster_timing = &timing()->cluster,
                                            .verdict_timing = &timing()->verdict,
+                                           .rule_timing = &timing()->rules,
                                            .durable = durable },
                         instant_now());
 }

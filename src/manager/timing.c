@@ -21,6 +21,11 @@ static const struct {
         { "confirm-delay", &current.verdict.confirm_delay },
         { "round-slack", &current.verdict.round_slack },
         { "stale-min", &current.verdict.stale_min },
+        { "gather", &current.rules.gather },
+        { "grace", &current.rules.grace },
+        { "calm", &current.rules.calm },
+        { "behind", &current.rules.behind },
+        { "alert-failing", &current.rules.alert_failing },
         { "invite", &current.invite },
 };
 
@@ -29,6 +34,7 @@ const Timing *timing(void) {
                 current = (Timing){
                         .cluster = CLUSTER_TIMING_DEFAULT,
                         .verdict = verdict_timing_default,
+                        .rules = rule_timing_default,
                         .invite = USEC_PER_MINUTE,
                 };
                 is_set = true;

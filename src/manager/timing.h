@@ -4,12 +4,14 @@
 /* Time constants that tests can shorten with $QUPTIME_TIMING, such as "heartbeat=200ms,settle=3s". See
  * docs/development/hacking.md. Not for production. */
 
+#include "alerts/holds.h"
 #include "consensus/timing.h"
 #include "verdict/verdict.h"
 
 typedef struct Timing {
         ClusterTiming cluster;
         VerdictTiming verdict;
+        RuleTiming rules;
         usec_t invite; /* the timeout of "quctl node add" */
 } Timing;
 

@@ -11,12 +11,16 @@ DECLARE_STRTAB(alert_kind, AlertKind);
 #define SMTP_PORT_TLS 465     /* implicit TLS, RFC 8314 */
 #define SMTP_PORT_DEFAULT 587 /* submission, RFC 6409 */
 
+#define RECIPIENT_WEBHOOK "webhook" /* the only recipient of an alert without addresses */
+
 typedef struct Alert {
         char *id; /* UUID */
         char *name;
         AlertKind type;
         bool is_default; /* "default" in YAML and JSON: applies to every check */
         bool disabled;
+        char **remind;     /* durations since DOWN, ascending; the last one repeats */
+        bool per_incident; /* the service keeps incidents itself */
         char *smtp_host;
         uint64_t smtp_port; /* 0: SMTP_PORT_DEFAULT; 465 is implicit TLS */
         char *smtp_user;
@@ -37,3 +41,5 @@ DECLARE_OBJECT(Alert, alert);
 uint64_t alert_smtp_port(const Alert *alert); /* effective */
 bool alert_smtp_uses_tls(const Alert *alert);
 bool alert_may_send(const Alert *alert, const char *node_id);
+bool alert_is_per_incident(const Alert *alert); /* it gets one message for each event */
+char **alert_recipients(const Alert *alert);    /* the caller frees; NULL: none */

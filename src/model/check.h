@@ -23,6 +23,8 @@ typedef struct Check {
         char *body_match;
         char **alert_ids;          /* ids or names */
         char **suppress_alert_ids; /* ids or names */
+        char **depends_on;         /* ids or names of checks */
+        char **tags;
         bool disabled;
         uint64_t order;    /* place in lists and files, then id */
         uint64_t revision; /* configuration version that last changed this object */
@@ -45,11 +47,15 @@ typedef struct CheckStatus {
         CheckState state;
         usec_t since;         /* CLOCK_REALTIME of the transition */
         uint64_t transitions; /* how many so far; numbers the transition and its notices */
-        bool was_up;          /* UP is notified only once in the life of a check */
+        bool was_known;       /* UP is notified only once in the life of a check */
         uint64_t ok;          /* votes of the round that decided */
         uint64_t not_ok;
         char *detail;     /* of the failing voter with the smallest NodeID, or empty */
         char *decided_by; /* NodeID of the master */
         uint64_t decided_term;
+        usec_t down_end;  /* when it last stopped being down; 0: never */
+        char *incident;   /* the ID of its latest outage, whose record may be gone */
+        usec_t first_up;  /* when it came up, while up_alerts is not empty */
+        char **up_alerts; /* IDs of the alerts to which UP is due */
 } CheckStatus;
 DECLARE_OBJECT(CheckStatus, check_status);

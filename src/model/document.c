@@ -94,16 +94,17 @@ Peer *document_peer(const Document *document, const char *node_id) {
         return NULL;
 }
 
-static bool is_suppressed(const Check *check, const Alert *alert) {
-        for (char **p = check->suppress_alert_ids; p && *p; p++)
-                if (g_strcmp0(*p, alert->id) == 0 || g_strcmp0(*p, alert->name) == 0)
-                        return true;
-        return false;
+static bool is_among(char *const *references, const Alert *alert) {
+        return strv_has(references, alert->id) || strv_has(references, alert->name);
+}
+
+bool alert_applies(const Alert *alert, const Check *check) {
+        return !alert->disabled && (alert->is_default || is_among(check->alert_ids, alert)) &&
+               !is_among(check->suppress_alert_ids, alert);
 }
 
 static void add_effective(GPtrArray *list, const Check *check, Alert *alert) {
-        if (alert && !alert->disabled && !is_suppressed(check, alert) &&
-                        !g_ptr_array_find(list, alert, NULL))
+        if (alert && alert_applies(alert, check) && !g_ptr_array_find(list, alert, NULL))
                 g_ptr_array_add(list, alert);
 }
 

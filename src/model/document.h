@@ -28,6 +28,7 @@ Peer *document_peer(const Document *document, const char *node_id);
 /* The enabled alerts that apply to a check, without duplicates: alert_ids in order, then the default alerts,
  * minus suppress_alert_ids. The caller frees the array; the elements are borrowed. */
 GPtrArray *effective_alerts(const Check *check, const GPtrArray *alerts);
+bool alert_applies(const Alert *alert, const Check *check); /* it is one of these */
 
 /* node.yaml: this node's own identity, never replicated. */
 typedef struct NodeConfig {

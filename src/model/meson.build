@@ -7,6 +7,7 @@ room_sources = files(
         'document.c',
         'field.c',
         'fingerprint.c',
+        'incident.c',
         'info.c',
         'kinds.c',
         'methods.c',

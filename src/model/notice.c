@@ -5,7 +5,9 @@
 
 #include "base/limits.h"
 
-DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST");
+DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST", "REMINDER",
+                "ACKNOWLEDGED", "EXPIRING", "RENEWED", "NO QUORUM", "QUORUM", "ALERT FAILING",
+                "ALERT WORKING");
 DEFINE_STRTAB(delivery_state, DeliveryState, "pending", "delivered", "refused", "expired");
 
 /* DeliveryState in the database and in replicated records. Changing a name makes existing databases
@@ -24,10 +26,25 @@ static const Field transition_fields[] = {
         FIELD(Transition, abstained, FIELD_UINT),
         FIELD(Transition, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Transition, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Transition, node_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Transition, term, FIELD_UINT),
         FIELD(Transition, when, FIELD_USEC),
 };
 const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transition_fields);
+
+static const Field notice_item_fields[] = {
+        FIELD(NoticeItem, event, FIELD_ENUM, .names = &notice_event_table,
+                        .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
+        FIELD(NoticeItem, transition, FIELD_OBJECT, .object = &transition_type, .flags = FIELD_REQUIRED),
+        FIELD(NoticeItem, incident, FIELD_STRING),
+        FIELD(NoticeItem, since, FIELD_USEC),
+        FIELD(NoticeItem, until, FIELD_USEC),
+        FIELD(NoticeItem, by, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(NoticeItem, reason, FIELD_STRING),
+        FIELD(NoticeItem, note, FIELD_STRING),
+        FIELD(NoticeItem, collapsed, FIELD_UINT),
+};
+const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);
 
 static const Field recipient_fields[] = {
         FIELD(Recipient, address, FIELD_STRING, .max = ADVERTISE_MAX_BYTES + NAME_MAX_BYTES,
@@ -54,6 +71,7 @@ static const Field notice_fields[] = {
         FIELD(Notice, event, FIELD_ENUM, .names = &notice_event_table,
                         .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
         FIELD(Notice, transition, FIELD_OBJECT, .object = &transition_type, .flags = FIELD_REQUIRED),
+        FIELD(Notice, items, FIELD_LIST, .object = &notice_item_type, .max = NOTICE_ITEMS_MAX),
         FIELD(Notice, subject_template_hash, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Notice, body_template_hash, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Notice, recipients, FIELD_LIST, .object = &recipient_type, .max = RECIPIENTS_MAX),
@@ -74,6 +92,20 @@ const ObjectType message_type = OBJECT_TYPE(Message, "message", message_fields);
 
 const char *notice_event_verb(NoticeEvent event) {
         return event == NOTICE_TEST ? "DOWN" : notice_event_to_string(event);
+}
+
+NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *transition) {
+        NoticeItem *item = notice_item_new();
+
+        item->event = event;
+        item->transition = transition;
+        item->incident = g_strdup_printf(
+                        "%s-%" G_GUINT64_FORMAT, transition->check->id ?: "", transition->number);
+        item->since = transition->when;
+        if (!notice->items)
+                notice->items = object_list_new(&notice_item_type);
+        g_ptr_array_add(notice->items, item);
+        return item;
 }
 
 bool recipient_may_know(const Recipient *recipient) {

@@ -9,11 +9,20 @@
 typedef enum NoticeEvent {
         NOTICE_DOWN,
         NOTICE_RECOVERED,
-        NOTICE_UP,        /* a check's very first up */
-        NOTICE_UNWATCHED, /* the check was removed while DOWN */
-        NOTICE_TEST
+        NOTICE_UP,     /* a check's very first up */
+        NOTICE_CLOSED, /* the check was disabled or removed while it was down */
+        NOTICE_TEST,
+        NOTICE_REMINDER,
+        NOTICE_ACKNOWLEDGED,
+        NOTICE_EXPIRING,
+        NOTICE_RENEWED,
+        NOTICE_NO_QUORUM,
+        NOTICE_QUORUM,
+        NOTICE_ALERT_FAILING,
+        NOTICE_ALERT_WORKING,
+        _NOTICE_EVENT_MAX
 } NoticeEvent;
-DECLARE_STRTAB(notice_event, NoticeEvent); /* "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST" */
+DECLARE_STRTAB(notice_event, NoticeEvent);
 
 /* The verb people read: DOWN, RECOVERED, UP; a test is a synthetic DOWN. */
 const char *notice_event_verb(NoticeEvent event);
@@ -29,10 +38,25 @@ typedef struct Transition {
         uint64_t abstained;
         char *detail;  /* of the failing voter with the smallest NodeID */
         char *node_id; /* the master that decided */
+        char *node_name;
         uint64_t term;
         usec_t when; /* CLOCK_REALTIME */
 } Transition;
 DECLARE_OBJECT(Transition, transition);
+
+/* One event of one check in a notification. Instants are CLOCK_REALTIME. */
+typedef struct NoticeItem {
+        NoticeEvent event;
+        Transition *transition; /* the check's latest; `when` is the time of this event */
+        char *incident;         /* its ID */
+        usec_t since;           /* the start of the incident */
+        usec_t until;           /* the end of the acknowledgement or of the certificate */
+        char *by;               /* who acknowledged */
+        char *reason;
+        char *note;         /* "again, after maintenance" */
+        uint64_t collapsed; /* later outages that were dropped while the alert was failing */
+} NoticeItem;
+DECLARE_OBJECT(NoticeItem, notice_item);
 
 typedef enum DeliveryState {
         DELIVERY_OWED,
@@ -67,6 +91,7 @@ typedef struct Notice {
         uint64_t sequence; /* per check and alert: deliveries keep this order */
         NoticeEvent event;
         Transition *transition;
+        GPtrArray *items;            /* of NoticeItem, at least one */
         char *subject_template_hash; /* "" for the default text; the text is a record of its own */
         char *body_template_hash;
         GPtrArray *recipients; /* of Recipient */
@@ -74,6 +99,9 @@ typedef struct Notice {
         uint64_t collapsed;    /* number of older notifications that this one replaces */
 } Notice;
 DECLARE_OBJECT(Notice, notice);
+
+/* Adds an item whose incident begins with the transition, which is consumed. The result is borrowed. */
+NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *transition);
 
 /* Whether the recipient has or may get the message, and so must also be notified when the outage ends. */
 bool recipient_may_know(const Recipient *recipient);

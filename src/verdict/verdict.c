@@ -351,3 +351,9 @@ bool verdict_is_proposed(const Verdict *verdict, const char *check_id) {
         votes = verdict_find(verdict, check_id);
         return votes && votes->phase == CHECK_PHASE_PROPOSED;
 }
+
+bool verdict_is_deciding(const Verdict *verdict, const char *check_id) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        return votes && votes->phase > CHECK_PHASE_SUSPECT;
+}

@@ -79,6 +79,8 @@ usec_t verdict_next_deadline(const Verdict *verdict); /* of verdict_tick(); USEC
 bool verdict_is_leading(const Verdict *verdict);
 /* Whether a transition of the check is waiting to be committed. */
 bool verdict_is_proposed(const Verdict *verdict, const char *check_id);
+/* Whether the check's rounds have begun and have not yet led to a result. */
+bool verdict_is_deciding(const Verdict *verdict, const char *check_id);
 /* This node's fresh observations with their ages, for a new master. The caller frees the array. */
 GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec);
 

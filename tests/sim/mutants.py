@@ -162,7 +162,7 @@ MUTANTS = {
     "a removed check takes its notices along": (
         "alerts/alerts.c", "restore_owed(before, after, delta, check->id);", ""),
     "no word when a check that is down is removed": (
-        "alerts/alerts.c", "owe_to_whom_down_went(before, after, delta, status, transition, NOTICE_UNWATCHED);", ""),
+        "alerts/alerts.c", "owe_to_whom_down_went(before, after, delta, status, transition, NOTICE_CLOSED);", ""),
     "a change of any alert drops what is owed": (
         "alerts/alerts.c", "recipient->state != DELIVERY_OWED || alert_has_recipient(alert, recipient->address)",
         "recipient->state != DELIVERY_OWED"),

@@ -175,7 +175,7 @@ static void commit_state(Year *year, CheckState state) {
         status->check_id = g_strdup(CHECK_ID);
         status->state = state;
         status->transitions = ++year->n_transitions;
-        status->was_up = true;
+        status->was_known = true;
         delta_put_object(delta, RECORD_STATUS, status);
         apply(&year->value, delta);
         for (unsigned k = 0; k < year->options->n_nodes; k++)

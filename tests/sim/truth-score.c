@@ -56,7 +56,7 @@ static usec_t last_end(Line *line, usec_t now) {
 }
 
 static void note(GArray *told, const char *what, usec_t at) {
-        g_array_append_val(told, ((Incident){ .what = what, .at = at }));
+        g_array_append_val(told, ((Trouble){ .what = what, .at = at }));
 }
 
 static void judge_down(Score *score, World *world, WorldTarget *target, const Page *page,

@@ -40,7 +40,7 @@ static void ledger_done(Ledger *ledger) {
 
 static void tell_incidents(Ledger *ledger, const GArray *told, unsigned number, unsigned n_nodes) {
         for (guint i = 0; i < told->len; i++) {
-                const Incident *incident = &g_array_index(told, Incident, i);
+                const Trouble *incident = &g_array_index(told, Trouble, i);
 
                 g_ptr_array_add(ledger->incidents, g_strdup_printf("%s: --nodes %u --check %u --at %.0f",
                                                                    incident->what, n_nodes, number,
@@ -106,7 +106,7 @@ static void run_check(const Settings *settings, World *world, unsigned number, c
                 ledger->broken = true;
         count_troubles(ledger, &target);
         for (size_t i = 0; i < _RULE_MAX; i++) {
-                g_autoptr(GArray) told = g_array_new(FALSE, FALSE, sizeof(Incident));
+                g_autoptr(GArray) told = g_array_new(FALSE, FALSE, sizeof(Trouble));
 
                 score_add(&ledger->scores[i], world, &target, &tales[i], options, told);
                 if (i == RULE_QUPTIME)

@@ -218,15 +218,15 @@ typedef struct Score {
 } Score;
 
 /* Something worth looking at. */
-typedef struct Incident {
+typedef struct Trouble {
         const char *what; /* literal */
         usec_t at;
-} Incident;
+} Trouble;
 
 void score_init(Score *score);
 void score_done(Score *score);
 usec_t truth_bound(const WorldTarget *target, unsigned n_nodes, OutageKind kind);
-/* told: of Incident, appended */
+/* told: of Trouble, appended */
 void score_add(Score *score, World *world, WorldTarget *target, const Tale *tale, const YearOptions *options,
                 GArray *told);
 usec_t score_delay(const Score *score, OutageKind kind, double quantile); /* USEC_INFINITY: none */

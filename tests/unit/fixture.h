@@ -75,7 +75,7 @@ static inline CheckStatus *fixture_status(const char *check_id, CheckState state
         status->check_id = g_strdup(check_id);
         status->state = state;
         status->transitions = transitions;
-        status->was_up = state == CHECK_UP || transitions > 1;
+        status->was_known = state == CHECK_UP || transitions > 1;
         return status;
 }
 

@@ -69,7 +69,7 @@ static void test_the_state_and_the_notices_are_one_change(void) {
         g_assert_cmpstr(status()->detail, ==, "connection refused");
         g_assert_cmpstr(status()->decided_by, ==, "node-0");
         g_assert_cmpuint(status()->decided_term, ==, 4);
-        g_assert_false(status()->was_up);
+        g_assert_false(status()->was_known);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1);
         finish();
 }
@@ -79,7 +79,7 @@ static void test_the_first_up_is_told_once_in_a_life(void) {
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
         fixture_flip(&value, CHECK_UP, WALL);
         g_assert_nonnull(fixture_find(value, "oncall", NOTICE_UP));
-        g_assert_true(status()->was_up);
+        g_assert_true(status()->was_known);
         deliver("oncall", NOTICE_UP, "webhook");
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 0);
 
@@ -859,14 +859,14 @@ static void test_removing_a_check_that_is_down_tells_so(void) {
 
         change(without(RECORD_CHECK, CHECK));
         g_assert_null(status());
-        notice = fixture_find(value, "oncall", NOTICE_UNWATCHED);
+        notice = fixture_find(value, "oncall", NOTICE_CLOSED);
         g_assert_nonnull(notice);
         g_assert_cmpuint(notice->sequence, ==, 6);
         g_assert_cmpstr(notice->transition->check->name, ==, "name-0");
         g_assert_cmpstr(notice->transition->node_id, ==, "node-2");
-        g_assert_null(fixture_find(value, "refuses", NOTICE_UNWATCHED));
+        g_assert_null(fixture_find(value, "refuses", NOTICE_CLOSED));
         g_assert_null(fixture_find(value, "oncall", NOTICE_DOWN)); /* not needed any more */
-        deliver("oncall", NOTICE_UNWATCHED, "webhook");
+        deliver("oncall", NOTICE_CLOSED, "webhook");
         g_assert_cmpuint(alerts_summary(value, NULL, NULL).n_owed, ==, 0);
         finish();
 }
@@ -896,9 +896,9 @@ static void test_what_is_owed_about_a_removed_check_stays_owed(void) {
         change(after);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 4);
         g_assert_true(notice_is_owed(fixture_find(value, "oncall", NOTICE_DOWN)));
-        g_assert_true(notice_is_owed(fixture_find(value, "oncall", NOTICE_UNWATCHED)));
-        g_assert_cmpuint(fixture_find(value, "ops", NOTICE_UNWATCHED)->recipients->len, ==, 2);
-        g_assert_null(fixture_find(value, "gone", NOTICE_UNWATCHED));
+        g_assert_true(notice_is_owed(fixture_find(value, "oncall", NOTICE_CLOSED)));
+        g_assert_cmpuint(fixture_find(value, "ops", NOTICE_CLOSED)->recipients->len, ==, 2);
+        g_assert_null(fixture_find(value, "gone", NOTICE_CLOSED));
         g_assert_null(fixture_find(value, "gone", NOTICE_DOWN));
         g_assert_cmpuint(fixture_n(value, RECORD_TEMPLATE), ==, 2);
         finish();
@@ -923,7 +923,7 @@ static void test_the_last_word_keeps_its_templates(void) {
                 fixture_delete(&after, RECORD_TEMPLATE, templates[0]->id);
         }
         change(after);
-        g_assert_nonnull(fixture_find(value, "oncall", NOTICE_UNWATCHED));
+        g_assert_nonnull(fixture_find(value, "oncall", NOTICE_CLOSED));
         g_assert_cmpuint(fixture_n(value, RECORD_TEMPLATE), ==, 2);
         finish();
 }
@@ -939,7 +939,7 @@ static void test_a_check_that_comes_back_goes_on(void) {
         fixture_flip(&value, CHECK_DOWN, WALL);
         deliver("ops", NOTICE_DOWN, "b@x");
         change(without(RECORD_CHECK, CHECK));
-        deliver("ops", NOTICE_UNWATCHED, "b@x");
+        deliver("ops", NOTICE_CLOSED, "b@x");
         fixture_put(&value, RECORD_CHECK, fixture_check(0, 30 * SEC));
 
         fixture_flip(&value, CHECK_DOWN, WALL + 900 * SEC);
@@ -989,7 +989,7 @@ static void test_removing_a_check_that_is_up_says_nothing(void) {
         change(without(RECORD_CHECK, CHECK));
         g_assert_null(status());
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1); /* the UP that is owed stays owed */
-        g_assert_null(fixture_find(value, "oncall", NOTICE_UNWATCHED));
+        g_assert_null(fixture_find(value, "oncall", NOTICE_CLOSED));
         change(without(RECORD_CHECK, "check-0001")); /* never judged */
         finish();
 }
@@ -1037,7 +1037,7 @@ static void test_a_disabled_alert_is_told_nothing(void) {
         fixture_flip(&value, CHECK_DOWN, WALL + 700 * SEC);
         g_assert_cmpuint(alerts_summary(value, "paused", NULL).n_owed, ==, 0);
         change(without(RECORD_CHECK, CHECK));
-        g_assert_null(fixture_find(value, "paused", NOTICE_UNWATCHED));
+        g_assert_null(fixture_find(value, "paused", NOTICE_CLOSED));
         finish();
 }
 

@@ -130,7 +130,7 @@ static void test_unwatched_and_collapsed(void) {
         start();
         go_down(CHECK_TCP, "db", "db.example:5432", "x");
         notice = notice_copy(fixture_find(value, "ops", NOTICE_DOWN));
-        notice->event = NOTICE_UNWATCHED;
+        notice->event = NOTICE_CLOSED;
         notice->collapsed = 4;
         g_assert_cmpint(message_render(value, notice, &message, &flags, NULL), ==, 0);
         g_assert_nonnull(strstr(message->subject, " UNWATCHED "));

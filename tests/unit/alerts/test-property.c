@@ -207,7 +207,7 @@ static void end_outage(World *world, const char *check_id, NoticeEvent event) {
                 g_hash_table_iter_remove(&iter);
         }
         g_assert_cmpuint(n_owed, ==, n_expected);
-        world->n_last_words += event == NOTICE_UNWATCHED && n_owed > 0;
+        world->n_last_words += event == NOTICE_CLOSED && n_owed > 0;
 }
 
 static void settle_down(World *world, const Notice *notice, const char *recipient, DeliveryState state) {
@@ -317,7 +317,7 @@ static void remove_or_add_check(World *world) {
         drop_notices(&after, id, NULL);
         change(world, after);
         if (down)
-                end_outage(world, id, NOTICE_UNWATCHED);
+                end_outage(world, id, NOTICE_CLOSED);
 }
 
 static Alert *some_alert(World *world, unsigned i) {

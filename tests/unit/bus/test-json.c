@@ -119,7 +119,8 @@ static void test_objects(void) {
                         "{\"id\":\"c-1\",\"name\":\"\",\"type\":\"tcp\",\"target\":\"\",\"interval\":"
                         "\"1m30s\","
                         "\"timeout\":\"0s\",\"expect_status\":0,\"body_match\":\"\",\"alert_ids\":[],"
-                        "\"suppress_alert_ids\":[],\"disabled\":false,\"revision\":12,\"state\":\"down\","
+                        "\"suppress_alert_ids\":[],\"depends_on\":[],\"tags\":[],\"disabled\":false,"
+                        "\"revision\":12,\"state\":\"down\","
                         "\"since\":\"2023-11-14T22:13:20.123456Z\",\"ok\":1,\"total\":0,\"detail\":\"\","
                         "\"stale_since\":\"\",\"alerts\":[]}");
         g_assert_cmpint(message_read_object(m, &check_info_type, &back, NULL), >=, 0);

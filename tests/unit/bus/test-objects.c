@@ -146,7 +146,8 @@ static void test_lists(void) {
         g_assert_cmpstr(checks, ==,
                         "id c-1 name homepage type http target https://***@example.test/ interval 30s "
                         "timeout 10s "
-                        "expect_status 200 body_match  alert_ids suppress_alert_ids disabled 0 revision 0 "
+                        "expect_status 200 body_match  alert_ids suppress_alert_ids depends_on tags "
+                        "disabled 0 revision 0 "
                         "state unknown since  ok 0 total 0 detail  stale_since  alerts name pager default 1 "
                         "1 ");
         peers = call_text(&w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "ListPeers");

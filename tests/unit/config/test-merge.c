@@ -57,8 +57,8 @@ static void test_diff(void) {
         assert_edit("interval: 30s", "interval: 30s, body_match: \"a\\n\\tb\"",
                         "~ check \"homepage\": body_match: (none) -> \"a\\n b\"\n");
         assert_edit("interval: 30s", long_match, long_line);
-        assert_edit("interval: 30s", "interval: 30s, tags: [1]",
-                        "~ check \"homepage\": unknown fields: (none) -> [tags]\n");
+        assert_edit("interval: 30s", "interval: 30s, labels: [1]",
+                        "~ check \"homepage\": unknown fields: (none) -> [labels]\n");
         assert_edit("id: c2", "id: c3", "- check \"db\"\n+ check \"db\"\n");
         assert_edit("version: 3", "version: 3\nelection_timeout: 2s",
                         "~ document: election_timeout: (none) -> 2s\n");

@@ -141,7 +141,7 @@ static void fill_field(GRand *rand, const Field *field, void *object) {
         }
         case FIELD_EXTRA:
                 *FIELD_AT(char *, field, object) = g_strdup("{\"later\":[1,\"x\",true,{\"a\":null,\"b\":2.5}"
-                                                            "],\"tags\":{\"one\":\"2\"}}");
+                                                            "],\"kept\":{\"one\":\"2\"}}");
                 break;
         default:
                 g_assert_not_reached();

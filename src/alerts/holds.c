@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/holds.h"
+
+/* How far the clock of an earlier master may have been ahead. */
+#define CLOCK_AHEAD_USEC USEC_PER_MINUTE
+
+const RuleTiming rule_timing_default = {
+        .gather = 10 * USEC_PER_SEC,
+        .grace = 2 * USEC_PER_MINUTE,
+        .calm = 10 * USEC_PER_MINUTE,
+        .behind = USEC_PER_HOUR,
+        .alert_failing = 10 * USEC_PER_MINUTE,
+};
+
+Holds *holds_new(
+                const Value *value, const RuleTiming *timing, const Verdict *verdict, usec_t realtime_usec) {
+        Holds *holds = g_new(Holds, 1);
+        size_t n;
+        Record *const *periods = value_slice(value, RECORD_PERIOD, &n);
+
+        *holds = (Holds){
+                .value = value,
+                .timing = timing,
+                .verdict = verdict,
+                .now = realtime_usec,
+                .until = USEC_INFINITY,
+                .alerts = value_in_order(value, RECORD_ALERT),
+                .periods = g_ptr_array_new(),
+                .dependencies = { .value = value },
+        };
+        for (size_t i = 0; i < n; i++)
+                if (!holds_before(holds, ((const Period *) periods[i]->object)->start))
+                        g_ptr_array_add(holds->periods, periods[i]->object);
+        return holds;
+}
+
+Holds *holds_free(Holds *holds) {
+        if (!holds)
+                return NULL;
+
+        g_ptr_array_unref(holds->alerts);
+        g_ptr_array_unref(holds->periods);
+        dependencies_done(&holds->dependencies);
+        g_free(holds);
+        return NULL;
+}
+
+bool holds_before(Holds *holds, usec_t instant) {
+        if (holds->now >= instant)
+                return false;
+        holds->until = MIN(holds->until, instant);
+        return true;
+}
+
+bool holds_within(Holds *holds, usec_t since, usec_t span) {
+        return span > 0 && since <= usec_add(holds->now, CLOCK_AHEAD_USEC) &&
+               holds_before(holds, usec_add(since, span));
+}
+
+const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
+        const Period *last = NULL;
+
+        FOREACH (const Period, period, holds->periods)
+                if ((!last || period->end > last->end) && period_names(period, check))
+                        last = period;
+        return last && holds_before(holds, usec_add(last->end, longer)) ? last : NULL;
+}
+
+/* Whether the state of a dependency may explain an outage. */
+static bool explains(Holds *holds, const CheckStatus *status) {
+        if (!status || status->state == CHECK_UNKNOWN)
+                return false;
+        if (status->state == CHECK_DOWN)
+                return holds_within(holds, status->since, holds->timing->behind);
+        if (status->down_end > 0 && holds_within(holds, status->down_end, holds->timing->grace))
+                return true;
+        holds->until_round = true;
+        return holds->verdict && verdict_is_deciding(holds->verdict, status->check_id);
+}
+
+Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
+        g_autoptr(GPtrArray) dependencies = dependencies_of(&holds->dependencies, check);
+        usec_t grace = holds->timing->grace;
+        Hold hold = { .maintenance = holds_period(holds, check, grace) };
+
+        FOREACH (const Check, other, dependencies) {
+                const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
+                bool is_steady = status && status->state == CHECK_UP &&
+                                 !holds_within(holds, status->since, grace);
+
+                if (!hold.maintenance && !is_steady)
+                        hold.maintenance = holds_period(holds, other, grace);
+                /* The farthest dependency is the most likely cause. */
+                if (alert_applies(alert, other) && holds_within(holds, since, holds->timing->behind) &&
+                                explains(holds, status))
+                        hold.behind = other;
+        }
+        return hold;
+}
+
+HoldDescription holds_describe(Holds *holds, const Check *check) {
+        const Incident *incident = value_incident(holds->value, check->id);
+        HoldDescription shown = { .hold.maintenance = holds_period(holds, check, /* longer= */ 0) };
+
+        if (!incident || incident->phase != INCIDENT_OPEN)
+                return shown;
+        if (holds_before(holds, incident->ack_until))
+                shown.acknowledged = incident;
+        shown.no_alert = true;
+        FOREACH (const Alert, alert, holds->alerts) {
+                const IncidentAlert *sent;
+                Hold hold;
+
+                if (!alert_applies(alert, check))
+                        continue;
+                shown.no_alert = false;
+                sent = incident_find_alert(incident, alert->id);
+                if (sent && sent->knows)
+                        continue;
+                hold = holds_find(holds, check, alert, incident->since);
+                shown.hold.maintenance = hold.maintenance;
+                shown.hold.behind = shown.hold.behind ?: hold.behind;
+        }
+        return shown;
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What holds notifications back at one instant: maintenance and dependencies (docs/notifications.md). */
+
+#include "cluster/dependencies.h"
+#include "verdict/verdict.h"
+
+/* The time constants of the notification rules. Tests shorten them. */
+typedef struct RuleTiming {
+        usec_t gather;        /* 10 s: at most one message to an alert in this time */
+        usec_t grace;         /* 2 min: a hold lasts this much longer than its cause */
+        usec_t calm;          /* 10 min: an incident reopens if its check goes down again earlier */
+        usec_t behind;        /* 1 h: the longest hold by a dependency */
+        usec_t alert_failing; /* 10 min: then an alert that fails is reported */
+} RuleTiming;
+extern const RuleTiming rule_timing_default;
+
+typedef struct Holds {
+        const Value *value;
+        const RuleTiming *timing;
+        const Verdict *verdict; /* NULL: rounds hold nothing back */
+        usec_t now;             /* CLOCK_REALTIME */
+        /* When the answers given so far can change without a commit: */
+        usec_t until;     /* at this instant, */
+        bool until_round; /* and whenever a round opens or closes */
+
+        GPtrArray *alerts;  /* of Alert, in order */
+        GPtrArray *periods; /* of Period: those that have begun */
+        Dependencies dependencies;
+} Holds;
+
+/* The arguments are borrowed. Use one Holds for many checks. */
+Holds *holds_new(const Value *value, const RuleTiming *timing, const Verdict *verdict, usec_t realtime_usec);
+Holds *holds_free(Holds *holds);
+DEFINE_CLEANUP(Holds, holds_free);
+
+/* Whether the instant is in the future. If so, it limits Holds.until. */
+bool holds_before(Holds *holds, usec_t instant);
+/* Whether less than `span` has passed since an event. False if the event seems to be far in the future, so
+ * that a wrong clock holds nothing back. */
+bool holds_within(Holds *holds, usec_t since, usec_t span);
+
+/* The period that covers the check and ends last, or NULL. Each counts for `longer` after its end. */
+const Period *holds_period(Holds *holds, const Check *check, usec_t longer);
+
+typedef struct Hold {
+        const Period *maintenance; /* of the check or of a dependency */
+        const Check *behind;
+} Hold;
+/* What holds back a DOWN to this alert. since: when the incident began. */
+Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since);
+
+/* What is shown beside a check's state. Maintenance of the check itself is reported in every state. */
+typedef struct HoldDescription {
+        Hold hold;
+        const Incident *acknowledged;
+        bool no_alert; /* it is down, and no alert applies */
+} HoldDescription;
+HoldDescription holds_describe(Holds *holds, const Check *check);

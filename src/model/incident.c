@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/incident.h"
+
+#include "base/limits.h"
+
+static const char *const kind_names[] = { "outage", "certificate", "alert" };
+static const StrTab kinds = { kind_names, sizeof *kind_names, G_N_ELEMENTS(kind_names) };
+static const char *const phase_names[] = { "open", "up", "recovered", "closed" };
+static const StrTab phases = { phase_names, sizeof *phase_names, G_N_ELEMENTS(phase_names) };
+
+static const Field incident_alert_fields[] = {
+        FIELD(IncidentAlert, alert_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(IncidentAlert, knows, FIELD_BOOL),
+        FIELD(IncidentAlert, notice_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(IncidentAlert, repeat, FIELD_BOOL),
+        FIELD(IncidentAlert, again, FIELD_BOOL),
+        FIELD(IncidentAlert, down_at, FIELD_USEC),
+        FIELD(IncidentAlert, last_at, FIELD_USEC),
+        FIELD(IncidentAlert, ack_begun, FIELD_BOOL),
+        FIELD(IncidentAlert, ack_ended, FIELD_BOOL),
+        FIELD(IncidentAlert, maintenance, FIELD_BOOL),
+        FIELD(IncidentAlert, behind, FIELD_STRING, .max = NAME_MAX_BYTES),
+};
+const ObjectType incident_alert_type = OBJECT_TYPE(IncidentAlert, "alert", incident_alert_fields);
+
+static const Field incident_fields[] = {
+        FIELD(Incident, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(Incident, kind, FIELD_ENUM, .names = &kinds),
+        FIELD(Incident, phase, FIELD_ENUM, .names = &phases),
+        FIELD(Incident, since, FIELD_USEC),
+        FIELD(Incident, expires, FIELD_USEC),
+        FIELD(Incident, transition, FIELD_OBJECT, .object = &transition_type, .flags = FIELD_REQUIRED),
+        FIELD(Incident, reopened, FIELD_BOOL),
+        FIELD(Incident, ack_until, FIELD_USEC),
+        FIELD(Incident, ack_by, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Incident, ack_reason, FIELD_STRING),
+        FIELD(Incident, alerts, FIELD_LIST, .object = &incident_alert_type, .max = ALERTS_MAX),
+};
+const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);
+
+static const Field acknowledgement_fields[] = {
+        FIELD(Acknowledgement, checks, FIELD_STRV, .max = CHANGE_AFFECTED_MAX),
+        FIELD(Acknowledgement, tags, FIELD_STRV, .max = REFERENCES_MAX),
+        FIELD(Acknowledgement, all, FIELD_BOOL),
+        FIELD(Acknowledgement, until, FIELD_USEC),
+        FIELD(Acknowledgement, by, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Acknowledgement, reason, FIELD_STRING),
+};
+const ObjectType acknowledgement_type =
+                OBJECT_TYPE(Acknowledgement, "acknowledgement", acknowledgement_fields);
+
+static const Field period_fields[] = {
+        FIELD(Period, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(Period, window_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Period, checks, FIELD_STRV),
+        FIELD(Period, tags, FIELD_STRV, .max = REFERENCES_MAX),
+        FIELD(Period, all, FIELD_BOOL),
+        FIELD(Period, start, FIELD_USEC),
+        FIELD(Period, end, FIELD_USEC),
+        FIELD(Period, reason, FIELD_STRING),
+};
+const ObjectType period_type = OBJECT_TYPE(Period, "period", period_fields);
+
+static const Field certificate_fields[] = {
+        FIELD(Certificate, check_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(Certificate, expires, FIELD_USEC),
+};
+const ObjectType certificate_type = OBJECT_TYPE(Certificate, "certificate", certificate_fields);
+
+IncidentAlert *incident_find_alert(const Incident *incident, const char *alert_id) {
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                if (g_strcmp0(sent->alert_id, alert_id) == 0)
+                        return sent;
+        return NULL;
+}
+
+bool incident_is_known(const Incident *incident) {
+        FOREACH (const IncidentAlert, sent, incident->alerts)
+                if (sent->knows)
+                        return true;
+        return false;
+}
+
+void incident_end_acknowledgement(Incident *incident) {
+        incident->ack_until = 0;
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                sent->ack_ended = sent->knows;
+}
+
+bool period_names(const Period *period, const Check *check) {
+        return period->all || strv_has(period->checks, check->id) || strv_overlap(period->tags, check->tags);
+}

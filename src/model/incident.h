@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The records that the notification rules read (docs/notifications.md). All instants are CLOCK_REALTIME. */
+
+#include "model/notice.h"
+
+typedef enum IncidentKind {
+        INCIDENT_OUTAGE,      /* a check is down */
+        INCIDENT_CERTIFICATE, /* a check's certificate expires soon */
+        INCIDENT_ALERT        /* an alert fails */
+} IncidentKind;
+
+typedef enum IncidentPhase {
+        INCIDENT_OPEN,
+        INCIDENT_UP,        /* the check is up, and the incident can still reopen */
+        INCIDENT_RECOVERED, /* it has ended for good */
+        INCIDENT_CLOSED     /* the check was disabled or removed while the incident was open */
+} IncidentPhase;
+
+/* What one alert was sent about one incident. */
+typedef struct IncidentAlert {
+        char *alert_id;
+        bool knows;      /* it was sent DOWN, and not yet RECOVERED or CLOSED */
+        char *notice_id; /* of that DOWN */
+        bool repeat;     /* an edit of the alert dropped that DOWN */
+        bool again;      /* it was sent RECOVERED */
+        usec_t down_at;  /* of its latest DOWN */
+        usec_t last_at;  /* of its latest DOWN or REMINDER */
+        bool ack_begun;  /* ACKNOWLEDGED is due */
+        bool ack_ended;  /* a REMINDER is due, because the acknowledgement has ended */
+        /* what has held its DOWN back since the check last went down */
+        bool maintenance;
+        char *behind; /* the name of a dependency */
+} IncidentAlert;
+DECLARE_OBJECT(IncidentAlert, incident_alert);
+
+typedef struct Incident {
+        char *id; /* of an outage: the check's ID, "-", and the number of its first transition */
+        IncidentKind kind;
+        IncidentPhase phase;
+        usec_t since;
+        usec_t expires;         /* of the certificate */
+        Transition *transition; /* the latest one */
+        bool reopened;
+        usec_t ack_until; /* 0: not acknowledged */
+        char *ack_by;
+        char *ack_reason;
+        GPtrArray *alerts; /* of IncidentAlert */
+} Incident;
+DECLARE_OBJECT(Incident, incident);
+
+IncidentAlert *incident_find_alert(const Incident *incident, const char *alert_id); /* NULL: none */
+bool incident_is_known(const Incident *incident);                                   /* to any alert */
+void incident_end_acknowledgement(Incident *incident);
+
+/* The body of CHANGE_ACKNOWLEDGE. */
+typedef struct Acknowledgement {
+        char **checks; /* IDs or names */
+        char **tags;
+        bool all;
+        usec_t until; /* 0: end the acknowledgements */
+        char *by;
+        char *reason;
+} Acknowledgement;
+DECLARE_OBJECT(Acknowledgement, acknowledgement);
+
+/* One stretch of maintenance: an occurrence of a window, or an announced reboot. */
+typedef struct Period {
+        char *id;
+        char *window_id;
+        char **checks; /* IDs */
+        char **tags;
+        bool all;
+        usec_t start;
+        usec_t end; /* excluded */
+        char *reason;
+} Period;
+DECLARE_OBJECT(Period, period);
+
+/* Whether the period applies to the check, at any time. */
+bool period_names(const Period *period, const Check *check);
+
+/* The certificate that a majority of a check's voters is served. */
+typedef struct Certificate {
+        char *check_id;
+        usec_t expires;
+} Certificate;
+DECLARE_OBJECT(Certificate, certificate);
