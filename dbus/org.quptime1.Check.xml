@@ -16,7 +16,7 @@
     <!-- Name: The unique name of the check. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Type: One of "http", "tcp" or "icmp". -->
+    <!-- Type: The kind of check, such as "http". See quptime-checks(7). -->
     <property name="Type" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
@@ -50,6 +50,12 @@
 
     <!-- Disabled: Whether the check is disabled. A disabled check is not probed and keeps its state. -->
     <property name="Disabled" type="b" access="read"/>
+
+    <!-- Ip: The IP version that probes use: 4 or 6, or 0 for both. -->
+    <property name="Ip" type="t" access="read"/>
+
+    <!-- Insecure: Whether probes accept a certificate without verifying it. -->
+    <property name="Insecure" type="b" access="read"/>
 
     <!-- Revision: The configuration version that last changed this check. -->
     <property name="Revision" type="t" access="read"/>

@@ -33,6 +33,7 @@ endif
 page_manuals = []
 foreach page, name : {
         'overview': 'quptime',
+        'checks': 'quptime-checks',
         'operations': 'quptime-operations',
         'troubleshooting': 'quptime-troubleshooting',
 }

@@ -11,6 +11,7 @@
 #define TARGET_MAX_BYTES 2048   /* a check's target */
 #define ADVERTISE_MAX_BYTES 261 /* host (253) + ":" + port, with brackets */
 #define BODY_MATCH_MAX_BYTES 4096
+#define CHECK_PEM_MAX_BYTES 16384 /* CA certificates, client certificate and key of a check, each */
 #define TEMPLATE_MAX_BYTES 65536
 #define SECRET_FIELD_MAX_BYTES 4096   /* a password, a webhook URL */
 #define CREDENTIAL_NAME_MAX_BYTES 255 /* systemd's own limit */

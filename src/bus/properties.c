@@ -174,7 +174,7 @@ void shown_done(Shown *shown) {
 }
 
 static bool is_property(const Field *field) {
-        return field->type != FIELD_EXTRA && !(field->flags & (FIELD_SECRET | FIELD_TEXT)) &&
+        return field->type != FIELD_EXTRA && !(field->flags & (FIELD_SECRET | FIELD_TEXT | FIELD_FILE)) &&
                (field->flags & FIELD_SHOWN || !(field->flags & FIELD_INTERNAL));
 }
 

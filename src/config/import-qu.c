@@ -180,8 +180,7 @@ static bool is_probeable(Importer *importer, const Check *check) {
         g_autofree char *problem = NULL;
 
         if (!check_kind_to_string(check->type)) {
-                warn(importer, "type", "missing or unknown (http, tcp or icmp); check \"%s\" is skipped",
-                                check->name ?: "");
+                warn(importer, "type", "missing or unknown; check \"%s\" is skipped", check->name ?: "");
                 return false;
         }
         if (target_validate(check->type, check->target, &problem) < 0) {

@@ -181,6 +181,8 @@ static int validate_times(const Check *check, Diagnostic **reterr) {
 }
 
 static int validate_expectation(const Check *check, Diagnostic **reterr) {
+        if (check->ip != 0 && check->ip != 4 && check->ip != 6)
+                return refuse(reterr, "ip", "not an IP version; use 4 or 6, or 0 for both");
         if (check->expect_status != 0 && (check->expect_status < 100 || check->expect_status > 599))
                 return refuse(reterr, "expect_status",
                                 "%" G_GUINT64_FORMAT " is not an HTTP status; use 100 to 599 (default: 200)",

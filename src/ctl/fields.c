@@ -53,14 +53,16 @@ static void add_credential(GArray *flags, const Flag *of) {
 }
 
 static void add_field(GArray *flags, const Field *field, bool is_new) {
-        const bool is_secret = field->flags & FIELD_SECRET;
+        const bool is_file = field->flags & FIELD_FILE, is_secret = field->flags & FIELD_SECRET && !is_file;
         const Flag flag = {
                 .name = field->option ?: dashed_name(field),
                 .alias = field->option ? dashed_name(field) : field->alias,
                 .type = type_of(field),
                 .bits = (is_new && field->flags & FIELD_NEEDED ? FLAG_REQUIRED : 0) |
-                        (is_secret ? FLAG_SECRET : 0) | (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
+                        (is_secret ? FLAG_SECRET : 0) | (is_file ? FLAG_FILE : 0) |
+                        (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
                 .value = field->value,
+                .names = field->names,
                 .standard = is_new ? field->standard : NULL,
                 .field = field->name,
                 /* a login needs a password */

@@ -26,9 +26,10 @@ typedef enum FlagType {
 
 typedef enum FlagBits {
         FLAG_REQUIRED = 1 << 0,
-        FLAG_SECRET = 1 << 1,  /* hidden from the process list; prompted for if missing */
-        FLAG_ALERTS = 1 << 2,  /* a list of alerts, each by ID or name */
-        FLAG_OPTIONAL = 1 << 3 /* the value may be omitted; the text is then "" */
+        FLAG_SECRET = 1 << 1,   /* hidden from the process list; prompted for if missing */
+        FLAG_ALERTS = 1 << 2,   /* a list of alerts, each by ID or name */
+        FLAG_OPTIONAL = 1 << 3, /* the value may be omitted; the text is then "" */
+        FLAG_FILE = 1 << 4,     /* names a file, whose content becomes the value; "" stays empty */
 } FlagBits;
 
 typedef struct Flag {

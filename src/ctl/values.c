@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "ctl/ask.h"
 #include "ctl/text.h"
 
@@ -58,7 +59,7 @@ static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag,
                 text[--n] = '\0';
         if (n > 0 && text[n - 1] == '\r')
                 text[--n] = '\0';
-        if (flag->bits & FLAG_SECRET && n == 0)
+        if (flag->bits & (FLAG_SECRET | FLAG_FILE) && n == 0)
                 return fail(STATUS_FAILED, "Cannot use --%s: the file %s is empty.", named->name, path);
         return set(arguments, flag, text);
 }
@@ -109,9 +110,11 @@ ExitStatus values_complete(Context *context, const Verb *verb, Arguments *argume
         for (const Flag *flag = verb->flags; flag && flag->name && status == STATUS_DONE; flag++)
                 if (flag->file_of)
                         status = complete_file(context, verb, flag, arguments);
+                else if (flag->bits & FLAG_FILE && text_is_set(arguments_text(arguments, flag->name)))
+                        status = load(context, arguments, flag, flag, arguments_text(arguments, flag->name));
 
         for (const Flag *flag = verb->flags; flag && flag->name && status == STATUS_DONE; flag++)
-                if (flag->bits & FLAG_SECRET)
+                if (flag->bits & (FLAG_SECRET | FLAG_FILE))
                         status = check_credential(verb, flag, arguments);
 
         /* report missing options before prompting for a secret */

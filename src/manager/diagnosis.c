@@ -10,6 +10,7 @@
 #include "manager/internal.h"
 #include "manager/poll.h"
 #include "manager/reach.h"
+#include "model/kinds.h"
 #include "net/network.h"
 #include "transport/transport.h"
 #include "wire/codec.h"
@@ -188,11 +189,11 @@ static char *host_of_check(const Check *check) {
         char *host = NULL;
         bool tls;
 
-        if (check->type == CHECK_HTTP)
+        if (check_kinds[check->type].form == TARGET_URL)
                 (void) text_split_url(target, &tls, &host, &problem);
-        else if (check->type == CHECK_TCP)
+        else if (check_kinds[check->type].form == TARGET_ADDRESS)
                 (void) address_split(target, &host, NULL);
-        else
+        else if (check_kinds[check->type].form == TARGET_HOST)
                 host = g_strdup(target);
         return host;
 }

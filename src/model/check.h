@@ -6,7 +6,15 @@
 
 #include "model/field.h"
 
-typedef enum CheckKind { CHECK_HTTP, CHECK_TCP, CHECK_ICMP, _CHECK_KIND_MAX } CheckKind;
+/* Each kind with its ProbeVTable in probes/. The rest of a kind is its line in model/kinds.c. */
+#define CHECK_KINDS(X)                                                                                      \
+        X(CHECK_HTTP, http_probe)                                                                           \
+        X(CHECK_TCP, tcp_probe)                                                                             \
+        X(CHECK_ICMP, icmp_probe)                                                                           \
+        /* end */
+
+#define CHECK_KIND_VALUE(kind, probe) kind,
+typedef enum CheckKind { CHECK_KINDS(CHECK_KIND_VALUE) _CHECK_KIND_MAX } CheckKind;
 DECLARE_STRTAB(check_kind, CheckKind);
 
 typedef enum CheckState { CHECK_UNKNOWN, CHECK_UP, CHECK_DOWN } CheckState;
@@ -26,6 +34,13 @@ typedef struct Check {
         char **depends_on;         /* ids or names of checks */
         char **tags;
         bool disabled;
+
+        uint64_t ip; /* 4 or 6; 0: both */
+        char *ca;    /* PEM; replaces the CA certificates of the node */
+        bool insecure;
+        char *client_cert; /* PEM */
+        char *client_key;  /* PEM */
+
         uint64_t order;    /* place in lists and files, then id */
         uint64_t revision; /* configuration version that last changed this object */
         char *extra;
@@ -36,7 +51,7 @@ DECLARE_OBJECT(Check, check);
 usec_t check_interval(const Check *check);        /* effective */
 usec_t check_timeout(const Check *check);         /* effective */
 uint64_t check_expect_status(const Check *check); /* effective: 200 for 0 */
-/* Whether an edit changes the probe, so that earlier votes no longer count. */
+/* Whether an edit changes the probe, so that earlier votes no longer count: see FIELD_NO_PROBE. */
 bool check_probes_differently(const Check *a, const Check *b);
 /* the target with any user information of a URL as "***"; caller frees */
 char *check_target_masked(const Check *check);

@@ -158,7 +158,8 @@ bool field_is_of_kind(const Field *field, const char *kind) {
 const char *field_allowed_controls(const Field *field) {
         static const char *const of_lines[] = { "body_match", "cert_pem", NULL };
 
-        return field->flags & FIELD_TEXT || g_strv_contains(of_lines, field->name) ? "\n\r\t" : "";
+        return field->flags & (FIELD_TEXT | FIELD_FILE) || g_strv_contains(of_lines, field->name) ? "\n\r\t"
+                                                                                                  : "";
 }
 
 const Field *object_field(const ObjectType *type, const char *name) {

@@ -234,7 +234,8 @@ Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, us
         dial->userdata = userdata;
         dial->fd = -1;
         dial->began_usec = now_boottime();
-        dial->resolve = resolve_start(options->resolver, host, port, recent_usec, on_resolved, dial);
+        dial->resolve = resolve_start_in(
+                        options->resolver, options->family, host, port, recent_usec, on_resolved, dial);
         return dial;
 }
 

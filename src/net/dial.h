@@ -32,6 +32,7 @@ typedef struct DialOptions {
         Resolver *resolver;
         int (*make_socket)(int family, int type, int protocol);
         AddressScope redirected; /* scope of the redirecting server; narrower scopes are rejected */
+        int family;              /* AF_UNSPEC: any */
 } DialOptions;
 
 /* deadline_usec: CLOCK_BOOTTIME; only divides the time among several addresses, the caller ends a dial by

@@ -30,6 +30,7 @@ struct Resolve {
         Resolver *resolver;
         char *host;
         uint16_t port;
+        int family;
         usec_t recent_usec;
         resolve_done_t done;
         void *userdata;
@@ -90,6 +91,17 @@ static ResolveResult classify_timeout(const Resolve *resolve, const char **ret_d
                                                                                       : RESOLVE_UNABLE;
 }
 
+static bool is_wanted(const Resolve *resolve, int family) {
+        return resolve->family == AF_UNSPEC ? family == AF_INET || family == AF_INET6
+                                            : family == resolve->family;
+}
+
+static const char *no_address(const Resolve *resolve) {
+        if (resolve->family == AF_UNSPEC)
+                return "resolve: no address";
+        return resolve->family == AF_INET ? "resolve: no IPv4 address" : "resolve: no IPv6 address";
+}
+
 static void resolve_conclude(Resolve *resolve, int status) {
         const char *detail;
         ResolveResult result;
@@ -98,9 +110,9 @@ static void resolve_conclude(Resolve *resolve, int status) {
         case ARES_SUCCESS:
                 if (resolve->n_addresses > 0)
                         return resolve_finish(resolve, RESOLVE_FOUND, "");
-                return resolve_finish(resolve, RESOLVE_FAILED, "resolve: no address");
+                return resolve_finish(resolve, RESOLVE_FAILED, no_address(resolve));
         case ARES_ENODATA:
-                return resolve_finish(resolve, RESOLVE_FAILED, "resolve: no address");
+                return resolve_finish(resolve, RESOLVE_FAILED, no_address(resolve));
         case ARES_ENOTFOUND:
                 /* also what c-ares says when it had no socket left to sort the addresses with */
                 if (dns_channel_lacks_descriptors(resolve->resolver->channel))
@@ -128,8 +140,7 @@ static void resolve_take_addresses(Resolve *resolve, const struct ares_addrinfo 
 
                 if (resolve->n_addresses == ADDRESSES_MAX)
                         break;
-                if ((node->ai_family != AF_INET && node->ai_family != AF_INET6) ||
-                                (size_t) node->ai_addrlen > sizeof(address->in6))
+                if (!is_wanted(resolve, node->ai_family) || (size_t) node->ai_addrlen > sizeof(address->in6))
                         continue;
                 memcpy(&address->sa, node->ai_addr, (size_t) node->ai_addrlen);
                 address->length = (socklen_t) node->ai_addrlen;
@@ -279,6 +290,11 @@ void resolver_reload(Resolver *resolver) {
 
 Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec_t recent_usec,
                 resolve_done_t done, void *userdata) {
+        return resolve_start_in(resolver, AF_UNSPEC, host, port, recent_usec, done, userdata);
+}
+
+Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint16_t port,
+                usec_t recent_usec, resolve_done_t done, void *userdata) {
         Resolve *resolve;
         Address address;
 
@@ -293,6 +309,7 @@ Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec
         resolve->resolver = resolver;
         resolve->host = g_strdup(host);
         resolve->port = port;
+        resolve->family = family;
         resolve->recent_usec = recent_usec;
         resolve->done = done;
         resolve->userdata = userdata;
@@ -300,8 +317,8 @@ Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec
         if (address_from_string(host, &address) >= 0) {
                 address_set_port(&address, port);
                 resolve->addresses = g_memdup2(&address, sizeof(address));
-                resolve->n_addresses = 1;
-                resolve_finish(resolve, RESOLVE_FOUND, "");
+                resolve->n_addresses = is_wanted(resolve, address.sa.sa_family);
+                resolve_conclude(resolve, ARES_SUCCESS);
                 return resolve;
         }
 

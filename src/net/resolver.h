@@ -50,6 +50,9 @@ typedef void (*resolve_done_t)(void *userdata, const ResolveAnswer *answer);
  * another name within recent_usec. */
 Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec_t recent_usec,
                 resolve_done_t done, void *userdata);
+/* The same, for addresses of one family, or AF_UNSPEC. */
+Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint16_t port,
+                usec_t recent_usec, resolve_done_t done, void *userdata);
 /* Ends the lookup at the caller's deadline and frees it, without calling done. *ret_detail is static. */
 ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail);
 Resolve *resolve_cancel(Resolve *resolve); /* no call-back follows; NULL is fine; returns NULL */

@@ -55,6 +55,9 @@ struct Probe {
 
 /* Ends the probe; call it only once. detail is copied and cleaned. done is called asynchronously. */
 void probe_finish(Probe *probe, ObservationResult result, const char *detail);
+/* Connects as the check says, within the probe's timeout. */
+Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata);
+DialOptions probe_dial_options(const Probe *probe);
 /* Records the dial's timings and address. */
 void probe_note_dial(Probe *probe, const DialOutcome *outcome);
 ObservationResult probe_result_of_dial(DialResult result);

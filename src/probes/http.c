@@ -12,7 +12,6 @@
 #include "net/http-url.h"
 #include "probes/context.h"
 #include "probes/http-response.h"
-#include "probes/kinds.h"
 
 typedef struct Http {
         Probe *probe;
@@ -160,7 +159,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
 /* A target must not send this node's requests to services that only this node can reach. */
 static void http_ask(Http *http) {
         Probe *probe = http->probe;
-        DialOptions options = probe->context->network->dial;
+        DialOptions options = probe_dial_options(probe);
 
         options.redirected = http->scope;
         http->dial = dial_start(&options, http->url->host, http->url->port, probe->deadline_usec,
@@ -221,8 +220,13 @@ static void http_cancel(Probe *probe) {
         g_free(http);
 }
 
+static unsigned http_cost(const Check *check) {
+        return g_ascii_strncasecmp(check->target ?: "", "https:", 6) == 0 ? PROBE_COST_TLS : 2;
+}
+
 const ProbeVTable http_probe = {
         .start = http_start,
         .expired = http_expired,
         .cancel = http_cancel,
+        .cost = http_cost,
 };

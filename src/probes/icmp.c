@@ -10,7 +10,6 @@
 #include "net/clock.h"
 #include "probes/context.h"
 #include "probes/icmp-socket.h"
-#include "probes/kinds.h"
 
 typedef struct Icmp {
         Probe *probe;
@@ -100,6 +99,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 
 static int icmp_start(Probe *probe) {
         const char *host = probe->check->target;
+        const DialOptions options = probe_dial_options(probe);
         Icmp *icmp;
 
         probe->work = icmp = g_new0(Icmp, 1);
@@ -109,8 +109,8 @@ static int icmp_start(Probe *probe) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, "target is not a host");
                 return 0;
         }
-        icmp->resolve = resolve_start(
-                        probe->context->network->resolver, host, 0, probe->interval, on_resolved, icmp);
+        icmp->resolve = resolve_start_in(
+                        options.resolver, options.family, host, 0, probe->interval, on_resolved, icmp);
         return 0;
 }
 

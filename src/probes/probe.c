@@ -12,26 +12,17 @@
 #include "net/detail.h"
 #include "probes/context.h"
 #include "probes/icmp-socket.h"
-#include "probes/kinds.h"
 
-const ProbeVTable *const probe_vtables[_CHECK_KIND_MAX] = {
-        [CHECK_HTTP] = &http_probe,
-        [CHECK_TCP] = &tcp_probe,
-        [CHECK_ICMP] = &icmp_probe,
-};
+#define DECLARE_PROBE(kind, probe) extern const ProbeVTable probe;
+CHECK_KINDS(DECLARE_PROBE)
+#define LIST_PROBE(kind, probe) [kind] = &probe,
+static const ProbeVTable *const probe_vtables[_CHECK_KIND_MAX] = { CHECK_KINDS(LIST_PROBE) };
 
 /* A response that is already there is read before the time-out that came in the same turn. */
 #define TIMER_PRIORITY (SD_EVENT_PRIORITY_NORMAL + 10)
 #define TIMER_ACCURACY_USEC (10 * USEC_PER_MSEC)
 
 /* ---- how many at a time ---- */
-
-/* What a probe costs this node and its target, in TCP connects: by far the most is a TLS handshake. */
-static unsigned probe_cost(const Check *check) {
-        bool tls = check->type == CHECK_HTTP && g_ascii_strncasecmp(check->target ?: "", "https:", 6) == 0;
-
-        return tls ? 8 : check->type == CHECK_HTTP ? 2 : 1;
-}
 
 /* the one to begin next; NULL: none waits */
 static Probe *next_waiting(const ProbeContext *context) {
@@ -115,6 +106,19 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         (void) sd_event_source_set_enabled(context->deliver, SD_EVENT_ONESHOT);
 }
 
+DialOptions probe_dial_options(const Probe *probe) {
+        DialOptions options = probe->context->network->dial;
+
+        options.family = probe->check->ip == 4 ? AF_INET : probe->check->ip == 6 ? AF_INET6 : AF_UNSPEC;
+        return options;
+}
+
+Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata) {
+        DialOptions options = probe_dial_options(probe);
+
+        return dial_start(&options, host, port, probe->deadline_usec, probe->interval, done, userdata);
+}
+
 void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
         Observation *observation = probe->observation;
 
@@ -149,7 +153,7 @@ static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t roun
         probe->link.data = probe;
         probe->context = context;
         probe->vtable = probe_vtables[check->type];
-        probe->cost = probe_cost(check);
+        probe->cost = probe->vtable->cost ? probe->vtable->cost(check) : 1;
         probe->check = check_copy(check);
         if (!probe->check->target)
                 probe->check->target = g_strdup("");

@@ -44,5 +44,7 @@ typedef struct ProbeVTable {
         int (*start)(Probe *probe);
         void (*expired)(Probe *probe); /* its time-out has come; finishes the probe */
         void (*cancel)(Probe *probe);  /* frees probe->work; also called after probe_finish() */
+        /* What a probe costs this node and its target, in TCP connects. NULL: 1. */
+        unsigned (*cost)(const Check *check);
 } ProbeVTable;
-extern const ProbeVTable *const probe_vtables[_CHECK_KIND_MAX];
+#define PROBE_COST_TLS 8

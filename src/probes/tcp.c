@@ -4,7 +4,6 @@
 
 #include "model/peer.h"
 #include "probes/context.h"
-#include "probes/kinds.h"
 
 static void on_dialled(void *userdata, const DialOutcome *outcome) {
         Probe *probe = userdata;
@@ -22,8 +21,7 @@ static int tcp_start(Probe *probe) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
                 return 0;
         }
-        probe->work = dial_start(&probe->context->network->dial, host, port, probe->deadline_usec,
-                        probe->interval, on_dialled, probe);
+        probe->work = probe_dial(probe, host, port, on_dialled, probe);
         return 0;
 }
 

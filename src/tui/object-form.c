@@ -62,6 +62,8 @@ static char *text_of(const Field *field, const void *row) {
                 return g_strdup_printf("%" G_GUINT64_FORMAT, *FIELD_AT(const uint64_t, field, row));
         case FIELD_DURATION:
                 return usec_to_duration(*FIELD_AT(const usec_t, field, row));
+        case FIELD_ENUM:
+                return g_strdup(strtab_to_string(field->names, *FIELD_AT(const int, field, row)));
         case FIELD_STRV:
                 return g_strjoinv(", ", *FIELD_AT(char **const, field, row));
         default:
@@ -176,7 +178,8 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
-                if (!field->help || !field_is_of_kind(field, kind) || is_unused(field, kind))
+                if (!field->help || field->flags & FIELD_FILE || !field_is_of_kind(field, kind) ||
+                                is_unused(field, kind))
                         continue;
                 form_add(form, make_input(field, row, alerts));
                 if (field->flags & FIELD_CREDENTIAL)

@@ -34,8 +34,12 @@ LISTS = {"status", "why", "node list", "check list", "alert list", "trust list",
          "doctor"}
 CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail"]
 STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "peers", "alerts", "checks"]
-ALL_CHECK_KEYS = CHECK_KEYS + ["interval", "timeout", "expect_status", "body_match", "alert_ids", "suppress_alert_ids",
-                               "disabled", "revision", "since", "stale_since"]
+ROOT = MANUAL.parents[1]
+# the settings from their table, and the properties on the bus
+CHECK_SETTINGS = {name for name, rest in re.findall(r"(?s)FIELD\(Check, (\w+),(.*?)\),\n", (ROOT / "src/model/check.c").read_text())
+                  if not re.search("FIELD_INTERNAL|FIELD_EXTRA", rest)}
+ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() for name in re.findall(
+    r'<property name="(\w+)"', (ROOT / "dbus/org.quptime1.Check.xml").read_text())}
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
               "smtp_from", "smtp_to", "smtp_starttls", "discord_webhook", "senders", "subject_template", "body_template", "pending",
               "lacking", "failing_since", "answer", "endpoint", "revision"]
@@ -292,7 +296,7 @@ ALERTS = [
     no(USAGE, "alert render", "Name an alert"),
     no(USAGE, "alert render oncall --event never", "down, recovered or up"),
     no(USAGE, "alert render --type fax --body x", "smtp or discord"),
-    no(USAGE, "alert render --default fax", "http, tcp or icmp"),
+    no(USAGE, "alert render --default fax", "must be http, tcp"),
     no(REFUSED, "alert render oncall --body '{{.Nothing}}'", "the default text is sent instead", out=r"(?s).*"),
     ok("--json=short check list", keys=ALL_CHECK_KEYS),
     ok("check edit page --alerts oncall,ops", r"updated check page — " + VERSION),
@@ -506,8 +510,7 @@ def keys_are_documented(play):
         verb, _, about = part.partition("\n.PP\n")[0].partition("\n")
         told[verb] = set(re.findall(r"\b[a-z_0-9]+\b", " ".join(re.findall(r"(?m)^\.BR? (.*)", about))))
     told["check list"] |= set(CHECK_KEYS) | {"name", "default"}
-    settings = MANUAL.with_name("quptime-cluster.yaml.5.in").read_text()  # quctl(1) refers to it
-    told["check list"] |= set(re.findall(r"(?m)^@field=(\w+)", settings)) & play.keys["check list"]
+    told["check list"] |= CHECK_SETTINGS  # quctl(1) refers to quptime-cluster.yaml(5), which is made of the table
     told["check list"] -= {"quptime", "cluster", "yaml", "5"}
     for verb in LISTS - {"config show", "doctor", "monitor"}:
         seen = play.keys[verb]

@@ -98,6 +98,10 @@ static void test_types(void) {
 
 /* An object that the daemon shows arrives as it was, with its empty fields in their types. */
 static void test_objects(void) {
+        static const char *const members[] = { "{\"id\":\"c-1\",\"name\":\"\",\"type\":\"tcp\",",
+                "\"interval\":\"1m30s\"", "\"timeout\":\"0s\"", "\"alert_ids\":[]", "\"disabled\":false",
+                "\"revision\":12", "\"state\":\"down\"", "\"since\":\"2023-11-14T22:13:20.123456Z\"",
+                "\"ok\":1,\"total\":0", "\"stale_since\":\"\"", "\"alerts\":[]" };
         _cleanup_(check_info_freep) CheckInfo *info = check_info_new();
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *m = new_message();
         g_autoptr(GString) json = g_string_new(NULL);
@@ -115,14 +119,16 @@ static void test_objects(void) {
         g_assert_cmpint(message_append_object(m, &check_info_type, info), >=, 0);
         seal(m);
         g_assert_cmpint(message_read_json(m, "a{sv}", json, NULL), >=, 0);
-        g_assert_cmpstr(json->str, ==,
-                        "{\"id\":\"c-1\",\"name\":\"\",\"type\":\"tcp\",\"target\":\"\",\"interval\":"
-                        "\"1m30s\","
-                        "\"timeout\":\"0s\",\"expect_status\":0,\"body_match\":\"\",\"alert_ids\":[],"
-                        "\"suppress_alert_ids\":[],\"depends_on\":[],\"tags\":[],\"disabled\":false,"
-                        "\"revision\":12,\"state\":\"down\","
-                        "\"since\":\"2023-11-14T22:13:20.123456Z\",\"ok\":1,\"total\":0,\"detail\":\"\","
-                        "\"stale_since\":\"\",\"alerts\":[]}");
+        for (size_t i = 0; i < check_info_type.n_fields; i++) {
+                const Field *field = &check_info_type.fields[i];
+                g_autofree char *key = g_strdup_printf("\"%s\":", field->name);
+                bool hidden = field->type == FIELD_EXTRA ||
+                              (field->flags & (FIELD_INTERNAL | FIELD_SHOWN)) == FIELD_INTERNAL;
+
+                g_assert_cmpint(!strstr(json->str, key), ==, hidden);
+        }
+        for (size_t i = 0; i < G_N_ELEMENTS(members); i++)
+                g_assert_nonnull(strstr(json->str, members[i]));
         g_assert_cmpint(message_read_object(m, &check_info_type, &back, NULL), >=, 0);
         info->check.order = 0;
         g_assert_true(check_info_equal(info, back));

@@ -143,7 +143,7 @@ static void test_times(void) {
 
 static void test_checks(void) {
         assert_adopted("checks:\n"
-                       "- {id: 1, name: a, type: dns, target: h}\n"
+                       "- {id: 1, name: a, type: ftp, target: h}\n"
                        "- {id: 2, name: b, target: h}\n"
                        "- {id: 3, name: c, type: http, target: example.com}\n"
                        "- {id: 4, name: \"d\\ne\", type: icmp, target: h, expect_status: 200, body_match: "
@@ -153,9 +153,9 @@ static void test_checks(void) {
                        "- {id: 5, name: f, type: icmp, target: h, alert_ids: [gone, '']}\n"
                        "tokens: []\n",
                         "f:9:9: tokens: no such field\n"
-                        "f:2:26: checks[0].type: missing or unknown (http, tcp or icmp); check \"a\" is "
+                        "f:2:26: checks[0].type: missing or unknown; check \"a\" is "
                         "skipped\n"
-                        "f:3:3: checks[1].type: missing or unknown (http, tcp or icmp); check \"b\" is "
+                        "f:3:3: checks[1].type: missing or unknown; check \"b\" is "
                         "skipped\n"
                         "f:4:40: checks[2].target: the URL does not begin with http:// or https://; use a "
                         "URL such as https://www.example.com/path; check \"c\" is skipped\n"

@@ -3,6 +3,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "../kinds.h"
 #include "base/limits.h"
 #include "config/validate.h"
 #include "config/yaml.h"
@@ -327,7 +328,7 @@ static void test_counts(void) {
         check.type = (CheckKind) -1;
         diagnostic = diagnostic_free(diagnostic);
         g_assert_cmpint(check_validate(&check, &diagnostic), ==, -EINVAL);
-        g_assert_cmpstr(diagnostic->text, ==, "unknown; use http, tcp or icmp");
+        g_assert_cmpstr(diagnostic->text, ==, and_kinds("unknown; use "));
 
         g_auto(GStrv) many = g_new0(char *, REFERENCES_MAX + 2);
         for (unsigned i = 0; i <= REFERENCES_MAX; i++)

@@ -3,6 +3,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "../kinds.h"
 #include "base/limits.h"
 #include "config/secrets.h"
 #include "config/yaml.h"
@@ -234,9 +235,9 @@ static void test_refused_fields(void) {
                         "f:1:19: election_timeout: \"-3s\" is negative; omit the field to use the default");
         assert_refused("election_timeout: 9999999h\n",
                         "f:1:19: election_timeout: \"9999999h\" is longer than 292 years");
-        assert_refused("checks: [{type: dns}]\n",
-                        "f:1:17: checks[0].type: \"dns\" is not one of http, tcp or icmp");
-        assert_refused("checks: [{name: x}]\n", "f:1:10: checks[0].type: missing; use http, tcp or icmp");
+        assert_refused("checks: [{type: ftp}]\n",
+                        and_kinds("f:1:17: checks[0].type: \"ftp\" is not one of "));
+        assert_refused("checks: [{name: x}]\n", and_kinds("f:1:10: checks[0].type: missing; use "));
         assert_refused("version: x\n", "f:1:10: version: \"x\" is not a whole number");
         assert_refused("version: -1\n", "f:1:10: version: -1 is negative; use 0 for the default");
         assert_refused("version: [1]\n", "f:1:10: version: found a list, expected a number");
@@ -252,7 +253,7 @@ static void test_refused_fields(void) {
         assert_refused("checks: [{type: tcp, alert_ids: [a, [b]]}]\n",
                         "f:1:37: checks[0].alert_ids[1]: found a list, expected a string");
         assert_refused("checks: [{type: [tcp]}]\n",
-                        "f:1:17: checks[0].type: found a list, expected http, tcp or icmp");
+                        and_kinds("f:1:17: checks[0].type: found a list, expected "));
         assert_refused("alerts: [{type: smtp, default: maybe}]\n",
                         "f:1:32: alerts[0].default: \"maybe\" is neither true nor false");
         assert_refused("alerts: [{type: smtp, default: [x]}]\n",

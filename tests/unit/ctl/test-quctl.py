@@ -877,7 +877,7 @@ class Usage(Case):
             (["staus"], 'Did you mean "status"'),
             (["node", "ad", "x:1"], 'Did you mean "node add"'),
             (["check", "add", "htp", "a", "b"], 'Did you mean "check add http"'),
-            (["check", "add", "web", "u"], 'After "check add", use one of: http, tcp, icmp.'),
+            (["check", "add", "web", "u"], 'After "check add", use one of: http, tcp, icmp'),
             (["xylophone"], "quctl help"),
             (["status", "--jsno=short"], "--json"),
             (["doctor", "extra"], "Unexpected argument"),
@@ -1696,6 +1696,7 @@ class ExitStatus(Case):
     def test_table_is_whole(self):
         listed = re.findall(r"(?m)^  ([a-z][a-z ]*[a-z])(?: [A-Z\[].*)?  ", self.out("help"))
         for verb in listed:
+            verb = re.sub(r"^check add .*", "check add", verb)  # one function serves all kinds
             self.assertTrue(
                 verb in self.WITHOUT_DAEMON | self.ENDLESS or any(line.startswith(verb) for line in self.VERBS), verb
             )

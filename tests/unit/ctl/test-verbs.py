@@ -134,7 +134,8 @@ class Manual:
                 said = f"{said} {plain(line)}"
                 refers = re.search(r"Takes the options of ([^.:]*[a-z])", said)
                 for verb in current if refers else []:
-                    self.as_those_of[verb] = self.named(refers[1])
+                    self.as_those_of[verb] = self.named(refers[1]) or [
+                        v for v in table.verbs if v.startswith(refers[1] + " ")]
 
     def named(self, text):
         """The verbs that a sentence names."""

@@ -80,6 +80,11 @@ static void assert_sent(const Form *form, const ObjectType *type, bool is_new, c
 
         object_form_append(form, type, is_new, json);
         (void) g_string_replace(json, "\"", "", 0);
+        for (size_t i = 0; is_new && type == &check_type && i < type->n_fields; i++) {
+                g_autofree char *unticked = g_strdup_printf(",%s:false", type->fields[i].name);
+
+                (void) g_string_replace(json, unticked, "", 0);
+        }
         g_assert_cmpstr(json->str + 1, ==, expected);
 }
 

@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "../kinds.h"
 #include "base/limits.h"
 #include "model/alert.h"
 #include "model/check.h"
@@ -166,8 +167,7 @@ static void test_messages(void) {
         refused("{\"check\":{\"type\":\"tcp\",\"interval\":\"x\"}}",
                         "thing.check.interval: \"x\" is not a duration; write a number with its unit, such "
                         "as 30s, 1m30s or 250ms");
-        refused("{\"checks\":[{\"type\":\"tcp\"},{}]}",
-                        "thing.checks[1].type: missing; use http, tcp or icmp");
+        refused("{\"checks\":[{\"type\":\"tcp\"},{}]}", and_kinds("thing.checks[1].type: missing; use "));
         refused("{\"checks\":[{\"type\":\"tcp\"},{\"type\":\"tcp\"},{\"type\":\"tcp\"}]}",
                         "thing.checks: more than 2 entries");
         refused("{\"json\":\"123456789012345678901234567890123\"}", "thing.json: longer than 32 bytes");
@@ -242,7 +242,7 @@ static void test_people_unknown(void) {
         g_assert_cmpstr(check->extra, ==, "{\"later\":{\"x\":1}}");
         refused_of_people(&check_type, "{\"type\":\"tcp\",\"revision\":5}", CODEC_KEEP_UNKNOWN,
                         "revision: no such field");
-        refused_of_people(&check_type, "{\"type\":null}", 0, "type: missing; use http, tcp or icmp");
+        refused_of_people(&check_type, "{\"type\":null}", 0, and_kinds("type: missing; use "));
 }
 
 static void test_people_secrets(void) {
@@ -283,7 +283,7 @@ static void test_update(void) {
         static const char right[] =
                         "{\"name\":\"b\",\"interval\":\"\",\"alert_ids\":[],\"body_match\":null}";
         g_autofree char *again = NULL, *error = NULL;
-        uint64_t named;
+        bool named[FIELDS_MAX];
 
         check->type = CHECK_TCP;
         check->name = g_strdup("a");
@@ -294,11 +294,11 @@ static void test_update(void) {
 
         g_assert_cmpint(codec_update(&check_type, text, strlen(text), check, NULL, &error), ==, -EBADMSG);
         g_assert_true(g_str_has_prefix(error, "interval: \"soon\" is not a duration"));
-        g_assert_cmpint(codec_update(&check_type, right, strlen(right), check, &named, NULL), ==, 0);
+        g_assert_cmpint(codec_update(&check_type, right, strlen(right), check, named, NULL), ==, 0);
         for (size_t i = 0; i < check_type.n_fields; i++) {
                 g_autofree char *quoted = g_strdup_printf("\"%s\"", check_type.fields[i].name);
 
-                g_assert_cmpint(!!(named & UINT64_C(1) << i), ==, !!strstr(right, quoted));
+                g_assert_cmpint(named[i], ==, !!strstr(right, quoted));
         }
         again = codec_encode_text(&check_type, check);
         g_assert_cmpstr(again, ==, "{\"name\":\"b\",\"type\":\"tcp\",\"target\":\"x:1\"}");
