@@ -274,11 +274,11 @@ static void append_element(const Calendar *c, Element element, const char *text,
                 break;
         case ELEMENT_NONE:
         case ELEMENT_FRACTION:
-                break; /* by calendar_format() */
+                break; /* by format_time() */
         }
 }
 
-void calendar_format(const Calendar *calendar, const char *layout, size_t n, GString *to) {
+void format_time(const Calendar *calendar, const char *layout, size_t n, GString *to) {
         size_t length;
 
         assert(calendar);

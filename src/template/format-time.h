@@ -24,4 +24,4 @@ Calendar calendar_from_seconds(int64_t seconds, unsigned nanosecond);
 /* Days since year 1; month and day may lie beyond their bounds, by up to 10^9 or so. */
 int64_t calendar_to_days(int64_t year, int64_t month, int64_t day);
 
-void calendar_format(const Calendar *calendar, const char *layout, size_t n, GString *to);
+void format_time(const Calendar *calendar, const char *layout, size_t n, GString *to);

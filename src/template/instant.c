@@ -211,7 +211,7 @@ void time_to_string(const Datum *instant, GString *to) {
         static const char layout[] = "2006-01-02 15:04:05.999999999 -0700 MST";
         Calendar calendar = calendar_of(instant);
 
-        calendar_format(&calendar, layout, strlen(layout), to);
+        format_time(&calendar, layout, strlen(layout), to);
 }
 
 void time_to_go_string(const Datum *instant, GString *to) {
@@ -234,7 +234,7 @@ static int time_format(Run *run, const Datum *t, const Datum *arguments, Datum *
         r = run_spend(run, arguments[0].text.n * CONVERTED_STEPS);
         if (r < 0)
                 return r;
-        calendar_format(&calendar, arguments[0].text.bytes, arguments[0].text.n, run->scratch);
+        format_time(&calendar, arguments[0].text.bytes, arguments[0].text.n, run->scratch);
         return run_take_scratch(run, ret);
 }
 
