@@ -109,6 +109,7 @@ static void remember(Plan *plan) {
 /* A change of the configuration increments the version and is remembered. CHANGE_RECORDS needs neither: its
  * expected digests make a repeat harmless. */
 static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
+        plan_update_references(plan);
         plan_collect_templates(plan);
         if (plan->change->kind == CHANGE_RECORDS || delta_is_empty(plan->delta)) {
                 plan->answer->version = plan->current->version;

@@ -5,7 +5,7 @@ void dependencies_done(Dependencies *dependencies) {
         g_clear_pointer(&dependencies->by_name, g_hash_table_unref);
 }
 
-static Check *find(Dependencies *dependencies, const char *id_or_name) {
+Check *dependencies_find(Dependencies *dependencies, const char *id_or_name) {
         if (!dependencies->by_name) {
                 size_t n;
                 Record *const *records = value_slice(dependencies->value, RECORD_CHECK, &n);
@@ -29,7 +29,7 @@ GPtrArray *dependencies_of(Dependencies *dependencies, const Check *check) {
                 const Check *from = i == 0 ? check : g_ptr_array_index(found, i - 1);
 
                 for (char **p = from->depends_on; p && *p && n_steps++ < DEPENDENCIES_MAX; p++) {
-                        Check *other = find(dependencies, *p);
+                        Check *other = dependencies_find(dependencies, *p);
 
                         if (other && other != check && !g_ptr_array_find(found, other, NULL))
                                 g_ptr_array_add(found, other);

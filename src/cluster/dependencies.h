@@ -14,5 +14,7 @@ typedef struct Dependencies {
 } Dependencies;
 void dependencies_done(Dependencies *dependencies);
 
+/* Like value_check(), but fast for many names. */
+Check *dependencies_find(Dependencies *dependencies, const char *id_or_name);
 /* The checks that this one depends on, directly or not, nearest first. The caller frees the array. */
 GPtrArray *dependencies_of(Dependencies *dependencies, const Check *check);

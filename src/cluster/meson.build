@@ -8,6 +8,7 @@ room_sources = files(
         'plan-object.c',
         'plan-peer.c',
         'plan-records.c',
+        'plan-references.c',
         'record.c',
         'value.c',
 )

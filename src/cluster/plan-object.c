@@ -40,7 +40,8 @@ static bool references_exist(Plan *plan, const Check *check, char **references, 
 }
 
 bool plan_references(Plan *plan, const Check *check) {
-        return references_exist(plan, check, check->alert_ids, "alert_ids") &&
+        return plan_dependencies(plan, check) &&
+               references_exist(plan, check, check->alert_ids, "alert_ids") &&
                references_exist(plan, check, check->suppress_alert_ids, "suppress_alert_ids");
 }
 

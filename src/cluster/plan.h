@@ -45,6 +45,9 @@ bool plan_acknowledge(Plan *plan);
 bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object); /* by the rules of its fields */
 bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object, const char *own_id);
 bool plan_references(Plan *plan, const Check *check);
+bool plan_dependencies(Plan *plan, const Check *check);
+/* After all planners: follows the checks that the delta renames or removes. */
+void plan_update_references(Plan *plan);
 bool plan_add_peer(Plan *plan, Peer *peer_consumed);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
 void plan_drop_notices(Plan *plan, const char *check_id, const char *alert_id); /* NULL: of any */

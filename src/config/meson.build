@@ -9,6 +9,7 @@ room_sources = files(
         'merge.c',
         'secrets.c',
         'validate-address.c',
+        'validate-dependencies.c',
         'validate-document.c',
         'validate.c',
         'yaml-json.c',

@@ -143,6 +143,15 @@ static int validate_references(const Document *document, Diagnostic **reterr) {
         return 0;
 }
 
+static int validate_dependencies(const GPtrArray *checks, Diagnostic **reterr) {
+        unsigned index;
+        char *text;
+
+        if (dependencies_validate(checks, list_length(checks), &index, &text) < 0)
+                return refuse(reterr, "checks", index, "depends_on", text);
+        return 0;
+}
+
 static int validate_election_timeout(const Document *document, Diagnostic **reterr) {
         usec_t timeout = document->election_timeout;
         g_autofree char *text = usec_to_duration(timeout);
@@ -167,5 +176,7 @@ int document_validate(const Document *document, Diagnostic **reterr) {
                 r = check_fingerprints(document->peers, reterr);
         if (r >= 0)
                 r = validate_references(document, reterr);
+        if (r >= 0)
+                r = validate_dependencies(document->checks, reterr);
         return r;
 }

@@ -133,6 +133,32 @@ static int validate_name(const char *name, Diagnostic **reterr) {
         return 0;
 }
 
+static int validate_tags(char *const *tags, Diagnostic **reterr) {
+        for (; tags && *tags; tags++)
+                if (name_validate(*tags, NULL) < 0 || strpbrk(*tags, ", "))
+                        return refuse(reterr, "tags",
+                                        "\"%s\" is not a tag; use at most %d bytes without spaces and "
+                                        "commas",
+                                        *tags, NAME_MAX_BYTES);
+        return 0;
+}
+
+static int validate_reminders(char *const *remind, Diagnostic **reterr) {
+        for (usec_t previous = 0, usec; remind && *remind; remind++, previous = usec) {
+                if (usec_from_duration(*remind, &usec) < 0)
+                        return refuse(reterr, "remind",
+                                        "\"%s\" is not a duration; use a list such as 1h,4h,24h", *remind);
+                if (usec < USEC_PER_MINUTE)
+                        return refuse(reterr, "remind", "%s is too short; use at least 1m", *remind);
+                if (usec <= previous)
+                        return refuse(reterr, "remind",
+                                        "%s is not later than %s; list the times since DOWN in ascending "
+                                        "order",
+                                        *remind, remind[-1]);
+        }
+        return 0;
+}
+
 /* A field of another kind is probably a mistake, so it is not ignored. */
 static int validate_kind(const ObjectType *type, const void *object, Diagnostic **reterr) {
         const Field *kinds = object_field(type, "type");
@@ -201,6 +227,8 @@ int check_validate(const Check *check, Diagnostic **reterr) {
         if (r >= 0)
                 r = validate_id("id", check->id, reterr);
         if (r >= 0)
+                r = validate_tags(check->tags, reterr);
+        if (r >= 0)
                 r = validate_kind(&check_type, check, reterr);
         if (r >= 0)
                 r = validate_target(check, reterr);
@@ -267,6 +295,8 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
                 r = validate_texts(&alert_type, alert, reterr);
         if (r >= 0)
                 r = validate_id("id", alert->id, reterr);
+        if (r >= 0)
+                r = validate_reminders(alert->remind, reterr);
         if (r >= 0)
                 r = validate_kind(&alert_type, alert, reterr);
         for (char **p = alert->senders; r >= 0 && p && *p; p++)

@@ -16,6 +16,11 @@ int object_validate(const ObjectType *type, const void *object, Diagnostic **ret
 /* Also checks counts, references to alerts, and that IDs and names are unique. */
 int document_validate(const Document *document, Diagnostic **reterr);
 
+/* Follows depends_on from the first n_first checks. -EINVAL: an unknown check, or a cycle. */
+int dependencies_validate(
+                const GPtrArray *checks, unsigned n_first, unsigned *reterr_index, char **reterr_text);
+#define NO_SUCH_CHECK_FORMAT "there is no check \"%s\"; add it first, or remove it from the list"
+
 /* single values; these return -EINVAL and a message */
 
 /* A name of a check or alert: 1..NAME_MAX_BYTES of UTF-8, no control characters, no space at either end. */

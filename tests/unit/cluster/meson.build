@@ -2,5 +2,6 @@
 unit_tests += [
         ['cluster-change', files('test-change.c'), pure_dep],
         ['cluster-record', files('test-record.c'), pure_dep],
+        ['cluster-references', files('test-references.c'), pure_dep],
         ['cluster-value', files('test-value.c'), pure_dep],
 ]

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Keeps references to checks valid, whichever change renames or removes a check. */
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "cluster/dependencies.h"
+#include "cluster/plan.h"
+#include "config/validate.h"
+
+bool plan_dependencies(Plan *plan, const Check *check) {
+        const Check *old = value_object(plan->value, RECORD_CHECK, check->id);
+        const Field *field = object_field(&check_type, "depends_on");
+        g_autoptr(GPtrArray) checks = g_ptr_array_new();
+        g_autofree char *text = NULL;
+        Check edited = *check;
+        unsigned index;
+        size_t n;
+        Record *const *records = value_slice(plan->value, RECORD_CHECK, &n);
+
+        if (object_field_is_empty(field, check) || (old && object_field_equal(field, old, check)))
+                return true;
+
+        if (old) /* other checks still use the previous name */
+                edited.name = old->name;
+        g_ptr_array_add(checks, &edited);
+        for (size_t i = 0; i < n; i++)
+                if (records[i]->object != old)
+                        g_ptr_array_add(checks, records[i]->object);
+        return dependencies_validate(checks, /* n_first= */ 1, &index, &text) >= 0 ||
+               plan_refuse(plan, CHANGE_INVALID, "depends_on: %s", text);
+}
+
+typedef struct Renaming {
+        Dependencies before, after;
+} Renaming;
+
+static bool is_outdated(Renaming *renaming, char *const *references) {
+        for (; references && *references; references++)
+                if (!dependencies_find(&renaming->after, *references) &&
+                                dependencies_find(&renaming->before, *references))
+                        return true;
+        return false;
+}
+
+static void enqueue(GPtrArray *queue, char *const *references) {
+        for (; references && *references; references++)
+                g_ptr_array_add(queue, *references);
+}
+
+/* dependent: the check that has these references. It inherits the dependencies of a removed check. */
+static void update(Renaming *renaming, char ***references, const Check *dependent) {
+        g_autoptr(GPtrArray) queue = g_ptr_array_new();
+        g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+        g_autoptr(GStrvBuilder) updated = g_strv_builder_new();
+        unsigned n = 0;
+
+        enqueue(queue, *references);
+        for (unsigned i = 0; i < queue->len && (!dependent || n < REFERENCES_MAX); i++) {
+                const char *name = g_ptr_array_index(queue, i);
+                const Check *same = dependencies_find(&renaming->after, name);
+                const Check *old = same ?: dependencies_find(&renaming->before, name);
+                const Check *check = old ? value_object(renaming->after.value, RECORD_CHECK, old->id) : NULL;
+
+                if (old && ((check && check == dependent) ||
+                                           !g_hash_table_add(seen, (void *) (check ?: old))))
+                        continue;
+                if (check || !old) {
+                        g_strv_builder_add(updated, check && !same ? check->name ?: check->id : name);
+                        n++;
+                } else if (dependent)
+                        enqueue(queue, old->depends_on);
+        }
+        g_strfreev(*references);
+        *references = g_strv_builder_end(updated);
+}
+
+static void update_checks(Plan *plan, Renaming *renaming) {
+        size_t n;
+        Record *const *records = value_slice(renaming->after.value, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                Check *check = records[i]->object;
+
+                if (!is_outdated(renaming, check->depends_on))
+                        continue;
+                check = check_copy(check);
+                update(renaming, &check->depends_on, records[i]->object);
+                check->revision = plan->meta->version;
+                plan_affects(plan, check->name);
+                delta_put_object(plan->delta, RECORD_CHECK, check);
+        }
+}
+
+static bool drops_a_name(const Plan *plan) {
+        FOREACH (const DeltaOp, op, plan->delta->ops) {
+                const Check *old = op->kind == RECORD_CHECK ? value_object(plan->value, op->kind, op->id)
+                                                            : NULL;
+
+                if (old && (!op->record || g_strcmp0(old->name,
+                                                           ((const Check *) op->record->object)->name) != 0))
+                        return true;
+        }
+        return false;
+}
+
+void plan_update_references(Plan *plan) {
+        _cleanup_(value_unrefp) Value *after = NULL;
+        Renaming renaming = { .before.value = plan->value };
+
+        if (!drops_a_name(plan))
+                return;
+
+        renaming.after.value = after = value_apply(plan->value, plan->delta);
+        update_checks(plan, &renaming);
+        dependencies_done(&renaming.before);
+        dependencies_done(&renaming.after);
+}
