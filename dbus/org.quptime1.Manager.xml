@@ -193,8 +193,8 @@
     </method>
 
     <!--
-      TestCheck: Sends a test notification through every alert that applies to a check. Its detail starts with
-      "[test]". The state is "down", "recovered" or "up". An empty state means "down". Each row of results has:
+      TestCheck: Sends a test notification through every alert that applies to a check. Its title starts with
+      "TEST". The state is "down", "recovered" or "up". An empty state means "down". Each row of results has:
       - alert (s): the name of the alert
       - delivered (b): whether the notification was delivered
       - answer (s): one line for each recipient

@@ -283,11 +283,16 @@ def demo(cluster, processes, once):
     return master
 
 
+def reports(mail, verb, check):
+    """A mail about several checks has a line for each."""
+    return f"{verb} {check}" in mail["subject"] + "\n" + mail["text"]
+
+
 def judge_mails(check, mails):
     """A DOWN and its RECOVERED in turn. A repeated Message-ID is one message: the master was killed after it had sent
     the mail and before the others knew, and the next one cannot know either."""
     about = [(m["id"], verb) for m in mails for verb in ("DOWN", "RECOVERED")
-             if check in m["subject"] and f" {verb} " in m["subject"]]
+             if reports(m, verb, check)]
     verbs = [verb for _, verb in dict.fromkeys(about)]
     if not verbs or verbs != ["DOWN", "RECOVERED"] * (len(verbs) // 2):
         raise harness.Failure(f"mails about {check}: {about}")
@@ -301,8 +306,8 @@ def judge_mails(check, mails):
 
 def received(verb, check):
     got = ask_world("got")
-    return (any(verb in m["subject"] and check in m["subject"] for m in got["mails"])
-            and any(harness.SENTENCES[verb] in w and check in w for w in got["webhooks"]))
+    return (any(reports(m, verb, check) for m in got["mails"])
+            and any(f"{verb} {check}" in w for w in got["webhooks"]))
 
 
 def show_received(verb):

@@ -6,8 +6,6 @@
 
 #include "base/limits.h"
 
-#define ZERO_WIDTH_SPACE "\u200b"
-
 Mentions *mentions_free(Mentions *mentions) {
         if (!mentions)
                 return NULL;
@@ -56,10 +54,6 @@ Mentions *mentions_find(const char *text) {
         return mentions;
 }
 
-bool mentions_any(const Mentions *mentions) {
-        return mentions->everyone || mentions->users->len > 0 || mentions->roles->len > 0;
-}
-
 static void keep_common(GPtrArray *ids, const GPtrArray *others) {
         for (guint i = ids->len; i > 0; i--)
                 if (!has(others, g_ptr_array_index(ids, i - 1)))
@@ -70,17 +64,4 @@ void mentions_intersect(Mentions *mentions, const Mentions *others) {
         mentions->everyone = mentions->everyone && others->everyone;
         keep_common(mentions->users, others->users);
         keep_common(mentions->roles, others->roles);
-}
-
-char *mentions_break(const char *text) {
-        GString *to = g_string_new(NULL);
-
-        assert(text);
-
-        for (const char *p = text; *p; p++) {
-                g_string_append_c(to, *p);
-                if (*p == '@' && (pings_everyone(p) || (p > text && p[-1] == '<')))
-                        g_string_append(to, ZERO_WIDTH_SPACE);
-        }
-        return g_string_free(to, /* free_segment= */ FALSE);
 }

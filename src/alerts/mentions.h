@@ -21,9 +21,5 @@ Mentions *mentions_find(const char *text);
 Mentions *mentions_free(Mentions *mentions);
 DEFINE_CLEANUP(Mentions, mentions_free);
 
-bool mentions_any(const Mentions *mentions);
 /* Keeps only the mentions that are also in `others`. */
 void mentions_intersect(Mentions *mentions, const Mentions *others);
-
-/* the text with a zero-width space in each mention; caller frees */
-char *mentions_break(const char *text);

@@ -14,4 +14,5 @@ room_sources = files(
         'template-rules.c',
         'template-variables.c',
         'texts.c',
+        'wording.c',
 )

@@ -77,106 +77,58 @@ static char *webhook_json(const char *content, const Mentions *mentions, const c
         return json_to_string(root, /* pretty= */ FALSE);
 }
 
-/* ---- fields ---- */
+static void make_discord(Message *message, const TemplateContext *texts) {
+        const bool is_default = texts->sign.n > 0;
+        _cleanup_(mentions_freep) Mentions *literal =
+                        mentions_find(is_default ? "" : message->body_template);
+        _cleanup_(mentions_freep) Mentions *allowed = mentions_find(texts->message.bytes);
+        g_autofree char *whole = g_strconcat(texts->sign.bytes, texts->message.bytes,
+                        is_default ? "\n-# notice " : NULL, message->short_id, NULL);
 
-static void note(GPtrArray *faults, Diagnostic *diagnostic) {
-        if (faults)
-                g_ptr_array_add(faults, diagnostic);
-        else
-                (void) diagnostic_free(diagnostic);
-}
-
-/* Returns NULL if there is no template, or if it fails. */
-static char *render_mail(const Notice *notice, const char *template, bool is_subject, unsigned *flags,
-                GPtrArray *faults) {
-        _cleanup_(message_context_freep) MessageContext *context = NULL;
-        Diagnostic *diagnostic = NULL;
-        char *text = NULL;
-        int r;
-
-        if (!text_is_set(template))
-                return NULL;
-        context = message_context_new(notice, /* breaks_mentions= */ false);
-        r = is_subject ? template_render_subject(template, context, &text, &diagnostic)
-                       : template_render_body(template, context, &text, &diagnostic);
-        if (r >= 0)
-                return text;
-
-        *flags |= is_subject ? MESSAGE_SUBJECT_FELL_BACK : MESSAGE_BODY_FELL_BACK;
-        note(faults, diagnostic);
-        return NULL;
-}
-
-/* Discord rejects a message without a visible character, so the notification would be lost. */
-static bool is_blank(const char *text) {
-        for (; *text; text = g_utf8_next_char(text))
-                if (!g_unichar_isspace(g_utf8_get_char(text)) &&
-                                !g_unichar_iszerowidth(g_utf8_get_char(text)))
-                        return false;
-        return true;
-}
-
-/* Renders the template and cuts the result to Discord's limit. NULL: the template failed. */
-static char *render_discord(const char *template, const MessageContext *context, Diagnostic **reterr) {
-        g_autofree char *body = NULL;
-
-        if (template_render_body(template, context, &body, reterr) < 0)
-                return NULL;
-        if (!is_blank(body))
-                return text_shorten(body, DISCORD_MAX_CHARS);
-        *reterr = diagnostic_new(1, 1, FIELD_BODY_TEMPLATE,
-                        g_strdup("the result is empty, and Discord rejects empty messages"));
-        return NULL;
-}
-
-static void make_discord(Message *message, const Notice *notice, const char *template, unsigned *flags,
-                GPtrArray *faults) {
-        _cleanup_(mentions_freep) Mentions *literal = mentions_find(text_is_set(template) ? template : "");
-        _cleanup_(mentions_freep) Mentions *allowed = NULL;
-        Diagnostic *diagnostic = NULL;
-
-        if (text_is_set(template)) {
-                _cleanup_(message_context_freep) MessageContext *context =
-                                message_context_new(notice, mentions_any(literal));
-
-                message->body = render_discord(template, context, &diagnostic);
-        }
-        if (diagnostic) {
-                *flags |= MESSAGE_BODY_FELL_BACK;
-                note(faults, diagnostic);
-        }
-        if (message->body) {
-                allowed = mentions_find(message->body);
-                mentions_intersect(allowed, literal);
-        } else
-                message->body = text_discord(notice);
-        message->content = webhook_json(message->body, allowed, notice->id);
+        mentions_intersect(allowed, literal);
+        message->body = text_shorten(whole, DISCORD_MAX_CHARS);
+        message->content = webhook_json(message->body, allowed, message->notice_id);
 }
 
 Message *message_make(AlertKind type, const Notice *notice, const char *cluster_id,
                 const char *subject_template, const char *body_template, unsigned *ret_flags,
                 GPtrArray *faults) {
+        char *escapes[] = { "@everyone", "@\u200beveryone", "@here", "@\u200bhere", "<@", "<@\u200b", "](",
+                "]\u200b(", NULL };
+        _cleanup_(message_context_freep) MessageContext *context = NULL;
+        g_autoptr(GPtrArray) found = diagnostic_list_new();
         Message *message = message_new();
-        unsigned flags = 0;
+        const TemplateContext *texts;
 
         assert(notice);
-        assert(notice->transition);
         assert(ret_flags);
 
         message->notice_id = g_strdup(notice->id);
         message->message_id = make_message_id(cluster_id, notice->id);
-        message->date = notice->transition->when;
-        if (type == ALERT_DISCORD) { /* Discord has no subject template */
-                message->subject = text_subject(notice);
-                make_discord(message, notice, body_template, &flags, faults);
-        } else {
-                message->subject =
-                                render_mail(notice, subject_template, /* is_subject= */ true, &flags, faults)
-                                                ?: text_subject(notice);
-                message->body = render_mail(notice, body_template, /* is_subject= */ false, &flags, faults)
-                                                ?: text_body(notice);
-        }
-        *ret_flags = flags;
+        message->short_id = hash_of(notice->id, NONCE_CHARS);
+        message->date = notice->created;
+        /* without the recipients, which change with each attempt */
+        message->notice = notice_copy(&(Notice){ .alert_name = notice->alert_name, .items = notice->items });
+        message->subject_template = g_strdup(subject_template);
+        message->body_template = g_strdup(body_template);
+
+        context = texts_render(message, &(TextOptions){ .escapes = type == ALERT_SMTP ? NULL : escapes,
+                                                        .names_all = type == ALERT_SMTP,
+                                                        .faults = found });
+        texts = message_context_get(context);
+        message->subject = g_strdup(texts->title.bytes);
+        if (type == ALERT_SMTP)
+                message->body = g_strconcat(texts->text.bytes, texts->sign.n > 0 ? "\n" : "", NULL);
+        else
+                make_discord(message, texts);
+
+        *ret_flags = 0;
+        for (unsigned i = 0; i < found->len; i++)
+                *ret_flags |= g_str_equal(((Diagnostic *) found->pdata[i])->field, FIELD_BODY_TEMPLATE)
+                                              ? MESSAGE_BODY_FELL_BACK
+                                              : MESSAGE_SUBJECT_FELL_BACK;
+        if (faults)
+                g_ptr_array_extend_and_steal(faults, TAKE_PTR(found));
         return message;
 }
 
@@ -199,7 +151,7 @@ int message_render(const Value *value, const Notice *notice, Message **ret, unsi
         assert(ret_flags);
 
         alert = value_object(value, RECORD_ALERT, notice->alert_id);
-        if (!alert)
+        if (!alert || !notice->items || notice->items->len == 0)
                 return -ENOENT;
 
         *ret = message_make(alert->type, notice, value_meta(value) ? value_meta(value)->cluster_id : NULL,

@@ -4,6 +4,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "alerts/texts.h"
+#include "alerts/wording.h"
 #include "base/limits.h"
 #include "model/kinds.h"
 #include "wire/codec.h"
@@ -18,7 +20,8 @@ const char *sample_detail(CheckKind kind, NoticeEvent event) {
 }
 
 Transition *sample_transition(CheckKind kind, NoticeEvent event, const char *node_id, usec_t when) {
-        bool is_up = event == NOTICE_RECOVERED || event == NOTICE_UP;
+        bool is_up = event == NOTICE_RECOVERED || event == NOTICE_UP || event == NOTICE_EXPIRING ||
+                     event == NOTICE_RENEWED;
         Transition *transition = transition_new();
 
         assert((size_t) kind < _CHECK_KIND_MAX);
@@ -51,6 +54,29 @@ Notice *sample_notice(Transition *transition_consumed, NoticeEvent event, const 
         return notice;
 }
 
+Notice *sample_event(CheckKind kind, NoticeEvent event, const char *node_id, usec_t when) {
+        Notice *notice = sample_notice(sample_transition(kind, event, node_id, when), event, "sample");
+        NoticeItem *item = notice->items->pdata[0];
+
+        notice->alert_name = g_strdup("ops");
+        if (event != NOTICE_DOWN)
+                item->since = usec_sub(
+                                when, event == NOTICE_REMINDER ? 4 * USEC_PER_HOUR : 12 * USEC_PER_MINUTE);
+        if (event == NOTICE_ACKNOWLEDGED) {
+                item->by = g_strdup("ann");
+                item->reason = g_strdup("rebooting the host");
+                item->until = when + 12 * USEC_PER_HOUR;
+        } else if (event == NOTICE_EXPIRING || event == NOTICE_RENEWED)
+                item->until = when + (event == NOTICE_EXPIRING ? 14 : 90) * USEC_PER_DAY;
+        return notice;
+}
+
+MessageContext *sample_context(void) {
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_HTTP, NOTICE_DOWN, "", USEC_PER_DAY);
+
+        return texts_render(&(Message){ .notice = notice }, &(TextOptions){});
+}
+
 /* ---- from a file ---- */
 
 typedef struct SampleCheck {
@@ -64,14 +90,14 @@ typedef struct SampleCheck {
 } SampleCheck;
 
 static const Field sample_check_fields[] = {
-        FIELD_AS("ID", SampleCheck, id, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD_AS("Name", SampleCheck, name, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD_AS("ID", SampleCheck, id, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("Name", SampleCheck, name, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD_AS("Type", SampleCheck, type, FIELD_ENUM, .names = &check_kind_table),
-        FIELD_AS("Target", SampleCheck, target, FIELD_STRING, .max = TARGET_MAX_BYTES),
+        FIELD_AS("Target", SampleCheck, target, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD_AS("Interval", SampleCheck, interval, FIELD_DURATION),
         FIELD_AS("Timeout", SampleCheck, timeout, FIELD_DURATION),
         FIELD_AS("ExpectStatus", SampleCheck, expect_status, FIELD_UINT),
-        FIELD_AS("BodyMatch", SampleCheck, body_match, FIELD_STRING, .max = BODY_MATCH_MAX_BYTES),
+        FIELD_AS("BodyMatch", SampleCheck, body_match, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD_AS("AlertIDs", SampleCheck, alert_ids, FIELD_STRV),
         FIELD_AS("SuppressAlertIDs", SampleCheck, suppress_alert_ids, FIELD_STRV),
 };
@@ -86,7 +112,7 @@ static const Field sample_snapshot_fields[] = {
         FIELD_AS("Reports", SampleSnapshot, reports, FIELD_UINT),
         FIELD_AS("OKCount", SampleSnapshot, ok_count, FIELD_UINT),
         FIELD_AS("NotOK", SampleSnapshot, not_ok, FIELD_UINT),
-        FIELD_AS("Detail", SampleSnapshot, detail, FIELD_STRING, .max = BODY_MATCH_MAX_BYTES),
+        FIELD_AS("Detail", SampleSnapshot, detail, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
 };
 static const ObjectType sample_snapshot_type =
                 OBJECT_TYPE(SampleSnapshot, "Snapshot", sample_snapshot_fields);
@@ -97,17 +123,31 @@ typedef struct Sample {
         char *verb;
         SampleSnapshot *snapshot;
         char *node_id;
-        usec_t when;
+        usec_t since, when, until;
+        char *event, *incident, *alert, *node, *by, *reason, *note;
+        GPtrArray *gathered;
 } Sample;
+
+static const ObjectType sample_type;
 
 static const Field sample_fields[] = {
         FIELD_AS("Check", Sample, check, FIELD_OBJECT, .object = &sample_check_type),
         FIELD_AS("From", Sample, from, FIELD_ENUM, .names = &check_state_table),
         FIELD_AS("To", Sample, to, FIELD_ENUM, .names = &check_state_table),
-        FIELD_AS("Verb", Sample, verb, FIELD_STRING),
+        FIELD_AS("Verb", Sample, verb, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD_AS("Snapshot", Sample, snapshot, FIELD_OBJECT, .object = &sample_snapshot_type),
-        FIELD_AS("NodeID", Sample, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD_AS("NodeID", Sample, node_id, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD_AS("When", Sample, when, FIELD_TIME),
+        FIELD_AS("Since", Sample, since, FIELD_TIME),
+        FIELD_AS("Until", Sample, until, FIELD_TIME),
+        FIELD_AS("Event", Sample, event, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("Incident", Sample, incident, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("Alert", Sample, alert, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("Node", Sample, node, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("By", Sample, by, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("Reason", Sample, reason, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("Note", Sample, note, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD_AS("Gathered", Sample, gathered, FIELD_LIST, .object = &sample_type),
 };
 static const ObjectType sample_type = OBJECT_TYPE(Sample, "data", sample_fields);
 
@@ -136,6 +176,7 @@ static Transition *to_transition(Sample *sample) {
         transition->from = sample->from;
         transition->to = sample->to;
         transition->node_id = TAKE_PTR(sample->node_id);
+        transition->node_name = TAKE_PTR(sample->node);
         transition->when = sample->when;
         if (sample->snapshot) {
                 transition->ok = sample->snapshot->ok_count;
@@ -147,13 +188,26 @@ static Transition *to_transition(Sample *sample) {
 }
 
 static NoticeEvent event_of(const Sample *sample) {
-        int event = notice_event_from_string(sample->verb);
+        int event = notice_event_from_verb(g_strcmp0(sample->event, "test") == 0 ? "test" : sample->verb ?: sample->event);
 
-        if (event >= 0 && event != NOTICE_TEST)
+        if (event >= 0)
                 return (NoticeEvent) event;
         if (sample->to == CHECK_UP)
                 return sample->from == CHECK_DOWN ? NOTICE_RECOVERED : NOTICE_UP;
         return NOTICE_DOWN;
+}
+
+static void add_item(Notice *notice, Sample *sample, int event) {
+        NoticeItem *item = notice_add_item(
+                        notice, event >= 0 ? (NoticeEvent) event : event_of(sample), to_transition(sample));
+
+        g_free(item->incident);
+        item->incident = TAKE_PTR(sample->incident);
+        item->since = sample->since;
+        item->until = sample->until;
+        item->by = TAKE_PTR(sample->by);
+        item->reason = TAKE_PTR(sample->reason);
+        item->note = TAKE_PTR(sample->note);
 }
 
 int sample_notice_from_json(const char *text, size_t n, int event, Notice **ret, char **reterr_text) {
@@ -168,8 +222,12 @@ int sample_notice_from_json(const char *text, size_t n, int event, Notice **ret,
         if (r < 0)
                 return r;
         sample = decoded;
-        *ret = sample_notice(to_transition(sample), event >= 0 ? (NoticeEvent) event : event_of(sample),
-                        "sample");
+        *ret = notice_copy(
+                        &(Notice){ .id = "sample", .alert_name = sample->alert, .created = sample->when });
+        for (unsigned i = 0; sample->gathered && i < sample->gathered->len; i++)
+                add_item(*ret, sample->gathered->pdata[i], event);
+        if (!(*ret)->items)
+                add_item(*ret, sample, event);
         (void) object_free(&sample_type, sample);
         return 0;
 }

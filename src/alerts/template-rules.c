@@ -34,14 +34,12 @@ static int run(const char *field, const char *text, const MessageContext *contex
 static int validate(const char *field, const char *text, const char *before, Diagnostic **reterr) {
         _cleanup_(message_context_freep) MessageContext *context = NULL;
         _cleanup_(template_error_freep) TemplateError *error = NULL;
-        _cleanup_(notice_freep) Notice *notice = NULL;
         g_autoptr(GString) to = NULL;
 
         if (!text_is_set(text) || g_strcmp0(text, before) == 0)
                 return 0;
 
-        notice = sample_notice(sample_transition(CHECK_HTTP, NOTICE_DOWN, "", 0), NOTICE_DOWN, "");
-        context = message_context_new(notice, /* breaks_mentions= */ false);
+        context = sample_context();
         to = g_string_new(NULL);
         /* An execution error with the sample may not occur with real data. */
         if (run(field, text, context, TEMPLATE_SAMPLE_STEPS_MAX, to, &error) >= 0 ||
@@ -152,7 +150,11 @@ static int render(const char *field, const char *text, const MessageContext *con
         assert(text);
         assert(context);
 
-        r = run(field, text, context, TEMPLATE_STEPS_MAX, to, &error);
+        /* In a gathered message, the template runs for each check. */
+        r = run(field, text, context,
+                        message_context_get(context)->count > 1 ? TEMPLATE_SAMPLE_STEPS_MAX
+                                                                : TEMPLATE_STEPS_MAX,
+                        to, &error);
         if (r < 0 && reterr)
                 *reterr = complain(field, error);
         return r < 0 ? -EINVAL : 0;

@@ -3,32 +3,70 @@
 
 #include <assert.h>
 
-#include "alerts/mentions.h"
+#include "alerts/wording.h"
+#include "base/limits.h"
+#include "base/text.h"
 
 #define NSEC_PER_USEC 1000
 
 struct MessageContext {
         TemplateContext context;
         TemplateCheck check;
-        GPtrArray *texts; /* owned: strings, and arrays of TemplateString */
-        bool breaks_mentions;
+        GPtrArray *texts;     /* owned: strings, and arrays of TemplateString */
+        char *const *escapes; /* borrowed during construction */
 };
 
-/* consumed */
-static TemplateString keep(MessageContext *context, char *text) {
-        if (text && context->breaks_mentions) {
-                char *broken = mentions_break(text);
-
-                g_free(text);
-                text = broken;
-        }
-        if (text)
-                g_ptr_array_add(context->texts, text);
-        return template_string(text);
+TemplateString message_context_keep(MessageContext *context, char *text_consumed) {
+        g_ptr_array_add(context->texts, text_consumed);
+        return template_string(text_consumed);
 }
 
 static TemplateString keep_copy(MessageContext *context, const char *text) {
-        return keep(context, g_strdup(text));
+        return message_context_keep(context, g_strdup(text));
+}
+
+static TemplateString keep_escaped(MessageContext *context, const char *text) {
+        GString *s;
+
+        if (!context->escapes || !text)
+                return keep_copy(context, text);
+        s = g_string_new(NULL);
+        while (*text) {
+                char *const *pair = context->escapes;
+
+                while (*pair && (**pair != *text || strncmp(text, *pair, strlen(*pair)) != 0))
+                        pair += 2;
+                g_string_append_len(s, *pair ? pair[1] : text, *pair ? -1 : 1);
+                text += *pair ? strlen(*pair) : 1;
+        }
+        return message_context_keep(context, g_string_free(s, /* free_segment= */ FALSE));
+}
+
+static TemplateString keep_line(MessageContext *context, const char *text, size_t max) {
+        g_autofree char *line = text_clean(text, max);
+
+        return keep_escaped(context, line);
+}
+
+static TemplateString keep_time(MessageContext *context, usec_t when) {
+        return message_context_keep(
+                        context, when > 0 ? usec_to_rfc3339(when, /* without_fraction= */ true) : NULL);
+}
+
+/* Each unit is used up to twice the next one. */
+static TemplateString keep_duration(MessageContext *context, usec_t from, usec_t to) {
+        static const struct {
+                usec_t size;
+                const char *name;
+        } units[] = { { USEC_PER_SEC, "s" }, { USEC_PER_MINUTE, "min" }, { USEC_PER_HOUR, "h" },
+                { USEC_PER_DAY, "days" } };
+        usec_t span = from > 0 ? usec_sub(to, from) : 0;
+        size_t i = 0;
+
+        while (i + 1 < G_N_ELEMENTS(units) && span >= 2 * units[i + 1].size)
+                i++;
+        return message_context_keep(context,
+                        g_strdup_printf("%" G_GUINT64_FORMAT " %s", span / units[i].size, units[i].name));
 }
 
 static TemplateList keep_list(MessageContext *context, char *const *list) {
@@ -40,25 +78,26 @@ static TemplateList keep_list(MessageContext *context, char *const *list) {
         items = g_new0(TemplateString, n);
         g_ptr_array_add(context->texts, items);
         for (guint i = 0; i < n; i++)
-                items[i] = keep_copy(context, list[i]);
+                items[i] = keep_escaped(context, list[i]);
         return (TemplateList){ items, n, n };
 }
 
 static void fill_check(MessageContext *context, const Check *check) {
+        g_autofree char *target = check_target_masked(check);
+
         context->check = (TemplateCheck){
                 .id = keep_copy(context, check->id),
-                .name = keep_copy(context, check->name),
+                .name = keep_line(context, check->name, NAME_MAX_BYTES),
                 .type = template_string(check_kind_to_string(check->type)),
-                .target = keep(context, check_target_masked(check)),
+                .target = keep_line(context, target, TARGET_MAX_BYTES),
                 .interval_nsec = (int64_t) check_interval(check) * NSEC_PER_USEC,
                 .timeout_nsec = (int64_t) check_timeout(check) * NSEC_PER_USEC,
                 .expect_status = (int64_t) (check->type == CHECK_HTTP ? check_expect_status(check)
                                                                       : check->expect_status),
-                .body_match = keep_copy(context, check->body_match),
+                .body_match = keep_escaped(context, check->body_match),
                 .alert_ids = keep_list(context, check->alert_ids),
                 .suppress_alert_ids = keep_list(context, check->suppress_alert_ids),
         };
-        context->context.check = &context->check;
 }
 
 static TemplateTime to_time(usec_t when) {
@@ -66,32 +105,49 @@ static TemplateTime to_time(usec_t when) {
                         (int64_t) (when / USEC_PER_SEC), (unsigned) (when % USEC_PER_SEC) * NSEC_PER_USEC);
 }
 
-MessageContext *message_context_new(const Notice *notice, bool breaks_mentions) {
+MessageContext *message_context_new(const Message *message, const NoticeItem *item, char *const *escapes) {
         MessageContext *context = g_new0(MessageContext, 1);
-        const Transition *transition = notice->transition;
-        const char *verb = notice_event_verb(notice->event);
+        const Transition *transition = item->transition;
+        const Wording *wording = &wordings[item->event];
 
-        assert(notice);
-        assert(transition);
         assert(transition->check);
 
         context->texts = g_ptr_array_new_with_free_func(g_free);
-        context->breaks_mentions = breaks_mentions;
+        context->escapes = escapes;
         fill_check(context, transition->check);
-        context->context.from = template_string(check_state_to_string(transition->from));
-        context->context.to = template_string(check_state_to_string(transition->to));
-        context->context.verb = template_string(verb);
-        context->context.verb_lower = keep(context, g_ascii_strdown(verb, -1));
-        context->context.node_id = keep_copy(context, transition->node_id);
-        context->context.when =
-                        keep(context, usec_to_rfc3339(transition->when, /* without_fraction= */ true));
+        context->context = (TemplateContext){
+                .check = &context->check,
+                .from = template_string(check_state_to_string(transition->from)),
+                .to = template_string(check_state_to_string(transition->to)),
+                .event = template_string(event_class_to_string(wording->event_class)),
+                .verb = template_string(wording->verb),
+                .verb_lower = message_context_keep(context, g_ascii_strdown(wording->verb, -1)),
+                .id = keep_copy(context, message->short_id),
+                .incident = keep_copy(context, item->incident),
+                .alert = keep_line(context, message->notice->alert_name, NAME_MAX_BYTES),
+                .node_id = keep_copy(context, transition->node_id),
+                .node = keep_line(context,
+                                text_is_set(transition->node_name) ? transition->node_name
+                                                                   : transition->node_id,
+                                NAME_MAX_BYTES),
+                .since = keep_time(context, item->since),
+                .when = keep_time(context, transition->when),
+                .until = keep_time(context, item->until),
+                .duration = item->event == NOTICE_EXPIRING
+                                            ? keep_duration(context, transition->when, item->until)
+                                            : keep_duration(context, item->since, transition->when),
+                .by = keep_line(context, item->by, NAME_MAX_BYTES),
+                .reason = keep_line(context, item->reason, DETAIL_MAX_BYTES),
+                .note = keep_line(context, item->note, DETAIL_MAX_BYTES),
+                .count = message->notice->items->len,
+        };
         context->context.snapshot = (TemplateSnapshot){
                 .check_id = context->check.id,
                 .state = context->context.to,
                 .reports = (int64_t) (transition->ok + transition->not_ok),
                 .ok_count = (int64_t) transition->ok,
                 .not_ok = (int64_t) transition->not_ok,
-                .detail = keep_copy(context, transition->detail),
+                .detail = keep_line(context, transition->detail, DETAIL_MAX_BYTES),
                 .update_at = to_time(transition->when),
         };
         return context;
@@ -105,6 +161,6 @@ MessageContext *message_context_free(MessageContext *context) {
         return NULL;
 }
 
-const TemplateContext *message_context_get(const MessageContext *context) {
-        return &context->context;
+TemplateContext *message_context_get(const MessageContext *context) {
+        return (TemplateContext *) &context->context;
 }

@@ -12,9 +12,12 @@
 
 typedef struct MessageContext MessageContext;
 
-/* breaks_mentions: disable Discord mentions in all variables. The notification is borrowed. */
-MessageContext *message_context_new(const Notice *notice, bool breaks_mentions);
+/* The variables of one item of message->notice. Names, targets, details and notes become one line. Then
+ * `escapes` is applied to them: pairs of a text and its replacement, or NULL. */
+MessageContext *message_context_new(const Message *message, const NoticeItem *item, char *const *escapes);
 MessageContext *message_context_free(MessageContext *context);
 DEFINE_CLEANUP(MessageContext, message_context_free);
 
-const TemplateContext *message_context_get(const MessageContext *context); /* borrowed */
+TemplateContext *message_context_get(const MessageContext *context); /* borrowed */
+/* Makes a value for a variable. The text lives as long as the context. */
+TemplateString message_context_keep(MessageContext *context, char *text_consumed);

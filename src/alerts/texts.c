@@ -3,226 +3,223 @@
 
 #include <assert.h>
 
-#include "alerts/notices.h"
+#include "alerts/template-rules.h"
+#include "alerts/wording.h"
 #include "base/limits.h"
 #include "base/text.h"
-#include "model/kinds.h"
+#include "template/template.h"
 
 enum {
-        SUBJECT_TARGET_CHARS = 200, /* code points of the target in a subject and on Discord */
-        LABEL_WIDTH = 12
+        LINE_UNITS = 200,    /* of a title, and of a line of a default text */
+        GATHERED_LINES = 20, /* also how often a body template runs for one message */
+        GATHERED_LINE_UNITS = 100
 };
 
-/* The text that follows the check's name. */
-static const struct {
-        const char *sentence;
-        const char *sign; /* on Discord */
-} events[] = {
-        [NOTICE_DOWN] = { "is now down", "\U0001f534" },
-        [NOTICE_RECOVERED] = { "has recovered", "\U0001f7e2" },
-        [NOTICE_UP] = { "is now up", "\U0001f7e2" },
-        [NOTICE_CLOSED] = { "is no longer watched", "\u26aa" },
-        [NOTICE_TEST] = { "is now down", "\U0001f534" },
-};
+typedef struct Writer {
+        const Message *message;
+        const TextOptions *options;
+        Template *defaults[_NOTICE_EVENT_MAX]; /* parsed on first use */
+        bool subject_failed, body_failed;
+} Writer;
 
-/* from `quctl alert test` or `quctl check test` */
-static bool is_test(const Notice *notice) {
-        const char *detail = notice->transition->detail;
-
-        return notice->event == NOTICE_TEST || (detail && g_str_has_prefix(detail, TEST_MARK));
+static void writer_done(Writer *writer) {
+        for (size_t i = 0; i < G_N_ELEMENTS(writer->defaults); i++)
+                (void) template_free(writer->defaults[i]);
 }
 
-char *text_shorten(const char *text, glong n_chars) {
-        g_autofree char *cut = NULL;
+char *text_shorten(const char *text, size_t max) {
+        const char *cut = text;
+        size_t units = 0;
 
-        if (g_utf8_strlen(text, -1) <= n_chars)
-                return g_strdup(text);
-        cut = g_utf8_substring(text, 0, n_chars - 1);
-        return g_strconcat(cut, "…", NULL);
-}
-
-static char *clean_target(const Check *check, glong max_chars) {
-        g_autofree char *masked = check_target_masked(check);
-        g_autofree char *clean = text_clean(masked, TARGET_MAX_BYTES);
-
-        return text_shorten(clean, max_chars);
-}
-
-static char *when_text(const Notice *notice) {
-        return usec_to_rfc3339(notice->transition->when, /* without_fraction= */ true);
-}
-
-static char *reporters_text(const Transition *transition) {
-        GString *s = g_string_new(NULL);
-
-        g_string_append_printf(s,
-                        "%" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT " OK, %" G_GUINT64_FORMAT " failing",
-                        transition->ok, transition->total, transition->not_ok);
-        if (transition->abstained > 0)
-                g_string_append_printf(s, ", %" G_GUINT64_FORMAT " abstaining", transition->abstained);
-        return g_string_free(s, /* free_segment= */ FALSE);
-}
-
-static char *collapsed_text(const Notice *notice) {
-        return g_strdup_printf(
-                        "%" G_GUINT64_FORMAT
-                        " earlier messages about this check could not be delivered and were left out.",
-                        notice->collapsed);
-}
-
-char *text_subject(const Notice *notice) {
-        g_autofree char *name = NULL, *target = NULL;
-        const Check *check;
-
-        assert(notice);
-
-        check = notice->transition->check;
-        name = text_clean(check->name, NAME_MAX_BYTES);
-        target = clean_target(check, SUBJECT_TARGET_CHARS);
-        return g_strdup_printf("[quptime] %s%s %s — %s (%s)", is_test(notice) ? "test: " : "",
-                        check_kinds[check->type].message.title, notice_event_verb(notice->event), name,
-                        target);
-}
-
-static char *test_head(const Notice *notice) {
-        g_autofree char *name = text_clean(notice->alert_name, NAME_MAX_BYTES);
-        g_autofree char *when = when_text(notice);
-
-        return g_strdup_printf("This is a test of the alert \"%s\", sent by node %s at %s. The event below "
-                               "is not real. Real notifications are sent the same way.",
-                        name, notice->transition->node_id, when);
-}
-
-static void append_line(GString *s, const char *label, const char *value) {
-        g_autofree char *clean = NULL, *title = NULL;
-
-        if (!text_is_set(value))
-                return;
-        clean = text_clean(value, BODY_MATCH_MAX_BYTES);
-        title = g_strconcat(label, ":", NULL);
-        g_string_append_printf(s, "%-*s %s\n", LABEL_WIDTH - 1, title, clean);
-}
-
-static void append_check(GString *s, const Transition *transition) {
-        const Check *check = transition->check;
-        g_autofree char *target = clean_target(check, TARGET_MAX_BYTES);
-        g_autofree char *expected = NULL, *match = NULL;
-
-        append_line(s, check_kinds[check->type].message.target, target);
-        if (check->type == CHECK_HTTP && check->expect_status > 0) {
-                expected = g_strdup_printf("HTTP %" G_GUINT64_FORMAT, check->expect_status);
-                append_line(s, "Expected", expected);
+        for (const char *p = text; *p; p = g_utf8_next_char(p)) {
+                if (units < max)
+                        cut = p;
+                units += (uint8_t) *p >= 0xf0 ? 2 : 1;
+                if (units > max)
+                        return g_strdup_printf("%.*s…", (int) (cut - text), text);
         }
-        if (check->type == CHECK_HTTP && text_is_set(check->body_match)) {
-                match = g_strdup_printf("\"%s\"", check->body_match);
-                append_line(s, "Body match", match);
-        }
-        append_line(s, "Detail", transition->detail);
+        return g_strdup(text);
 }
 
-static void append_circumstances(GString *s, const Notice *notice) {
-        const Transition *transition = notice->transition;
-        g_autofree char *reporters = reporters_text(transition);
-        g_autofree char *when = when_text(notice);
-
-        append_line(s, "Previous", check_state_to_string(transition->from));
-        append_line(s, "Reporters", reporters);
-        append_line(s, "Master", transition->node_id);
-        append_line(s, "When", when);
+static GString *separate(GString *s, const char *separator) {
+        return s->len > 0 ? g_string_append(s, separator) : s;
 }
 
-char *text_body(const Notice *notice) {
-        g_autofree char *name = NULL, *collapsed = NULL, *test = NULL;
-        const Check *check;
-        GString *s;
+/* ---- one check ---- */
 
-        assert(notice);
+static char *default_text(Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
+        const char *source = wordings[item->event].text;
+        Template **template = &writer->defaults[item->event];
+        g_autoptr(GString) raw = g_string_new(NULL);
+        GString *text = g_string_new(item->is_test && item->event != NOTICE_TEST ? "only a test" : "");
+        g_auto(GStrv) lines = NULL;
 
-        check = notice->transition->check;
-        name = text_clean(check->name, NAME_MAX_BYTES);
-        s = g_string_new(NULL);
-        if (is_test(notice)) {
-                test = test_head(notice);
-                g_string_append_printf(s, "%s\n\n", test);
+        if (!*template)
+                (void) template_parse("text", source, strlen(source), template, NULL);
+        (void) template_run(*template, variables, TEMPLATE_STEPS_MAX, raw, NULL);
+        lines = g_strsplit(raw->str, "\n", -1);
+        for (char **p = lines; *p; p++) {
+                g_autofree char *line = text_shorten(*p, LINE_UNITS);
+
+                if (*line)
+                        g_string_append(separate(text, "\n"), line);
         }
-        g_string_append_printf(s, "%s \"%s\" %s.\n", check_kinds[check->type].message.noun, name,
-                        events[notice->event].sentence);
-        if (notice->event == NOTICE_CLOSED)
-                g_string_append(s, "The check was removed while it was down. No further notifications will "
-                                   "be sent.\n");
-        g_string_append_c(s, '\n');
-        append_check(s, notice->transition);
-        append_circumstances(s, notice);
-        if (notice->collapsed > 0) {
-                collapsed = collapsed_text(notice);
-                g_string_append_printf(s, "\n%s\n", collapsed);
-        }
-        return g_string_free(s, /* free_segment= */ FALSE);
+        if (item->collapsed > 0)
+                g_string_append_printf(text,
+                                "\n%" G_GUINT64_FORMAT " more outage%s while this alert was failing",
+                                item->collapsed, item->collapsed == 1 ? "" : "s");
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-/* Discord: https://docs.discord.com/developers/reference#message-formatting */
+/* The variables of one item, with the default texts. */
+static MessageContext *describe(Writer *writer, const NoticeItem *item) {
+        MessageContext *context = message_context_new(writer->message, item, writer->options->escapes);
+        TemplateContext *v = message_context_get(context);
+        g_autofree char *title = NULL;
 
-/* Escapes markup characters, and separates "@" from the name after it. */
-static char *escape_markup(const char *text) {
-        GString *s = g_string_new(NULL);
-
-        for (const char *p = text; *p; p++) {
-                if (strchr("\\*_~`|[]()<>#-", *p))
-                        g_string_append_c(s, '\\');
-                g_string_append_c(s, *p);
-                if (*p == '@')
-                        g_string_append(s, "\u200b");
-        }
-        return g_string_free(s, /* free_segment= */ FALSE);
+        if (item->event == NOTICE_TEST)
+                title = g_strdup_printf("TEST %s", v->check->name.bytes);
+        else
+                title = g_strdup_printf("%s%s %s", item->is_test ? "TEST " : "", v->verb.bytes,
+                                v->check->name.bytes);
+        v->sign = template_string(wordings[item->is_test ? NOTICE_TEST : item->event].sign);
+        v->title = message_context_keep(context, text_shorten(title, LINE_UNITS));
+        v->text = message_context_keep(context, default_text(writer, item, v));
+        v->summary = message_context_keep(
+                        context, g_strdup_printf("%s: %.*s", v->title.bytes,
+                                                 (int) strcspn(v->text.bytes, "\n"), v->text.bytes));
+        v->message = message_context_keep(context, g_strdup_printf("%s\n%s", v->title.bytes, v->text.bytes));
+        return context;
 }
 
-/* Inline code. Only a backtick could end it. */
-static char *as_code(const char *text) {
-        g_autofree char *inner = text_clean(text, TARGET_MAX_BYTES);
-
-        g_strdelimit(inner, "`", '\'');
-        return g_strdup_printf("`%s`", inner);
+/* Services reject a message without a visible character, so the notification would be lost. */
+static bool is_blank(const char *text) {
+        for (; *text; text = g_utf8_next_char(text))
+                if (!g_unichar_isspace(g_utf8_get_char(text)) &&
+                                !g_unichar_iszerowidth(g_utf8_get_char(text)))
+                        return false;
+        return true;
 }
 
-static void append_discord_transition(GString *s, const Notice *notice) {
-        const Transition *transition = notice->transition;
-        g_autofree char *clean = text_clean(transition->check->name, NAME_MAX_BYTES);
-        g_autofree char *name = escape_markup(clean);
-        g_autofree char *target = clean_target(transition->check, SUBJECT_TARGET_CHARS);
-        g_autofree char *target_code = as_code(target), *detail_code = as_code(transition->detail);
-        g_autofree char *node_code = as_code(transition->node_id);
-        g_autofree char *reporters = reporters_text(transition), *when = when_text(notice);
+/* The result of the alert's template. NULL: use the default text. */
+static char *own_text(
+                Writer *writer, const NoticeItem *item, const MessageContext *context, bool is_subject) {
+        const char *source = is_subject ? writer->message->subject_template : writer->message->body_template;
+        bool *failed = is_subject ? &writer->subject_failed : &writer->body_failed;
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+        g_autofree char *text = NULL;
 
-        g_string_append_printf(s, "%s **%s** %s\n%s: %s\n", events[notice->event].sign, name,
-                        events[notice->event].sentence, check_kinds[transition->check->type].message.title,
-                        target_code);
-        if (text_is_set(transition->detail))
-                g_string_append_printf(s, "Detail: %s\n", detail_code);
-        g_string_append_printf(s, "Previous: %s\nReporters: %s\nMaster: %s\nWhen: %s\n",
-                        check_state_to_string(transition->from), reporters, node_code, when);
+        /* Templates for qu end in "{{else}} is online", which would be wrong for a reminder. */
+        if (!text_is_set(source) || (!wordings[item->event].is_of_qu && !strstr(source, ".Event")))
+                return NULL;
+        if ((is_subject ? template_render_subject : template_render_body)(source, context, &text, &fault) >=
+                        0) {
+                if (!is_blank(text))
+                        return TAKE_PTR(text);
+                fault = diagnostic_new(1, 1, is_subject ? FIELD_SUBJECT_TEMPLATE : FIELD_BODY_TEMPLATE,
+                                g_strdup("the result is empty"));
+        }
+        if (writer->options->faults && !*failed)
+                g_ptr_array_add(writer->options->faults, TAKE_PTR(fault));
+        *failed = true;
+        return NULL;
 }
 
-char *text_discord(const Notice *notice) {
-        g_autofree char *collapsed = NULL, *test = NULL, *footer = NULL, *head = NULL;
-        g_autoptr(GString) s = g_string_new(NULL);
+static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
+        MessageContext *context = describe(writer, item);
+        TemplateContext *v = message_context_get(context);
+        char *subject = own_text(writer, item, context, /* is_subject= */ true);
+        char *body = own_text(writer, item, context, /* is_subject= */ false);
 
-        assert(notice);
-
-        if (is_test(notice)) {
-                test = test_head(notice);
-                head = escape_markup(test);
-                g_string_append_printf(s, "%s\n\n", head);
-                g_clear_pointer(&head, g_free);
+        if (subject)
+                v->title = v->summary = message_context_keep(context, subject);
+        if (body) {
+                v->text = v->message = message_context_keep(context, body);
+                v->sign = template_string("");
         }
-        append_discord_transition(s, notice);
-        if (notice->collapsed > 0) {
-                collapsed = collapsed_text(notice);
-                g_string_append_printf(s, "%s\n", collapsed);
-        }
+        return context;
+}
 
-        /* Small print. A repeated message has the same ID. */
-        footer = g_strdup_printf("-# notification %s", notice->id);
-        g_strchomp(s->str);
-        head = text_shorten(s->str, DISCORD_MAX_CHARS - 1 - g_utf8_strlen(footer, -1));
-        return g_strdup_printf("%s\n%s", head, footer);
+/* ---- several checks ---- */
+
+static EventClass class_of(const NoticeItem *item) {
+        return wordings[item->event].event_class;
+}
+
+/* "DOWN db and 4 more, RECOVERED web" */
+static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_template) {
+        GString *title = g_string_new(NULL);
+
+        for (unsigned i = 0, end = 0; i < items->len; i = end) {
+                const NoticeItem *item = items->pdata[i];
+                _cleanup_(message_context_freep) MessageContext *context = describe(writer, item);
+                g_autofree char *own =
+                                with_template ? own_text(writer, item, context, /* is_subject= */ true)
+                                              : NULL;
+
+                while (end < items->len && class_of(items->pdata[end]) == class_of(item))
+                        end++;
+                g_string_append(separate(title, ", "), own ?: message_context_get(context)->title.bytes);
+                if (end - i > 1)
+                        g_string_append_printf(title, " and %u more", end - i - 1);
+        }
+        return g_string_free(title, /* free_segment= */ FALSE);
+}
+
+static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used_template) {
+        const bool names_all = writer->options->names_all;
+        const unsigned n = names_all ? items->len : MIN(items->len, GATHERED_LINES);
+        GString *text = g_string_new(NULL);
+
+        *ret_used_template = false;
+        for (unsigned i = 0; i < n; i++) {
+                _cleanup_(message_context_freep) MessageContext *context = describe(writer, items->pdata[i]);
+                g_autofree char *line = NULL;
+
+                if (i < GATHERED_LINES && text->len < TEMPLATE_OUTPUT_MAX_BYTES)
+                        line = own_text(writer, items->pdata[i], context, /* is_subject= */ false);
+                if (line)
+                        *ret_used_template = true;
+                else
+                        line = text_shorten(message_context_get(context)->summary.bytes,
+                                        names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
+                g_string_append(separate(text, "\n"), line);
+                while (text->str[text->len - 1] == '\n')
+                        g_string_truncate(text, text->len - 1);
+        }
+        if (n < items->len)
+                g_string_append_printf(text, "\nand %u more", items->len - n);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+static MessageContext *write_several(Writer *writer, const GPtrArray *items) {
+        MessageContext *context = describe(writer, items->pdata[0]);
+        TemplateContext *v = message_context_get(context);
+        g_autofree char *heading = gather_titles(writer, items, /* with_template= */ false);
+        bool used_template;
+
+        v->incident = v->id;
+        v->title = v->summary = message_context_keep(
+                        context, gather_titles(writer, items, /* with_template= */ true));
+        v->text = v->message = message_context_keep(context, gather_lines(writer, items, &used_template));
+        if (used_template)
+                v->sign = template_string("");
+        else
+                v->message = message_context_keep(
+                                context, g_strdup_printf("%s\n%s", heading, v->text.bytes));
+        return context;
+}
+
+MessageContext *texts_render(const Message *message, const TextOptions *options) {
+        _cleanup_(writer_done) Writer writer = { .message = message, .options = options };
+        const GPtrArray *items = message->notice->items;
+        g_autoptr(GPtrArray) sorted = g_ptr_array_new();
+
+        assert(items && items->len > 0);
+
+        for (EventClass wanted = 0; wanted < _CLASS_MAX; wanted++)
+                for (unsigned i = 0; i < items->len; i++)
+                        if (class_of(items->pdata[i]) == wanted)
+                                g_ptr_array_add(sorted, items->pdata[i]);
+        return sorted->len == 1 ? write_one(&writer, sorted->pdata[0]) : write_several(&writer, sorted);
 }

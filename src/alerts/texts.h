@@ -1,19 +1,23 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The default texts, used if an alert has no template or its template fails. The caller frees the
- * results. */
+/* The texts of a message about one or many checks: the template variables .Sign, .Title, .Summary, .Text and
+ * .Message. See quptime-templates(7). */
 
-#include "model/notice.h"
+#include "alerts/template-variables.h"
 
-/* The prefix of the detail that marks a transition of a real check as a test. */
+/* The prefix of the detail in a test of a real check. */
 #define TEST_MARK "[test] "
 
-char *text_subject(const Notice *notice); /* one line, no control characters */
-char *text_body(const Notice *notice);    /* lines end with LF */
-/* Discord markup of at most DISCORD_MAX_CHARS code points. Data is escaped, so it cannot add markup or
- * mentions. The last line has the notification's ID. */
-char *text_discord(const Notice *notice);
+typedef struct TextOptions {
+        char *const *escapes; /* see message_context_new() */
+        bool names_all;       /* a line for every check, as mail has room */
+        GPtrArray *faults;    /* receives one Diagnostic for each template that fails; may be NULL */
+} TextOptions;
 
-/* at most n_chars code points, the last one "…" if something was cut */
-char *text_shorten(const char *text, glong n_chars);
+/* Returns the variables of the most urgent item, with the texts of the whole message. These five end with
+ * NUL. .Sign is empty if the body template was used. */
+MessageContext *texts_render(const Message *message, const TextOptions *options);
+
+/* At most `max` UTF-16 units, the last one "…" if something was cut. The caller frees the result. */
+char *text_shorten(const char *text, size_t max);

@@ -29,7 +29,7 @@ void test_message_free(void *p) {
         g_free(test);
 }
 
-Notice *test_message_notice(const Value *value, const DeliverParams *params, const char *master) {
+static Notice *make_notice(const Value *value, const DeliverParams *params, const char *master) {
         const Alert *alert = value_object(value, RECORD_ALERT, params->alert);
         const Check *check = params->check && *params->check
                                              ? value_object(value, RECORD_CHECK, params->check)
@@ -41,6 +41,25 @@ Notice *test_message_notice(const Value *value, const DeliverParams *params, con
                 return alerts_test_notice(value, alert, params->notice, master, params->term, params->when);
         return alerts_check_test_notice(value, alert, check, (NoticeEvent) params->event, params->notice,
                         master, params->term, params->when);
+}
+
+Notice *test_message_notice(const Value *value, const DeliverParams *params, const char *master) {
+        Notice *notice = make_notice(value, params, master);
+        NoticeItem *item;
+
+        if (!notice)
+                return NULL;
+        item = notice->items->pdata[0];
+        item->is_test = true;
+        if (params->event == NOTICE_RECOVERED) {
+                item->event = NOTICE_RECOVERED;
+                item->transition->from = CHECK_DOWN;
+                item->transition->to = CHECK_UP;
+        }
+        /* never the incident of a real outage, which the test would close */
+        g_free(item->incident);
+        item->incident = g_strdup_printf("test-%" G_GUINT64_FORMAT, params->when);
+        return notice;
 }
 
 /* ---- outcomes ---- */
@@ -94,10 +113,30 @@ static void start(Core *core, Instant now, Delivery *delivery, char *sender_cons
         deliveries_start(core, now, delivery);
 }
 
+/* A service that keeps incidents needs RECOVERED, or the incident of the test stays open. */
+static bool must_close(const Core *core, const Delivery *delivery, const AttemptOutcome *outcome) {
+        const Alert *alert = value_object(core->value, RECORD_ALERT, delivery->params->alert);
+
+        return alert && alert_is_per_incident(alert) && delivery->params->event == NOTICE_DOWN &&
+               (outcome->result == ATTEMPT_DELIVERED || outcome->result == ATTEMPT_UNKNOWN);
+}
+
 void test_message_ended(Core *core, Instant now, Delivery *delivery, const AttemptOutcome *outcome) {
         g_autofree char *words = g_strdup_printf("not reached from node %.8s", delivery->sender);
         char *next;
 
+        if (must_close(core, delivery, outcome)) {
+                delivery->test->all_delivered &= outcome->result == ATTEMPT_DELIVERED;
+                say(delivery,
+                                outcome->result == ATTEMPT_DELIVERED ? "delivered, RECOVERED follows"
+                                                                     : "unconfirmed, RECOVERED follows",
+                                outcome->answer);
+                g_free(delivery->params->notice);
+                delivery->params->notice = uuid_new(&core->seed);
+                delivery->params->event = NOTICE_RECOVERED;
+                start(core, now, delivery, g_strdup(delivery->sender));
+                return;
+        }
         retry_note_node(&delivery->tried, delivery->sender);
         next = outcome->result == ATTEMPT_UNREACHED ? next_sender(core, now, delivery) : NULL;
         if (!next) {

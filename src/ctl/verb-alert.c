@@ -14,21 +14,24 @@
 #include "ctl/verbs.h"
 #include "wire/codec.h"
 
-static const char variables[] = "Template variables, see quptime-templates(7):\n"
-                                "  {{.Check.Name}}         Name of the check\n"
-                                "  {{.Check.Type}}         Type of the check, such as http\n"
-                                "  {{.Check.Target}}       Probed URL, host or host:port\n"
-                                "  {{.Check.ID}}           ID of the check\n"
-                                "  {{.From}}               Previous state: up, down or unknown\n"
-                                "  {{.To}}                 New state\n"
-                                "  {{.Verb}}               UP, DOWN or RECOVERED\n"
-                                "  {{.VerbLower}}          up, down or recovered\n"
-                                "  {{.Snapshot.Reports}}   Number of votes\n"
-                                "  {{.Snapshot.OKCount}}   Number of votes for up\n"
-                                "  {{.Snapshot.NotOK}}     Number of votes for down\n"
-                                "  {{.Snapshot.Detail}}    Reason for the first failure\n"
-                                "  {{.NodeID}}             Node ID of the master\n"
-                                "  {{.When}}               Time of the state change (RFC 3339)\n";
+static const char variables[] =
+                "Template variables, see quptime-templates(7):\n"
+                "  {{.Check.Name}}         Name of the check\n"
+                "  {{.Check.Type}}         Type of the check, such as http\n"
+                "  {{.Check.Target}}       Probed URL, host or host:port\n"
+                "  {{.Check.ID}}           ID of the check\n"
+                "  {{.From}}               Previous state: up, down or unknown\n"
+                "  {{.To}}                 New state\n"
+                "  {{.Verb}}               DOWN, RECOVERED, UP, STILL DOWN and others\n"
+                "  {{.VerbLower}}          The same in lower case\n"
+                "  {{.Event}}              down, reminder, acknowledged, recovered and others\n"
+                "  {{.For}}                Duration of the outage\n"
+                "  {{.Snapshot.Reports}}   Number of votes\n"
+                "  {{.Snapshot.OKCount}}   Number of votes for up\n"
+                "  {{.Snapshot.NotOK}}     Number of votes for down\n"
+                "  {{.Snapshot.Detail}}    Reason for the first failure\n"
+                "  {{.NodeID}}             Node ID of the master\n"
+                "  {{.When}}               Time of the state change (RFC 3339)\n";
 
 static ExitStatus run_add(Context *context, const Arguments *arguments) {
         const char *name = arguments_word(arguments, 0);

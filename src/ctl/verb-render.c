@@ -8,6 +8,7 @@
 
 #include "alerts/message.h"
 #include "alerts/sample.h"
+#include "alerts/wording.h"
 #include "base/limits.h"
 #include "config/diagnostic.h"
 #include "ctl/ask.h"
@@ -24,8 +25,8 @@ static const Flag render_flags[] = {
         { .name = "event",
                         .type = FLAG_TEXT,
                         .value = "EVENT",
-                        .choices = "down recovered up",
-                        .help = "Render this event: down, recovered or up (default: from --data, or down)" },
+                        .choices = "down reminder acknowledged recovered unwatched up expiring renewed test",
+                        .help = "Render this event, such as reminder (default: from --data, or down)" },
         { .name = "subject",
                         .type = FLAG_TEXT,
                         .value = "TEMPLATE",
@@ -79,17 +80,6 @@ static void rendering_done(Rendering *rendering) {
         g_free(rendering->body);
         g_free(rendering->node_id);
         (void) notice_free(rendering->notice);
-}
-
-/* -1: not given */
-static int read_event(const Arguments *arguments) {
-        static const NoticeEvent events[] = { NOTICE_DOWN, NOTICE_RECOVERED, NOTICE_UP };
-        const char *name = arguments_text(arguments, "event");
-
-        for (size_t i = 0; name && i < G_N_ELEMENTS(events); i++)
-                if (g_ascii_strcasecmp(name, notice_event_to_string(events[i])) == 0)
-                        return (int) events[i];
-        return -1;
 }
 
 static ExitStatus read_data(Context *context, const char *path, int event, Notice **ret) {
@@ -184,9 +174,8 @@ static ExitStatus render_default(const Context *context, const char *word, int e
         for (AlertKind type = ALERT_SMTP; type < _ALERT_KIND_MAX; type++) {
                 Rendering rendering = { .type = type };
 
-                rendering.notice = sample_notice(sample_transition((CheckKind) kind, shown, SAMPLE_NODE_ID,
-                                                                 (usec_t) g_get_real_time()),
-                                shown, "sample");
+                rendering.notice = sample_event(
+                                (CheckKind) kind, shown, SAMPLE_NODE_ID, (usec_t) g_get_real_time());
                 if (context->json == JSON_OFF)
                         (void) printf("%s%s:\n\n", type == ALERT_SMTP ? "" : "\n",
                                         type == ALERT_SMTP ? "As mail" : "On Discord");
@@ -212,17 +201,15 @@ static ExitStatus render(Context *context, const Arguments *arguments, int event
         if (data)
                 status = read_data(context, data, event, &rendering->notice);
         else
-                rendering->notice = sample_notice(
-                                sample_transition(CHECK_HTTP, shown, rendering->node_id ?: SAMPLE_NODE_ID,
-                                                (usec_t) g_get_real_time()),
-                                shown, "sample");
+                rendering->notice = sample_event(CHECK_HTTP, shown, rendering->node_id ?: SAMPLE_NODE_ID,
+                                (usec_t) g_get_real_time());
         return status == STATUS_DONE ? print_rendering(context, rendering) : status;
 }
 
 static ExitStatus run_render(Context *context, const Arguments *arguments) {
         const char *kind = arguments_text(arguments, "default");
         _cleanup_(rendering_done) Rendering rendering = { 0 };
-        const int event = read_event(arguments);
+        const int event = notice_event_from_verb(arguments_text(arguments, "event"));
 
         if (arguments_n_words(arguments) > 1)
                 return fail(STATUS_USAGE, "Too many arguments. Name only one alert.");

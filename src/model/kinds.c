@@ -4,14 +4,11 @@
 const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
         [CHECK_HTTP] = { "http", "Monitor a URL", TARGET_URL,
                         { "homepage", "https://example.com/", "status 503 Service Unavailable",
-                                        "status as expected" },
-                        { "HTTP", "HTTP endpoint", "URL" } },
+                                        "status as expected" } },
         [CHECK_TCP] = { "tcp", "Monitor a TCP port", TARGET_ADDRESS,
-                        { "database", "db.example.com:5432", "connection refused", "connected" },
-                        { "TCP", "TCP service", "Endpoint" } },
+                        { "database", "db.example.com:5432", "connection refused", "connected" } },
         [CHECK_ICMP] = { "icmp", "Monitor a host with ping", TARGET_HOST,
-                        { "gateway", "gw.example.com", "no reply", "answered" },
-                        { "Ping", "Host", "Host" } },
+                        { "gateway", "gw.example.com", "no reply", "answered" } },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 

@@ -20,11 +20,6 @@ typedef struct CheckKindInfo {
                 const char *name, *target;
                 const char *down, *up; /* sample probe details */
         } example;
-        struct {
-                const char *title;  /* in subjects */
-                const char *noun;   /* "NOUN "name" is now down." */
-                const char *target; /* label */
-        } message;
 } CheckKindInfo;
 extern const CheckKindInfo check_kinds[_CHECK_KIND_MAX];
 

@@ -43,6 +43,7 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, reason, FIELD_STRING),
         FIELD(NoticeItem, note, FIELD_STRING),
         FIELD(NoticeItem, collapsed, FIELD_UINT),
+        FIELD(NoticeItem, is_test, FIELD_BOOL),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);
 
@@ -87,12 +88,12 @@ static const Field message_fields[] = {
         FIELD(Message, body, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD(Message, content, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD(Message, date, FIELD_USEC),
+        FIELD(Message, short_id, FIELD_STRING),
+        FIELD(Message, notice, FIELD_OBJECT, .object = &notice_type),
+        FIELD(Message, subject_template, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
+        FIELD(Message, body_template, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
 };
 const ObjectType message_type = OBJECT_TYPE(Message, "message", message_fields);
-
-const char *notice_event_verb(NoticeEvent event) {
-        return event == NOTICE_TEST ? "DOWN" : notice_event_to_string(event);
-}
 
 NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *transition) {
         NoticeItem *item = notice_item_new();

@@ -24,9 +24,6 @@ typedef enum NoticeEvent {
 } NoticeEvent;
 DECLARE_STRTAB(notice_event, NoticeEvent);
 
-/* The verb people read: DOWN, RECOVERED, UP; a test is a synthetic DOWN. */
-const char *notice_event_verb(NoticeEvent event);
-
 typedef struct Transition {
         Check *check; /* as it was then */
         CheckState from;
@@ -55,6 +52,7 @@ typedef struct NoticeItem {
         char *reason;
         char *note;         /* "again, after maintenance" */
         uint64_t collapsed; /* later outages that were dropped while the alert was failing */
+        bool is_test;       /* the event did not happen */
 } NoticeItem;
 DECLARE_OBJECT(NoticeItem, notice_item);
 
@@ -121,5 +119,9 @@ typedef struct Message {
         char *body;       /* UTF-8, lines end with LF */
         char *content;    /* webhook: the JSON to POST; empty for mail */
         usec_t date;      /* CLOCK_REALTIME of the transition */
+        char *short_id;   /* 25 hexadecimal digits: the template variable .ID */
+        Notice *notice;   /* the source of the texts, with the two templates */
+        char *subject_template;
+        char *body_template;
 } Message;
 DECLARE_OBJECT(Message, message);

@@ -54,6 +54,11 @@ typedef struct TemplateContext {
         TemplateString from, to, verb, verb_lower;
         TemplateSnapshot snapshot;
         TemplateString node_id, when;
+
+        /* These do not exist in qu. */
+        TemplateString event, id, incident, alert, node, since, until, duration, by, reason, note;
+        TemplateString sign, title, summary, text, message;
+        int64_t count;
 } TemplateContext;
 
 /* the text of a C string; NULL is empty */

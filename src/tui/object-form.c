@@ -404,8 +404,7 @@ char **object_form_preview(const Form *form, const char *kind, const void *row, 
         Alert *alert;
 
         (void) read_object(form, &alert_type, kind, row, (void **) &alert, &error);
-        notice = sample_notice(sample_transition(CHECK_HTTP, NOTICE_DOWN, node_id, now_realtime),
-                        NOTICE_DOWN, "sample");
+        notice = sample_event(CHECK_HTTP, NOTICE_DOWN, node_id, now_realtime);
         message = message_make(alert->type, notice, /* cluster_id= */ NULL, alert->subject_template,
                         alert->body_template, &flags, faults);
         if (alert->type == ALERT_SMTP)

@@ -48,14 +48,16 @@ static void run_parsed(const Notice *notice) {
 
         if (!template) {
                 g_assert_cmpint(template_parse("body", body, strlen(body), &template, NULL), ==, 0);
-                context = message_context_new(notice, /* breaks_mentions= */ false);
+                context = message_context_new(
+                                &(Message){ .notice = (Notice *) notice }, notice->items->pdata[0], NULL);
         }
         g_assert_cmpint(template_run(template, message_context_get(context), TEMPLATE_STEPS_MAX, to, NULL),
                         ==, 0);
 }
 
 static void run_whole(const Notice *notice) {
-        _cleanup_(message_context_freep) MessageContext *context = message_context_new(notice, false);
+        _cleanup_(message_context_freep) MessageContext *context = message_context_new(
+                        &(Message){ .notice = (Notice *) notice }, notice->items->pdata[0], NULL);
         g_autofree char *text = NULL;
 
         g_assert_cmpint(template_render_body(body, context, &text, NULL), ==, 0);

@@ -8,7 +8,7 @@ import re
 from records import DELIVERED, GAVE_UP, MASTER, MASTER_NO_MORE, REFUSED
 from rules_verdicts import spans, transitions
 
-NOTICE = re.compile(r"-# notification ([0-9a-f]{16})-(\d{10})-([0-9a-f]{16})$")
+NOTICE = re.compile(r"-# notice ([0-9a-f]{25})$")
 WATCHED = ("web", "port", "ping")
 # what can keep an answer, or the news of it, from being known
 TROUBLE = ("kill", "kill-all", "stop", "disk-full", "disk-refuses", "disk-sync-fails", "disk-slow", "cut-pair",
@@ -26,8 +26,7 @@ CHECK_OF = {prefix(check): check for check in WATCHED}
 def notices(records):
     """Every notice id that a daemon ever named, by the Message-ID that belongs to it."""
     ids = {line["QUPTIME_NOTIFICATION"] for line in records.journal if line.get("QUPTIME_NOTIFICATION")}
-    ids |= {"-".join(found.groups()) for found in (NOTICE.search(line["content"]) for line in records.hook) if found}
-    return {hashlib.sha256(i.encode()).hexdigest()[:32]: i for i in ids}
+    return {hashlib.sha256(i.encode()).hexdigest()[:25]: i for i in ids}
 
 
 def attempts(records):
@@ -36,10 +35,10 @@ def attempts(records):
     for line in records.mail:
         if line["taken"]:
             left = line["message_id"].strip("<>").split(".quptime@")[0]
-            found.setdefault((by_hash.get(left, f"unknown {left}"), line["recipient"]), []).append(line)
+            found.setdefault((by_hash.get(left[:25], f"unknown {left}"), line["recipient"]), []).append(line)
     for line in records.hook:
         match = NOTICE.search(line["content"])
-        name = "-".join(match.groups()) if match else "unknown"
+        name = by_hash.get(match[1], "unknown") if match else "unknown"
         if line["taken"]:
             found.setdefault((name, "webhook"), []).append(line)
     for lines in found.values():
@@ -97,10 +96,8 @@ def every_message_is_of_a_transition(records, verdict):
                   f"belongs to no transition"
             continue
         event = event_of(line, told.get((check, number - 1)))
-        words = {"DOWN": (" DOWN ", "is now down"), "RECOVERED": (" RECOVERED ", "has recovered"),
-                 "UP": (" UP ", "is now up")}[event]
         text = lines[0].get("subject") or lines[0]["content"]
-        if not any(word in text for word in words):
+        if f" {event} " not in f" {text}":
             yield f"{recipient} got {text[:60]!r} for transition {number} of {check}, which is {event}"
         verdict.count("messages delivered")
 
@@ -130,7 +127,7 @@ def refusals_are_the_relays(records, verdict):
         if line.get("MESSAGE_ID") != REFUSED:
             continue
         if line["QUPTIME_RECIPIENT"] == "webhook":
-            said = any(h["status"] == 400 and line["QUPTIME_NOTIFICATION"] in h["content"] and h["begin"] < line["t"]
+            said = any(h["status"] == 400 and prefix(line["QUPTIME_NOTIFICATION"]) in h["content"] and h["begin"] < line["t"]
                        for h in records.hook)
         else:
             said = any(m["how"] == "550" and m["recipient"] == line["QUPTIME_RECIPIENT"] and not m["taken"] and

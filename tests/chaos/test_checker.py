@@ -102,22 +102,22 @@ class Story:
 
     def mail(self, at, node, number, word, answered=True):
         self.add("mail", t=at, node=node, recipient=RECIPIENT, taken=True, how=None, begin=at - 0.1, dot=at, end=at,
-                 message_id=message_id(number), subject=f"[quptime] HTTP {word} — web", bytes=f"mail {number}",
+                 message_id=message_id(number), subject=f"{word} web", bytes=f"mail {number}",
                  answered=answered)
 
     def hook(self, at, node, number, word, answered=True):
-        content = f"web {word}\n-# notification {notice(number)}"
+        content = f"{word} web\n-# notice {message_id(number)[1:26]}"
         self.add("hook", t=at, node=node, recipient="webhook", how=None, begin=at - 0.1, dot=at, end=at, bytes=content,
                  content=content, status=204, taken=True, answered=answered)
 
     def messages(self):
         self.mail(6.5, "A", 1, "UP")
-        self.hook(6.5, "A", 1, "is now up")
+        self.hook(6.5, "A", 1, "UP")
         self.mail(26, "A", 2, "DOWN")
-        self.hook(26, "A", 2, "is now down", answered=False)
-        self.hook(36, "B", 2, "is now down")  # A was killed, and had no answer either
+        self.hook(26, "A", 2, "DOWN", answered=False)
+        self.hook(36, "B", 2, "DOWN")  # A was killed, and had no answer either
         self.mail(46, "B", 3, "RECOVERED")
-        self.hook(46, "B", 3, "has recovered")
+        self.hook(46, "B", 3, "RECOVERED")
         for number, at in ((1, 6.6), (2, 26.1), (3, 46.1)):
             for recipient in (RECIPIENT, "webhook"):
                 if (number, recipient) != (2, "webhook"):
@@ -224,17 +224,17 @@ def test_verdicts():
 def test_alerts():
     caught("every owed message is delivered", lambda s: s.drop("mail", lambda m: m["bytes"] == "mail 2"))
     caught("each down has its recovered", lambda s: s.drop("mail", lambda m: m["bytes"] == "mail 3"))
-    caught("each down has its recovered", lambda s: s.drop("hook", lambda m: "recovered" in m["content"]))
+    caught("each down has its recovered", lambda s: s.drop("hook", lambda m: "RECOVERED" in m["content"]))
     caught("messages come in order", lambda s: s.first("mail", bytes="mail 2").update(dot=47))
     caught("every message is of a transition", lambda s: s.mail(70, "B", 4, "DOWN"))
     caught("every message is of a transition",
-           lambda s: s.first("mail", bytes="mail 3").update(subject="[quptime] HTTP DOWN — web"))
+           lambda s: s.first("mail", bytes="mail 3").update(subject="DOWN web"))
     # repeated with other bytes, with another Message-ID, without a reason, after its delivery was known
     caught("repeats are the same message", lambda s: (
         s.mail(36, "B", 2, "DOWN"), s.lines["mail"][-1].update(bytes="mail 2, but later")))
     caught("every message is of a transition", lambda s: (
         s.mail(36, "B", 2, "DOWN"), s.lines["mail"][-1].update(message_id="<another.quptime@cluster>")))
-    caught("repeats are the same message", lambda s: s.hook(37, "B", 2, "is now down (repeated)"))
+    caught("repeats are the same message", lambda s: s.hook(37, "B", 2, "DOWN (repeated)"))
     caught("repeats are explained", lambda s: s.mail(48, "B", 3, "RECOVERED"))
     caught("repeats are explained", lambda s: s.mail(45, "B", 2, "DOWN"))
     caught("refusals are the relays", lambda s: s.add(

@@ -467,11 +467,12 @@ class SmtpReceiver:
         self.loop.call_soon_threadsafe(self.loop.stop)
 
     def subjects(self, word=""):
-        return [m.subject for m in list(self.mails) if word in m.subject]
+        """A space before the word also matches the start of the subject."""
+        return [m.subject for m in list(self.mails) if word in f" {m.subject}"]
 
 
 # how the default text on Discord says it
-SENTENCES = {"DOWN": "is now down", "RECOVERED": "has recovered", "UP": "is now up"}
+SENTENCES = {verb: f" {verb} " for verb in ("DOWN", "RECOVERED", "UP", "TEST")}
 
 
 class Webhook:

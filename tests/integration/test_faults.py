@@ -81,7 +81,7 @@ def test_editing_a_slow_but_healthy_check_pages_nobody():
         wait_for("the others go on", lambda: http.requests > requests + 4)
         cluster.all_see("slow", "up")
         assert not transitions(cluster, "slow"), transitions(cluster, "slow")
-        assert all(" UP " in subject for subject in smtp.subjects()), smtp.subjects()
+        assert all(subject.startswith("UP ") for subject in smtp.subjects()), smtp.subjects()
 
 
 def test_the_smallest_node_id_restarted_is_no_second_master():

@@ -75,7 +75,7 @@ def test_what_fails_falls_back():
                 "the default text was sent instead\n") in done.stderr, done.stderr
         assert "ops@example.com: delivered: " in done.stderr, done.stderr
         assert smtp.mails[0].subject == "[DOWN     ] homepage", smtp.subjects()
-        assert smtp.mails[0].text.startswith('This is a test of the alert "ops"'), smtp.mails[0].text
+        assert smtp.mails[0].text.startswith("only a test, nothing is down"), smtp.mails[0].text
         assert node.quctl("alert", "test", "chat").returncode == 0
         assert posts(hook)[0]["content"] == "<@42> **homepage** down 3/3", posts(hook)
         assert posts(hook)[0]["allowed_mentions"] == {"parse": [], "users": ["42"]}, posts(hook)
@@ -85,7 +85,7 @@ def test_what_fails_falls_back():
         http.status = 500
         wait_for("both were told", lambda: smtp.subjects("DOWN     ")[1:] and len(posts(hook)) >= 3, 40)
         mail = next(mail for mail in smtp.mails[1:] if "DOWN     " in mail.subject)
-        assert mail.text.startswith('HTTP endpoint "homepage" is now down.'), mail.text
+        assert mail.text.startswith("status 500"), mail.text
         assert posts(hook)[-1]["content"] == "<@42> **homepage** down 2/2", posts(hook)
         wait_for("the journal says why", lambda: any(
             "Alert ops: body_template, line 1, column 19: can't evaluate field Nope" in n.text()

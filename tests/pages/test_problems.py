@@ -29,7 +29,7 @@ def test_troubleshooting():
         hosts.smtp.passwords["monitor"] = "second password"
         assert "535" in hosts.run(page.take("No notification arrives", 1), status=1)
         hosts.run(page.take("No notification arrives"))
-        assert hosts.smtp.subjects("DOWN")
+        assert hosts.smtp.subjects("TEST")
 
         wait_for("a current file", lambda: hosts.bravo.sh("grep 'second password' /etc/quptime/cluster.yaml"))
         hosts.bravo.sh("sed -i 's/interval: 15s/interval: 17/' /etc/quptime/cluster.yaml")

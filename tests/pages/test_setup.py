@@ -23,7 +23,7 @@ def test_readme():
         hosts.run(page.take("Install") + page.take("Create a cluster"))
         hosts.wait_until_healthy()  # bravo and charlie connect to each other shortly after "node add"
         hosts.run(page.take("Add a check and an alert"))
-        assert len(hosts.smtp.subjects("DOWN")) == 1
+        assert len(hosts.smtp.subjects("TEST")) == 1
         hosts.wait_until_healthy()
         hosts.outage_is_mailed()
 
@@ -31,7 +31,7 @@ def test_readme():
 def test_overview():
     with booted() as hosts, Page("docs/overview.md") as page:
         hosts.run(page.take("Create a cluster") + page.take("Add alerts and checks"))
-        assert len(hosts.smtp.subjects("DOWN")) == 2 and len(hosts.webhook.delivered("DOWN")) == 1
+        assert len(hosts.smtp.subjects("TEST")) == 2 and len(hosts.webhook.delivered("TEST")) == 1
         hosts.wait_until_healthy()
         output = hosts.run(page.take("Read the status"))
         assert re.search("STATE +OK/TOTAL +ALERTS +DETAIL", output)

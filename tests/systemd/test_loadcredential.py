@@ -75,7 +75,7 @@ def leaves_no_trace(node):
 
 
 def told(relay, word, sender):
-    mails = wait_for(f"{word.strip()} is told", lambda: [m for m in list(relay.mails) if word in m.subject], 60)
+    mails = wait_for(f"{word.strip()} is told", lambda: [m for m in list(relay.mails) if word in f" {m.subject}"], 60)
     assert [mail.peer for mail in mails] == [sender.address], [(mail.subject, mail.peer) for mail in mails]
 
 

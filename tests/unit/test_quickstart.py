@@ -11,7 +11,7 @@ import quickstart  # noqa: E402
 
 
 def mails(*words):
-    return [{"subject": f"[quptime] {verb} homepage", "id": f"<{number}@example>"} for number, verb in words]
+    return [{"subject": f"{verb} homepage", "text": "", "id": f"<{number}@example>"} for number, verb in words]
 
 
 def refused(*words):

@@ -72,7 +72,8 @@ static char *make_text(const Bomb *bomb) {
 static double render(const char *text) {
         _cleanup_(notice_freep) Notice *notice =
                         sample_notice(sample_transition(CHECK_HTTP, NOTICE_DOWN, "", 0), NOTICE_DOWN, "");
-        _cleanup_(message_context_freep) MessageContext *context = message_context_new(notice, false);
+        _cleanup_(message_context_freep) MessageContext *context = message_context_new(
+                        &(Message){ .notice = (Notice *) notice }, notice->items->pdata[0], NULL);
         g_autofree char *subject = NULL;
         double begin = cpu_seconds();
 

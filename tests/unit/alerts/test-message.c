@@ -4,6 +4,7 @@
 #include <json-glib/json-glib.h>
 
 #include "alerts/message.h"
+#include "alerts/sample.h"
 #include "alerts/template-rules.h"
 #include "base/limits.h"
 
@@ -57,18 +58,9 @@ static void test_http(void) {
         go_down(CHECK_HTTP, "homepage", "https://joe:secret@example.com/x",
                         "status 503 Service Unavailable");
         message = render("ops", NOTICE_DOWN);
-        g_assert_cmpstr(message->subject, ==, "[quptime] HTTP DOWN — homepage (https://***@example.com/x)");
+        g_assert_cmpstr(message->subject, ==, "DOWN homepage");
         g_assert_cmpstr(message->body, ==,
-                        "HTTP endpoint \"homepage\" is now down.\n"
-                        "\n"
-                        "URL:        https://***@example.com/x\n"
-                        "Expected:   HTTP 204\n"
-                        "Body match: \"all is well\"\n"
-                        "Detail:     status 503 Service Unavailable\n"
-                        "Previous:   up\n"
-                        "Reporters:  1/3 OK, 2 failing\n"
-                        "Master:     node-0\n"
-                        "When:       2026-05-12T15:01:32Z\n");
+                        "status 503 Service Unavailable\nhttps://***@example.com/x\n2 of 3 nodes agree\n");
         g_assert_cmpuint(message->date, ==, WALL);
         g_assert_null(message->content);
         g_assert_cmpuint(flags, ==, 0);
@@ -81,69 +73,66 @@ static void test_tcp_and_icmp(void) {
         start();
         go_down(CHECK_TCP, "db", "db.example:5432", "connection refused");
         tcp = render("ops", NOTICE_DOWN);
-        g_assert_cmpstr(tcp->subject, ==, "[quptime] TCP DOWN — db (db.example:5432)");
-        g_assert_true(g_str_has_prefix(tcp->body,
-                        "TCP service \"db\" is now down.\n\nEndpoint:   db.example:5432\nDetail: "));
+        g_assert_cmpstr(tcp->subject, ==, "DOWN db");
+        g_assert_cmpstr(tcp->body, ==, "connection refused\ndb.example:5432\n2 of 3 nodes agree\n");
         finish();
 
         start();
         go_down(CHECK_ICMP, "gateway", "192.0.2.1", "");
         icmp = render("ops", NOTICE_DOWN);
-        g_assert_cmpstr(icmp->subject, ==, "[quptime] Ping DOWN — gateway (192.0.2.1)");
-        g_assert_true(g_str_has_prefix(icmp->body,
-                        "Host \"gateway\" is now down.\n\nHost:       192.0.2.1\nPrevious:   up\n"));
+        g_assert_cmpstr(icmp->subject, ==, "DOWN gateway");
+        g_assert_cmpstr(icmp->body, ==, "192.0.2.1\n2 of 3 nodes agree\n");
         finish();
+}
+
+static Message *mail_of(const Notice *notice, const char *body_template) {
+        return message_make(ALERT_SMTP, notice, NULL, NULL, body_template, &flags, NULL);
+}
+
+static void assert_mail(const Notice *notice, const char *subject, const char *body) {
+        _cleanup_(message_freep) Message *message = mail_of(notice, NULL);
+
+        g_assert_cmpstr(message->subject, ==, subject);
+        g_assert_cmpstr(message->body, ==, body);
 }
 
 static void test_recovered_and_up(void) {
-        _cleanup_(message_freep) Message *recovered = NULL, *up = NULL;
-        _cleanup_(transition_freep) Transition *transition = NULL;
+        _cleanup_(notice_freep) Notice *recovered = sample_event(CHECK_TCP, NOTICE_RECOVERED, "n", WALL);
+        _cleanup_(notice_freep) Notice *up = sample_event(CHECK_TCP, NOTICE_UP, "n", WALL);
 
-        start();
-        go_down(CHECK_TCP, "db", "db.example:5432", "x");
-        transition = fixture_transition(value, CHECK, CHECK_UP, WALL + SEC);
-        transition->abstained = 1;
-        transition->ok = 2;
-        fixture_apply(&value, alerts_on_transition(value, transition));
-        recovered = render("ops", NOTICE_RECOVERED);
-        g_assert_cmpstr(recovered->subject, ==, "[quptime] TCP RECOVERED — db (db.example:5432)");
-        g_assert_true(g_str_has_prefix(recovered->body, "TCP service \"db\" has recovered.\n"));
-        g_assert_nonnull(strstr(recovered->body, "Previous:   down\n"));
-        g_assert_nonnull(strstr(recovered->body, "2/3 OK, 0 failing, 1 abstaining\n"));
-        g_assert_null(strstr(recovered->body, "Detail"));
-        finish();
+        assert_mail(recovered, "RECOVERED database", "was down for 12 min\ndb.example.com:5432\n");
+        assert_mail(up, "UP database", "for the first time\ndb.example.com:5432\n");
+}
 
-        value = fixture_value(3, 1, 30 * SEC);
-        fixture_put(&value, RECORD_ALERT, fixture_smtp("ops", "a@x.example", true));
-        fixture_flip(&value, CHECK_UP, WALL);
-        up = render("ops", NOTICE_UP);
-        g_assert_cmpstr(up->subject, ==, "[quptime] TCP UP — name-0 (192.0.2.1:80)");
-        g_assert_nonnull(strstr(up->body, "\"name-0\" is now up.\n"));
-        finish();
+static void test_a_mail_names_every_check(void) {
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_RECOVERED, "n", WALL);
+        _cleanup_(message_freep) Message *message = NULL;
+        g_auto(GStrv) lines = NULL;
+
+        for (unsigned i = 0; i < 1000; i++) {
+                Check *check = notice_add_item(
+                                notice, NOTICE_DOWN, sample_transition(CHECK_ICMP, NOTICE_DOWN, "n", WALL))
+                                               ->transition->check;
+
+                g_free(check->name);
+                check->name = g_strdup_printf("host-%u", i);
+        }
+        message = mail_of(notice, "{{.Title}} of {{.Count}}\n");
+        lines = g_strsplit(message->body, "\n", -1);
+        g_assert_cmpstr(message->subject, ==, "DOWN host-0 and 999 more, RECOVERED database");
+        g_assert_cmpuint(g_strv_length(lines), ==, 1001);
+        g_assert_cmpstr(lines[19], ==, "DOWN host-19 of 1001");
+        g_assert_cmpstr(lines[20], ==, "DOWN host-20: no reply"); /* the template runs 20 times */
+        g_assert_cmpstr(lines[1000], ==, "RECOVERED database: was down for 12 min");
 }
 
 static void test_unwatched_and_collapsed(void) {
-        _cleanup_(message_freep) Message *message = NULL;
-        _cleanup_(notice_freep) Notice *notice = NULL;
-        Message *webhook = NULL;
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_CLOSED, "n", WALL);
 
-        start();
-        go_down(CHECK_TCP, "db", "db.example:5432", "x");
-        notice = notice_copy(fixture_find(value, "ops", NOTICE_DOWN));
-        notice->event = NOTICE_CLOSED;
-        notice->collapsed = 4;
-        g_assert_cmpint(message_render(value, notice, &message, &flags, NULL), ==, 0);
-        g_assert_nonnull(strstr(message->subject, " UNWATCHED "));
-        g_assert_nonnull(strstr(
-                        message->body, "is no longer watched.\nThe check was removed while it was down"));
-        g_assert_nonnull(strstr(message->body, "\n4 earlier messages about this check"));
-
-        g_free(notice->alert_id);
-        notice->alert_id = g_strdup("oncall");
-        g_assert_cmpint(message_render(value, notice, &webhook, &flags, NULL), ==, 0);
-        g_assert_nonnull(strstr(webhook->body, "4 earlier messages about this check"));
-        (void) message_free(webhook);
-        finish();
+        ((NoticeItem *) notice->items->pdata[0])->collapsed = 4;
+        assert_mail(notice, "UNWATCHED database",
+                        "no longer watched, was down for 12 min\ndb.example.com:5432\n"
+                        "4 more outages while this alert was failing\n");
 }
 
 static void test_the_same_bytes_at_every_try(void) {
@@ -184,8 +173,8 @@ static void test_nothing_breaks_out_of_a_line(void) {
         start();
         go_down(CHECK_TCP, "evil\r\nBcc: x@y", "a:1\nb", "words\r\nWhen: never\x1b[31m");
         message = render("ops", NOTICE_DOWN);
-        g_assert_cmpstr(message->subject, ==, "[quptime] TCP DOWN — evil  Bcc: x@y (a:1 b)");
-        g_assert_nonnull(strstr(message->body, "Detail:     words  When: never [31m\n"));
+        g_assert_cmpstr(message->subject, ==, "DOWN evil  Bcc: x@y");
+        g_assert_nonnull(strstr(message->body, "words  When: never [31m\na:1 b\n"));
         g_assert_null(strchr(message->body, '\r'));
         message = message_free(message);
         finish();
@@ -198,12 +187,12 @@ static void test_nothing_breaks_out_of_a_line(void) {
                         "\xc2\x9b"
                         "2J");
         message = render("ops", NOTICE_DOWN);
-        g_assert_cmpstr(message->subject, ==, "[quptime] TCP DOWN — a  b   c (d   e:1)");
-        g_assert_nonnull(strstr(message->body, "Detail:       2J\n"));
+        g_assert_cmpstr(message->subject, ==, "DOWN a  b   c");
+        g_assert_nonnull(strstr(message->body, "  2J\nd   e:1\n"));
         finish();
 }
 
-static void test_a_long_target_is_cut_in_the_subject(void) {
+static void test_a_long_target_is_cut(void) {
         _cleanup_(message_freep) Message *message = NULL;
         g_autofree char *path = g_strnfill(1900, 'p');
         g_autofree char *target = g_strconcat("https://example.com/", path, NULL);
@@ -211,9 +200,8 @@ static void test_a_long_target_is_cut_in_the_subject(void) {
         start();
         go_down(CHECK_HTTP, "long", target, "x");
         message = render("ops", NOTICE_DOWN);
-        g_assert_cmpint(g_utf8_strlen(message->subject, -1), <, 250);
-        g_assert_true(g_str_has_suffix(message->subject, "ppp…)"));
-        g_assert_nonnull(strstr(message->body, target));
+        g_assert_cmpint(g_utf8_strlen(message->body, -1), <, 250);
+        g_assert_nonnull(strstr(message->body, "ppp…\n"));
         finish();
 }
 
@@ -235,15 +223,10 @@ static void test_discord(void) {
         go_down(CHECK_HTTP, "homepage", "https://joe:secret@example.com/", "status 503 Service Unavailable");
         message = render("oncall", NOTICE_DOWN);
         object = parse(message, &root);
-        expected = g_strdup_printf("\U0001f534 **homepage** is now down\n"
-                                   "HTTP: `https://***@example.com/`\n"
-                                   "Detail: `status 503 Service Unavailable`\n"
-                                   "Previous: up\n"
-                                   "Reporters: 1/3 OK, 2 failing\n"
-                                   "Master: `node-0`\n"
-                                   "When: 2026-05-12T15:01:32Z\n"
-                                   "-# notification %s",
-                        fixture_find(value, "oncall", NOTICE_DOWN)->id);
+        expected = g_strdup_printf(
+                        "🔴 DOWN homepage\nstatus 503 Service Unavailable\nhttps://***@example.com/\n"
+                        "2 of 3 nodes agree\n-# notice %s",
+                        message->short_id);
         g_assert_cmpstr(json_object_get_string_member(object, "content"), ==, expected);
         mentions = json_object_get_object_member(object, "allowed_mentions");
         g_assert_cmpuint(json_array_get_length(json_object_get_array_member(mentions, "parse")), ==, 0);
@@ -260,36 +243,9 @@ static void test_discord_neutralises_data(void) {
         go_down(CHECK_HTTP, "**x** @everyone <@1> `c` [a](b) \\", "https://example.com/`@here`",
                         "`@everyone` <@&5> ```\nfence");
         message = render("oncall", NOTICE_DOWN);
-        g_assert_nonnull(strstr(message->body,
-                        "**\\*\\*x\\*\\* @\u200beveryone \\<@\u200b1\\> \\`c\\` \\[a\\]\\(b\\) \\\\**"));
-        g_assert_nonnull(strstr(message->body, "`https://example.com/'@here'`\n"));
-        g_assert_nonnull(strstr(message->body, "Detail: `'@everyone' <@&5> ''' fence`\n"));
-        finish();
-}
-
-static void test_discord_is_cut_on_a_code_point(void) {
-        _cleanup_(message_freep) Message *message = NULL;
-        g_autoptr(JsonNode) root = NULL;
-        g_autoptr(GString) detail = g_string_new(NULL);
-        const char *content;
-        Notice *notice;
-
-        while (detail->len < 3000)
-                g_string_append(detail, "\U0001f600");
-        start();
-        go_down(CHECK_TCP, "db", "db.example:5432", "x");
-        /* more than any limit lets in, to see the last one hold */
-        notice = notice_copy(fixture_find(value, "oncall", NOTICE_DOWN));
-        g_free(notice->transition->node_id);
-        g_free(notice->transition->detail);
-        notice->transition->node_id = g_strnfill(1800, 'n');
-        notice->transition->detail = g_strdup(detail->str);
-        g_assert_cmpint(message_render(value, notice, &message, &flags, NULL), ==, 0);
-        content = json_object_get_string_member(parse(message, &root), "content");
-        g_assert_cmpint(g_utf8_strlen(content, -1), ==, DISCORD_MAX_CHARS);
-        g_assert_true(g_utf8_validate(content, -1, NULL));
-        g_assert_true(g_str_has_suffix(content, notice->id)); /* what tells a repeat is never cut */
-        (void) notice_free(notice);
+        g_assert_nonnull(strstr(message->content, "**x** @\u200beveryone <@\u200b1> `c` [a]\u200b(b)"));
+        g_assert_nonnull(strstr(message->content, "https://example.com/`@\u200bhere`"));
+        g_assert_nonnull(strstr(message->content, "`@\u200beveryone` <@\u200b&5> ``` fence"));
         finish();
 }
 
@@ -302,15 +258,11 @@ static void test_the_test_message(void) {
         start();
         mail = alerts_test_notice(value, value_alert(value, "ops"), "uuid-1", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, mail, &message, &flags, NULL), ==, 0);
-        g_assert_cmpstr(message->subject, ==, "[quptime] test: HTTP DOWN — homepage (https://example.com/)");
-        g_assert_true(g_str_has_prefix(
-                        message->body, "This is a test of the alert \"ops-name\", sent by node node-1"));
-        g_assert_nonnull(strstr(message->body, "HTTP endpoint \"homepage\" is now down.\n"));
-        g_assert_nonnull(strstr(message->body, "\"ops-name\""));
-        g_assert_nonnull(strstr(message->body, "node-1"));
+        g_assert_cmpstr(message->subject, ==, "TEST homepage");
+        g_assert_cmpstr(message->body, ==, "only a test, nothing is down\nalert ops-name, sent by node-1\n");
         webhook = alerts_test_notice(value, value_alert(value, "oncall"), "uuid-2", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, webhook, &posted, &flags, NULL), ==, 0);
-        g_assert_nonnull(strstr(posted->content, "This is a test of the alert"));
+        g_assert_nonnull(strstr(posted->content, "only a test"));
         g_assert_cmpstr(message->message_id, !=, posted->message_id);
         finish();
 }
@@ -330,6 +282,16 @@ static Message *go_down_with(Alert *alert, const char *subject, const char *body
                         ==, 0);
         finish();
         return message;
+}
+
+static void test_discord_is_cut_on_a_code_point(void) {
+        _cleanup_(message_freep) Message *message =
+                        go_down_with(fixture_discord("oncall", true), NULL, "{{range 1500}}😀{{end}}", NULL);
+        g_autoptr(JsonNode) root = NULL;
+        const char *content = json_object_get_string_member(parse(message, &root), "content");
+
+        g_assert_cmpint(g_utf8_strlen(content, -1), ==, 1000);
+        g_assert_true(g_str_has_suffix(content, "😀…"));
 }
 
 static void test_own_templates(void) {
@@ -364,7 +326,7 @@ static void test_one_field_falls_back(void) {
                         faults);
         g_assert_cmpuint(flags, ==, MESSAGE_BODY_FELL_BACK);
         g_assert_cmpstr(message->subject, ==, "DOWN!");
-        g_assert_true(g_str_has_prefix(message->body, "TCP service \"db\" is now down.\n"));
+        g_assert_true(g_str_has_prefix(message->body, "x @here <@1>\ndb.example:5432\n"));
         g_assert_cmpuint(faults->len, ==, 1);
         fault = g_ptr_array_index(faults, 0);
         g_assert_cmpstr(fault->field, ==, "body_template");
@@ -383,7 +345,7 @@ static void test_templates_that_do_not_end(void) {
                         "{{define \"t\"}}{{template \"t\"}}{{end}}{{template \"t\"}}",
                         "{{range 1000000}}0123456789{{end}}", NULL);
         g_assert_cmpuint(flags, ==, MESSAGE_SUBJECT_FELL_BACK | MESSAGE_BODY_FELL_BACK);
-        g_assert_true(g_str_has_prefix(message->subject, "[quptime] TCP DOWN"));
+        g_assert_true(g_str_has_prefix(message->subject, "DOWN db"));
 }
 
 static void assert_mentions(const Message *message, const char *content, const char *mentions) {
@@ -398,10 +360,10 @@ static void assert_mentions(const Message *message, const char *content, const c
 static void test_discord_as_written(void) {
         _cleanup_(message_freep) Message *plain = NULL, *literal = NULL, *other = NULL, *empty = NULL;
 
-        plain = go_down_with(fixture_discord("oncall", true), "{{nope}}",
+        plain = go_down_with(fixture_discord("oncall", true), "unused",
                         "**{{.Check.Name}}** {{.Snapshot.Detail}}\n", NULL);
-        g_assert_cmpuint(flags, ==, 0); /* a webhook has no subject */
-        assert_mentions(plain, "**db** x @here <@1>\n", "{\"parse\":[]}");
+        g_assert_cmpuint(flags, ==, 0);
+        assert_mentions(plain, "**db** x @\u200bhere <@\u200b1>\n", "{\"parse\":[]}");
 
         literal = go_down_with(fixture_discord("oncall", true), NULL,
                         "@everyone <@!12><@&34>{{if eq .Verb \"UP\"}}<@56>{{end}} {{.Snapshot.Detail}}",
@@ -416,7 +378,7 @@ static void test_discord_as_written(void) {
 
         empty = go_down_with(fixture_discord("oncall", true), NULL, "{{if false}}x{{end}} \n", NULL);
         g_assert_cmpuint(flags, ==, MESSAGE_BODY_FELL_BACK);
-        g_assert_nonnull(strstr(empty->body, "**db** is now down"));
+        g_assert_nonnull(strstr(empty->body, "DOWN db"));
 }
 
 static void test_a_test_uses_the_templates(void) {
@@ -432,7 +394,7 @@ static void test_a_test_uses_the_templates(void) {
         g_assert_cmpint(message_render(value, test, &message, &flags, NULL), ==, 0);
         g_assert_cmpuint(flags, ==, MESSAGE_BODY_FELL_BACK);
         g_assert_cmpstr(message->subject, ==, "homepage going DOWN");
-        g_assert_true(g_str_has_prefix(message->body, "This is a test of the alert"));
+        g_assert_true(g_str_has_prefix(message->body, "only a test"));
         finish();
 }
 
@@ -536,12 +498,12 @@ static void test_of_a_real_check(void) {
                 _cleanup_(message_freep) Message *message = NULL;
 
                 g_assert_cmpstr(notice->id, ==, "uuid-1");
+                ((NoticeItem *) notice->items->pdata[0])->is_test = true;
                 g_assert_cmpint(message_render(value, notice, &message, &flags, NULL), ==, 0);
-                g_assert_true(g_str_has_prefix(message->subject, "[quptime] test: "));
-                g_assert_true(g_str_has_prefix(message->body, "This is a test of the alert"));
+                g_assert_true(g_str_has_prefix(message->subject, "TEST "));
+                g_assert_true(g_str_has_prefix(message->body, "only a test"));
                 g_assert_nonnull(strstr(message->subject, verbs[i]));
                 g_assert_nonnull(strstr(message->subject, check->name));
-                g_assert_nonnull(strstr(message->body, "[test] "));
                 g_assert_cmpuint(notice->transition->total, ==, 3);
                 g_assert_cmpuint(notice->transition->ok, ==, events[i] == NOTICE_DOWN ? 0 : 3);
         }
@@ -555,10 +517,11 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/message/tcp-and-icmp", test_tcp_and_icmp);
         g_test_add_func("/alerts/message/recovered-and-up", test_recovered_and_up);
         g_test_add_func("/alerts/message/unwatched-and-collapsed", test_unwatched_and_collapsed);
+        g_test_add_func("/alerts/message/gathered-mail", test_a_mail_names_every_check);
         g_test_add_func("/alerts/message/same-bytes", test_the_same_bytes_at_every_try);
         g_test_add_func("/alerts/message/message-id", test_the_message_id);
         g_test_add_func("/alerts/message/one-line", test_nothing_breaks_out_of_a_line);
-        g_test_add_func("/alerts/message/long-target", test_a_long_target_is_cut_in_the_subject);
+        g_test_add_func("/alerts/message/long-target", test_a_long_target_is_cut);
         g_test_add_func("/alerts/message/discord", test_discord);
         g_test_add_func("/alerts/message/discord-neutralises", test_discord_neutralises_data);
         g_test_add_func("/alerts/message/discord-is-cut", test_discord_is_cut_on_a_code_point);

@@ -810,7 +810,7 @@ class Alert(Case):
 
     def test_render_what_fails(self):
         done = self.render("--body", "\n{{upper .Verb}}", "--data", self.data(), status=1)
-        self.assertIn('TCP service "db" has recovered.\n', done.stdout)
+        self.assertIn("RECOVERED db\n\nwas down for ", done.stdout)
         self.assertEqual(
             done.stderr,
             'error: body_template, line 2, column 3: function "upper" not defined; the default text is sent instead\n'
@@ -823,7 +823,7 @@ class Alert(Case):
     def test_render_default(self):
         for kind in "http", "tcp", "icmp":
             text = self.render("--default", kind).stdout
-            self.assertRegex(text, r"\AAs mail:\n\nSubject: \[quptime\] \S+ DOWN — ")
+            self.assertRegex(text, r"\AAs mail:\n\nSubject: DOWN \w+\n")
             self.assertIn("\nOn Discord:\n\n", text)
         self.assertIn("RECOVERED", self.render("--default=http", "--event=recovered").stdout)
 

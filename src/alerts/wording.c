@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/wording.h"
+
+#include <errno.h>
+
+DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
+                "test");
+
+const Wording wordings[_NOTICE_EVENT_MAX] = {
+        [NOTICE_DOWN] = { CLASS_DOWN, "DOWN", "🔴 ",
+                        "{{.Snapshot.Detail}}\n"
+                        "{{.Check.Target}}\n"
+                        "{{.Snapshot.NotOK}} of {{.Snapshot.Reports}} nodes agree\n"
+                        "{{with .Note}}down for {{$.For}}, {{.}}{{end}}",
+                        .is_of_qu = true },
+        [NOTICE_REMINDER] = { CLASS_REMINDER, "STILL DOWN", "🔴 ",
+                        "for {{.For}}{{with .Snapshot.Detail}}, {{.}}{{end}}\n"
+                        "{{.Check.Target}}\n"
+                        "{{.Note}}" },
+        [NOTICE_ACKNOWLEDGED] = { CLASS_ACKNOWLEDGED, "ACKNOWLEDGED", "🔵 ",
+                        "by {{.By}}{{with .Reason}}, {{.}}{{end}}\n"
+                        "down for {{.For}}, reminders pause" },
+        [NOTICE_RECOVERED] = { CLASS_RECOVERED, "RECOVERED", "🟢 ",
+                        "was down for {{.For}}\n"
+                        "{{.Check.Target}}\n"
+                        "{{.Note}}",
+                        .is_of_qu = true },
+        [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ",
+                        "no longer watched, was down for {{.For}}\n"
+                        "{{.Check.Target}}",
+                        .is_of_qu = true },
+        [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ",
+                        "for the first time\n"
+                        "{{.Check.Target}}",
+                        .is_of_qu = true },
+        [NOTICE_EXPIRING] = { CLASS_EXPIRING, "EXPIRING", "🟡 ",
+                        "certificate ends in {{.For}}\n"
+                        "{{.Check.Target}}" },
+        [NOTICE_RENEWED] = { CLASS_RECOVERED, "RENEWED", "🟢 ",
+                        "certificate renewed until {{.Until}}\n"
+                        "{{.Check.Target}}" },
+        [NOTICE_TEST] = { CLASS_TEST, "DOWN", "⚪ ",
+                        "only a test, nothing is down\n"
+                        "alert {{.Alert}}, sent by {{.Node}}",
+                        .is_of_qu = true },
+        [NOTICE_NO_QUORUM] = { CLASS_DOWN, "NO QUORUM", "🔴 ",
+                        "{{.Snapshot.Detail}}\n"
+                        "no word about checks until this ends" },
+        [NOTICE_QUORUM] = { CLASS_RECOVERED, "QUORUM", "🟢 ", "back after {{.For}}" },
+        [NOTICE_ALERT_FAILING] = { CLASS_DOWN, "ALERT FAILING", "🔴 ",
+                        "{{.Snapshot.Detail}}\n"
+                        "notifications have not arrived for {{.For}}" },
+        [NOTICE_ALERT_WORKING] = { CLASS_RECOVERED, "ALERT WORKING", "🟢 ",
+                        "notifications arrive again after {{.For}}" },
+};
+
+int notice_event_from_verb(const char *verb) {
+        for (int event = 0; verb && event < _NOTICE_EVENT_MAX; event++)
+                if (g_ascii_strcasecmp(verb, notice_event_to_string(event)) == 0 ||
+                                g_ascii_strcasecmp(verb, wordings[event].verb) == 0)
+                        return event;
+        return -EINVAL;
+}
