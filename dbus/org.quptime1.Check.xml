@@ -54,6 +54,12 @@
     <!-- Ip: The IP version that probes use: 4 or 6, or 0 for both. -->
     <property name="Ip" type="t" access="read"/>
 
+    <!-- Starttls: The protocol that starts TLS: "none", "smtp", "imap", "pop3", "ldap" or "postgres". -->
+    <property name="Starttls" type="s" access="read"/>
+
+    <!-- ServerName: The name that a TLS check requests and verifies, or empty for the host of the target. -->
+    <property name="ServerName" type="s" access="read"/>
+
     <!-- Insecure: Whether probes accept a certificate without verifying it. -->
     <property name="Insecure" type="b" access="read"/>
 
@@ -65,6 +71,9 @@
 
     <!-- Since: The time of the last state change. -->
     <property name="Since" type="s" access="read"/>
+
+    <!-- CertificateExpires: When the certificate expires that a majority of the nodes is served, or empty. -->
+    <property name="CertificateExpires" type="s" access="read"/>
 
     <!-- Ok: The number of fresh votes for up. -->
     <property name="Ok" type="t" access="read">

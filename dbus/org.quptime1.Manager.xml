@@ -97,6 +97,7 @@
       - transitions (t): the number of state changes
       - decided_by (s), decided_term (t): the master and term of the last state change
       - decided_ok, decided_not_ok (t), decided_detail (s): the result of the deciding round
+      - certificate_expires (s): as in org.quptime1.Check
 
       The source of the explanation:
       - node_id, master (s), term (t), quorum (b): the status of this node
@@ -124,6 +125,7 @@
       - round (t): the round that requested the probe
       - age (s): the time since the probe ended
       - total, resolve, connect, tls, first_byte (s): the duration of the probe and its phases
+      - certificate_expires (s): the end of the certificate that this node was served
 
       The decision in progress, if there is a master:
       - phase (s): "calm", "suspect", "round", "between" or "proposed"

@@ -23,6 +23,7 @@ static const Field explained_vote_fields[] = {
         FIELD(ExplainedVote, connect, FIELD_DURATION),
         FIELD(ExplainedVote, tls, FIELD_DURATION),
         FIELD(ExplainedVote, first_byte, FIELD_DURATION),
+        FIELD(ExplainedVote, certificate_expires, FIELD_TIME),
 };
 const ObjectType explained_vote_type = OBJECT_TYPE(ExplainedVote, "vote", explained_vote_fields);
 
@@ -41,6 +42,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, decided_ok, FIELD_UINT),
         FIELD(Explanation, decided_not_ok, FIELD_UINT),
         FIELD(Explanation, decided_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(Explanation, certificate_expires, FIELD_TIME),
         FIELD(Explanation, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, term, FIELD_UINT),
         FIELD(Explanation, master, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -92,7 +94,9 @@ static void fill_check(Explanation *e, const ExplanationSources *from) {
 
 static void fill_status(Explanation *e, const ExplanationSources *from) {
         const CheckStatus *status = value_object(from->value, RECORD_STATUS, from->check->id);
+        const Certificate *certificate = value_object(from->value, RECORD_CERTIFICATE, from->check->id);
 
+        e->certificate_expires = certificate ? certificate->expires : 0;
         e->state = g_strdup(check_state_to_string(status ? status->state : CHECK_UNKNOWN));
         if (!status)
                 return;
@@ -130,6 +134,7 @@ static void say(ExplainedVote *vote, const Observation *observation, usec_t fres
         vote->connect = observation->connect;
         vote->tls = observation->tls;
         vote->first_byte = observation->first_byte;
+        vote->certificate_expires = observation->certificate_end;
 }
 
 static ExplainedVote *vote_of(const Explanation *e, const char *node_id) {

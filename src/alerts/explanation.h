@@ -29,6 +29,7 @@ typedef struct ExplainedVote {
         usec_t connect;
         usec_t tls;
         usec_t first_byte;
+        usec_t certificate_expires;
 } ExplainedVote;
 DECLARE_OBJECT(ExplainedVote, explained_vote);
 
@@ -49,6 +50,7 @@ typedef struct Explanation {
         uint64_t decided_ok; /* answers of the round that decided */
         uint64_t decided_not_ok;
         char *decided_detail;
+        usec_t certificate_expires; /* 0: none */
 
         /* the source */
         char *node_id; /* the node that made this explanation */

@@ -56,6 +56,8 @@ static GPtrArray *notified_alerts(Bus *bus, const Check *check) {
 void *show_check(Bus *bus, const void *object) {
         const Check *check = object;
         const CheckStatus *status = value_object(snapshot_value(bus->snapshot), RECORD_STATUS, check->id);
+        const Certificate *certificate =
+                        value_object(snapshot_value(bus->snapshot), RECORD_CERTIFICATE, check->id);
         CheckInfo *info = check_info_new();
         const CheckView *view;
 
@@ -65,6 +67,7 @@ void *show_check(Bus *bus, const void *object) {
         info->check.interval = check_interval(check);
         info->check.timeout = check_timeout(check);
         info->check.expect_status = check->type == CHECK_HTTP ? check_expect_status(check) : 0;
+        info->certificate_expires = certificate ? certificate->expires : 0;
         info->alerts = notified_alerts(bus, check);
         if (status) {
                 info->state = status->state;

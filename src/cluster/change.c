@@ -111,6 +111,7 @@ static void remember(Plan *plan) {
 static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
         plan_update_references(plan);
         plan_collect_templates(plan);
+        plan_follow_checks(plan);
         if (plan->change->kind == CHANGE_RECORDS || delta_is_empty(plan->delta)) {
                 plan->answer->version = plan->current->version;
                 return;

@@ -4,6 +4,7 @@ room_sources = files(
         'delta.c',
         'dependencies.c',
         'plan-acknowledge.c',
+        'plan-check.c',
         'plan-document.c',
         'plan-object.c',
         'plan-peer.c',

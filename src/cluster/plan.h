@@ -52,3 +52,4 @@ bool plan_add_peer(Plan *plan, Peer *peer_consumed);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
 void plan_drop_notices(Plan *plan, const char *check_id, const char *alert_id); /* NULL: of any */
 void plan_collect_templates(Plan *plan);
+void plan_follow_checks(Plan *plan); /* updates the records of the checks in the delta */

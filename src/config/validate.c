@@ -207,6 +207,8 @@ static int validate_times(const Check *check, Diagnostic **reterr) {
 }
 
 static int validate_expectation(const Check *check, Diagnostic **reterr) {
+        if (text_is_set(check->server_name) && !text_is_host(check->server_name))
+                return refuse(reterr, "server_name", "not a host name; for example mail.example.com");
         if (check->ip != 0 && check->ip != 4 && check->ip != 6)
                 return refuse(reterr, "ip", "not an IP version; use 4 or 6, or 0 for both");
         if (check->expect_status != 0 && (check->expect_status < 100 || check->expect_status > 599))

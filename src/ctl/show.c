@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <stdio.h>
 
+#include "base/text.h"
 #include "ctl/id-prefix.h"
 #include "ctl/table.h"
 #include "ctl/text.h"
@@ -153,6 +154,15 @@ char *check_votes_text(const CheckInfo *check) {
         return g_strdup_printf("%" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT, check->ok, check->total);
 }
 
+char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
+        g_autofree char *left = NULL;
+
+        if (text_is_set(check->detail) || check->certificate_expires == 0)
+                return g_strdup(check->detail);
+        left = text_days_left(check->certificate_expires, now_realtime);
+        return g_strdup_printf("certificate: %s", left);
+}
+
 bool check_is(const CheckInfo *check, CheckState state) {
         return !check->check.disabled && check->state == state;
 }
@@ -178,6 +188,7 @@ void show_checks(const Context *context, const GPtrArray *checks, usec_t now_rea
         for (unsigned i = 0; i < checks->len; i++) {
                 const CheckInfo *check = g_ptr_array_index(checks, i);
                 g_autofree char *state = NULL, *alerts = NULL, *votes = NULL;
+                g_autofree char *detail = check_detail_text(check, now_realtime);
 
                 state = check_state_text(check, now_realtime);
                 alerts = check_alerts_text(check->alerts);
@@ -187,7 +198,7 @@ void show_checks(const Context *context, const GPtrArray *checks, usec_t now_rea
                 table_add_color(table, state, state_color(check));
                 table_add(table, votes);
                 table_add(table, alerts);
-                table_add(table, check->detail);
+                table_add(table, detail);
         }
 
         table_print(table, &style, stdout);

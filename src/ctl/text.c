@@ -162,6 +162,15 @@ char *text_age(usec_t age_usec) {
         return g_strdup_printf("%" G_GUINT64_FORMAT "s", age_usec / USEC_PER_SEC);
 }
 
+char *text_days_left(usec_t end_realtime, usec_t now_realtime) {
+        usec_t left = usec_sub(end_realtime, now_realtime), days = left / USEC_PER_DAY;
+        g_autofree char *age = text_age(left);
+
+        if (days > 0)
+                return g_strdup_printf("%" G_GUINT64_FORMAT " day%s left", days, days == 1 ? "" : "s");
+        return left > 0 ? g_strdup_printf("%s left", age) : g_strdup("expired");
+}
+
 char *text_time(usec_t realtime_usec) {
         return realtime_usec > 0 ? usec_to_rfc3339(realtime_usec, /* without_fraction= */ true)
                                  : g_strdup("-");

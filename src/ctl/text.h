@@ -31,6 +31,8 @@ char *text_cut(const char *escaped, unsigned width);
 char *text_age(usec_t age_usec);
 /* "2026-05-12T15:01:32Z", or "-" for never (0); caller frees */
 char *text_time(usec_t realtime_usec);
+/* "89 days left", "5h left", "expired"; caller frees */
+char *text_days_left(usec_t end_realtime, usec_t now_realtime);
 
 /* Both results are cached, so they remain valid behind a pager. Width 0: unknown, or no terminal. */
 bool output_is_terminal(void);

@@ -120,6 +120,15 @@ static void add_state(Page *page) {
                 line_printf(line, COLOR_NONE, ": %s", e->decided_detail);
 }
 
+static void add_certificate(Page *page) {
+        usec_t expires = page->e->certificate_expires;
+        g_autofree char *left = text_days_left(expires, page->style->now_realtime),
+                        *end = text_time(expires);
+
+        if (expires > 0)
+                line_printf(add_label(page, "cert"), COLOR_NONE, "%s, valid until %s", left, end);
+}
+
 static void add_head(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *alerts = e->alerts ? g_strjoinv(", ", e->alerts) : NULL;
@@ -128,6 +137,7 @@ static void add_head(Page *page) {
         line_add(add_label(page, "id"), COLOR_NONE, e->id);
         line_add(add_label(page, "target"), COLOR_NONE, e->target);
         add_state(page);
+        add_certificate(page);
         line_add(add_label(page, "alerts"), COLOR_NONE,
                         text_is_set(alerts) ? alerts : "none (no notifications are sent)");
 }
@@ -168,6 +178,15 @@ static void add_phases(Table *table, const ExplainedVote *vote) {
         }
 }
 
+static void add_vote_detail(const Page *page, Table *table, const ExplainedVote *vote) {
+        bool differs = vote->certificate_expires > 0 &&
+                       vote->certificate_expires != page->e->certificate_expires;
+        g_autofree char *left = text_days_left(vote->certificate_expires, page->style->now_realtime);
+        g_autofree char *other = g_strdup_printf("other certificate: %s", left);
+
+        table_add(table, differs && !text_is_set(vote->detail) ? other : vote->detail);
+}
+
 static void add_vote(const Page *page, Table *table, const ExplainedVote *vote) {
         g_autofree char *node = node_text(page, vote->node_id), *age = text_age(vote->age), *result = NULL;
         bool is_silent = g_strcmp0(vote->result, "silent") == 0;
@@ -181,7 +200,7 @@ static void add_vote(const Page *page, Table *table, const ExplainedVote *vote) 
         add_phases(table, vote);
         if (!is_narrow(page))
                 table_add(table, text_is_set(vote->address) ? vote->address : "-");
-        table_add(table, vote->detail);
+        add_vote_detail(page, table, vote);
 }
 
 static void add_source(Page *page) {

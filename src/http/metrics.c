@@ -122,10 +122,15 @@ static void check_since(GString *text, const char *name, const char *labelled, c
         append_instant(text, name, labelled, ((const CheckInfo *) object)->since);
 }
 
+static void check_certificate(GString *text, const char *name, const char *labelled, const void *object) {
+        append_instant(text, name, labelled, ((const CheckInfo *) object)->certificate_expires);
+}
+
 static const ObjectMetric check_metrics[] = {
         { "check_up", "Whether the check is up (1) or down (0). No sample: unknown or disabled.", check_up },
         { "check_stale", "Whether too few nodes have a recent result.", check_stale },
         { "check_last_change_timestamp_seconds", "When the state of the check last changed.", check_since },
+        { "check_certificate_expiry_timestamp_seconds", "When the certificate expires.", check_certificate },
 };
 
 static char *label_alert(const void *object) {

@@ -11,6 +11,7 @@
         X(CHECK_HTTP, http_probe)                                                                           \
         X(CHECK_TCP, tcp_probe)                                                                             \
         X(CHECK_ICMP, icmp_probe)                                                                           \
+        X(CHECK_TLS, tls_probe)                                                                             \
         /* end */
 
 #define CHECK_KIND_VALUE(kind, probe) kind,
@@ -19,6 +20,17 @@ DECLARE_STRTAB(check_kind, CheckKind);
 
 typedef enum CheckState { CHECK_UNKNOWN, CHECK_UP, CHECK_DOWN } CheckState;
 DECLARE_STRTAB(check_state, CheckState);
+
+typedef enum Starttls {
+        STARTTLS_NONE,
+        STARTTLS_SMTP,
+        STARTTLS_IMAP,
+        STARTTLS_POP3,
+        STARTTLS_LDAP,
+        STARTTLS_POSTGRES,
+        _STARTTLS_MAX
+} Starttls;
+DECLARE_STRTAB(starttls, Starttls);
 
 typedef struct Check {
         char *id; /* UUID */
@@ -40,6 +52,8 @@ typedef struct Check {
         bool insecure;
         char *client_cert; /* PEM */
         char *client_key;  /* PEM */
+        Starttls starttls;
+        char *server_name; /* NULL: the host of the target */
 
         uint64_t order;    /* place in lists and files, then id */
         uint64_t revision; /* configuration version that last changed this object */

@@ -85,5 +85,6 @@ bool period_names(const Period *period, const Check *check);
 typedef struct Certificate {
         char *check_id;
         usec_t expires;
+        bool shortened; /* it replaced one that ends later: the target may serve both */
 } Certificate;
 DECLARE_OBJECT(Certificate, certificate);

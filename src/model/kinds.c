@@ -9,6 +9,9 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                         { "database", "db.example.com:5432", "connection refused", "connected" } },
         [CHECK_ICMP] = { "icmp", "Monitor a host with ping", TARGET_HOST,
                         { "gateway", "gw.example.com", "no reply", "answered" } },
+        [CHECK_TLS] = { "tls", "Monitor a TLS server and its certificate", TARGET_ADDRESS,
+                        { "mail", "mail.example.com:993", "TLS: certificate has expired",
+                                        "certificate is valid" } },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 

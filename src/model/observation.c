@@ -19,6 +19,7 @@ static const Field observation_fields[] = {
         FIELD(Observation, connect, FIELD_USEC),
         FIELD(Observation, tls, FIELD_USEC),
         FIELD(Observation, first_byte, FIELD_USEC),
+        FIELD(Observation, certificate_end, FIELD_USEC),
 };
 const ObjectType observation_type = OBJECT_TYPE(Observation, "observation", observation_fields);
 

@@ -26,6 +26,8 @@ typedef struct Observation {
         usec_t connect;
         usec_t tls;
         usec_t first_byte;
+        /* CLOCK_REALTIME; 0: the target showed no certificate that the check trusts */
+        usec_t certificate_end;
 } Observation;
 DECLARE_OBJECT(Observation, observation);
 

@@ -15,7 +15,7 @@
 #define CHAIN_MAX 16
 
 struct Authorities {
-        char *file;
+        char *file;                    /* NULL: the list was made from a text */
         gnutls_x509_trust_list_t list; /* NULL: none could be read */
         Stamp seen;
         usec_t checked_usec;
@@ -41,7 +41,8 @@ static void authorities_refresh(Authorities *authorities) {
         usec_t now = now_boottime();
         Stamp stamp;
 
-        if (authorities->list && now - authorities->checked_usec < TRUST_RECHECK_USEC)
+        if (!authorities->file ||
+                        (authorities->list && now - authorities->checked_usec < TRUST_RECHECK_USEC))
                 return;
         authorities->checked_usec = now;
 
@@ -64,6 +65,19 @@ Authorities *authorities_new(const char *file) {
 
         authorities->file = g_strdup(file ?: FILE_CA_BUNDLE);
         authorities_refresh(authorities);
+        return authorities;
+}
+
+Authorities *authorities_new_from_pem(const char *pem) {
+        Authorities *authorities = g_new0(Authorities, 1);
+        gnutls_x509_trust_list_t list;
+
+        if (gnutls_x509_trust_list_init(&list, 0) < 0)
+                return authorities;
+        if (gnutls_x509_trust_list_add_trust_mem(list, &PEM_DATUM(pem), NULL, GNUTLS_X509_FMT_PEM, 0, 0) > 0)
+                authorities->list = list;
+        else
+                gnutls_x509_trust_list_deinit(list, /* all= */ 1);
         return authorities;
 }
 
@@ -157,8 +171,10 @@ TrustResult authorities_verify(
 
         authorities_refresh(authorities);
         if (!authorities->list) {
-                *reterr_text = g_strdup_printf(
-                                "no trusted certificates on this node (%s)", authorities->file);
+                *reterr_text = authorities->file
+                                               ? g_strdup_printf("no trusted certificates on this node (%s)",
+                                                                 authorities->file)
+                                               : g_strdup("cannot read the CA certificates of the check");
                 return TRUST_UNABLE;
         }
 
@@ -172,7 +188,13 @@ TrustResult authorities_verify(
         }
         if (status != 0) {
                 *reterr_text = status_text(status, host);
-                return TRUST_BAD;
+                return status == (GNUTLS_CERT_INVALID | GNUTLS_CERT_EXPIRED) ? TRUST_EXPIRED : TRUST_BAD;
         }
         return TRUST_GOOD;
+}
+
+usec_t session_certificate_end(gnutls_session_t session) {
+        time_t end = gnutls_certificate_expiration_time_peers(session);
+
+        return end > 0 ? (usec_t) end * USEC_PER_SEC : 0;
 }

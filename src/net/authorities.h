@@ -9,17 +9,22 @@
 #include <gnutls/gnutls.h>
 
 #include "base/cleanup.h"
+#include "base/usec.h"
+
+#define PEM_DATUM(text) ((gnutls_datum_t){ (unsigned char *) (text), (unsigned) strlen(text) })
 
 typedef struct Authorities Authorities;
 
 typedef enum TrustResult {
         TRUST_GOOD,
-        TRUST_BAD,   /* the certificate is invalid */
-        TRUST_UNABLE /* this node has no CA certificates */
+        TRUST_EXPIRED, /* the certificate has no other fault */
+        TRUST_BAD,     /* the certificate is invalid */
+        TRUST_UNABLE   /* this node has no CA certificates */
 } TrustResult;
 
 /* file: PEM; NULL: FILE_CA_BUNDLE. It need not be there yet. */
 Authorities *authorities_new(const char *file);
+Authorities *authorities_new_from_pem(const char *pem);
 Authorities *authorities_free(Authorities *authorities);
 DEFINE_CLEANUP(Authorities, authorities_free);
 
@@ -30,3 +35,6 @@ void authorities_reload(Authorities *authorities);
  * frees. */
 TrustResult authorities_verify(
                 Authorities *authorities, gnutls_session_t session, const char *host, char **reterr_text);
+
+/* When the server's certificate ends, in CLOCK_REALTIME; 0: unknown. Verifies nothing. */
+usec_t session_certificate_end(gnutls_session_t session);

@@ -61,3 +61,6 @@ DialOptions probe_dial_options(const Probe *probe);
 /* Records the dial's timings and address. */
 void probe_note_dial(Probe *probe, const DialOutcome *outcome);
 ObservationResult probe_result_of_dial(DialResult result);
+/* Verifies the server's certificate as the check says. Records the end of the probe's first certificate. */
+ObservationResult probe_verify(
+                Probe *probe, gnutls_session_t session, const char *host, char **reterr_detail);

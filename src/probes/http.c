@@ -6,7 +6,6 @@
 #include <curl/curl.h>
 
 #include "base/limits.h"
-#include "net/authorities.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
 #include "net/http-url.h"
@@ -85,12 +84,12 @@ static int on_connected(void *userdata, char *to, char *from, int to_port, int f
 
         if (http->url->tls) {
                 http->probe->observation->tls += now - http->phase_usec;
-                switch (authorities_verify(http->probe->context->network->authorities,
-                                transfer_tls(http->transfer), http->url->host, &http->failure)) {
-                case TRUST_GOOD:
+                switch (probe_verify(http->probe, transfer_tls(http->transfer), http->url->host,
+                                &http->failure)) {
+                case OBSERVATION_OK:
                         http->verified = true;
                         break;
-                case TRUST_UNABLE:
+                case OBSERVATION_ABSTAINED:
                         http->unable = TAKE_PTR(http->failure);
                         return CURL_PREREQFUNC_ABORT;
                 default:

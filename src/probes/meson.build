@@ -6,6 +6,8 @@ room_sources = files(
         'icmp-socket.c',
         'icmp.c',
         'probe.c',
+        'starttls.c',
         'stream-search.c',
         'tcp.c',
+        'tls.c',
 )

@@ -6,6 +6,7 @@
 #include <sys/socket.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "net/authorities.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
@@ -135,6 +136,25 @@ ObservationResult probe_result_of_dial(DialResult result) {
                 [DIAL_UNABLE] = OBSERVATION_ABSTAINED,
         };
         return results[result];
+}
+
+ObservationResult probe_verify(
+                Probe *probe, gnutls_session_t session, const char *host, char **reterr_detail) {
+        _cleanup_(authorities_freep) Authorities *own = NULL;
+        TrustResult trust = TRUST_GOOD;
+
+        if (!probe->check->insecure) {
+                own = text_is_set(probe->check->ca) ? authorities_new_from_pem(probe->check->ca) : NULL;
+                trust = authorities_verify(
+                                own ?: probe->context->network->authorities, session, host, reterr_detail);
+        }
+        /* The fallback certificate of a misconfigured server must not pass for a renewal. */
+        if ((trust == TRUST_GOOD || trust == TRUST_EXPIRED) && probe->observation->certificate_end == 0)
+                probe->observation->certificate_end = session_certificate_end(session);
+
+        if (trust == TRUST_UNABLE)
+                return OBSERVATION_ABSTAINED;
+        return trust == TRUST_GOOD ? OBSERVATION_OK : OBSERVATION_FAILED;
 }
 
 static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {

@@ -149,7 +149,7 @@ static char *check_cell(const void *row, size_t column, usec_t now_realtime, Sty
         case CHECK_ALERTS:
                 return check_alerts_text(check->alerts);
         default:
-                return g_strdup(check->detail);
+                return check_detail_text(check, now_realtime);
         }
 }
 
@@ -190,7 +190,8 @@ static int check_compare(const void *a, const void *b, size_t column) {
         case CHECK_ALERTS:
                 return compare_names(first_alert(x), first_alert(y));
         default:
-                return compare_text(x->detail, y->detail);
+                return compare_text(x->detail, y->detail)
+                                       ?: compare_numbers(x->certificate_expires, y->certificate_expires);
         }
 }
 

@@ -10,6 +10,8 @@
 typedef struct BallotSlot {
         Observation *observation; /* the vote; NULL: none yet */
         usec_t at;                /* when that probe ended, see vote_instant() */
+        uint64_t n_later;         /* votes in a row whose certificate outlasts the committed one */
+        usec_t later_end;         /* the earliest end among those */
         Observation *answer;      /* to the open round; NULL: none yet */
         bool refuted;             /* it contradicted the state, and a round's majority disagreed */
 } BallotSlot;

@@ -25,6 +25,7 @@ CheckVotes *check_votes_free(CheckVotes *votes) {
         g_free(votes->past);
         (void) check_view_free(votes->pushed);
         record_unref(votes->status);
+        record_unref(votes->certificate);
         record_unref(votes->record);
         g_free(votes);
         return NULL;

@@ -34,6 +34,7 @@ typedef struct RoundPast {
 typedef struct CheckVotes {
         Record *record; /* of the check */
         Record *status; /* committed; NULL: none yet */
+        Record *certificate;
         const Check *check;
         uint64_t probes_since; /* the oldest revision with the current probe settings */
         usec_t known_since;    /* when this node began to gather its votes */
@@ -82,7 +83,9 @@ struct Verdict {
         usec_t span_ends;
         uint64_t n_changes;
         usec_t led_since;
-        usec_t no_master_since; /* when the last view of a master was lost; 0: not yet */
+        usec_t no_master_since;   /* when the last view of a master was lost; 0: not yet */
+        bool certificates_differ; /* votes may differ from the committed certificates */
+        usec_t certificates_at;   /* when to compare them next, at the earliest */
 };
 
 /* check-votes.c */
@@ -98,6 +101,11 @@ int verdict_voter(const Verdict *verdict, const char *node_id); /* -ENOENT */
 /* the phase with its deadline, USEC_INFINITY: none */
 void check_votes_set_phase(Verdict *verdict, CheckVotes *votes, CheckPhase phase, usec_t due);
 void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec); /* its view */
+
+/* certificates.c */
+void certificates_configure(CheckVotes *votes, Record *record); /* committed; NULL: none */
+/* The slot has a new vote. */
+void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, usec_t now_usec);
 
 /* rounds.c */
 /* Decides from the current votes whether the check is a suspect. */

@@ -294,6 +294,18 @@ static void forget_decided(Coordinator *coordinator, const CoordinatorNow *now) 
         drop_decided(coordinator, coordinator->decided->len, /* committed= */ false, now);
 }
 
+static void commit_certificates(Coordinator *coordinator, const CoordinatorNow *now) {
+        _cleanup_(delta_freep) Delta *delta = verdict_take_certificates(coordinator->verdict, now->now_usec);
+        CoordinatorEffect *effect;
+
+        if (!delta || !now->is_master)
+                return;
+        effect = g_new0(CoordinatorEffect, 1);
+        effect->kind = COORDINATOR_CERTIFICATES;
+        effect->change = change_from_delta(coordinator->value, delta);
+        g_queue_push_tail(&coordinator->effects, effect);
+}
+
 static void judge(Coordinator *coordinator, const CoordinatorNow *now) {
         g_autoptr(GPtrArray) effects = NULL;
 
@@ -498,6 +510,7 @@ CoordinatorEffect *coordinator_next(Coordinator *coordinator, const CoordinatorN
         if (g_queue_is_empty(&coordinator->effects)) {
                 flush(coordinator, now);
                 judge(coordinator, now);
+                commit_certificates(coordinator, now);
                 if (verdict_is_leading(coordinator->verdict))
                         push(coordinator, now);
         }
@@ -511,6 +524,7 @@ usec_t coordinator_next_deadline(const Coordinator *coordinator) {
 
         commit_at = coordinator->n_committing == 0 && coordinator->decided->len > 0 ? coordinator->commit_at
                                                                                     : USEC_INFINITY;
+        commit_at = MIN(commit_at, verdict_certificates_deadline(coordinator->verdict));
         return MIN(commit_at, MIN(verdict_next_deadline(coordinator->verdict), coordinator->push_at));
 }
 

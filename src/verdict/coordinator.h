@@ -29,6 +29,7 @@ typedef enum CoordinatorEffectKind {
         COORDINATOR_SEND, /* node, method, params: a one-way message; dropped without a connection */
         /* check_id, round: probe the check once, then call coordinator_seen() */
         COORDINATOR_PROBE,
+        COORDINATOR_CERTIFICATES, /* change: like the next, but it needs no answer */
         /* change, number: the caller fills in id and cause, and calls coordinator_answered() */
         COORDINATOR_COMMIT
 } CoordinatorEffectKind;

@@ -128,17 +128,18 @@ static void change_status(Verdict *verdict, CheckVotes *votes, Record *status, u
         check_votes_restart(verdict, votes, now_usec);
 }
 
-/* checks and states are sorted by the same ids */
-static Record *status_of(Record *const *states, size_t n, size_t *position, const char *check_id) {
-        while (*position < n && strcmp(states[*position]->id, check_id) < 0)
+/* checks and their records are sorted by the same ids */
+static Record *record_of(Record *const *records, size_t n, size_t *position, const char *check_id) {
+        while (*position < n && strcmp(records[*position]->id, check_id) < 0)
                 (*position)++;
-        return *position < n && strcmp(states[*position]->id, check_id) == 0 ? states[*position] : NULL;
+        return *position < n && strcmp(records[*position]->id, check_id) == 0 ? records[*position] : NULL;
 }
 
 static void merge_checks(Verdict *verdict, const Value *value, usec_t now_usec) {
-        size_t n, n_states, i = 0, position = 0;
+        size_t n, n_states, n_certificates, i = 0, position = 0, next_certificate = 0;
         Record *const *records = value_slice(value, RECORD_CHECK, &n);
         Record *const *states = value_slice(value, RECORD_STATUS, &n_states);
+        Record *const *certificates = value_slice(value, RECORD_CERTIFICATE, &n_certificates);
         GPtrArray *old = verdict->checks;
         GPtrArray *merged = g_ptr_array_new_full((guint) n, check_votes_destroy);
 
@@ -164,7 +165,9 @@ static void merge_checks(Verdict *verdict, const Value *value, usec_t now_usec) 
 
                 if (votes->record != records[j])
                         change_check(verdict, votes, records[j], now_usec);
-                change_status(verdict, votes, status_of(states, n_states, &position, records[j]->id),
+                certificates_configure(votes,
+                                record_of(certificates, n_certificates, &next_certificate, records[j]->id));
+                change_status(verdict, votes, record_of(states, n_states, &position, records[j]->id),
                                 now_usec);
         }
         for (; i < old->len; i++)
@@ -252,6 +255,7 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
         if (ballot_vote(&votes->ballot, voter, observation, at, fresh_after) ||
                         now_usec >= usec_add(votes->changed_at, verdict->timing.view_refresh))
                 check_votes_changed(verdict, votes, now_usec);
+        certificates_count(verdict, votes, slot, now_usec);
 }
 
 void verdict_observe(Verdict *verdict, const char *node_id, Observation *observation, usec_t now_usec) {

@@ -23,6 +23,7 @@ fuzz_targets = [
         ['template', files('fuzz-template.c'), pure_dep],
         ['yaml', files('fuzz-yaml.c'), pure_dep],
         ['relay', files('fuzz-relay.c'), shell_dep],
+        ['starttls', files('fuzz-starttls.c'), shell_dep],
         ['store', files('fuzz-store.c'), shell_dep],
         ['text', files('fuzz-text.c'), shell_dep],
         ['value', files('fuzz-value.c'), pure_dep],

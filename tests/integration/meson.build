@@ -14,6 +14,7 @@ foreach t : [
         'secrets',
         'main_job',
         'relays',
+        'tls',
         'faults',
         'credentials',
         'config',

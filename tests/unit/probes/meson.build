@@ -9,4 +9,5 @@ unit_tests += [
         ['probes-icmp', files('test-icmp.c'), shell_dep],
         ['probes-probe', files('test-probe.c'), shell_dep],
         ['probes-tcp', files('test-tcp.c'), shell_dep],
+        ['probes-tls', files('test-tls.c'), shell_dep],
 ]

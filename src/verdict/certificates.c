@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Derives the end of a check's certificate from the votes.
+ *
+ * Nodes may be served different certificates, so the median of the voters counts. A load balancer may serve
+ * several in turn, and the one that ends first matters. So an earlier end counts at once, but a later end
+ * only after many probes in a row. If the earlier end returns all the same, far more probes are needed. */
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "base/limits.h"
+#include "verdict/check-votes.h"
+
+#define NO_CERTIFICATE USEC_INFINITY /* as an end: later than all others */
+#define COMMIT_EVERY_USEC USEC_PER_SEC
+
+static const Certificate *committed(const CheckVotes *votes) {
+        return votes->certificate ? votes->certificate->object : NULL;
+}
+
+static usec_t committed_end(const CheckVotes *votes) {
+        return committed(votes) ? committed(votes)->expires : NO_CERTIFICATE;
+}
+
+/* Fewer at long intervals, or a renewal would be noticed after weeks. */
+static uint64_t probes_needed(const CheckVotes *votes) {
+        usec_t interval = check_interval(votes->check);
+
+        return committed(votes)->shortened ? CLAMP(24 * USEC_PER_HOUR / interval, 4, 200)
+                                           : CLAMP(USEC_PER_HOUR / interval, 2, 20);
+}
+
+/* 0: the probe failed before it could know */
+static usec_t served_end(const Observation *observation) {
+        if (observation->certificate_end > 0)
+                return MIN(observation->certificate_end, RFC3339_LAST_USEC);
+        return observation->result == OBSERVATION_OK ? NO_CERTIFICATE : 0;
+}
+
+/* 0: the voter does not know yet */
+static usec_t voted_end(const CheckVotes *votes, const BallotSlot *slot) {
+        if (served_end(slot->observation) <= committed_end(votes))
+                return served_end(slot->observation);
+        return slot->n_later >= probes_needed(votes) ? slot->later_end : 0;
+}
+
+static int compare_ends(const void *a, const void *b) {
+        usec_t x = *(const usec_t *) a, y = *(const usec_t *) b;
+
+        return x < y ? -1 : x > y;
+}
+
+static usec_t agreed_end(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
+        const Ballot *ballot = &votes->ballot;
+        size_t n = 0, n_voters = ballot_tally(ballot, fresh_after).n, majority = majority_of(n_voters);
+        g_autofree usec_t *ends = g_new(usec_t, ballot->n);
+        usec_t least, most;
+
+        for (size_t i = 0; i < ballot->n; i++)
+                if (ballot_is_fresh(ballot, i, fresh_after) && voted_end(votes, &ballot->slots[i]) > 0)
+                        ends[n++] = voted_end(votes, &ballot->slots[i]);
+        if (n < majority || votes->check->disabled)
+                return committed_end(votes);
+
+        qsort(ends, n, sizeof *ends, compare_ends);
+        least = ends[n - majority]; /* a majority votes for at least this end, */
+        most = ends[majority - 1];  /* and a majority for at most this one */
+        if (least != most && n < n_voters)
+                return committed_end(votes); /* either may be a lie, and the missing votes would decide */
+        return CLAMP(committed_end(votes), least, most);
+}
+
+void certificates_configure(CheckVotes *votes, Record *record) {
+        usec_t before = committed_end(votes);
+
+        if (votes->certificate == record)
+                return;
+        (void) record_unref(votes->certificate);
+        votes->certificate = record ? record_ref(record) : NULL;
+        for (size_t i = 0; before != committed_end(votes) && i < votes->ballot.n; i++)
+                votes->ballot.slots[i].n_later = 0;
+}
+
+void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, usec_t now_usec) {
+        usec_t end = served_end(slot->observation);
+
+        if (end == 0 || (end == NO_CERTIFICATE && !committed(votes)))
+                return;
+        slot->later_end = slot->n_later > 0 ? MIN(slot->later_end, end) : end;
+        slot->n_later = end > committed_end(votes) ? slot->n_later + 1 : 0;
+        if (agreed_end(verdict, votes, now_usec) != committed_end(votes))
+                verdict->certificates_differ = true;
+}
+
+static void put_certificate(Delta *delta, const CheckVotes *votes, usec_t end) {
+        Certificate *certificate = certificate_new();
+
+        certificate->check_id = g_strdup(votes->record->id);
+        certificate->expires = end;
+        certificate->shortened = committed(votes) && end < committed_end(votes);
+        delta_put_object(delta, RECORD_CERTIFICATE, certificate);
+}
+
+usec_t verdict_certificates_deadline(const Verdict *verdict) {
+        assert(verdict);
+        return verdict->leading && verdict->certificates_differ ? verdict->certificates_at : USEC_INFINITY;
+}
+
+Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec) {
+        _cleanup_(delta_freep) Delta *delta = NULL;
+
+        if (now_usec < verdict_certificates_deadline(verdict))
+                return NULL;
+
+        delta = delta_new();
+        for (guint i = 0; i < verdict->checks->len && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                const CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
+                usec_t end = agreed_end(verdict, votes, now_usec);
+
+                if (end == committed_end(votes))
+                        continue;
+                if (end == NO_CERTIFICATE)
+                        delta_delete(delta, RECORD_CERTIFICATE, votes->record->id);
+                else
+                        put_certificate(delta, votes, end);
+        }
+        verdict->certificates_at = now_usec + COMMIT_EVERY_USEC;
+        verdict->certificates_differ = !delta_is_empty(delta);
+        return verdict->certificates_differ ? TAKE_PTR(delta) : NULL;
+}

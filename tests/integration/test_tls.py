@@ -1,0 +1,119 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Checks of type tls, and the certificates of https checks, against nginx, Dovecot, OpenLDAP and PostgreSQL."""
+
+import json
+import signal
+
+import harness
+from harness import Cluster, Failure, wait_for
+from tls_servers import Certificate, Servers
+
+TIMING = "confirm-delay=100ms"
+
+
+def expect(node, details):
+    """Waits until each check is down with its detail, or up if that is empty. Returns the checks by name."""
+    def look():
+        checks = {check["name"]: check for check in json.loads(node.quctl("--json=short", "check", "list").stdout)}
+        wrong = {name: (checks[name]["state"], checks[name]["detail"]) for name, detail in details.items()
+                 if checks[name]["state"] != ("down" if detail else "up") or detail not in checks[name]["detail"]}
+        if wrong:
+            raise Failure(str(wrong))
+        return checks
+    return wait_for("the states", look, 40, every=0.3)
+
+
+def expect_end(node, name, certificate):
+    wait_for(f"the certificate of {name} on {node.name}", lambda: json.loads(node.quctl(
+        "--json=short", "check", "list", name).stdout)[0]["certificate_expires"] == certificate.expires, 60, every=0.3)
+
+
+def test_protocols():
+    protocols = ("none", "smtp", "imap", "pop3", "ldap", "postgres")
+    with Servers() as servers, Cluster(1, timing=TIMING) as cluster:
+        certificate = servers.issue("good")
+        servers.nginx(("none", "good", ""))
+        servers.dovecot("good")
+        servers.slapd("good")
+        servers.postgres("good")
+        node = cluster.up().nodes[0]
+
+        def add(name, port, *options):
+            node.quctl("check", "add", "tls", name, f"localhost:{servers.port(port)}", "--ca", servers.ca, "--ip", 4,
+                       *options)
+
+        for name in protocols:
+            add(name, name, "--starttls", name, "--interval", "2s")
+            add(f"{name}-impostor", name, "--starttls", name, "--server-name", "bank.test")
+        add("forgotten", "smtp")
+        add("mistaken", "pop3", "--starttls", "imap")
+        expect(node, {name: "" for name in protocols} |
+               {f"{name}-impostor": "certificate is not valid for bank.test" for name in protocols} |
+               {"forgotten": "may need --starttls", "mistaken": 'unexpected reply "+OK Dovecot'})
+        for name in protocols:
+            expect_end(node, name, certificate)
+
+        servers.signal(signal.SIGSTOP)
+        expect(node, {name: "TLS: timeout after 2s" for name in protocols})
+        servers.stop()
+        checks = expect(node, {name: "connection refused" for name in protocols})
+        assert checks["ldap"]["certificate_expires"] == certificate.expires
+
+
+def test_certificates():
+    details = {"good": "", "expired": "certificate has expired", "early": "certificate is not valid yet",
+               "other": "certificate is not valid for localhost", "incomplete": "issuer is not trusted",
+               "own": "issuer is not trusted"}
+    with Servers() as servers, Cluster(1, timing=TIMING) as cluster:
+        good, expired, own = servers.issue("good"), servers.issue("expired", end=-2.5), Certificate("localhost", end=50)
+        other = servers.issue("other", "other.test", end=40)
+        servers.issue("early", begin=1)
+        servers.issue("incomplete", chain=False)
+        servers.write("own.crt", own.pem)
+        servers.write("own.key", own.key)
+        servers.nginx(*[(name, name, "") for name in details], ("good", "other", "server_name other.test;"))
+        node = cluster.up().nodes[0]
+
+        def add(name, port, *options):
+            node.quctl("check", "add", "tls", f"tls-{name}", f"localhost:{servers.port(port)}", *options)
+            node.quctl("check", "add", "http", f"https-{name}", f"https://localhost:{servers.port(port)}/", *options)
+
+        for name in details:
+            add(name, name, "--ca", servers.ca)
+        add("system", "good")
+        add("insecure", "other", "--insecure")
+        add("pinned", "own", "--ca", servers.dir / "own.crt")
+        details |= {"system": "issuer is not trusted", "insecure": "", "pinned": ""}
+        for kind in "tls", "https":
+            ends = {"good": good, "expired": expired, "insecure": other, "pinned": own}
+            for name, certificate in ends.items():
+                expect_end(node, f"{kind}-{name}", certificate)
+            checks = expect(node, {f"{kind}-{name}": detail for name, detail in details.items()})
+            assert not any(checks[f"{kind}-{name}"]["certificate_expires"] for name in details.keys() - ends.keys())
+
+        assert "certificate: 90 days left" in node.quctl("status", "https-good").stdout
+        assert f"90 days left, valid until {good.expires}" in node.quctl("why", "tls-good").stdout
+        assert f"expired, valid until {expired.expires}" in node.quctl("why", "tls-expired").stdout
+
+        # another server is no renewal, which would take twenty probes
+        node.quctl("check", "edit", "tls-expired", "--target", f"127.0.0.1:{servers.port('good')}",
+                   "--server-name", "other.test")
+        expect_end(node, "tls-expired", other)
+
+
+def test_client_certificate():
+    with Servers() as servers, Cluster(1, timing=TIMING) as cluster:
+        servers.issue("good")
+        servers.issue("client", "client.test")
+        servers.run("strict", "openssl", "s_server", "-www", "-tls1_2", "-accept", f"127.0.0.1:{servers.port('strict')}",
+                    "-cert", "good.crt", "-key", "good.key", "-CAfile", servers.ca, "-Verify", 2, "-verify_return_error")
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "tls", "strict", f"localhost:{servers.port('strict')}", "--insecure")
+        expect(node, {"strict": "TLS: "})
+        node.quctl("check", "edit", "strict", "--client-cert", servers.dir / "client.crt",
+                   "--client-key", servers.dir / "client.key")
+        expect(node, {"strict": ""})
+
+
+if __name__ == "__main__":
+    harness.main(globals())
