@@ -96,6 +96,15 @@
     </property>
 
     <!--
+      Holds: Why notifications of this check are held back. See quptime-maintenance(7). Each row has:
+      - kind (s): "maintenance", "after-maintenance", "acknowledged", "behind" or "no-alert"
+      - name (s): the window, the user or the dependency, or empty
+      - until (s): when the hold ends, or empty
+      - reason (s): the text that a user gave, or empty
+    -->
+    <property name="Holds" type="aa{sv}" access="read"/>
+
+    <!--
       Alerts: The alerts that apply to this check. Each has name (s) and default (b). If default is true, the alert
       applies only because it is a default alert.
     -->

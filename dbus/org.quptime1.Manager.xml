@@ -92,7 +92,7 @@
       seconds for the other nodes.
 
       The check and its state:
-      - id, name, type, target, interval, timeout, state, since (s), disabled (b): as in org.quptime1.Check
+      - id, name, type, target, interval, timeout, state, since (s), disabled (b), holds (aa{sv}): as in org.quptime1.Check
       - alerts (as): the names of the alerts that apply
       - transitions (t): the number of state changes
       - decided_by (s), decided_term (t): the master and term of the last state change
@@ -266,6 +266,87 @@
     <method name="TestAlert">
       <arg type="s" name="id_or_name" direction="in"/>
       <arg type="aa{sv}" name="results" direction="out"/>
+    </method>
+
+    <!--
+      ListWindows: Lists the maintenance windows, and then the announced reboots of nodes. Each row has:
+      - id (s) and the fields of AddWindow
+      - from, until (s): the current or next occurrence, or empty
+      - active (b): whether that occurrence is in progress
+    -->
+    <method name="ListWindows">
+      <arg type="aa{sv}" name="windows" direction="out"/>
+    </method>
+
+    <!--
+      AddWindow: Adds a maintenance window. See quptime-cluster.yaml(5) for the rules. The fields are:
+      - name (s): by default, the name of the first check or tag
+      - checks, tags (as), or all (b): what the window covers
+      - start (s) for a one-off window, or schedule (s) for a recurring one: by default, the window starts now
+      - duration (s): by default, "1h"
+      - reason (s): a text for other users
+
+      Requires the polkit action org.quptime1.on-call.
+    -->
+    <method name="AddWindow">
+      <arg type="a{sv}" name="window" direction="in"/>
+      <arg type="s" name="id" direction="out"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
+      ExtendWindow: Adds the duration to a one-off window, or to the current occurrence of a recurring window.
+
+      Requires the polkit action org.quptime1.on-call.
+    -->
+    <method name="ExtendWindow">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="s" name="duration" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
+      EndWindow: Ends and removes a one-off window, or ends the current occurrence of a recurring window.
+
+      Requires the polkit action org.quptime1.on-call.
+    -->
+    <method name="EndWindow">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
+      RemoveWindow: Ends a window and removes it, with all future occurrences.
+
+      Requires the polkit action org.quptime1.on-call.
+    -->
+    <method name="RemoveWindow">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
+      Acknowledge: Acknowledges outages in the name of the calling user. Fails if a named check is not down. The result
+      lists at most 256 of the acknowledged checks. The request has:
+      - checks, tags (as), or all (b): the selected checks
+      - duration (s): by default "12h", at most "365d"
+      - reason (s): a text for other users
+
+      Requires the polkit action org.quptime1.on-call.
+    -->
+    <method name="Acknowledge">
+      <arg type="a{sv}" name="request" direction="in"/>
+      <arg type="as" name="names" direction="out"/>
+    </method>
+
+    <!--
+      Unacknowledge: Ends acknowledgements. Selects and returns checks like Acknowledge.
+
+      Requires the polkit action org.quptime1.on-call.
+    -->
+    <method name="Unacknowledge">
+      <arg type="a{sv}" name="request" direction="in"/>
+      <arg type="as" name="names" direction="out"/>
     </method>
 
     <!--

@@ -34,6 +34,7 @@ page_manuals = []
 foreach page, name : {
         'overview': 'quptime',
         'checks': 'quptime-checks',
+        'maintenance': 'quptime-maintenance',
         'operations': 'quptime-operations',
         'troubleshooting': 'quptime-troubleshooting',
 }

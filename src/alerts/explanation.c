@@ -69,6 +69,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, agreed, FIELD_UINT),
         FIELD(Explanation, due_in, FIELD_DURATION),
         FIELD(Explanation, rounds, FIELD_LIST, .object = &round_view_type, .max = EXPLAINED_ROUNDS_MAX),
+        FIELD(Explanation, holds, FIELD_LIST, .object = &hold_info_type),
         FIELD(Explanation, deliveries, FIELD_LIST, .object = &delivery_report_type,
                         .max = EXPLAINED_DELIVERIES_MAX),
 };

@@ -8,6 +8,7 @@
  * Each node makes its own explanation. The node that the client asked merges them. */
 
 #include "alerts/delivery-history.h"
+#include "model/info.h"
 #include "verdict/verdict.h"
 
 /* the source of the votes */
@@ -51,6 +52,7 @@ typedef struct Explanation {
         uint64_t decided_not_ok;
         char *decided_detail;
         usec_t certificate_expires; /* 0: none */
+        GPtrArray *holds;           /* of HoldInfo; from the node that the client asked */
 
         /* the source */
         char *node_id; /* the node that made this explanation */

@@ -118,6 +118,11 @@
 #define TERM_LEAP_MAX 1024
 #define SEQ_LEAP_MAX (UINT64_C(1) << 20)
 
+/* maintenance and acknowledgements */
+#define WINDOWS_MAX 128
+#define WINDOW_GAP_USEC (15 * USEC_PER_MINUTE) /* between the occurrences of a recurring window */
+#define HOLD_MAX_USEC (365 * USEC_PER_DAY)     /* of a window or an acknowledgement */
+
 /* alerts */
 #define NOTICE_ITEMS_MAX 1024 /* of one message; the rest follows in the next one */
 #define REMINDERS_MAX 16

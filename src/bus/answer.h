@@ -39,7 +39,8 @@ typedef struct Answer {
         char *id;
         uint64_t version; /* of the cluster configuration */
         char **detached_from;
-        char *text; /* of the cluster configuration */
+        char **names; /* of checks */
+        char *text;   /* of the cluster configuration */
         /* of a node */
         char *node_id;
         char *fingerprint;
@@ -48,10 +49,11 @@ typedef struct Answer {
         char *secret; /* only if it was generated */
         char *state;
         /* lists */
-        GPtrArray *checks; /* of CheckInfo */
-        uint64_t total;    /* the number of all checks; the list is one page */
-        GPtrArray *peers;  /* of PeerInfo */
-        GPtrArray *alerts; /* of AlertInfo */
+        GPtrArray *checks;  /* of CheckInfo */
+        uint64_t total;     /* the number of all checks; the list is one page */
+        GPtrArray *peers;   /* of PeerInfo */
+        GPtrArray *alerts;  /* of AlertInfo */
+        GPtrArray *windows; /* of MaintenanceInfo */
         GPtrArray *entries;
         GPtrArray *findings;
         GPtrArray *results;     /* of TestResult */

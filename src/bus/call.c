@@ -143,6 +143,7 @@ static Answer results_of(const ManagerAnswer *answer, const ManagerStatus *statu
                 .node_id = (char *) answer->id,
                 .version = answer->version,
                 .detached_from = (char **) answer->affected,
+                .names = (char **) answer->affected,
                 .text = (char *) answer->text,
                 .state = (char *) answer->text,
                 .fingerprint = (char *) answer->fingerprint,

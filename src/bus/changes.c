@@ -12,6 +12,7 @@
 #include "base/names.h"
 #include "bus/error.h"
 #include "bus/internal.h"
+#include "bus/user-name.h"
 #include "wire/codec.h"
 
 static Change *new_change(const ChangeArguments *a, ChangeKind kind) {
@@ -97,4 +98,67 @@ int read_remove(const ChangeArguments *arguments, Change **ret, sd_bus_error *re
         if (r >= 0)
                 *ret = new_change(arguments, CHANGE_REMOVE);
         return r;
+}
+
+int read_end(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
+        int r;
+
+        r = check_target(arguments, reterr);
+        if (r >= 0)
+                *ret = new_change(arguments, CHANGE_END);
+        return r;
+}
+
+int read_extend(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
+        int r;
+
+        if (strlen(arguments->duration) > NAME_MAX_BYTES)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "An argument is too long.");
+        r = check_target(arguments, reterr);
+        if (r < 0)
+                return r;
+        *ret = new_change(arguments, CHANGE_EXTEND);
+        (*ret)->body = g_strdup(arguments->duration);
+        return 0;
+}
+
+#define ACKNOWLEDGE_DEFAULT_USEC (12 * USEC_PER_HOUR)
+
+/* What a caller may set. It cannot choose the name of the user. */
+static const Field request_fields[] = {
+        FIELD(Acknowledgement, checks, FIELD_STRV, .max = CHANGE_AFFECTED_MAX),
+        FIELD(Acknowledgement, tags, FIELD_STRV, .max = REFERENCES_MAX),
+        FIELD(Acknowledgement, all, FIELD_BOOL),
+        FIELD_AS("duration", Acknowledgement, until, FIELD_DURATION),
+        FIELD(Acknowledgement, reason, FIELD_STRING),
+};
+static const ObjectType request_type = OBJECT_TYPE(Acknowledgement, "request", request_fields);
+
+static int read_acknowledgement(const ChangeArguments *a, bool begins, Change **ret, sd_bus_error *reterr) {
+        _cleanup_(acknowledgement_freep) Acknowledgement *request = NULL;
+        g_autofree char *text = NULL;
+
+        if (codec_decode_as(&request_type, a->json, strlen(a->json), CODEC_PEOPLE, (void **) &request,
+                            &text) < 0)
+                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+        if (request->all == ((request->checks && *request->checks) || (request->tags && *request->tags)))
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
+                                "Either name checks or tags, or select all checks.");
+        if (request->until > HOLD_MAX_USEC)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "duration: too long; use at most 365d");
+
+        request->until = begins ? (usec_t) g_get_real_time() + (request->until ?: ACKNOWLEDGE_DEFAULT_USEC)
+                                : 0;
+        request->by = user_name(a->connection->uid);
+        *ret = new_change(a, CHANGE_ACKNOWLEDGE);
+        (*ret)->body = codec_encode_text(&acknowledgement_type, request);
+        return 0;
+}
+
+int read_acknowledge(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
+        return read_acknowledgement(arguments, /* begins= */ true, ret, reterr);
+}
+
+int read_unacknowledge(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
+        return read_acknowledgement(arguments, /* begins= */ false, ret, reterr);
 }

@@ -34,7 +34,7 @@ struct Bus {
         sd_event_source *later; /* sends the next portion, or retries slow readers */
         NodeInfo *announced;    /* the manager's properties as they were last announced */
         GHashTable *alerts;     /* ID -> alert_summary() */
-        GTree *backlog;         /* IDs of checks whose changed alerts are not queued yet */
+        GTree *backlog;         /* IDs of checks whose changed alerts or holds are not queued yet */
         void (*ready)(void *userdata);
         void *userdata;
         sd_event_source *ready_source;

@@ -21,5 +21,6 @@ bus_sources = files(
         'signal-queue.c',
         'signals.c',
         'snapshot.c',
+        'user-name.c',
 )
 room_sources = bus_sources

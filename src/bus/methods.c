@@ -14,6 +14,7 @@
 #include "bus/internal.h"
 #include "bus/json.h"
 #include "bus/objects.h"
+#include "cluster/periods.h"
 #include "model/methods.h"
 #include "wire/codec.h"
 
@@ -80,6 +81,7 @@ static int change_object(const Request *request, sd_bus_error *reterr) {
                 .target = request->texts[0],
                 .address = request->texts[1],
                 .json = request->dictionary ? request->dictionary->str : NULL,
+                .duration = request->texts[1],
         };
         BusCall *call;
         int r;
@@ -272,6 +274,19 @@ static int list_trust(const Request *request, sd_bus_error *reterr) {
         return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }
 
+static int list_windows(const Request *request, sd_bus_error *reterr) {
+        g_autoptr(GPtrArray) windows = periods_list(
+                        manager_value(request->connection->bus->manager), (usec_t) g_get_real_time());
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
+        int r;
+
+        r = sd_bus_message_new_method_return(request->message, &reply);
+        if (r >= 0)
+                r = message_append_field(reply, object_field(&answer_type, "windows"),
+                                &(Answer){ .windows = windows });
+        return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
+}
+
 /* ---- all methods ---- */
 
 static const Verb verbs[] = {
@@ -293,6 +308,13 @@ static const Verb verbs[] = {
         { "EnableAlert", change_object, .read_change = read_enable, .type = &alert_type },
         { "DisableAlert", change_object, .read_change = read_disable, .type = &alert_type },
         { "TestAlert", call_with_texts, .with_text = manager_alert_test },
+        { "ListWindows", list_windows },
+        { "AddWindow", change_object, .read_change = read_add, .type = &maintenance_type },
+        { "ExtendWindow", change_object, .read_change = read_extend, .type = &maintenance_type },
+        { "EndWindow", change_object, .read_change = read_end, .type = &maintenance_type },
+        { "RemoveWindow", change_object, .read_change = read_remove, .type = &maintenance_type },
+        { "Acknowledge", change_object, .read_change = read_acknowledge, .type = &check_type },
+        { "Unacknowledge", change_object, .read_change = read_unacknowledge, .type = &check_type },
         { "GetDocument", call_with_texts, .alone = manager_document_read },
         { "CheckDocument", call_with_document, .with_document = manager_document_check },
         { "ApplyDocument", call_with_document, .with_document = manager_document_apply },

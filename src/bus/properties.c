@@ -69,6 +69,7 @@ void *show_check(Bus *bus, const void *object) {
         info->check.expect_status = check->type == CHECK_HTTP ? check_expect_status(check) : 0;
         info->certificate_expires = certificate ? certificate->expires : 0;
         info->alerts = notified_alerts(bus, check);
+        info->holds = manager_check_holds(bus->manager, check);
         if (status) {
                 info->state = status->state;
                 info->since = status->since;

@@ -164,7 +164,7 @@ static int send_object(const Note *note, sd_bus *sd) {
         case NOTE_REMOVED:
                 return send_removed(sd, path, interface);
         case NOTE_ALERTS:
-                return sd_bus_emit_properties_changed(sd, path, interface, "Alerts", NULL);
+                return sd_bus_emit_properties_changed(sd, path, interface, "Alerts", "Holds", NULL);
         case NOTE_STATE:
                 return sd_bus_emit_properties_changed(sd, path, interface, "State", "Since", NULL);
         default: /* all that announce their changes */

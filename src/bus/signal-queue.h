@@ -12,7 +12,7 @@
 typedef enum NoteKind {
         NOTE_ADDED,
         NOTE_CHANGED,
-        NOTE_ALERTS,  /* only a check's effective alerts changed */
+        NOTE_ALERTS,  /* only a check's effective alerts or holds changed */
         NOTE_STATE,   /* only a check's state */
         NOTE_REMOVED, /* by signal_queue_remove_object() */
         NOTE_NODE,    /* the manager's properties */

@@ -118,6 +118,10 @@ static void on_object_added(void *userdata, RecordKind kind, const char *id) {
 }
 
 static void on_object_changed(void *userdata, RecordKind kind, const char *id) {
+        if (kind == RECORD_INCIDENT) { /* one window can cover all checks */
+                g_tree_insert(((Bus *) userdata)->backlog, g_strdup(id), NULL);
+                bus_schedule(userdata);
+        }
         if (kind == RECORD_STATUS)
                 note_object(userdata, NOTE_STATE, RECORD_CHECK, id);
         if (!shown_kind(kind))

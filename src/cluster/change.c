@@ -8,7 +8,7 @@
 #include "cluster/plan.h"
 
 DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
-                "acknowledge");
+                "acknowledge", "extend", "end");
 DEFINE_STRTAB(change_outcome, ChangeOutcome, "done", "invalid", "exists", "not-found", "conflict", "refused",
                 "no-quorum", "unknown-outcome");
 
@@ -110,6 +110,7 @@ static void remember(Plan *plan) {
  * expected digests make a repeat harmless. */
 static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
         plan_update_references(plan);
+        plan_update_periods(plan);
         plan_collect_templates(plan);
         plan_follow_checks(plan);
         if (plan->change->kind == CHANGE_RECORDS || delta_is_empty(plan->delta)) {
@@ -139,6 +140,9 @@ static bool plan_kind(Plan *plan) {
                 return plan_remove(plan);
         case CHANGE_DOCUMENT:
                 return plan_document(plan);
+        case CHANGE_EXTEND:
+        case CHANGE_END:
+                return plan_window_end(plan);
         case CHANGE_PROMOTE:
                 return plan_promote(plan);
         case CHANGE_WITHDRAW:

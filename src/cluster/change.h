@@ -22,6 +22,8 @@ typedef enum ChangeKind {
          * change_reports_outcomes() allows. */
         CHANGE_RECORDS,
         CHANGE_ACKNOWLEDGE, /* body: an Acknowledgement. The answer lists the affected checks. */
+        CHANGE_EXTEND,      /* target: a window, or a period without one; body: the duration to add */
+        CHANGE_END,         /* target: likewise */
         _CHANGE_KIND_MAX
 } ChangeKind;
 DECLARE_STRTAB(change_kind, ChangeKind);

@@ -3,6 +3,7 @@ room_sources = files(
         'change.c',
         'delta.c',
         'dependencies.c',
+        'periods.c',
         'plan-acknowledge.c',
         'plan-check.c',
         'plan-document.c',
@@ -10,6 +11,7 @@ room_sources = files(
         'plan-peer.c',
         'plan-records.c',
         'plan-references.c',
+        'plan-window.c',
         'record.c',
         'value.c',
 )

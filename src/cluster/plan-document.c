@@ -111,7 +111,7 @@ static void remove_missing(Plan *plan, const DocumentList *list, const GPtrArray
                 if (record->kind == RECORD_CHECK) {
                         delta_delete(plan->delta, RECORD_STATUS, record->id);
                         plan_drop_notices(plan, record->id, NULL);
-                } else {
+                } else if (record->kind == RECORD_ALERT) {
                         plan_drop_notices(plan, NULL, record->id);
                 }
                 plan_affects(plan, document_list_label(list, record->object));
@@ -133,11 +133,13 @@ static bool remove_missing_peer(Plan *plan, const GPtrArray *objects) {
 static bool plan_lists(Plan *plan, const Document *document) {
         const DocumentList *peers = &document_lists[DOCUMENT_PEERS],
                            *alerts = &document_lists[DOCUMENT_ALERTS],
-                           *checks = &document_lists[DOCUMENT_CHECKS];
+                           *checks = &document_lists[DOCUMENT_CHECKS],
+                           *windows = &document_lists[DOCUMENT_WINDOWS];
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
 
         if (!complete_list(plan, peers, document->peers) || !complete_list(plan, alerts, document->alerts) ||
-                        !complete_list(plan, checks, document->checks))
+                        !complete_list(plan, checks, document->checks) ||
+                        !complete_list(plan, windows, document->maintenance))
                 return false;
         if (document_validate(document, &diagnostic) < 0) {
                 g_autofree char *text = diagnostic_to_string(diagnostic, NULL);
@@ -149,12 +151,15 @@ static bool plan_lists(Plan *plan, const Document *document) {
                 return false;
         remove_missing(plan, alerts, document->alerts);
         remove_missing(plan, checks, document->checks);
+        remove_missing(plan, windows, document->maintenance);
         number_list(plan, peers, document->peers);
         number_list(plan, alerts, document->alerts);
         number_list(plan, checks, document->checks);
+        number_list(plan, windows, document->maintenance);
         put_list(plan, peers, document->peers);
         put_list(plan, alerts, document->alerts);
         put_list(plan, checks, document->checks);
+        put_list(plan, windows, document->maintenance);
         return true;
 }
 

@@ -58,6 +58,8 @@ bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object) {
 static bool is_acceptable(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
         if (!plan_is_valid(plan, list->type, object))
                 return false;
+        if (list->type == &maintenance_type && !plan_accepts_window(plan, object))
+                return false;
         return plan_may_be_named(plan, list, object, own_id) &&
                (record_kind_of(list->type) != RECORD_CHECK || plan_references(plan, object));
 }
@@ -124,6 +126,8 @@ bool plan_add(Plan *plan) {
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
         if (list->type == &peer_type)
                 return plan_add_peer(plan, object);
+        if (list->type == &maintenance_type)
+                plan_complete_window(plan, object);
 
         if (!*document_list_id(list, object))
                 document_list_set_id(list, object, plan->next_id(plan->userdata));
@@ -257,7 +261,7 @@ bool plan_remove(Plan *plan) {
         if (list->type == &check_type) {
                 delta_delete(plan->delta, RECORD_STATUS, document_list_id(list, object));
                 plan_drop_notices(plan, document_list_id(list, object), NULL);
-        } else {
+        } else if (list->type == &alert_type) {
                 const Alert *alert = object;
 
                 plan_drop_notices(plan, NULL, alert->id);

@@ -38,6 +38,9 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
                         kind != RECORD_INCIDENT && kind != RECORD_PERIOD && kind != RECORD_CERTIFICATE)
                 return plan_refuse(plan, CHANGE_INVALID,
                                 "Records of kind \"%s\" cannot be changed directly.", op->kind ?: "");
+        if (plan->change->base_version > 0 && plan->change->base_version != plan->current->version)
+                return plan_refuse(plan, CHANGE_CONFLICT,
+                                "The cluster configuration was changed in the meantime.");
         if (!is_expected(value_find(plan->value, (RecordKind) kind, id), op->expect))
                 return plan_refuse(plan, CHANGE_CONFLICT, "The %s record %s was changed in the meantime.",
                                 op->kind, id);

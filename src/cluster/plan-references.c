@@ -57,7 +57,7 @@ static void update(Renaming *renaming, char ***references, const Check *dependen
         unsigned n = 0;
 
         enqueue(queue, *references);
-        for (unsigned i = 0; i < queue->len && (!dependent || n < REFERENCES_MAX); i++) {
+        for (unsigned i = 0; i < queue->len && n < REFERENCES_MAX; i++) {
                 const char *name = g_ptr_array_index(queue, i);
                 const Check *same = dependencies_find(&renaming->after, name);
                 const Check *old = same ?: dependencies_find(&renaming->before, name);
@@ -93,6 +93,25 @@ static void update_checks(Plan *plan, Renaming *renaming) {
         }
 }
 
+/* A window that covers nothing any more is removed. */
+static void update_windows(Plan *plan, Renaming *renaming) {
+        g_autoptr(GPtrArray) windows = value_in_order(renaming->after.value, RECORD_WINDOW);
+
+        FOREACH (const Maintenance, old, windows) {
+                _cleanup_(maintenance_freep) Maintenance *window = NULL;
+
+                if (!is_outdated(renaming, old->checks))
+                        continue;
+                window = maintenance_copy(old);
+                update(renaming, &window->checks, /* dependent= */ NULL);
+                window->revision = plan->meta->version;
+                if (*window->checks || (window->tags && *window->tags))
+                        delta_put_object(plan->delta, RECORD_WINDOW, TAKE_PTR(window));
+                else
+                        delta_delete(plan->delta, RECORD_WINDOW, window->id);
+        }
+}
+
 static bool drops_a_name(const Plan *plan) {
         FOREACH (const DeltaOp, op, plan->delta->ops) {
                 const Check *old = op->kind == RECORD_CHECK ? value_object(plan->value, op->kind, op->id)
@@ -114,6 +133,7 @@ void plan_update_references(Plan *plan) {
 
         renaming.after.value = after = value_apply(plan->value, plan->delta);
         update_checks(plan, &renaming);
+        update_windows(plan, &renaming);
         dependencies_done(&renaming.before);
         dependencies_done(&renaming.after);
 }

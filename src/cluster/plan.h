@@ -36,6 +36,7 @@ bool plan_add(Plan *plan);
 bool plan_edit(Plan *plan);
 bool plan_remove(Plan *plan);
 bool plan_document(Plan *plan);
+bool plan_window_end(Plan *plan); /* moves the end, for CHANGE_EXTEND and CHANGE_END */
 bool plan_promote(Plan *plan);
 bool plan_withdraw(Plan *plan);
 bool plan_records(Plan *plan);
@@ -48,6 +49,10 @@ bool plan_references(Plan *plan, const Check *check);
 bool plan_dependencies(Plan *plan, const Check *check);
 /* After all planners: follows the checks that the delta renames or removes. */
 void plan_update_references(Plan *plan);
+/* After that: makes the periods follow the windows. */
+void plan_update_periods(Plan *plan);
+void plan_complete_window(Plan *plan, Maintenance *window); /* a new one: fills in name and start */
+bool plan_accepts_window(Plan *plan, const Maintenance *window);
 bool plan_add_peer(Plan *plan, Peer *peer_consumed);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
 void plan_drop_notices(Plan *plan, const char *check_id, const char *alert_id); /* NULL: of any */

@@ -10,7 +10,7 @@
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
-                "notice", "change", "incident", "period", "certificate");
+                "notice", "change", "incident", "period", "certificate", "window");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -41,6 +41,7 @@ static const struct {
         [RECORD_BARRED] = { &barred_type, offsetof(Barred, fingerprint) },
         [RECORD_ALERT] = { &alert_type, offsetof(Alert, id) },
         [RECORD_CHECK] = { &check_type, offsetof(Check, id) },
+        [RECORD_WINDOW] = { &maintenance_type, offsetof(Maintenance, id) },
         [RECORD_STATUS] = { &check_status_type, offsetof(CheckStatus, check_id) },
         [RECORD_TEMPLATE] = { &template_text_type, offsetof(TemplateText, hash) },
         [RECORD_NOTICE] = { &notice_type, offsetof(Notice, id) },

@@ -24,6 +24,7 @@ typedef enum RecordKind {
         RECORD_INCIDENT,    /* Incident, by id */
         RECORD_PERIOD,      /* Period, by id */
         RECORD_CERTIFICATE, /* Certificate, by check_id */
+        RECORD_WINDOW,      /* Maintenance, by id */
         _RECORD_KIND_MAX
 } RecordKind;
 DECLARE_STRTAB(record_kind, RecordKind);

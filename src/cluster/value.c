@@ -345,6 +345,8 @@ static uint64_t order_of(const Record *record) {
                 return ((const Peer *) record->object)->order;
         case RECORD_ALERT:
                 return ((const Alert *) record->object)->order;
+        case RECORD_WINDOW:
+                return ((const Maintenance *) record->object)->order;
         case RECORD_CHECK:
                 return ((const Check *) record->object)->order;
         default:
@@ -397,5 +399,6 @@ Document *value_document(const Value *value) {
         document->peers = copied_in_order(value, RECORD_PEER);
         document->checks = copied_in_order(value, RECORD_CHECK);
         document->alerts = copied_in_order(value, RECORD_ALERT);
+        document->maintenance = copied_in_order(value, RECORD_WINDOW);
         return document;
 }

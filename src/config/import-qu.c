@@ -288,6 +288,15 @@ static bool is_first(Importer *importer, Peer *peer, GHashTable *ids, GHashTable
         return true;
 }
 
+/* qu has no maintenance windows, but a backup is imported in the same way. */
+static bool import_window(Importer *importer, const Maintenance *window) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+
+        if (maintenance_validate(window, &diagnostic) < 0)
+                warn(importer, diagnostic->field, "%s; the window is skipped", diagnostic->text);
+        return !diagnostic;
+}
+
 /* Skipped objects are removed last, so that the index in each warning matches the file. */
 
 static bool import_object(Importer *importer, void *object) {
@@ -295,6 +304,8 @@ static bool import_object(Importer *importer, void *object) {
                 return import_peer(importer, object);
         if (importer->list->type == &check_type)
                 return import_check(importer, object);
+        if (importer->list->type == &maintenance_type)
+                return import_window(importer, object);
         return import_alert(importer, object);
 }
 
@@ -402,6 +413,7 @@ static void import_document(Document *document, object_id_t next_id, void *userd
         import_all_references(&importer, kept[DOCUMENT_CHECKS]);
         remove_skipped(&importer, &document_lists[DOCUMENT_PEERS], kept[DOCUMENT_PEERS]);
         remove_skipped(&importer, &document_lists[DOCUMENT_CHECKS], kept[DOCUMENT_CHECKS]);
+        remove_skipped(&importer, &document_lists[DOCUMENT_WINDOWS], kept[DOCUMENT_WINDOWS]);
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
                 g_free(kept[i]);
 }

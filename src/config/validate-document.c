@@ -103,15 +103,13 @@ static int check_fingerprints(const GPtrArray *peers, Diagnostic **reterr) {
         return 0;
 }
 
-static GHashTable *index_alerts(const GPtrArray *alerts) {
-        GHashTable *known = g_hash_table_new(g_str_hash, g_str_equal);
+/* the set of IDs and names */
+static GHashTable *index_names(const DocumentList *list, const Document *document) {
+        GHashTable *known = document_list_index(list, document);
+        const GPtrArray *objects = document_list_get(list, document);
 
-        for (unsigned i = 0; alerts && i < alerts->len; i++) {
-                const Alert *alert = g_ptr_array_index(alerts, i);
-
-                g_hash_table_add(known, alert->id);
-                g_hash_table_add(known, alert->name);
-        }
+        FOREACH (const void, object, objects)
+                g_hash_table_add(known, (char *) document_list_label(list, object));
         return known;
 }
 
@@ -127,7 +125,7 @@ static int check_references(const char *field, char *const *references, GHashTab
 }
 
 static int validate_references(const Document *document, Diagnostic **reterr) {
-        g_autoptr(GHashTable) known = index_alerts(document->alerts);
+        g_autoptr(GHashTable) known = index_names(&document_lists[DOCUMENT_ALERTS], document);
 
         for (unsigned i = 0; document->checks && i < document->checks->len; i++) {
                 const Check *check = g_ptr_array_index(document->checks, i);
@@ -139,6 +137,20 @@ static int validate_references(const Document *document, Diagnostic **reterr) {
                                         "suppress_alert_ids", check->suppress_alert_ids, known, i, reterr);
                 if (r < 0)
                         return r;
+        }
+        return 0;
+}
+
+static int validate_covered_checks(const Document *document, Diagnostic **reterr) {
+        g_autoptr(GHashTable) known = index_names(&document_lists[DOCUMENT_CHECKS], document);
+
+        for (unsigned i = 0; i < document->maintenance->len; i++) {
+                const Maintenance *window = g_ptr_array_index(document->maintenance, i);
+
+                for (char **p = window->checks; p && *p; p++)
+                        if (!g_hash_table_contains(known, *p))
+                                return refuse(reterr, "maintenance", i, "checks",
+                                                g_strdup_printf(NO_SUCH_CHECK_FORMAT, *p));
         }
         return 0;
 }
@@ -178,5 +190,7 @@ int document_validate(const Document *document, Diagnostic **reterr) {
                 r = validate_references(document, reterr);
         if (r >= 0)
                 r = validate_dependencies(document->checks, reterr);
+        if (r >= 0 && list_length(document->maintenance) > 0)
+                r = validate_covered_checks(document, reterr);
         return r;
 }

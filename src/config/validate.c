@@ -336,7 +336,41 @@ int peer_validate(const Peer *peer, Diagnostic **reterr) {
         return 0;
 }
 
+/* maintenance windows */
+
+int maintenance_validate(const Maintenance *window, Diagnostic **reterr) {
+        bool selects = (window->checks && *window->checks) || (window->tags && *window->tags);
+        char *text;
+        int r;
+
+        r = validate_tags(window->tags, reterr);
+        if (r >= 0)
+                r = validate_name(window->name, reterr);
+        if (r >= 0)
+                r = validate_texts(&maintenance_type, window, reterr);
+        if (r >= 0)
+                r = validate_id("id", window->id, reterr);
+        if (r < 0)
+                return r;
+
+        if (!selects && !window->all)
+                return refuse(reterr, "checks", "missing; set checks, tags or all");
+        if (selects && window->all)
+                return refuse(reterr, "all", "cannot be combined with checks or tags");
+        if (maintenance_duration(window) < USEC_PER_SEC || window->duration > HOLD_MAX_USEC)
+                return refuse(reterr, "duration", "out of range; use 1s to 365d");
+        if (text_is_set(window->schedule) == (window->start > 0))
+                return refuse(reterr, "start",
+                                "set either start for a one-off window, or schedule for a recurring one");
+        if (window->start == 0 &&
+                        window_schedule_validate(window->schedule, maintenance_duration(window), &text) < 0)
+                return refuse_text(reterr, "schedule", text);
+        return 0;
+}
+
 int object_validate(const ObjectType *type, const void *object, Diagnostic **reterr) {
+        if (type == &maintenance_type)
+                return maintenance_validate(object, reterr);
         if (type == &check_type)
                 return check_validate(object, reterr);
         if (type == &alert_type)

@@ -11,7 +11,8 @@
 int check_validate(const Check *check, Diagnostic **reterr);
 int alert_validate(const Alert *alert, Diagnostic **reterr);
 int peer_validate(const Peer *peer, Diagnostic **reterr);
-/* any of the three */
+int maintenance_validate(const Maintenance *window, Diagnostic **reterr);
+/* any of the four */
 int object_validate(const ObjectType *type, const void *object, Diagnostic **reterr);
 /* Also checks counts, references to alerts, and that IDs and names are unique. */
 int document_validate(const Document *document, Diagnostic **reterr);
@@ -26,5 +27,6 @@ int dependencies_validate(
 /* A name of a check or alert: 1..NAME_MAX_BYTES of UTF-8, no control characters, no space at either end. */
 int name_validate(const char *name, char **reterr_text);
 int target_validate(CheckKind type, const char *target, char **reterr_text);
+int window_schedule_validate(const char *schedule, usec_t duration, char **reterr_text);
 int mail_address_validate(const char *address, char **reterr_text);
 int webhook_validate(const char *url, char **reterr_text);

@@ -26,8 +26,7 @@ static void name_option(const Verb *verb, ClientError *error) {
         }
 }
 
-static ExitStatus call_with_fields(
-                Context *context, GString *json_consumed, const Arguments *arguments, Answer **ret) {
+ExitStatus change_call(Context *context, GString *json_consumed, const Arguments *arguments, Answer **ret) {
         _cleanup_(secret_freep) char *text = NULL;
         ClientError error = {};
         ExitStatus status;
@@ -53,7 +52,7 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
         for (size_t i = 0; i < verb->type->n_fields; i++)
                 if (verb->type->fields[i].flags & FIELD_WORD)
                         append_field(json, verb->type->fields[i].name, arguments_word(arguments, n_words++));
-        status = call_with_fields(context, json, arguments, &answer);
+        status = change_call(context, json, arguments, &answer);
         if (status == STATUS_DONE)
                 inform(context, "added %s %s (%s) id=%s — cluster version %" G_GUINT64_FORMAT,
                                 verb->type->name, arguments_word(arguments, 0), verb->kind, answer->id,
@@ -97,7 +96,7 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         g_string_append_c(json, '{');
         append_field(json, "id_or_name", id_or_name);
         g_string_append(json, ",\"fields\":{");
-        status = call_with_fields(context, json, arguments, &answer);
+        status = change_call(context, json, arguments, &answer);
         if (status == STATUS_DONE)
                 print_done(context, answer, id_or_name);
         return status;

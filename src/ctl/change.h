@@ -10,3 +10,6 @@ ExitStatus change_add(Context *context, const Arguments *arguments);
 ExitStatus change_edit(Context *context, const Arguments *arguments);
 /* a method whose one argument is the object */
 ExitStatus change_simply(Context *context, const Arguments *arguments);
+
+/* Calls the verb's method. The JSON ends inside a dictionary, to which the given options are added. */
+ExitStatus change_call(Context *context, GString *json_consumed, const Arguments *arguments, Answer **ret);

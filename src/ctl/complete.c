@@ -235,6 +235,8 @@ static void offer_value(Completion *c, const Flag *flag, size_t n_kept) {
                 offer_choices(c, n_kept, "true false", " ");
         else if (choices)
                 offer_choices(c, n_kept, choices, " ");
+        else if (g_strcmp0(flag->value, "CHECK,…") == 0)
+                offer_objects(c, "ListChecks", n_kept, /* in_list= */ true);
         else if (flag->bits & FLAG_ALERTS)
                 offer_objects(c, "ListAlerts", n_kept, /* in_list= */ true);
         else if (flag->file_of || is_file(flag->value))
@@ -278,7 +280,7 @@ static void offer_verbs(const Completion *c, char *const *names) {
 static const char *listed_by(const Verb *verb, unsigned i, const char *argument) {
         if (i == 0 && verb->listed_by)
                 return verb->listed_by;
-        if (!strstr(argument, "ID|NAME"))
+        if (!strstr(argument, "ID|NAME") && !strstr(argument, "CHECK"))
                 return NULL;
         return g_str_has_prefix(verb->name, "alert") ? "ListAlerts" : "ListChecks";
 }

@@ -115,14 +115,15 @@ static ExitStatus complete_word(Context *context, const Verb *verb, Arguments *a
         return status;
 }
 
-static ExitStatus complete_alerts(Context *context, const Flag *flag, Arguments *arguments) {
+static ExitStatus complete_list(
+                Context *context, const char *method, const Flag *flag, Arguments *arguments) {
         char *const *list = arguments_list(arguments, flag->name);
         ExitStatus status = STATUS_DONE;
 
         for (size_t i = 0; list && list[i] && status == STATUS_DONE; i++) {
                 g_autofree char *id = NULL;
 
-                status = id_complete(context, "ListAlerts", list[i], &id);
+                status = id_complete(context, method, list[i], &id);
                 if (status == STATUS_DONE)
                         arguments_replace_item(arguments, flag->name, i, id);
         }
@@ -136,7 +137,9 @@ static ExitStatus complete_ids(Context *context, const Verb *verb, Arguments *ar
                 status = complete_word(context, verb, arguments);
         for (const Flag *flag = verb->flags; flag && flag->name && status == STATUS_DONE; flag++)
                 if (flag->bits & FLAG_ALERTS)
-                        status = complete_alerts(context, flag, arguments);
+                        status = complete_list(context, "ListAlerts", flag, arguments);
+                else if (g_strcmp0(flag->value, "CHECK,…") == 0)
+                        status = complete_list(context, "ListChecks", flag, arguments);
         return status;
 }
 

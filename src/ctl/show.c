@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "base/text.h"
+#include "client/hold-text.h"
 #include "ctl/id-prefix.h"
 #include "ctl/table.h"
 #include "ctl/text.h"
@@ -136,14 +137,14 @@ char *check_alerts_text(const GPtrArray *alerts) {
 }
 
 char *check_state_text(const CheckInfo *check, usec_t now_realtime) {
-        g_autofree char *age = NULL;
+        g_autofree char *age = NULL, *holds = holds_text(check->holds, now_realtime);
 
         if (check->check.disabled)
                 return g_strdup("disabled");
         if (check->stale_since == 0)
-                return g_strdup(check_state_to_string(check->state));
+                return g_strconcat(check_state_to_string(check->state), holds, NULL);
         age = text_age(usec_sub(now_realtime, check->stale_since));
-        return g_strdup_printf("%s (stale %s)", check_state_to_string(check->state), age);
+        return g_strdup_printf("%s (stale %s)%s", check_state_to_string(check->state), age, holds);
 }
 
 char *check_votes_text(const CheckInfo *check) {

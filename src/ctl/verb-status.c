@@ -117,7 +117,7 @@ static ExitStatus print_json(Report *report, Context *context) {
                 NULL };
         static const char *const alert_keys[] = { "id", "name", "pending", "failing_since", "answer", NULL };
         static const char *const check_keys[] = { "id", "name", "type", "target", "state", "ok", "total",
-                "alerts", "detail", NULL };
+                "holds", "alerts", "detail", NULL };
         static const Field fields[] = {
                 FIELD(NodeInfo, node_id, FIELD_STRING),
                 FIELD(NodeInfo, term, FIELD_UINT),

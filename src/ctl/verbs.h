@@ -36,6 +36,9 @@ extern const Verb verb_check_add, verb_check_list, verb_check_edit, verb_check_r
 extern const Verb verb_alert_add, verb_alert_list, verb_alert_edit;
 extern const Verb verb_alert_remove, verb_alert_test, verb_alert_render, verb_alert_default;
 extern const Verb verb_check_enable, verb_check_disable, verb_alert_enable, verb_alert_disable;
+extern const Verb verb_ack, verb_unack, verb_maintenance_start, verb_maintenance_add;
+extern const Verb verb_maintenance_list, verb_maintenance_extend, verb_maintenance_end,
+                verb_maintenance_remove;
 extern const Verb verb_trust_list, verb_trust_remove;
 extern const Verb verb_check_test, verb_why, verb_monitor;
 extern const Verb verb_config_show, verb_config_check, verb_config_diff, verb_config_apply;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "client/hold-text.h"
 #include "ctl/table.h"
 
 enum {
@@ -129,6 +130,20 @@ static void add_certificate(Page *page) {
                 line_printf(add_label(page, "cert"), COLOR_NONE, "%s, valid until %s", left, end);
 }
 
+static void add_hold(Page *page, const HoldInfo *hold) {
+        g_autofree char *text = hold_text(hold, page->style->now_realtime);
+        g_autofree char *until = local_time_text(hold->until, page->style->now_realtime);
+        Line *line = add_label(page, "held");
+
+        line_add(line, COLOR_NOTICE, text);
+        if (hold->kind == HOLD_MAINTENANCE)
+                line_printf(line, COLOR_NONE, " (window %s)", hold->name ?: "");
+        else if (hold->until > 0)
+                line_printf(line, COLOR_NONE, ", until %s", until);
+        if (text_is_set(hold->reason))
+                line_printf(line, COLOR_NONE, ": %s", hold->reason);
+}
+
 static void add_head(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *alerts = e->alerts ? g_strjoinv(", ", e->alerts) : NULL;
@@ -138,6 +153,8 @@ static void add_head(Page *page) {
         line_add(add_label(page, "target"), COLOR_NONE, e->target);
         add_state(page);
         add_certificate(page);
+        FOREACH (const HoldInfo, hold, e->holds)
+                add_hold(page, hold);
         line_add(add_label(page, "alerts"), COLOR_NONE,
                         text_is_set(alerts) ? alerts : "none (no notifications are sent)");
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/names.h"
+#include "base/text.h"
 #include "config/merge.h"
 #include "manager/internal.h"
 #include "manager/journal.h"
@@ -27,7 +28,7 @@ struct Announcements {
 };
 
 static bool is_object(RecordKind kind) {
-        return kind == RECORD_CHECK || kind == RECORD_ALERT || kind == RECORD_PEER;
+        return kind == RECORD_CHECK || kind == RECORD_ALERT || kind == RECORD_PEER || kind == RECORD_WINDOW;
 }
 
 /* ---- configuration changes ---- */
@@ -82,7 +83,7 @@ static void log_member(
 }
 
 /* Returns "interval: 30s -> 15s, …" with secrets masked, or NULL for an added or removed object. */
-static char *differences(RecordKind kind, const void *before, const void *after) {
+static char *differences(const DocumentList *list, const void *before, const void *after) {
         g_autoptr(GString) text = g_string_new(NULL);
         g_autoptr(GPtrArray) old = g_ptr_array_new(), new = g_ptr_array_new(), found = NULL;
         Document from = {}, to = {};
@@ -91,13 +92,8 @@ static char *differences(RecordKind kind, const void *before, const void *after)
                 return NULL;
         g_ptr_array_add(old, (void *) before);
         g_ptr_array_add(new, (void *) after);
-        if (kind == RECORD_CHECK) {
-                from.checks = old;
-                to.checks = new;
-        } else {
-                from.alerts = old;
-                to.alerts = new;
-        }
+        *document_list_at(list, &from) = old;
+        *document_list_at(list, &to) = new;
         found = document_diff(&from, &to);
         for (unsigned i = 0; i < found->len; i++) {
                 const Difference *d = g_ptr_array_index(found, i);
@@ -109,12 +105,19 @@ static char *differences(RecordKind kind, const void *before, const void *after)
         return g_string_free(g_steal_pointer(&text), /* free_segment= */ FALSE);
 }
 
+static const struct {
+        const char *noun, *id_field, *name_field;
+} logged[] = {
+        [RECORD_CHECK] = { "Check", JOURNAL_CHECK, JOURNAL_CHECK_NAME },
+        [RECORD_ALERT] = { "Alert", JOURNAL_ALERT, JOURNAL_ALERT_NAME },
+        [RECORD_WINDOW] = { "Maintenance window", JOURNAL_WINDOW, JOURNAL_WINDOW_NAME },
+};
+
 static void log_change(const DeltaOp *op, const void *before, const void *after, uint64_t version,
                 const char *origin) {
         g_autofree char *version_text = g_strdup_printf("%" G_GUINT64_FORMAT, version);
-        const char *kind = op->kind == RECORD_CHECK ? "Check" : "Alert";
+        const DocumentList *list = document_list_of(record_object_type(op->kind)->name);
         const char *change = !after ? "removed" : !before ? "added" : "changed";
-        bool is_check = op->kind == RECORD_CHECK;
         const void *object = after ?: before;
         g_autofree char *detail = NULL;
         const char *name;
@@ -123,14 +126,14 @@ static void log_change(const DeltaOp *op, const void *before, const void *after,
                 log_member(op->id, before, after, version_text, origin);
                 return;
         }
-        name = is_check ? ((const Check *) object)->name : ((const Alert *) object)->name;
-        detail = differences(op->kind, before, after);
+        name = document_list_label(list, object);
+        detail = differences(list, before, after);
         journal_event(EVENT_CHANGE,
-                        JOURNAL_FIELDS({ is_check ? JOURNAL_CHECK : JOURNAL_ALERT, op->id },
-                                        { is_check ? JOURNAL_CHECK_NAME : JOURNAL_ALERT_NAME, name },
-                                        { JOURNAL_CHANGE, change }, { JOURNAL_DETAIL, detail },
-                                        { JOURNAL_VERSION, version_text }, { JOURNAL_ORIGIN, origin }),
-                        "%s %s was %s%s%s (version %s%s%s)", kind, name, change,
+                        JOURNAL_FIELDS({ logged[op->kind].id_field, op->id },
+                                        { logged[op->kind].name_field, name }, { JOURNAL_CHANGE, change },
+                                        { JOURNAL_DETAIL, detail }, { JOURNAL_VERSION, version_text },
+                                        { JOURNAL_ORIGIN, origin }),
+                        "%s %s was %s%s%s (version %s%s%s)", logged[op->kind].noun, name, change,
                         detail && *detail ? ": " : "", detail ?: "", version_text,
                         origin ? ", by node " : "", origin ?: "");
 }
@@ -180,6 +183,25 @@ static void log_transition(const Value *after, const CheckStatus *old, const Che
 
         if (check)
                 log_state(check, old ? old->state : CHECK_UNKNOWN, new, /* missed= */ -1);
+}
+
+static void log_acknowledgement(const Incident *old, const Incident *incident) {
+        const Check *check = incident->transition ? incident->transition->check : NULL;
+        const char *reason = incident->ack_until > 0 ? incident->ack_reason : NULL;
+        g_autofree char *until = NULL, *text = NULL;
+
+        if (!check || incident->ack_until == (old ? old->ack_until : 0))
+                return;
+        if (incident->ack_until > 0) {
+                until = usec_to_rfc3339(incident->ack_until, /* without_fraction= */ true);
+                text = g_strdup_printf("acknowledged by %s until %s", incident->ack_by ?: "", until);
+        }
+        journal_event(EVENT_ACKNOWLEDGED,
+                        JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
+                                        { JOURNAL_CHANGE, text ? "started" : "ended" },
+                                        { JOURNAL_DETAIL, reason }),
+                        "Check %s is %s%s%s", check->name ?: "", text ?: "no longer acknowledged",
+                        text_is_set(reason) ? ": " : "", reason ?: "");
 }
 
 /* ---- missed events ---- */
@@ -302,6 +324,8 @@ static void log_op(Announcements *announcements, const DeltaOp *op) {
                                 find_origin(announcements->before, announcements->after, op));
         else if (op->kind == RECORD_STATUS && new)
                 log_transition(announcements->after, old, new);
+        else if (op->kind == RECORD_INCIDENT && new)
+                log_acknowledgement(old, new);
         else if (op->kind == RECORD_NOTICE)
                 announce_deliveries(announcements->manager, old, new, announcements->before,
                                 announcements->after);

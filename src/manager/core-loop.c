@@ -11,6 +11,7 @@
 #include "manager/document-file.h"
 #include "manager/document-texts.h"
 #include "manager/explain.h"
+#include "manager/hold-watch.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
 #include "manager/joining.h"
@@ -80,6 +81,7 @@ static void show(Manager *m, const CoreEffect *effect) {
         announcements_before(m, delta); /* removed objects can still be looked up */
         (void) value_unref(m->value);
         m->value = value_ref(effect->after);
+        hold_watch_committed(m->hold_watch);
 
         if (members)
                 peers_follow(m, m->value);

@@ -35,6 +35,7 @@ static Explanation *explain_here(Manager *m, const Check *check) {
                         .quorum = status.quorum,
         });
         judgement_done(&judgement);
+        explanation->holds = manager_check_holds(m, check);
         return explanation;
 }
 

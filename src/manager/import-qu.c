@@ -65,19 +65,15 @@ static int read_document(const IdentityFiles *files, Document **ret, char **rete
 }
 
 static void put_all(Delta *delta, ClusterMeta *meta, Document *document) {
-        for (unsigned i = 0; document->checks && i < document->checks->len; i++) {
-                Check *check = check_copy(g_ptr_array_index(document->checks, i));
+        for (size_t i = DOCUMENT_CHECKS; i < DOCUMENT_N_LISTS; i++) {
+                const DocumentList *list = &document_lists[i];
+                const GPtrArray *objects = document_list_get(list, document);
 
-                check->order = meta->next_order++;
-                check->revision = meta->version;
-                delta_put_object(delta, RECORD_CHECK, check);
-        }
-        for (unsigned i = 0; document->alerts && i < document->alerts->len; i++) {
-                Alert *alert = alert_copy(g_ptr_array_index(document->alerts, i));
-
-                alert->order = meta->next_order++;
-                alert->revision = meta->version;
-                delta_put_object(delta, RECORD_ALERT, alert);
+                FOREACH (void, object, objects) {
+                        *document_list_order(list, object) = meta->next_order++;
+                        *document_list_revision(list, object) = meta->version;
+                        delta_put_object(delta, record_kind_of(list->type), object_copy(list->type, object));
+                }
         }
 }
 

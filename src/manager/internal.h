@@ -20,6 +20,8 @@ typedef struct Joining Joining;             /* manager/joining.h */
 typedef struct DocumentFile DocumentFile;   /* manager/document-file.h */
 typedef struct DocumentTexts DocumentTexts; /* manager/document-texts.h */
 typedef struct Announcements Announcements; /* manager/announcements.h */
+typedef struct HoldWatch HoldWatch;         /* manager/hold-watch.h */
+typedef struct WindowTimer WindowTimer;     /* manager/window-timer.h */
 typedef struct Diagnosis Diagnosis;         /* manager/diagnosis.h */
 typedef struct Network Network;             /* net/network.h */
 typedef struct SenderContext SenderContext; /* senders/sender.h */
@@ -44,6 +46,8 @@ struct Manager {
         Joining *joining;
         DeliveryHistory *history;
         Announcements *announcements;
+        HoldWatch *hold_watch;
+        WindowTimer *window_timer;
         DocumentFile *file;
         DocumentTexts *texts;
 

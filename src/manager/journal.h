@@ -29,6 +29,8 @@ typedef enum Event {
         EVENT_CHANGE,         /* a committed configuration change */
         EVENT_CHANGE_REFUSED, /* an unauthorized or invalid call */
         EVENT_CALL,           /* audit entry of a privileged call */
+        EVENT_MAINTENANCE,
+        EVENT_ACKNOWLEDGED,
         EVENT_TRANSITION,
         EVENT_MISSED, /* summary after this node was offline */
         EVENT_DELIVERED,

@@ -12,6 +12,7 @@
 #include "manager/document-file.h"
 #include "manager/document-texts.h"
 #include "manager/explain.h"
+#include "manager/hold-watch.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
 #include "manager/joining.h"
@@ -24,6 +25,7 @@
 #include "manager/reach.h"
 #include "manager/socket-activation.h"
 #include "manager/test-messages.h"
+#include "manager/window-timer.h"
 #include "senders/sender.h"
 #include "store/error.h"
 #include "store/nodefile.h"
@@ -39,6 +41,8 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         m->test_messages = test_messages_new(m);
         m->joining = joining_new(m);
         m->texts = document_texts_new(m);
+        m->hold_watch = hold_watch_new(m);
+        m->window_timer = window_timer_new(m);
         m->history = delivery_history_new();
         m->announcements = announcements_new(m);
 
@@ -74,6 +78,8 @@ void manager_stop_parts(Manager *m) {
         m->prober = prober_free(m->prober);
         m->joining = joining_free(m->joining);
         m->announcements = announcements_free(m->announcements);
+        m->hold_watch = hold_watch_free(m->hold_watch);
+        m->window_timer = window_timer_free(m->window_timer);
         m->history = delivery_history_free(m->history);
         m->senders = sender_context_free(m->senders);
 }

@@ -43,7 +43,8 @@ typedef struct ManagerObserver {
         void (*object_added)(void *userdata, RecordKind kind, const char *id); /* check, alert or peer */
         /* called while the object can still be looked up */
         void (*object_removed)(void *userdata, RecordKind kind, const char *id);
-        /* With RECORD_STATUS, the state of the check with this ID changed. */
+        /* With RECORD_STATUS, the state of the check with this ID changed. With RECORD_INCIDENT, its
+         * holds. */
         void (*object_changed)(void *userdata, RecordKind kind, const char *id);
         void (*transition)(void *userdata, const Transition *transition);
         void (*delivery)(void *userdata, const Notice *notice, const Recipient *recipient);
@@ -85,6 +86,8 @@ const Value *manager_value(Manager *manager);
 int manager_peer_view(Manager *manager, const char *node_id, PeerView *ret);
 /* The votes that the master last reported for a check. Borrowed until the next call. -ENOENT: no such ID. */
 int manager_check_view(Manager *manager, const char *check_id, const CheckView **ret);
+/* Of HoldInfo, or NULL. For a field of an object, which then owns the list. */
+GPtrArray *manager_check_holds(Manager *manager, const Check *check);
 /* Live nodes without the credential that this alert names; the caller frees. */
 char **manager_alert_lacking(Manager *manager, const char *alert_id);
 const TrustFile *manager_trust(Manager *manager);

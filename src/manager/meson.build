@@ -12,6 +12,7 @@ room_sources = files(
         'document-file.c',
         'document-texts.c',
         'explain.c',
+        'hold-watch.c',
         'identity-database.c',
         'identity-files.c',
         'import-qu.c',
@@ -36,4 +37,5 @@ room_sources = files(
         'timer.c',
         'timing.c',
         'verbs.c',
+        'window-timer.c',
 )

@@ -11,6 +11,7 @@
 #include "manager/identity-files.h"
 #include "manager/internal.h"
 #include "manager/prober.h"
+#include "manager/window-timer.h"
 #include "model/credential.h"
 #include "transport/identity.h"
 
@@ -182,6 +183,8 @@ static int on_status(sd_event_source *source, void *userdata) {
                                 "STATUS=master %s, quorum %s (%u of %u live, need %u), %zu check%s down",
                                 *status.master ? status.master : "none", status.quorum ? "yes" : "no",
                                 status.live, status.n_voters, status.need, n_down, n_down == 1 ? "" : "s");
+        if (m->window_timer)
+                window_timer_update(m->window_timer);
         if (m->observer)
                 m->observer->node_changed(m->observer_userdata);
         return 0;

@@ -6,6 +6,7 @@
 
 #include "model/alert.h"
 #include "model/check.h"
+#include "model/maintenance.h"
 #include "model/peer.h"
 
 typedef struct Document {
@@ -16,6 +17,7 @@ typedef struct Document {
         GPtrArray *peers;        /* of Peer */
         GPtrArray *checks;       /* of Check */
         GPtrArray *alerts;       /* of Alert */
+        GPtrArray *maintenance;  /* of Maintenance */
         char *extra;
 } Document;
 DECLARE_OBJECT(Document, document);

@@ -9,6 +9,16 @@ static const Field notified_alert_fields[] = {
 };
 const ObjectType notified_alert_type = OBJECT_TYPE(NotifiedAlert, "alert", notified_alert_fields);
 
+DEFINE_STRTAB(hold_kind, HoldKind, "maintenance", "after-maintenance", "acknowledged", "behind", "no-alert");
+
+static const Field hold_info_fields[] = {
+        FIELD(HoldInfo, kind, FIELD_ENUM, .names = &hold_kind_table),
+        FIELD(HoldInfo, name, FIELD_STRING),
+        FIELD(HoldInfo, until, FIELD_TIME),
+        FIELD(HoldInfo, reason, FIELD_STRING),
+};
+const ObjectType hold_info_type = OBJECT_TYPE(HoldInfo, "hold", hold_info_fields);
+
 static const Field peer_info_fields[] = {
         FIELD_AS("node_id", PeerInfo, peer.node_id, FIELD_STRING, .flags = FIELD_FIXED),
         FIELD_AS("advertise", PeerInfo, peer.advertise, FIELD_STRING),

@@ -10,6 +10,7 @@ room_sources = files(
         'incident.c',
         'info.c',
         'kinds.c',
+        'maintenance.c',
         'methods.c',
         'notice.c',
         'observation.c',

@@ -63,6 +63,10 @@ def has_status(node, properties):
     assert set(properties) >= {"Master", "Term", "ConfigVersion", "QuorumLive", "QuorumNeed", "Version", "Hint"}
 
 
+def acknowledged(node):
+    return sorted(row["name"] for row in node.status()["checks"] for hold in row["holds"] if hold["kind"] == "acknowledged")
+
+
 def was_told(node, word):
     return lambda: any(word in mail.subject for mail in bed.shared().smtp.mails)
 
@@ -97,6 +101,14 @@ def expectations(node, other):
         "alert remove": lambda a: names(node, "alert") == ["ops"] and a[1] == [],
         "check edit": lambda a: row_of(node, "check", "router")["interval"] == "1m0s",
         "check remove": lambda a: names(node, "check") == ["homepage", "mail"],
+        "ack": lambda a: sorted(a[0]) == acknowledged(node),
+        "unack": lambda a: not acknowledged(node),
+        "maintenance start": lambda a: row_of(node, "maintenance", "mail")["id"] == a[0],
+        "maintenance add": lambda a: row_of(node, "maintenance", "patches")["id"] == a[0],
+        "maintenance list": lambda a: [row["name"] for row in a[0]] == ["mail", "patches"] and a[0][0]["active"],
+        "maintenance extend": lambda a: row_of(node, "maintenance", "mail")["duration"] == "1h30m0s",
+        "maintenance end": lambda a: names(node, "maintenance") == ["patches"],
+        "maintenance remove": lambda a: not names(node, "maintenance"),
         "doctor": lambda a: {"cluster", "icmp", "disk", "watchdog"} <= {row["name"] for row in a[0]},
         "config show": lambda a: a[1] == node.status()["version"] and "{kept: true}" in node.quctl("config", "show").stdout,
         "config diff": lambda a: [(row["kind"], row["field"], row["to"]) for row in a[0]]

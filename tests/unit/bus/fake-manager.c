@@ -266,6 +266,10 @@ void manager_set_observer(Manager *m, const ManagerObserver *observer, void *use
         m->observer_userdata = userdata;
 }
 
+GPtrArray *manager_check_holds(Manager *m, const Check *check) {
+        return NULL;
+}
+
 char **manager_alert_lacking(Manager *m, const char *alert_id) {
         return g_new0(char *, 1);
 }

@@ -570,7 +570,7 @@ static void test_effective_alerts_changed(void) {
         WORLD_UNTIL(&w, changed.n == 2);
         g_assert_cmpstr(changed.path, ==, path);
         text = read_all(changed.m);
-        g_assert_cmpstr(text, ==, BUS_INTERFACE_CHECK " Alerts name pager default 1 ");
+        g_assert_cmpstr(text, ==, BUS_INTERFACE_CHECK " Alerts name pager default 1 Holds ");
 
         /* a new password concerns no check */
         alert = fake_alert("a-1", "pager");

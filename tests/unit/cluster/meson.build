@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
         ['cluster-change', files('test-change.c'), pure_dep],
+        ['cluster-periods', files('test-periods.c'), pure_dep],
         ['cluster-record', files('test-record.c'), pure_dep],
         ['cluster-references', files('test-references.c'), pure_dep],
         ['cluster-value', files('test-value.c'), pure_dep],

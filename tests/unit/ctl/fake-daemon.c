@@ -32,7 +32,7 @@
 static char *opt_socket, *opt_bus, *opt_log, *opt_hint, *opt_via;
 static char **opt_fail, **opt_stall, *opt_die, *opt_wrong;
 static gboolean opt_chatter, opt_no_quorum, opt_uninitialized, opt_given_secret, opt_evil, opt_stale,
-                opt_disabled;
+                opt_held, opt_disabled;
 static int opt_checks = 2;
 
 static const GOptionEntry entries[] = {
@@ -47,6 +47,7 @@ static const GOptionEntry entries[] = {
         { "uninitialized", 0, 0, G_OPTION_ARG_NONE, &opt_uninitialized, "", NULL },
         { "given-secret", 0, 0, G_OPTION_ARG_NONE, &opt_given_secret, "Init makes no secret", NULL },
         { "evil", 0, 0, G_OPTION_ARG_NONE, &opt_evil, "texts that want to harm a terminal", NULL },
+        { "held", 0, 0, G_OPTION_ARG_NONE, &opt_held, "the checks that are down have holds", NULL },
         { "stale", 0, 0, G_OPTION_ARG_NONE, &opt_stale, "the first check is stale", NULL },
         { "disabled", 0, 0, G_OPTION_ARG_NONE, &opt_disabled, "the first check and alert are", NULL },
         { "hint", 0, 0, G_OPTION_ARG_STRING, &opt_hint, "", "TEXT" },
@@ -197,6 +198,8 @@ static void append_check(GString *json, unsigned i) {
                            : evil("dial timeout", "503 \xc2\x9b"
                                                   "2J\xe2\x80\xae"),
                         stale);
+        if (opt_held && !up)
+                g_string_append(json, ",\"holds\":[{\"kind\":\"acknowledged\"},{\"kind\":\"behind\"}]");
         g_string_append(json, up ? ",\"alerts\":[{\"name\":\"oncall\",\"default\":false},"
                                    "{\"name\":\"ops\",\"default\":true}]}"
                                  : "}");
@@ -305,6 +308,7 @@ static char *answer(sd_bus_message *call, const char *member) {
                                "\"" FINGERPRINT "\",\"added_at\":\"" SEEN "\"}]}" },
                 { "ProbeNode", "{\"node_id\":\"" OTHER "\",\"fingerprint\":\"" FINGERPRINT
                                "\",\"state\":\"alone and empty\"}" },
+                { "AddWindow", "{\"id\":\"new-id\",\"version\":7}" },
                 { "AddCheck", "{\"id\":\"new-id\",\"version\":7}" },
                 { "AddAlert", "{\"id\":\"new-id\",\"version\":7}" },
                 { "AddNode", "{\"node_id\":\"" OTHER "\",\"version\":7}" },

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "client/hold-text.h"
+
+char *local_time_text(usec_t realtime_usec, usec_t now_realtime) {
+        g_autoptr(GDateTime) time =
+                        g_date_time_new_from_unix_local((int64_t) (realtime_usec / USEC_PER_SEC));
+        bool is_soon = realtime_usec >= now_realtime && realtime_usec - now_realtime < 20 * USEC_PER_HOUR;
+
+        return time && realtime_usec > 0 ? g_date_time_format(time, is_soon ? "%R" : "%F %R")
+                                         : g_strdup("-");
+}
+
+char *hold_text(const HoldInfo *hold, usec_t now_realtime) {
+        g_autofree char *until =
+                        hold->kind == HOLD_MAINTENANCE ? local_time_text(hold->until, now_realtime) : NULL;
+
+        switch (hold->kind) {
+        case HOLD_MAINTENANCE:
+                return g_strconcat("maintenance until ", until, NULL);
+        case HOLD_AFTER_MAINTENANCE:
+                return g_strdup("maintenance just ended");
+        case HOLD_ACKNOWLEDGED:
+                return g_strconcat("acknowledged by ", hold->name, NULL);
+        case HOLD_BEHIND:
+                return g_strconcat("behind ", hold->name, NULL);
+        case HOLD_NO_ALERT:
+                return g_strdup("no alert attached");
+        default: /* of a newer daemon */
+                return g_strdup("held back");
+        }
+}
+
+char *holds_text(const GPtrArray *holds, usec_t now_realtime) {
+        GString *all = g_string_new(NULL);
+
+        FOREACH (const HoldInfo, hold, holds) {
+                g_autofree char *text = hold_text(hold, now_realtime);
+
+                g_string_append_printf(all, "%s%s", all->len > 0 ? ", " : " (", text);
+        }
+        if (all->len > 0)
+                g_string_append_c(all, ')');
+        return g_string_free(all, /* free_segment= */ FALSE);
+}

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* How all clients describe what holds notifications back. The caller frees the texts. */
+
+#include "model/info.h"
+
+/* In the client's time zone: "04:00" within the next 20 hours, else "2027-01-03 04:00". */
+char *local_time_text(usec_t realtime_usec, usec_t now_realtime);
+char *hold_text(const HoldInfo *hold, usec_t now_realtime);
+/* To follow a state: " (maintenance until 04:00, behind router)", or "". */
+char *holds_text(const GPtrArray *holds, usec_t now_realtime);

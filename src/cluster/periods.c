@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "cluster/periods.h"
+
+#include "base/limits.h"
+#include "base/text.h"
+
+GPtrArray *periods_of(const Value *value, const char *window_id) {
+        GPtrArray *periods = g_ptr_array_new();
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_PERIOD, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (g_str_equal(((const Period *) records[i]->object)->window_id ?: "", window_id))
+                        g_ptr_array_add(periods, records[i]->object);
+        return periods;
+}
+
+const char *period_label(const Value *value, const Period *period) {
+        const Maintenance *window = value_object(value, RECORD_WINDOW, period->window_id);
+
+        return !text_is_set(period->window_id) ? period->id : window && window->name ? window->name : "";
+}
+
+/* Every master makes the same ID, and IDs sort by start. The window's own ID may be too long to be a
+ * part. */
+static char *id_of(const Maintenance *window, usec_t start) {
+        g_autofree char *hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, window->id, -1);
+
+        return g_strdup_printf("%.32s-%018" G_GUINT64_FORMAT, hash, start);
+}
+
+static usec_t end_of(const Maintenance *window, usec_t start) {
+        return MIN(usec_add(start, maintenance_duration(window)), RFC3339_LAST_USEC);
+}
+
+static void put(Dependencies *checks, const Maintenance *window, usec_t start, usec_t end, Delta *delta) {
+        g_autoptr(GPtrArray) ids = g_ptr_array_new();
+        g_autofree char *id = id_of(window, start);
+        Period period = { .id = id,
+                .window_id = window->id,
+                .tags = window->tags,
+                .all = window->all,
+                .start = start,
+                .end = end,
+                .reason = window->reason };
+
+        for (char **p = window->checks; p && *p; p++) {
+                const Check *check = dependencies_find(checks, *p);
+
+                if (check)
+                        g_ptr_array_add(ids, check->id);
+        }
+        g_ptr_array_add(ids, NULL);
+        period.checks = (char **) ids->pdata;
+        if (!period_equal(&period, value_object(checks->value, RECORD_PERIOD, id)))
+                delta_put_object(delta, RECORD_PERIOD, period_copy(&period));
+}
+
+/* A period that has begun remains, because it still holds notifications back shortly after its end. */
+static void cancel(const Period *period, usec_t now, Delta *delta) {
+        Period ended = *period;
+
+        ended.end = now;
+        if (period->start > now)
+                delta_delete(delta, RECORD_PERIOD, period->id);
+        else if (period->end > now)
+                delta_put_object(delta, RECORD_PERIOD, period_copy(&ended));
+}
+
+static bool still_occurs(
+                const Period *period, const Maintenance *old, const Maintenance *window, usec_t now) {
+        if (!window)
+                return false;
+        if (window->start > 0)
+                return period->start == window->start;
+        /* A new schedule does not interrupt work that has begun. */
+        return period->start > window->ended &&
+               (period->start <= now || (old && g_strcmp0(old->schedule, window->schedule) == 0));
+}
+
+void periods_follow(Dependencies *checks, const Maintenance *old, const Maintenance *window, usec_t now,
+                Delta *delta) {
+        g_autoptr(GPtrArray) periods = periods_of(checks->value, (window ?: old)->id);
+
+        FOREACH (const Period, period, periods)
+                if (!still_occurs(period, old, window, now))
+                        cancel(period, now, delta);
+                else if (window->start == 0 && old && old->duration == window->duration)
+                        put(checks, window, period->start, period->end,
+                                        delta); /* it may have been extended */
+                else
+                        put(checks, window, period->start,
+                                        MAX(end_of(window, period->start), MIN(period->end, now)), delta);
+        if (window && window->start > 0 && end_of(window, window->start) > now)
+                put(checks, window, window->start, end_of(window, window->start), delta);
+}
+
+void periods_schedule(Dependencies *checks, const Maintenance *window, const usec_t *starts, size_t n_starts,
+                usec_t now, Delta *delta) {
+        g_autoptr(GPtrArray) others = periods_of(checks->value, window->id);
+
+        for (size_t i = 0; i < n_starts; i++) {
+                g_autofree char *id = id_of(window, starts[i]);
+
+                if (!g_ptr_array_remove(others, (void *) value_object(checks->value, RECORD_PERIOD, id)) &&
+                                starts[i] > window->ended)
+                        put(checks, window, starts[i], end_of(window, starts[i]), delta);
+        }
+        FOREACH (const Period, period, others)
+                if (period->start > now)
+                        delta_delete(delta, RECORD_PERIOD, period->id);
+}
+
+/* ---- for clients ---- */
+
+static MaintenanceInfo *info_of(const Maintenance *window, const Period *period, usec_t now) {
+        MaintenanceInfo info = { .window = *window,
+                .active = period_is_active(period, now),
+                .from = period->start,
+                .until = period->end };
+
+        info.window.duration = maintenance_duration(window);
+        info.window.extra = NULL; /* may contain secrets */
+        return maintenance_info_copy(&info);
+}
+
+GPtrArray *periods_list(const Value *value, usec_t now) {
+        g_autoptr(GPtrArray) windows = value_in_order(value, RECORD_WINDOW), others = periods_of(value, "");
+        GPtrArray *list = g_ptr_array_new_with_free_func(maintenance_info_free_item);
+
+        FOREACH (const Maintenance, window, windows) {
+                g_autoptr(GPtrArray) periods = periods_of(value, window->id);
+                const Period *shown = &(Period){};
+
+                FOREACH (const Period, period, periods)
+                        if (shown->end <= now || (period->start <= now && period->end > shown->end))
+                                shown = period;
+                g_ptr_array_add(list, info_of(window, shown, now));
+        }
+        FOREACH (const Period, period, others) {
+                const Maintenance window = { .id = period->id,
+                        .name = period->id,
+                        .checks = period->checks,
+                        .tags = period->tags,
+                        .all = period->all,
+                        .start = period->start,
+                        .duration = MIN(usec_sub(period->end, period->start), HOLD_MAX_USEC),
+                        .reason = period->reason };
+
+                if (period->end > now)
+                        g_ptr_array_add(list, info_of(&window, period, now));
+        }
+        return list;
+}

@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Derives periods from maintenance windows. A change of a window updates its periods in the same commit.
+ * Only the starts of a recurring window come later, from the master's daemon, because they need a time zone.
+ * All instants are CLOCK_REALTIME. */
+
+#include "cluster/dependencies.h"
+
+static inline bool period_is_active(const Period *period, usec_t now) {
+        return period->start <= now && now < period->end;
+}
+
+/* Of Period, earliest first. The caller frees the array; the elements are borrowed. */
+GPtrArray *periods_of(const Value *value, const char *window_id);
+/* What users call a period: the name of its window, or its ID if it never had one. "": the window is
+ * gone. */
+const char *period_label(const Value *value, const Period *period);
+
+/* These add to the delta. `checks` resolves names, and its value has the existing periods. */
+
+/* Follows a change of a window. old or window is NULL if the window was added or removed. */
+void periods_follow(Dependencies *checks, const Maintenance *old, const Maintenance *window, usec_t now,
+                Delta *delta);
+/* Adds the missing periods with these starts, and deletes the window's other future periods. */
+void periods_schedule(Dependencies *checks, const Maintenance *window, const usec_t *starts, size_t n_starts,
+                usec_t now, Delta *delta);
+
+/* Of MaintenanceInfo: the windows, then the periods without one. The array frees its elements. */
+GPtrArray *periods_list(const Value *value, usec_t now);

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Plans what is special about maintenance windows. "Now" is the time at which the change was requested. */
+
+#include "base/limits.h"
+#include "base/text.h"
+#include "cluster/periods.h"
+#include "cluster/plan.h"
+
+#define WINDOWS (&document_lists[DOCUMENT_WINDOWS])
+
+/* Named after what it covers, so that "start web" is undone by "end web". */
+static char *unused_name(const Plan *plan, const Maintenance *window) {
+        const Check *check = window->checks ? value_check(plan->value, *window->checks) : NULL;
+        const char *covered = check ? check->name : window->tags ? *window->tags : NULL;
+        g_autofree char *base = text_clean(covered ?: "all", NAME_MAX_BYTES - sizeof "-1000");
+        char *name = g_strdup(g_strstrip(base));
+
+        for (unsigned i = 2; plan_find(plan, WINDOWS, name); i++) {
+                g_free(name);
+                name = g_strdup_printf("%s-%u", base, i);
+        }
+        return name;
+}
+
+void plan_complete_window(Plan *plan, Maintenance *window) {
+        if (!text_is_set(window->name)) {
+                g_free(window->name);
+                window->name = unused_name(plan, window);
+        }
+        if (!text_is_set(window->schedule) && window->start == 0)
+                window->start = MIN(plan->change->asked_at, RFC3339_LAST_USEC) / USEC_PER_SEC * USEC_PER_SEC;
+}
+
+bool plan_accepts_window(Plan *plan, const Maintenance *window) {
+        _cleanup_(dependencies_done) Dependencies checks = { .value = plan->value };
+
+        for (char **p = window->checks; p && *p; p++)
+                if (!dependencies_find(&checks, *p))
+                        return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no check \"%s\".", *p);
+        if (window->start > 0 &&
+                        usec_add(window->start, maintenance_duration(window)) <= plan->change->asked_at)
+                return plan_refuse(plan, CHANGE_INVALID,
+                                "The window would end in the past. Choose a later end.");
+        return true;
+}
+
+/* ---- extending and ending; `more` is 0 for ending ---- */
+
+static bool put_window(Plan *plan, Maintenance *window) {
+        window->revision = plan->meta->version;
+        delta_put_object(plan->delta, RECORD_WINDOW, maintenance_copy(window));
+        return true;
+}
+
+static bool change_period(Plan *plan, Period period, usec_t more) {
+        period.end = more > 0 ? usec_add(period.end, more) : MIN(period.end, plan->change->asked_at);
+        if (usec_sub(period.end, period.start) > HOLD_MAX_USEC || period.end > RFC3339_LAST_USEC)
+                return plan_refuse(plan, CHANGE_INVALID, "A window can last at most 365d.");
+        delta_put_object(plan->delta, RECORD_PERIOD, period_copy(&period));
+        return true;
+}
+
+static bool change_one_off(Plan *plan, Maintenance window, usec_t more) {
+        if (more == 0) {
+                delta_delete(plan->delta, RECORD_WINDOW, window.id);
+                return true;
+        }
+        window.duration = usec_add(maintenance_duration(&window), more);
+        return plan_is_valid(plan, &maintenance_type, &window) && plan_accepts_window(plan, &window) &&
+               put_window(plan, &window);
+}
+
+static bool change_occurrence(Plan *plan, Maintenance window, usec_t more) {
+        g_autoptr(GPtrArray) periods = periods_of(plan->value, window.id);
+        const Period *last = NULL;
+
+        /* An extended occurrence can overlap the next one. */
+        FOREACH (const Period, period, periods)
+                if (period_is_active(period, plan->change->asked_at)) {
+                        window.ended = period->start;
+                        last = last && last->end > period->end ? last : period;
+                }
+        if (!last)
+                return plan_refuse(plan, CHANGE_REFUSED,
+                                "The recurring window \"%s\" is not active now. To %s.", window.name,
+                                more > 0 ? "change its duration, run \"quctl edit\""
+                                         : "delete it, run \"quctl maintenance remove\"");
+        return more > 0 ? change_period(plan, *last, more) : put_window(plan, &window);
+}
+
+bool plan_window_end(Plan *plan) {
+        const Change *change = plan->change;
+        const Maintenance *window = plan_find(plan, WINDOWS, change->target);
+        const Period *period = value_object(plan->value, RECORD_PERIOD, change->target);
+        usec_t more = 0;
+
+        if (change->kind == CHANGE_EXTEND &&
+                        (usec_from_duration(change->body ?: "", &more) < 0 || more == 0))
+                return plan_refuse(plan, CHANGE_INVALID, "Invalid duration. Use a value such as 30m or 2h.");
+        if (window) {
+                plan_name_object(plan, WINDOWS, window);
+                return (window->start > 0 ? change_one_off : change_occurrence)(plan, *window, more);
+        }
+        if (period && !text_is_set(period->window_id))
+                return change_period(plan, *period, more);
+        return plan_refuse(plan, CHANGE_NOT_FOUND,
+                        "There is no window \"%s\". Run \"quctl maintenance list\" to list the windows.",
+                        change->target ?: "");
+}
+
+/* ---- periods ---- */
+
+void plan_update_periods(Plan *plan) {
+        _cleanup_(value_unrefp) Value *after = NULL;
+        _cleanup_(dependencies_done) Dependencies checks = {};
+        g_autoptr(GPtrArray) olds = NULL, windows = NULL;
+        bool affected = false;
+        size_t n;
+
+        /* A whole configuration can give a name in an unchanged window to another check. */
+        (void) value_slice(plan->value, RECORD_WINDOW, &n);
+        FOREACH (const DeltaOp, op, plan->delta->ops)
+                affected |= op->kind == RECORD_WINDOW || (n > 0 && plan->change->kind == CHANGE_DOCUMENT);
+        if (!affected)
+                return;
+
+        checks.value = after = value_apply(plan->value, plan->delta);
+        olds = value_in_order(plan->value, RECORD_WINDOW);
+        windows = value_in_order(after, RECORD_WINDOW);
+        FOREACH (const Maintenance, old, olds)
+                if (!value_find(after, RECORD_WINDOW, old->id))
+                        periods_follow(&checks, old, /* window= */ NULL, plan->change->asked_at,
+                                        plan->delta);
+        FOREACH (const Maintenance, window, windows)
+                periods_follow(&checks, value_object(plan->value, RECORD_WINDOW, window->id), window,
+                                plan->change->asked_at, plan->delta);
+}

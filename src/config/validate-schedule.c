@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <errno.h>
+
+#include "base/calendar.h"
+#include "base/limits.h"
+#include "config/validate.h"
+
+/* Validation reads no clock, so it examines a fixed sample. That covers more than a day of the most frequent
+ * schedule, and for a daily one the short day of the northern spring. */
+#define SAMPLE_FROM_USEC (1735689600 * USEC_PER_SEC) /* 2025-01-01 */
+#define SAMPLE_SIZE 100
+
+static usec_t shortest_distance(const Calendar *calendar, usec_t start) {
+        usec_t shortest = USEC_INFINITY;
+
+        for (unsigned i = 0; i < SAMPLE_SIZE && start != USEC_INFINITY; i++) {
+                usec_t next = calendar_next(calendar, start);
+
+                shortest = MIN(shortest, usec_sub(next, start));
+                start = next;
+        }
+        return shortest;
+}
+
+int window_schedule_validate(const char *schedule, usec_t duration, char **reterr_text) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        g_autofree char *distance = NULL;
+        usec_t first, shortest;
+        int r;
+
+        r = calendar_new(schedule, &calendar, reterr_text);
+        if (r < 0)
+                return r;
+
+        first = calendar_next(calendar, SAMPLE_FROM_USEC);
+        shortest = shortest_distance(calendar, first);
+        distance = usec_to_duration(shortest);
+        if (!calendar_names_zone(calendar))
+                *reterr_text = g_strdup_printf(
+                                "the time zone is missing; use \"%s UTC\", or a zone such as Europe/Berlin",
+                                schedule);
+        else if (first == USEC_INFINITY)
+                *reterr_text = g_strdup("matches no time in the future; correct the date");
+        else if (shortest < usec_add(duration, WINDOW_GAP_USEC))
+                *reterr_text = g_strdup_printf(
+                                "repeats after %s; the duration must be at least 15m shorter than that",
+                                distance);
+        else
+                return 0;
+        return -EINVAL;
+}

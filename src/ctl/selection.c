@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "ctl/selection.h"
+
+#include "ctl/call.h"
+#include "ctl/id-prefix.h"
+#include "ctl/text.h"
+
+static ExitStatus warn_of_unused(Context *context, char *const *tags) {
+        g_autoptr(GPtrArray) checks = NULL;
+        ExitStatus status = daemon_list(context, "ListChecks", &checks);
+
+        for (; status == STATUS_DONE && *tags; tags++) {
+                bool is_used = false;
+
+                FOREACH (const Check, check, checks)
+                        is_used = is_used || strv_has(check->tags, *tags);
+                if (!is_used)
+                        warn("No check has the tag \"%s\".", *tags);
+        }
+        return status;
+}
+
+ExitStatus selection_append(Context *context, const Arguments *arguments, size_t first, GString *json) {
+        const size_t n = arguments_n_words(arguments) - first;
+        char *const *tags = arguments_list(arguments, "tags");
+        g_auto(GStrv) checks = g_new0(char *, n + 1);
+        ExitStatus status;
+
+        if (arguments_bool(arguments, "all") == (n > 0 || (tags && *tags)))
+                return fail(STATUS_USAGE,
+                                "Select checks either by name and --tags, or with --all. Usage: quctl %s %s",
+                                context->verb->name, context->verb->args);
+
+        status = tags ? warn_of_unused(context, tags) : STATUS_DONE;
+        for (size_t i = 0; i < n && status == STATUS_DONE; i++)
+                status = id_complete(
+                                context, "ListChecks", arguments_word(arguments, first + i), &checks[i]);
+        append_list(json, "checks", checks);
+        return status;
+}

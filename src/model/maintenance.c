@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/maintenance.h"
+
+#include "base/calendar.h"
+#include "base/limits.h"
+
+static const Field fields[] = {
+        FIELD(Maintenance, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_FIXED),
+        FIELD(Maintenance, name, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_NEEDED),
+        FIELD(Maintenance, checks, FIELD_STRV, .max = REFERENCES_MAX),
+        FIELD(Maintenance, tags, FIELD_STRV, .max = REFERENCES_MAX),
+        FIELD(Maintenance, all, FIELD_BOOL),
+        FIELD(Maintenance, start, FIELD_TIME),
+        FIELD(Maintenance, schedule, FIELD_STRING, .max = CALENDAR_MAX_BYTES),
+        FIELD(Maintenance, duration, FIELD_DURATION, .standard = "1h"),
+        FIELD(Maintenance, reason, FIELD_STRING),
+        FIELD(Maintenance, ended, FIELD_USEC, .flags = FIELD_INTERNAL),
+        FIELD(Maintenance, order, FIELD_UINT, .flags = FIELD_INTERNAL),
+        FIELD(Maintenance, revision, FIELD_UINT, .flags = FIELD_INTERNAL),
+        FIELD(Maintenance, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
+#define N_INFO_FIELDS 3
+        FIELD(MaintenanceInfo, active, FIELD_BOOL),
+        FIELD(MaintenanceInfo, from, FIELD_TIME),
+        FIELD(MaintenanceInfo, until, FIELD_TIME),
+};
+const ObjectType maintenance_info_type = OBJECT_TYPE(MaintenanceInfo, "window", fields);
+const ObjectType maintenance_type = {
+        .name = "window",
+        .size = sizeof(Maintenance),
+        .fields = fields,
+        .n_fields = G_N_ELEMENTS(fields) - N_INFO_FIELDS,
+};
+
+usec_t maintenance_duration(const Maintenance *window) {
+        return window->duration ?: USEC_PER_HOUR;
+}

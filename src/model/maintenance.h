@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* A maintenance window of the cluster configuration. The notification rules never read it: they read the
+ * periods that cluster/periods.h derives from it. All instants are CLOCK_REALTIME. */
+
+#include "model/field.h"
+
+typedef struct Maintenance {
+        char *id;
+        char *name;
+        char **checks; /* IDs or names */
+        char **tags;
+        bool all;
+        usec_t start;    /* of a one-off window */
+        char *schedule;  /* of a recurring window: base/calendar.h */
+        usec_t duration; /* 0: one hour */
+        char *reason;
+        usec_t ended; /* the start of the latest occurrence that was ended early */
+        uint64_t order;
+        uint64_t revision;
+        char *extra;
+} Maintenance;
+DECLARE_OBJECT(Maintenance, maintenance);
+
+usec_t maintenance_duration(const Maintenance *window); /* effective */
+
+/* A window as clients see it, with its current or next period. */
+typedef struct MaintenanceInfo {
+        Maintenance window; /* must be first */
+        bool active;
+        usec_t from; /* 0: there is none */
+        usec_t until;
+} MaintenanceInfo;
+DECLARE_OBJECT(MaintenanceInfo, maintenance_info);

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The commands of quptime-maintenance(7). They need a daemon, but no booted host."""
+
+import shlex
+
+from hosts import harness
+from page import Page
+
+
+def test_maintenance():
+    with harness.Cluster(1, timing="confirm-delay=100ms") as cluster, Page("docs/maintenance.md") as page:
+        def run(section):
+            return "".join(node.quctl(*shlex.split(line)[1:]).stdout
+                           for block in page.take(section) for line in block.text.splitlines())
+
+        node = cluster.up().nodes[0]
+        node.quctl("alert", "add", "smtp", "ops", "--host=127.0.0.1", "--from=q@example.com", "--to=o@example.com")
+        for name in ("website", "database", "gateway"):
+            node.quctl("check", "add", "tcp", name, f"127.0.0.1:{harness.free_port()}", "--interval=1s")
+        cluster.all_see("website", "down")
+
+        assert "planned maintenance move from " in run("Planned work")
+        assert run("Recurring windows").count(" 04:00:00 CE") == 3
+        assert "updated alert ops" in run("Reminders")
+        assert "acknowledged website" in run("Acknowledge an outage")
+        assert "updated check website" in run("Dependencies")
+
+
+if __name__ == "__main__":
+    harness.main(globals())

@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "base/limits.h"
+#include "cluster/periods.h"
+#include "config/import-qu.h"
+#include "planner.h"
+
+#define MINUTE(n) (1798761600 * USEC_PER_SEC + USEC_PER_MINUTE * (n)) /* from 2027-01-01T00:00:00Z */
+#define PLANNER(p) _cleanup_(planner_done) Planner p = { .value = fixture_value(0, 2, 0), .now = MINUTE(0) }
+#define HOURLY "{'name':'w','all':true,'schedule':'hourly UTC','duration':'20m'}"
+
+static const char *ask(Planner *p, ChangeKind kind, const char *body) {
+        return planner_ask(p, kind, "window", "w", body);
+}
+
+/* "start-end " of all periods, in minutes */
+static const char *spans(const Planner *p) {
+        g_autoptr(GPtrArray) periods = value_in_order(p->value, RECORD_PERIOD);
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        FOREACH (const Period, period, periods)
+                g_string_append_printf(text, "%d-%d ", (int) ((period->start - MINUTE(0)) / USEC_PER_MINUTE),
+                                (int) ((period->end - MINUTE(0)) / USEC_PER_MINUTE));
+        return g_intern_string(g_strchomp(text->str));
+}
+
+static const void *first(const Planner *p, RecordKind kind) {
+        size_t n;
+        Record *const *records = value_slice(p->value, kind, &n);
+
+        return n > 0 ? records[0]->object : NULL;
+}
+
+/* as the master's daemon does */
+static void schedule(Planner *p, unsigned a, unsigned b) {
+        _cleanup_(dependencies_done) Dependencies checks = { .value = p->value };
+        Delta *delta = delta_new();
+
+        periods_schedule(&checks, first(p, RECORD_WINDOW), (usec_t[]){ MINUTE(a), MINUTE(b) }, 2, p->now,
+                        delta);
+        fixture_apply(&p->value, delta);
+}
+
+static void test_one_off(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, "{'name':'w','checks':['name-1']}"));
+        g_assert_cmpstr(spans(&p), ==, "0-60");
+        assert_done(ask(&p, CHANGE_EXTEND, "30m"));
+        assert_refused(ask(&p, CHANGE_EXTEND, "0"), "Invalid duration");
+        assert_refused(ask(&p, CHANGE_EXTEND, "365d"), "365d");
+        g_assert_cmpstr(spans(&p), ==, "0-90");
+        p.now = MINUTE(10);
+        assert_done(ask(&p, CHANGE_END, NULL));
+        g_assert_cmpstr(spans(&p), ==, "0-10");
+        assert_refused(ask(&p, CHANGE_END, NULL), "There is no window");
+}
+
+static void test_one_off_is_moved_and_cancelled(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, "{'name':'w','all':true}"));
+        p.now = MINUTE(10);
+        assert_done(ask(&p, CHANGE_EDIT, "{'start':'2027-01-01T02:00:00Z'}"));
+        g_assert_cmpstr(spans(&p), ==, "0-10 120-180");
+        assert_done(ask(&p, CHANGE_REMOVE, NULL));
+        g_assert_cmpstr(spans(&p), ==, "0-10");
+}
+
+static void test_occurrence_is_extended_and_stays_ended(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, HOURLY));
+        schedule(&p, 0, 60);
+        assert_done(ask(&p, CHANGE_EXTEND, "5m"));
+        assert_done(ask(&p, CHANGE_EDIT, "{'reason':'another'}"));
+        schedule(&p, 0, 60);
+        g_assert_cmpstr(spans(&p), ==, "0-25 60-80");
+        p.now = MINUTE(3);
+        assert_done(ask(&p, CHANGE_END, NULL));
+        assert_refused(ask(&p, CHANGE_END, NULL), "not active");
+        assert_done(ask(&p, CHANGE_EDIT, "{'duration':'30m'}"));
+        g_assert_cmpstr(spans(&p), ==, "0-3 60-90");
+        fixture_delete(&p.value, RECORD_PERIOD, ((const Period *) first(&p, RECORD_PERIOD))->id);
+        schedule(&p, 0, 60);
+        g_assert_cmpstr(spans(&p), ==, "60-90");
+}
+
+static void test_new_schedule_keeps_the_current_occurrence(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, HOURLY));
+        schedule(&p, 0, 60);
+        p.now = MINUTE(5);
+        assert_done(ask(&p, CHANGE_EDIT, "{'schedule':'*:30 UTC'}"));
+        g_assert_cmpstr(spans(&p), ==, "0-20");
+        schedule(&p, 30, 90);
+        schedule(&p, 30, 150); /* a master with other tzdata */
+        g_assert_cmpstr(spans(&p), ==, "0-20 30-50 150-170");
+        assert_done(ask(&p, CHANGE_REMOVE, NULL));
+        g_assert_cmpstr(spans(&p), ==, "0-5");
+}
+
+static void test_window_follows_its_checks(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, "{'checks':['name-0','name-1']}"));
+        assert_done(planner_ask(&p, CHANGE_EDIT, "check", "name-1", "{'name':'db'}"));
+        assert_done(planner_ask(&p, CHANGE_REMOVE, "check", "name-0", NULL));
+        assert_list(((const Maintenance *) first(&p, RECORD_WINDOW))->checks, "db");
+        assert_list(((const Period *) first(&p, RECORD_PERIOD))->checks, "check-0001");
+        assert_done(planner_ask(&p, CHANGE_REMOVE, "check", "db", NULL));
+        g_assert_null(first(&p, RECORD_WINDOW));
+}
+
+static void test_whole_configuration(void) {
+        _cleanup_(document_freep) Document *document = NULL;
+        Maintenance *window;
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, "{'checks':['name-0']}"));
+        document = value_document(p.value);
+        window = g_ptr_array_index(document->maintenance, 0);
+        window->duration = USEC_PER_MINUTE;
+        p.now = MINUTE(10);
+        assert_done(planner_apply(&p, document));
+        g_assert_cmpstr(spans(&p), ==, "0-10");
+        window->checks[0][0] = 'g';
+        assert_refused(planner_apply(&p, document), "maintenance[0].checks: there is no check \"game-0\"");
+}
+
+static void test_backup_keeps_windows(void) {
+        static const char text[] = "maintenance: [{name: a}, {name: b, all: true, schedule: daily UTC}]\n";
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+        _cleanup_(document_freep) Document *document = NULL;
+        Diagnostic *diagnostic;
+        PLANNER(p);
+
+        g_assert_cmpint(document_adopt_text(text, strlen(text), planner_id, &p, &document, warnings,
+                                        &diagnostic),
+                        ==, 0);
+        assert_done(planner_apply(&p, document));
+        g_assert_cmpstr(((const Maintenance *) first(&p, RECORD_WINDOW))->name, ==, "b");
+}
+
+static void test_period_without_a_window(void) {
+        g_autoptr(GPtrArray) list = NULL;
+        PLANNER(p);
+
+        fixture_put(&p.value, RECORD_PERIOD,
+                        period_copy(&(Period){ .id = (char *) "w", .start = MINUTE(0), .end = MINUTE(10) }));
+        assert_done(ask(&p, CHANGE_EXTEND, "5m"));
+        list = periods_list(p.value, p.now);
+        g_assert_cmpuint(list->len, ==, 1);
+        g_assert_cmpuint(((MaintenanceInfo *) list->pdata[0])->until, ==, MINUTE(15));
+        assert_done(ask(&p, CHANGE_END, NULL));
+        g_assert_cmpstr(spans(&p), ==, "0-0");
+}
+
+static void test_rules_and_limits(void) {
+        static const char *const cases[][2] = {
+                { "{}", "set checks, tags or all" },
+                { "{'all':true,'tags':['a']}", "cannot be combined" },
+                { "{'checks':['x']}", "no check" },
+                { "{'all':true,'duration':'365d1s'}", "out of range" },
+                { "{'all':true,'start':'2026-12-31T23:00:00Z'}", "in the past" },
+                { "{'all':true,'start':'2028-01-01T00:00:00Z','schedule':'daily UTC'}", "either" },
+                { "{'all':true,'schedule':'daily'}", "time zone is missing" },
+                { "{'all':true,'schedule':'daily Europe/Atlantis'}", "unknown" },
+                { "{'all':true,'schedule':'*-02-30 UTC'}", "matches no time" },
+                { "{'all':true,'schedule':'hourly UTC','duration':'45m1s'}", "15m shorter" },
+                { "{'all':true,'schedule':'Mon,Thu,Sun UTC','duration':'1d'}", "repeats after 24h" },
+        };
+        PLANNER(p);
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+                assert_refused(ask(&p, CHANGE_ADD, cases[i][0]), cases[i][1]);
+        for (unsigned i = 0; i < WINDOWS_MAX; i++)
+                assert_done(ask(&p, CHANGE_ADD, "{'tags':['a'],'schedule':'hourly UTC','duration':'45m'}"));
+        g_assert_cmpstr(p.answer->object_name, ==, "a-" G_STRINGIFY(WINDOWS_MAX));
+        assert_refused(ask(&p, CHANGE_ADD, HOURLY), "maximum");
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/periods/one-off", test_one_off);
+        g_test_add_func("/periods/one-off-is-moved-and-cancelled", test_one_off_is_moved_and_cancelled);
+        g_test_add_func("/periods/occurrence-is-extended-and-stays-ended",
+                        test_occurrence_is_extended_and_stays_ended);
+        g_test_add_func("/periods/new-schedule-keeps-the-current-occurrence",
+                        test_new_schedule_keeps_the_current_occurrence);
+        g_test_add_func("/periods/window-follows-its-checks", test_window_follows_its_checks);
+        g_test_add_func("/periods/whole-configuration", test_whole_configuration);
+        g_test_add_func("/periods/backup-keeps-windows", test_backup_keeps_windows);
+        g_test_add_func("/periods/period-without-a-window", test_period_without_a_window);
+        g_test_add_func("/periods/rules-and-limits", test_rules_and_limits);
+        return g_test_run();
+}
