@@ -6,6 +6,7 @@
 
 #include "applet/text.h"
 #include "base/cleanup.h"
+#include "client/hold-text.h"
 
 G_DEFINE_FINAL_TYPE(Row, row, G_TYPE_OBJECT)
 
@@ -43,12 +44,14 @@ bool row_update(Row *row, const CheckInfo *check) {
         const bool changed = row->since_usec != check->since ||
                              row->stale_since_usec != check->stale_since || row->ok != check->ok ||
                              row->total != check->total;
+        g_autofree char *holds = holds_text(check->holds, (usec_t) g_get_real_time());
         bool reordered = row->state != state;
 
         reordered |= update_text(&row->name, check->check.name);
         reordered |= update_text(&row->type, check_kind_to_string(check->check.type));
         reordered |= update_text(&row->target, check->check.target);
         reordered |= update_text(&row->detail, check->detail);
+        reordered |= update_text(&row->holds, holds);
         row->state = state;
         row->since_usec = check->since;
         row->stale_since_usec = check->stale_since;
@@ -70,7 +73,7 @@ char **row_fold(const char *search) {
 }
 
 static bool has_word(const Row *row, const char *word) {
-        const char *const texts[] = { row->name, row->type, row->target, row->detail,
+        const char *const texts[] = { row->name, row->type, row->target, row->detail, row->holds,
                 row_state_to_string(row->state) };
 
         for (unsigned i = 0; i < G_N_ELEMENTS(texts); i++) {
@@ -102,8 +105,8 @@ int row_compare_state(const Row *a, const Row *b) {
 }
 
 char *row_state_text(const Row *row) {
-        return g_strconcat(
-                        row_state_to_string(row->state), row->stale_since_usec != 0 ? " (stale)" : "", NULL);
+        return g_strconcat(row_state_to_string(row->state), row->stale_since_usec != 0 ? " (stale)" : "",
+                        row->holds, NULL);
 }
 
 /* ---- lifecycle ---- */
@@ -116,6 +119,7 @@ static void row_finalize(GObject *object) {
         g_free(row->type);
         g_free(row->target);
         g_free(row->detail);
+        g_free(row->holds);
         G_OBJECT_CLASS(row_parent_class)->finalize(object);
 }
 
@@ -130,6 +134,7 @@ static void row_init(Row *row) {
         row->type = g_strdup("");
         row->target = g_strdup("");
         row->detail = g_strdup("");
+        row->holds = g_strdup("");
         row->state = ROW_UNKNOWN;
 }
 

@@ -27,6 +27,7 @@ struct _Row {
         char *type;
         char *target;
         char *detail;
+        char *holds; /* holds_text() */
         RowState state;
         usec_t since_usec;       /* wall clock, 0: never */
         usec_t stale_since_usec; /* wall clock, 0: not stale */

@@ -118,6 +118,17 @@ static void check_stale(GString *text, const char *name, const char *labelled, c
         append_sample(text, name, labelled, !check->check.disabled && check->stale_since > 0);
 }
 
+static void check_held(GString *text, const char *name, const char *labelled, const void *object) {
+        const CheckInfo *check = object;
+
+        FOREACH (const HoldInfo, hold, check->holds) {
+                g_autofree char *more = g_strdup_printf("%.*s,reason=\"%s\"}", (int) strlen(labelled) - 1,
+                                labelled, hold_kind_to_string(hold->kind) ?: "");
+
+                append_sample(text, name, more, 1);
+        }
+}
+
 static void check_since(GString *text, const char *name, const char *labelled, const void *object) {
         append_instant(text, name, labelled, ((const CheckInfo *) object)->since);
 }
@@ -128,6 +139,8 @@ static void check_certificate(GString *text, const char *name, const char *label
 
 static const ObjectMetric check_metrics[] = {
         { "check_up", "Whether the check is up (1) or down (0). No sample: unknown or disabled.", check_up },
+        { "check_held", "Why notifications of the check are held back. No sample: they are not.",
+                        check_held },
         { "check_stale", "Whether too few nodes have a recent result.", check_stale },
         { "check_last_change_timestamp_seconds", "When the state of the check last changed.", check_since },
         { "check_certificate_expiry_timestamp_seconds", "When the certificate expires.", check_certificate },

@@ -57,6 +57,19 @@ static unsigned n_rows(World *w) {
 #define ROW(id_, name_, state_)                                                                             \
         ((CheckInfo){ .check = { .id = (char *) id_, .name = (char *) name_ }, .state = state_ })
 
+static void test_holds(void) {
+        g_autoptr(GPtrArray) holds = g_ptr_array_new();
+        g_autoptr(Row) row = row_new("a");
+        g_autofree char *text = NULL;
+
+        g_ptr_array_add(holds, &(HoldInfo){ .kind = HOLD_ACKNOWLEDGED, .name = (char *) "ann" });
+        g_ptr_array_add(holds, &(HoldInfo){ .kind = HOLD_BEHIND, .name = (char *) "the\nrouter" });
+        (void) row_update(row, &(CheckInfo){ .state = CHECK_DOWN });
+        g_assert_true(row_update(row, &(CheckInfo){ .state = CHECK_DOWN, .holds = holds }));
+        text = row_state_text(row);
+        g_assert_cmpstr(text, ==, "down (acknowledged by ann, behind the router)");
+}
+
 static void test_passes(void) {
         _world_ w;
 
@@ -265,6 +278,7 @@ static void test_texts(void) {
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/board/passes", test_passes);
+        g_test_add_func("/board/holds", test_holds);
         g_test_add_func("/board/rows-outlive-the-document", test_rows_outlive_the_document);
         g_test_add_func("/board/signals", test_signals);
         g_test_add_func("/board/gap", test_gap);

@@ -132,6 +132,11 @@ class Metrics(Case):
         self.assertEqual(len(names), 3000)
         self.assertIn('name="home\\npage\033[2J"', names[0])
 
+    def test_holds(self):
+        self.daemon("--held")
+        held = [labels.partition(",")[2] for name, labels in self.metrics() if name == "quptime_check_held"]
+        self.assertEqual(held, [f'name="db1",type="tcp",reason="{kind}"}}' for kind in ("acknowledged", "behind")])
+
     def test_no_state(self):
         self.daemon("--disabled")
         seen = self.metrics()
