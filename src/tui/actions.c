@@ -6,6 +6,7 @@
 
 #include "ctl/show.h"
 #include "model/kinds.h"
+#include "tui/hold-dialog.h"
 #include "tui/node-dialog.h"
 #include "tui/object-dialog.h"
 #include "tui/popup.h"
@@ -239,6 +240,59 @@ static void test_check(ActionContext *context, Tab tab, const void *row) {
                                                        request_for(context, tab, row), request_unref));
 }
 
+/* ---- acknowledgements and maintenance ---- */
+
+static void on_unacknowledge(bool yes, void *userdata) {
+        g_autoptr(GString) json = g_string_new("{\"request\":{\"checks\":[");
+        Request *request = userdata;
+
+        codec_append_text(json, request->id);
+        g_string_append(json, "]}}");
+        if (yes)
+                client_ask(request->context->client, "Unacknowledge", json->str, on_done,
+                                g_rc_box_acquire(request));
+}
+
+static void on_end_window(bool yes, void *userdata) {
+        Request *request = userdata;
+        g_autofree char *json = client_arguments("id_or_name", request->name, NULL);
+
+        if (yes)
+                client_ask(request->context->client, "EndWindow", json, on_done, g_rc_box_acquire(request));
+}
+
+static Dialog *ask_to_end(ActionContext *context, const CheckInfo *check, const HoldInfo *hold) {
+        const bool is_window = hold->kind == HOLD_MAINTENANCE;
+        const char *what = is_window ? "the maintenance window" : "the acknowledgement of";
+        Request *request = request_for(context, TAB_CHECKS, check);
+        g_autofree char *question = NULL;
+
+        if (is_window) {
+                g_free(request->name);
+                request->name = g_strdup(hold->name ?: "");
+        }
+        question = g_strdup_printf("End %s %s?", what, request->name);
+        request->done_text = g_strdup_printf("Ended %s %s.", what, request->name);
+        return question_new("Resume notifications",
+                        is_window ? "This applies to all checks of the window." : "", question,
+                        is_window ? on_end_window : on_unacknowledge, request, request_unref);
+}
+
+static Dialog *start_or_end(ActionContext *context, const CheckInfo *check, HoldKind kind) {
+        FOREACH (const HoldInfo, hold, check->holds)
+                if (hold->kind == kind)
+                        return ask_to_end(context, check, hold);
+        return hold_dialog_new(context, kind, &check->check);
+}
+
+static void toggle_acknowledged(ActionContext *context, Tab tab, const void *row) {
+        dialogs_push(context->dialogs, start_or_end(context, row, HOLD_ACKNOWLEDGED));
+}
+
+static void toggle_maintenance(ActionContext *context, Tab tab, const void *row) {
+        dialogs_push(context->dialogs, start_or_end(context, row, HOLD_MAINTENANCE));
+}
+
 /* ---- the table ---- */
 
 const Action actions[] = {
@@ -253,6 +307,9 @@ const Action actions[] = {
                         toggle_default },
         { 'x', ON_CHECKS | ON_ALERTS, true, "on/off", NULL, "Enable or disable a check or alert",
                         toggle_enabled },
+        { 'A', ON_CHECKS, true, "ack", NULL, "Acknowledge an outage, or end the acknowledgement",
+                        toggle_acknowledged },
+        { 'm', ON_CHECKS, true, "maint", NULL, "Start or end maintenance of a check", toggle_maintenance },
         {},
 };
 

@@ -207,6 +207,9 @@ static size_t check_texts(const void *row, const char **ret, size_t max) {
         ret[n++] = check_kind_to_string(check->check.type);
         ret[n++] = check->detail;
         ret[n++] = check->stale_since > 0 ? "stale" : "";
+        FOREACH (const HoldInfo, hold, check->holds)
+                if (n < max)
+                        ret[n++] = hold_kind_to_string(hold->kind);
         for (unsigned i = 0; check->alerts && i < check->alerts->len && n < max; i++)
                 ret[n++] = ((const NotifiedAlert *) g_ptr_array_index(check->alerts, i))->name;
         return n;

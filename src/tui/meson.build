@@ -8,6 +8,7 @@ room_sources = files(
         'form-dialog.c',
         'form.c',
         'help.c',
+        'hold-dialog.c',
         'input.c',
         'keyboard.c',
         'layout.c',

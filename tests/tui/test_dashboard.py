@@ -137,7 +137,7 @@ def test_screens_and_keys():
 
         # footers are made for the tab
         for key, keys in (
-            ("2", "/ find s sort r read Enter why a add e edit d del t test x on/off ? help q quit"),
+            ("2", "/ find Enter why a add e edit d del t test x on/off A ack m maint ? help q quit"),
             ("3", "/ find s sort r read a add e edit d del t test D default x on/off ? help q quit"),
             ("1", "/ filter  s sort  r refresh  Tab next  a add  e edit  d remove  ? help  q quit"),
         ):

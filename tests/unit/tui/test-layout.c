@@ -206,17 +206,15 @@ static void test_footer(void) {
         assert_footer(&world, TAB_PEERS, 80,
                         "/ filter  s sort  r refresh  Tab next  a add  e edit  d remove  ? help  q quit");
         assert_footer(&world, TAB_CHECKS, 80,
-                        "/ find s sort r read Enter why a add e edit d del t test x on/off ? help q quit");
+                        "/ find Enter why a add e edit d del t test x on/off A ack m maint ? help q quit");
         assert_footer(&world, TAB_ALERTS, 80,
                         "/ find s sort r read a add e edit d del t test D default x on/off ? help q quit");
-        assert_footer(&world, TAB_CHECKS, 97,
+        assert_footer(&world, TAB_CHECKS, 113,
                         "/ filter  s sort  r refresh  Enter why  a add  e edit  d remove  t test  x on/off  "
-                        "? "
-                        "help  q quit");
-        assert_footer(&world, TAB_CHECKS, 110,
+                        "A ack  m maint  ? help  q quit");
+        assert_footer(&world, TAB_CHECKS, 126,
                         "/ filter  s sort  r refresh  Tab next  Enter why  a add  e edit  d remove  t test  "
-                        "x "
-                        "on/off  ? help  q quit");
+                        "x on/off  A ack  m maint  ? help  q quit");
         assert_footer(&world, TAB_CHECKS, 40, "Enter why a add e edit ? help q quit");
         assert_footer(&world, TAB_CHECKS, 24, "Enter why ? help q quit");
 }
