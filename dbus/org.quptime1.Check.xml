@@ -51,6 +51,9 @@
     <!-- Disabled: Whether the check is disabled. A disabled check is not probed and keeps its state. -->
     <property name="Disabled" type="b" access="read"/>
 
+    <!-- Nodes: The names or IDs of the nodes that probe and vote. Empty means all nodes. -->
+    <property name="Nodes" type="as" access="read"/>
+
     <!-- Ip: The IP version that probes use: 4 or 6, or 0 for both. -->
     <property name="Ip" type="t" access="read"/>
 

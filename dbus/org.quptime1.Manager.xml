@@ -39,6 +39,7 @@
     <!--
       Init: Creates this node's identity and a cluster of one node. Fails with Exists if the node is already
       initialized. The reply contains the secret only if it was generated. All options are optional:
+      - name (s): the name of the node (default: the host name)
       - advertise (s): the host:port that other nodes connect to
       - bind (s): the address to listen on (default: all)
       - port (t): the port to listen on (default: 9901)
@@ -427,16 +428,17 @@
       <arg type="s" name="address" direction="in"/>
       <arg type="s" name="fingerprint" direction="in"/>
       <arg type="s" name="node_id" direction="out"/>
+      <arg type="s" name="name" direction="out"/>
       <arg type="t" name="version" direction="out"/>
     </method>
 
     <!--
-      EditNode: Changes the address (host:port) of a node. Its identity and its node.yaml are unchanged. Requires
+      EditNode: Changes the fields "name" and "advertise" (host:port) of a node. Its node.yaml is unchanged. Requires
       the polkit action org.quptime1.manage-peers.
     -->
     <method name="EditNode">
-      <arg type="s" name="node_id" direction="in"/>
-      <arg type="s" name="address" direction="in"/>
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="a{sv}" name="fields" direction="in"/>
       <arg type="t" name="version" direction="out"/>
     </method>
 
@@ -529,6 +531,9 @@
     <!-- NodeId: The ID of this node, a UUID. -->
     <property name="NodeId" type="s" access="read"/>
 
+    <!-- Name: The name of this node. -->
+    <property name="Name" type="s" access="read"/>
+
     <!-- ClusterId: The ID of the cluster, a UUID. -->
     <property name="ClusterId" type="s" access="read"/>
 
@@ -543,6 +548,12 @@
 
     <!-- MasterVia: The ID of the node through which the master is reachable. Empty for a direct connection. -->
     <property name="MasterVia" type="s" access="read"/>
+
+    <!-- MasterName: The name of the node in Master. -->
+    <property name="MasterName" type="s" access="read"/>
+
+    <!-- MasterViaName: The name of the node in MasterVia. -->
+    <property name="MasterViaName" type="s" access="read"/>
 
     <!-- Term: The election term. It increases with every election. -->
     <property name="Term" type="t" access="read"/>

@@ -13,6 +13,9 @@
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
 
+    <!-- Name: The name of the node. Methods accept the name in place of the node ID. -->
+    <property name="Name" type="s" access="read"/>
+
     <!-- Advertise: The host:port that the other nodes connect to. -->
     <property name="Advertise" type="s" access="read"/>
 

@@ -19,6 +19,7 @@ static const Field delivery_report_fields[] = {
         FIELD(DeliveryReport, attempts, FIELD_UINT),
         FIELD(DeliveryReport, answer, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(DeliveryReport, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(DeliveryReport, node_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(DeliveryReport, created, FIELD_TIME),
         FIELD(DeliveryReport, at, FIELD_TIME),
         FIELD(DeliveryReport, retry_at, FIELD_TIME),

@@ -19,6 +19,7 @@ typedef struct DeliveryReport {
         uint64_t attempts;
         char *answer;    /* the server's last answer, secrets removed; "": unknown */
         char *node_id;   /* the node that made the last attempt; "": unknown */
+        char *node_name; /* only in an Explanation */
         usec_t created;  /* CLOCK_REALTIME of the transition, like all here */
         usec_t at;       /* of the last attempt, 0: none yet, or not known */
         usec_t retry_at; /* earliest next attempt; 0: at once, or never */

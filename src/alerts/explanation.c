@@ -11,6 +11,7 @@
 
 static const Field explained_vote_fields[] = {
         FIELD(ExplainedVote, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(ExplainedVote, name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ExplainedVote, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
         FIELD(ExplainedVote, result, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ExplainedVote, counts, FIELD_BOOL),
@@ -38,6 +39,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, since, FIELD_TIME),
         FIELD(Explanation, transitions, FIELD_UINT),
         FIELD(Explanation, decided_by, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Explanation, decided_by_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, decided_term, FIELD_UINT),
         FIELD(Explanation, decided_ok, FIELD_UINT),
         FIELD(Explanation, decided_not_ok, FIELD_UINT),
@@ -46,6 +48,7 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, term, FIELD_UINT),
         FIELD(Explanation, master, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Explanation, master_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, quorum, FIELD_BOOL),
         FIELD(Explanation, source, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, asked, FIELD_UINT),
@@ -111,13 +114,16 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
 }
 
 static void fill_rule(Explanation *e, const ExplanationSources *from) {
+        size_t n_voters;
+
+        (void) value_check_rank(from->value, from->check, from->node_id, &n_voters);
         e->interval = check_interval(from->check);
         e->timeout = check_timeout(from->check);
         e->fresh_for = from->judgement->fresh_for;
         e->confirm_delay = from->judgement->confirm_delay;
         e->rounds_needed = from->judgement->needed;
-        e->voters = value_n_voters(from->value);
-        e->majority = majority_of(value_n_voters(from->value));
+        e->voters = n_voters;
+        e->majority = majority_of(n_voters);
 }
 
 static void say(ExplainedVote *vote, const Observation *observation, usec_t fresh_for) {
@@ -158,9 +164,12 @@ static void fill_votes(Explanation *e, const ExplanationSources *from) {
 
         e->votes = object_list_new(&explained_vote_type);
         for (size_t i = 0; i < value_n_voters(from->value); i++) {
-                ExplainedVote *vote = explained_vote_new();
+                ExplainedVote *vote;
                 const Peer *peer = value_peer(from->value, value_voter(from->value, i));
 
+                if (!peer_is_among(peer, from->check->nodes))
+                        continue;
+                vote = explained_vote_new();
                 vote->node_id = g_strdup(value_voter(from->value, i));
                 vote->advertise = g_strdup(peer ? peer->advertise : NULL);
                 vote->result = g_strdup("silent");
@@ -429,4 +438,24 @@ void explanation_merge(Explanation *explanation, Explanation *other) {
         if (given->deliveries)
                 add_reports(explanation->deliveries, given->deliveries);
         sort_and_cut(explanation->deliveries);
+}
+
+static void set_name(char **name, const Value *value, const char *node_id) {
+        g_free(*name);
+        *name = g_strdup(value_node_name(value, node_id));
+}
+
+void explanation_name_nodes(Explanation *e, const Value *value) {
+        set_name(&e->master_name, value, e->master);
+        set_name(&e->decided_by_name, value, e->decided_by);
+        for (guint i = 0; e->votes && i < e->votes->len; i++) {
+                ExplainedVote *vote = g_ptr_array_index(e->votes, i);
+
+                set_name(&vote->name, value, vote->node_id);
+        }
+        for (guint i = 0; e->deliveries && i < e->deliveries->len; i++) {
+                DeliveryReport *report = g_ptr_array_index(e->deliveries, i);
+
+                set_name(&report->node_name, value, report->node_id);
+        }
 }

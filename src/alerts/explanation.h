@@ -18,6 +18,7 @@
 
 typedef struct ExplainedVote {
         char *node_id;
+        char *name;
         char *advertise;
         char *result; /* "ok", "failed", "abstained"; "silent": none is known */
         bool counts;  /* fresh enough */
@@ -47,6 +48,7 @@ typedef struct Explanation {
         usec_t since;         /* CLOCK_REALTIME; 0: no state yet */
         uint64_t transitions; /* so far */
         char *decided_by;     /* node ID */
+        char *decided_by_name;
         uint64_t decided_term;
         uint64_t decided_ok; /* answers of the round that decided */
         uint64_t decided_not_ok;
@@ -58,6 +60,7 @@ typedef struct Explanation {
         char *node_id; /* the node that made this explanation */
         uint64_t term;
         char *master; /* node ID, "": none known */
+        char *master_name;
         bool quorum;
         char *source;   /* EXPLAINED_BY_* */
         uint64_t asked; /* other nodes, in all */
@@ -109,3 +112,5 @@ Explanation *explanation_new_of(const ExplanationSources *sources);
 /* Merges and consumes another node's explanation of the same check. The master contributes rounds and all
  * votes, other nodes only their own vote. All nodes contribute deliveries. Texts are sanitized first. */
 void explanation_merge(Explanation *explanation, Explanation *other);
+/* After the last merge: fills in the names of the nodes. */
+void explanation_name_nodes(Explanation *explanation, const Value *value);

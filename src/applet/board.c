@@ -6,6 +6,7 @@
 #include "applet/text.h"
 #include "base/cleanup.h"
 #include "base/limits.h"
+#include "base/text.h"
 
 struct Board {
         const BoardObserver *observer;
@@ -140,26 +141,8 @@ void board_set_checks(Board *board, const GPtrArray *checks, bool after_gap) {
 
 /* ---- the summary ---- */
 
-/* Users recognize an address more easily than a node ID. */
-static const char *name_of(const Peer *peer) {
-        return peer->advertise && *peer->advertise ? peer->advertise : peer->node_id;
-}
-
-static const char *master_name(const NodeInfo *node, const GPtrArray *peers) {
-        if (!node->master || !*node->master)
-                return "none";
-
-        for (unsigned i = 0; i < peers->len; i++) {
-                const PeerInfo *peer = g_ptr_array_index(peers, i);
-
-                if (g_strcmp0(peer->peer.node_id, node->master) == 0)
-                        return name_of(&peer->peer);
-        }
-        return node->master;
-}
-
 static char *cluster_text(const NodeInfo *node, const GPtrArray *peers) {
-        g_autofree char *master = shown_text(master_name(node, peers));
+        g_autofree char *master = shown_text(text_is_set(node->master) ? node->master_name : "none");
 
         if (!node->initialized)
                 return g_strdup("not initialized: run \"quctl init\"");
@@ -175,7 +158,7 @@ static char *peers_text(const GPtrArray *peers) {
         for (unsigned i = 0; i < MIN(peers->len, PEERS_MAX); i++) {
                 const PeerInfo *peer = g_ptr_array_index(peers, i);
                 const char *state = peer->peer.joining ? " (joining)" : peer->live ? "" : " (dead)";
-                g_autofree char *name = shown_text(name_of(&peer->peer));
+                g_autofree char *name = shown_text(peer_name(&peer->peer));
 
                 g_string_append_printf(text, "%s%s %s%s%s", i > 0 ? "    " : "", peer->live ? "●" : "○",
                                 name, peer->self ? " (this node)" : "", state);

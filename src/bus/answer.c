@@ -38,6 +38,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, text, FIELD_STRING),
         FIELD(Answer, node_id, FIELD_STRING),
         FIELD(Answer, fingerprint, FIELD_STRING),
+        FIELD(Answer, name, FIELD_STRING),
         FIELD(Answer, advertise, FIELD_STRING),
         FIELD(Answer, directory, FIELD_STRING),
         FIELD(Answer, secret, FIELD_STRING),

@@ -44,6 +44,7 @@ typedef struct Answer {
         /* of a node */
         char *node_id;
         char *fingerprint;
+        char *name;
         char *advertise;
         char *directory;
         char *secret; /* only if it was generated */

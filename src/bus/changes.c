@@ -78,19 +78,6 @@ int read_disable(const ChangeArguments *arguments, Change **ret, sd_bus_error *r
         return read_fields(arguments, "{\"disabled\":true}", ret, reterr);
 }
 
-/* the one field of a peer that can be changed by itself */
-int read_address(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
-        const char *address = arguments->address;
-        g_autofree char *json = NULL;
-
-        if (strlen(address) > ADVERTISE_MAX_BYTES || address_split(address, NULL, NULL) < 0)
-                return bus_error_setf(reterr, BUS_ERROR_INVALID,
-                                "Invalid address \"%.128s\". Use host:port, such as alpha.example.com:9901.",
-                                address);
-        json = g_strdup_printf("{\"advertise\":\"%s\"}", address); /* a host name has no quotes */
-        return read_fields(arguments, json, ret, reterr);
-}
-
 int read_remove(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
         int r;
 

@@ -10,11 +10,10 @@ typedef struct ChangeArguments {
         const ObjectType *type; /* check_type, alert_type or peer_type */
         const char *target;     /* ID or name; NULL for a new object */
         const char *json;       /* the fields */
-        const char *address;    /* of a peer */
         const char *duration;   /* to add to a window */
 } ChangeArguments;
 
 /* The caller owns the change. A negative errno, with reterr set if the caller made a mistake. */
 typedef int change_read_t(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr);
-change_read_t read_add, read_edit, read_remove, read_enable, read_disable, read_address;
+change_read_t read_add, read_edit, read_remove, read_enable, read_disable;
 change_read_t read_extend, read_end, read_acknowledge, read_unacknowledge;

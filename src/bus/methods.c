@@ -79,7 +79,6 @@ static int change_object(const Request *request, sd_bus_error *reterr) {
                 .connection = request->connection,
                 .type = request->verb->type,
                 .target = request->texts[0],
-                .address = request->texts[1],
                 .json = request->dictionary ? request->dictionary->str : NULL,
                 .duration = request->texts[1],
         };
@@ -100,6 +99,7 @@ static int change_object(const Request *request, sd_bus_error *reterr) {
 /* ---- arguments that are dictionaries ---- */
 
 typedef struct InitArguments {
+        char *name;
         char *advertise;
         char *bind;
         uint64_t port;
@@ -108,6 +108,7 @@ typedef struct InitArguments {
 } InitArguments;
 
 static const Field init_fields[] = {
+        FIELD(InitArguments, name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(InitArguments, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
         FIELD(InitArguments, bind, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
         FIELD(InitArguments, port, FIELD_UINT),
@@ -159,7 +160,8 @@ static int call_init(const Request *request, sd_bus_error *reterr) {
                 r = begin(request, &call, reterr);
         if (r >= 0)
                 manager_init(request->connection->bus->manager,
-                                &(InitOptions){ .advertise = a->advertise,
+                                &(InitOptions){ .name = non_empty(a->name),
+                                                .advertise = a->advertise,
                                                 .bind = non_empty(a->bind),
                                                 .port = (uint16_t) a->port,
                                                 .secret = non_empty(a->secret),
@@ -320,7 +322,7 @@ static const Verb verbs[] = {
         { "ApplyDocument", call_with_document, .with_document = manager_document_apply },
         { "ProbeNode", call_with_texts, .with_text = manager_node_probe },
         { "AddNode", call_with_texts, .with_texts = manager_node_add },
-        { "EditNode", change_object, .read_change = read_address, .type = &peer_type },
+        { "EditNode", change_object, .read_change = read_edit, .type = &peer_type },
         { "RemoveNode", call_with_texts, .with_text = manager_node_remove },
         { "RemoveTrust", call_with_texts, .with_text = manager_trust_remove },
         { "ResetNode", call_with_texts, .with_text = manager_node_reset },

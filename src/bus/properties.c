@@ -135,6 +135,7 @@ void *show_peer(Bus *bus, const void *object) {
         if (manager_peer_view(bus->manager, peer->node_id, &view) < 0)
                 view = (PeerView){ .peer = peer };
         info->peer.node_id = g_strdup(peer->node_id);
+        info->peer.name = g_strdup(peer_name(peer));
         info->peer.advertise = g_strdup(peer->advertise);
         info->peer.fingerprint = g_strdup(peer->fingerprint);
         info->peer.joining = peer->joining;
@@ -146,6 +147,7 @@ void *show_peer(Bus *bus, const void *object) {
 }
 
 NodeInfo *show_node(Bus *bus) {
+        const Value *value = manager_value(bus->manager);
         ManagerStatus status;
         NodeInfo info;
 
@@ -155,11 +157,14 @@ NodeInfo *show_node(Bus *bus) {
                 .directory = (char *) status.directory,
                 .initialized = status.initialized,
                 .node_id = (char *) status.node_id,
+                .name = (char *) value_node_name(value, status.node_id),
                 .cluster_id = (char *) status.cluster_id,
                 .fingerprint = (char *) status.fingerprint,
                 .advertise = (char *) status.advertise,
                 .master = (char *) status.master,
                 .master_via = (char *) status.master_via,
+                .master_name = (char *) value_node_name(value, status.master),
+                .master_via_name = (char *) value_node_name(value, status.master_via),
                 .term = status.term,
                 .quorum = status.quorum,
                 .quorum_live = status.live,

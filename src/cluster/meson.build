@@ -7,6 +7,7 @@ room_sources = files(
         'plan-acknowledge.c',
         'plan-check.c',
         'plan-document.c',
+        'plan-nodes.c',
         'plan-object.c',
         'plan-peer.c',
         'plan-records.c',

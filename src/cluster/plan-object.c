@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "cluster/plan.h"
 #include "config/secrets.h"
 #include "config/validate.h"
@@ -55,8 +56,18 @@ bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object) {
         return plan_refuse(plan, CHANGE_INVALID, "%s", text);
 }
 
+static bool nodes_exist(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
+        g_autoptr(GPtrArray) peers = value_in_order(plan->value, RECORD_PEER);
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+
+        if (object_validate_nodes(list->type, object, plan_find(plan, list, own_id), peers, &diagnostic) >=
+                        0)
+                return true;
+        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+}
+
 static bool is_acceptable(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
-        if (!plan_is_valid(plan, list->type, object))
+        if (!plan_is_valid(plan, list->type, object) || !nodes_exist(plan, list, object, own_id))
                 return false;
         if (list->type == &maintenance_type && !plan_accepts_window(plan, object))
                 return false;
@@ -191,11 +202,21 @@ static void replace_references(Plan *plan, const char *const *from, const char *
         }
 }
 
+static bool peer_stays_complete(Plan *plan, const Peer *base, const Peer *peer) {
+        if (text_is_set(base->name) && !text_is_set(peer->name))
+                return plan_refuse(plan, CHANGE_INVALID, "name: missing; enter a name");
+        if (text_is_set(base->advertise) && !text_is_set(peer->advertise))
+                return plan_refuse(plan, CHANGE_INVALID, "advertise: missing; enter host:port");
+        return true;
+}
+
 static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, void *object) {
         plan_name_object(plan, list, base);
         if (!plan_differs(list->type, base, object))
                 return true;
 
+        if (list->type == &peer_type && !peer_stays_complete(plan, base, object))
+                return false;
         if (!is_acceptable(plan, list, object, document_list_id(list, base)))
                 return false;
         *document_list_revision(list, object) = plan->meta->version;

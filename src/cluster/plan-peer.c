@@ -42,7 +42,7 @@ static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
                                 barred->version);
         if (joins_again(peer, joining))
                 return true;
-        if (value_peer(plan->value, peer->node_id))
+        if (plan_find(plan, &document_lists[DOCUMENT_PEERS], peer->node_id))
                 return plan_refuse(plan, CHANGE_EXISTS, "Node %s is already a member of the cluster.",
                                 peer->node_id);
         if (value_peer_by_fingerprint(plan->value, peer->fingerprint))
@@ -54,7 +54,7 @@ static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
                 return plan_refuse(plan, CHANGE_REFUSED,
                                 "Node %s at %s is joining, and only one node can join at a time. Try again "
                                 "later. If that node never finishes joining, add it again or remove it.",
-                                joining->node_id, joining->advertise);
+                                peer_name(joining), joining->advertise);
         }
         (void) value_slice(plan->value, RECORD_PEER, &n);
         if (n >= PEERS_MAX)
@@ -63,12 +63,27 @@ static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
         return true;
 }
 
+/* Hosts may share a name: the second "debian" becomes "debian-2". */
+static void make_name_unique(const Plan *plan, Peer *peer) {
+        g_autofree char *wanted = g_strdup(peer->name);
+
+        for (unsigned n = 2;; n++) {
+                const Peer *other = plan_find(plan, &document_lists[DOCUMENT_PEERS], peer->name);
+
+                if (!other || strcmp(other->node_id, peer->node_id) == 0)
+                        return;
+                g_free(peer->name);
+                peer->name = g_strdup_printf("%.*s-%u", NODE_NAME_MAX_BYTES - 4, wanted, n);
+        }
+}
+
 bool plan_add_peer(Plan *plan, Peer *peer_consumed) {
         _cleanup_(peer_freep) Peer *peer = peer_consumed;
         const Peer *joining = find_joining(plan->value);
 
         if (!may_join(plan, peer, joining))
                 return false;
+        make_name_unique(plan, peer);
         peer->joining = true;
         peer->order = joins_again(peer, joining) ? joining->order : plan->meta->next_order++;
         peer->revision = plan->meta->version;
@@ -115,7 +130,7 @@ bool plan_remove_peer(Plan *plan, const Peer *peer) {
                 return plan_refuse(plan, CHANGE_REFUSED,
                                 "Cannot remove %s, the last node of the cluster. To delete the cluster, run "
                                 "\"quctl node reset\" on that node.",
-                                peer->node_id);
+                                peer_name(peer));
 
         barred = barred_new();
         barred->node_id = g_strdup(peer->node_id);

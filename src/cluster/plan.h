@@ -18,7 +18,7 @@ typedef struct Plan {
         void *userdata;
 } Plan;
 
-/* Returns NULL if the value has no such object. Peers are found by ID only. */
+/* Returns NULL if the value has no such object. */
 const void *plan_find(const Plan *plan, const DocumentList *list, const char *id_or_name);
 
 /* Keeps the first refusal only. Always returns false, for `return plan_refuse(…)`. */
@@ -54,6 +54,8 @@ void plan_update_periods(Plan *plan);
 void plan_complete_window(Plan *plan, Maintenance *window); /* a new one: fills in name and start */
 bool plan_accepts_window(Plan *plan, const Maintenance *window);
 bool plan_add_peer(Plan *plan, Peer *peer_consumed);
+/* Adds what follows from the planned change for the objects that refer to nodes. */
+void plan_follow_nodes(Plan *plan);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
 void plan_drop_notices(Plan *plan, const char *check_id, const char *alert_id); /* NULL: of any */
 void plan_collect_templates(Plan *plan);

@@ -309,6 +309,52 @@ const Peer *value_peer(const Value *value, const char *node_id) {
         return value_object(value, RECORD_PEER, node_id);
 }
 
+const char *value_node_name(const Value *value, const char *node_id) {
+        const Peer *peer = value_peer(value, node_id);
+
+        return peer ? peer_name(peer) : node_id;
+}
+
+char *value_name_nodes(const Value *value, const char *text) {
+        char *named = g_strdup(text);
+        size_t n;
+        Record *const *peers = value_slice(value, RECORD_PEER, &n);
+
+        for (size_t i = 0; named && i < n; i++) {
+                /* Once for each node, so that names which contain IDs cannot multiply the text. */
+                g_auto(GStrv) parts = g_strsplit(named, peers[i]->id, 2);
+
+                g_free(named);
+                named = g_strjoinv(peer_name(peers[i]->object), parts);
+        }
+        return named;
+}
+
+const char *value_node_id(const Value *value, const char *id_or_name) {
+        const Peer *peer = value_listed(value, &document_lists[DOCUMENT_PEERS], id_or_name);
+
+        return peer ? peer->node_id : id_or_name;
+}
+
+int value_check_rank(const Value *value, const Check *check, const char *node_id, size_t *ret_n) {
+        size_t n_peers, n = 0;
+        Record *const *peers = value_slice(value, RECORD_PEER, &n_peers);
+        int rank = -ENOENT;
+
+        for (size_t i = 0; i < n_peers; i++) {
+                const Peer *peer = peers[i]->object;
+
+                if (peer->joining || !peer_is_among(peer, check->nodes))
+                        continue;
+                if (strcmp(peer->node_id, node_id) == 0)
+                        rank = (int) n;
+                n++;
+        }
+        if (ret_n)
+                *ret_n = n;
+        return rank;
+}
+
 const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprint) {
         size_t n;
         Record *const *records = value_slice(value, RECORD_PEER, &n);

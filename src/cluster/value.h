@@ -40,11 +40,20 @@ const RecordDigest *value_hash(const Value *value);
 size_t value_n_voters(const Value *value);                     /* peers that are not joining */
 const char *value_voter(const Value *value, size_t i);         /* sorted by node ID; the index is the rank */
 int value_voter_rank(const Value *value, const char *node_id); /* -ENOENT */
-/* Finds a check, alert or peer. Peers are found by ID only. */
+/* Finds a check, alert or peer. */
 const void *value_listed(const Value *value, const DocumentList *list, const char *id_or_name);
 const Check *value_check(const Value *value, const char *id_or_name);
 const Alert *value_alert(const Value *value, const char *id_or_name);
 const Peer *value_peer(const Value *value, const char *node_id);
+/* Returns node_id itself if there is no such peer. */
+const char *value_node_name(const Value *value, const char *node_id);
+/* Replaces the node IDs in a text by names. The caller frees the result, which is NULL for NULL. */
+char *value_name_nodes(const Value *value, const char *text);
+/* The ID of the node with this name. Returns any other text as it is. */
+const char *value_node_id(const Value *value, const char *id_or_name);
+/* The node's index among the voters of the check, or -ENOENT. *ret_n, if given, is always set to their
+ * number. */
+int value_check_rank(const Value *value, const Check *check, const char *node_id, size_t *ret_n);
 const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprint);
 const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
 const Barred *value_barred_node(const Value *value, const char *node_id);

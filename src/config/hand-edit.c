@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/names.h"
+#include "base/text.h"
 #include "config/extra-fields.h"
 #include "config/import-qu.h"
 #include "config/secrets.h"
@@ -370,15 +371,49 @@ static bool check_peers(Judge *judge) {
         return true;
 }
 
+/* A peer without a name keeps its name. */
+static void fill_peer_names(Judge *judge) {
+        for (unsigned i = 0; judge->edited->peers && i < judge->edited->peers->len; i++) {
+                Peer *peer = g_ptr_array_index(judge->edited->peers, i);
+                const Peer *before = document_peer(judge->base, peer->node_id)
+                                                     ?: document_peer(judge->input->current, peer->node_id);
+
+                if (before && !text_is_set(peer->name))
+                        object_copy_field(object_field(&peer_type, "name"), peer, before);
+        }
+}
+
+/* A backup may name nodes that will be added later. */
+static bool check_node_references(Judge *judge) {
+        for (size_t i = 0; !judge->input->adopt && i < DOCUMENT_N_LISTS; i++) {
+                const DocumentList *list = &document_lists[i];
+                g_autoptr(GHashTable) base = document_list_index(list, judge->base);
+                const GPtrArray *objects = document_list_get(list, judge->edited);
+
+                for (unsigned j = 0; objects && j < objects->len; j++) {
+                        const void *object = g_ptr_array_index(objects, j);
+                        const void *before = g_hash_table_lookup(base, document_list_id(list, object));
+                        Diagnostic *diagnostic;
+
+                        if (object_validate_nodes(list->type, object, before, judge->edited->peers,
+                                            &diagnostic) >= 0)
+                                continue;
+                        diagnostic_prefix(diagnostic, list->name, j);
+                        return reject_diagnostic(judge, diagnostic);
+                }
+        }
+        return true;
+}
+
 /* the merge */
 
-static void add_removed_peer(HandEdit *edit) {
+static void add_removed_peer(HandEdit *edit, const Document *current) {
         Difference *difference = g_new0(Difference, 1);
 
         difference->kind = DIFFERENCE_REMOVED;
         difference->list = document_lists[DOCUMENT_PEERS].name;
         difference->id = g_strdup(edit->removed_peer);
-        difference->name = g_strdup(edit->removed_peer);
+        difference->name = g_strdup(peer_name(document_peer(current, edit->removed_peer)));
         g_ptr_array_insert(edit->differences, 0, difference);
 }
 
@@ -400,7 +435,7 @@ static bool merge(Judge *judge) {
                                 problem);
         }
         if (edit->removed_peer)
-                add_removed_peer(edit);
+                add_removed_peer(edit, input->current);
         if (edit->differences->len > 0)
                 edit->verdict = HAND_EDIT_PROPOSE;
         return true;
@@ -423,9 +458,11 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
         edit->verdict = HAND_EDIT_NOTHING;
         if (!text_equals(input, input->last_text) && text_is_whole(&judge) && parse_text(&judge) &&
                         find_base(&judge) && check_unknown_fields(&judge)) {
+                fill_peer_names(&judge);
                 document_fill_ids(judge.edited, judge.base, input->next_id, input->userdata);
                 (void) (resolve_secrets(&judge) && check_rules(&judge) && check_removals(&judge) &&
-                                check_restore(&judge) && check_peers(&judge) && merge(&judge));
+                                check_restore(&judge) && check_peers(&judge) &&
+                                check_node_references(&judge) && merge(&judge));
         }
         if (edit->verdict != HAND_EDIT_PROPOSE)
                 drop_proposal(edit);

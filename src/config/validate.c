@@ -325,6 +325,8 @@ int peer_validate(const Peer *peer, Diagnostic **reterr) {
         r = validate_id("node_id", peer->node_id, reterr);
         if (r < 0)
                 return r;
+        if (!is_empty(peer->name) && !node_name_is_valid(peer->name))
+                return refuse(reterr, "name", "\"%s\" is not a node name; " NODE_NAME_RULE, peer->name);
         if (!is_empty(peer->advertise) && address_split(peer->advertise, NULL, NULL) < 0)
                 return refuse(reterr, "advertise",
                                 "\"%s\" is not host:port; for example alpha.example.com:9901 or "
@@ -365,6 +367,33 @@ int maintenance_validate(const Maintenance *window, Diagnostic **reterr) {
         if (window->start == 0 &&
                         window_schedule_validate(window->schedule, maintenance_duration(window), &text) < 0)
                 return refuse_text(reterr, "schedule", text);
+        return 0;
+}
+
+/* any object */
+
+static bool is_a_peer(const GPtrArray *peers, char *id_or_name) {
+        for (unsigned i = 0; peers && i < peers->len; i++)
+                if (peer_is_among(g_ptr_array_index(peers, i), (char *[]){ id_or_name, NULL }))
+                        return true;
+        return false;
+}
+
+int object_validate_nodes(const ObjectType *type, const void *object, const void *base,
+                const GPtrArray *peers, Diagnostic **reterr) {
+        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
+                const char *const *before;
+
+                if (!(field->flags & FIELD_NODES))
+                        continue;
+                before = base ? *FIELD_AT(const char *const *const, field, base) : NULL;
+                for (char **p = *FIELD_AT(char **const, field, object); p && *p; p++)
+                        if (!is_a_peer(peers, *p) && !(before && g_strv_contains(before, *p)))
+                                return refuse(reterr, field->name,
+                                                "there is no node \"%s\"; use a name from \"quctl node "
+                                                "list\"",
+                                                *p);
+        }
         return 0;
 }
 

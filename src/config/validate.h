@@ -14,6 +14,10 @@ int peer_validate(const Peer *peer, Diagnostic **reterr);
 int maintenance_validate(const Maintenance *window, Diagnostic **reterr);
 /* any of the four */
 int object_validate(const ObjectType *type, const void *object, Diagnostic **reterr);
+/* Checks the references to nodes that base, which may be NULL, does not have. Older references may name a
+ * removed node. */
+int object_validate_nodes(const ObjectType *type, const void *object, const void *base,
+                const GPtrArray *peers, Diagnostic **reterr);
 /* Also checks counts, references to alerts, and that IDs and names are unique. */
 int document_validate(const Document *document, Diagnostic **reterr);
 

@@ -24,7 +24,7 @@ void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hos
                                      "backup or snapshot was restored");
                 *ret_remedy = g_strdup_printf("run \"quctl node remove %s\" on another node, \"quctl node "
                                               "reset\" and \"quctl init\" on %s, then \"quctl node add %s\"",
-                                peer->node_id, peer->advertise, peer->advertise);
+                                peer_name(peer), peer->advertise, peer->advertise);
                 break;
         case PEER_PROBLEM_TWO_HOSTS:
                 *ret_text = g_strdup_printf(

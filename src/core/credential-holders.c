@@ -119,8 +119,8 @@ static bool is_live(const Core *core, Instant now, const char *node_id) {
 static bool can_send(const Core *core, Instant now, const char *node_id, const Alert *alert) {
         const char *name = alert_credential(alert);
 
-        return alert_may_send(alert, node_id) && is_live(core, now, node_id) &&
-               (!name || holds(core, node_id, name));
+        return peer_is_among(value_peer(core->value, node_id), alert->senders) &&
+               is_live(core, now, node_id) && (!name || holds(core, node_id, name));
 }
 
 char **holders_able(const Core *core, Instant now, const Alert *alert, bool *ret_has_others) {
@@ -160,7 +160,7 @@ char **core_lacking(const Core *core, Instant now, const Alert *alert, unsigned 
         assert(core);
 
         for (size_t i = 0; i < n; i++) {
-                if (!alert_may_send(alert, peers[i]->id) || !is_live(core, now, peers[i]->id))
+                if (!peer_is_among(peers[i]->object, alert->senders) || !is_live(core, now, peers[i]->id))
                         continue;
                 n_live++;
                 if (name && !holds(core, peers[i]->id, name))

@@ -122,7 +122,8 @@ static bool must_close(const Core *core, const Delivery *delivery, const Attempt
 }
 
 void test_message_ended(Core *core, Instant now, Delivery *delivery, const AttemptOutcome *outcome) {
-        g_autofree char *words = g_strdup_printf("not reached from node %.8s", delivery->sender);
+        g_autofree char *words = g_strdup_printf(
+                        "not reached from node %s", value_node_name(core->value, delivery->sender));
         char *next;
 
         if (must_close(core, delivery, outcome)) {

@@ -239,6 +239,8 @@ static void offer_value(Completion *c, const Flag *flag, size_t n_kept) {
                 offer_objects(c, "ListChecks", n_kept, /* in_list= */ true);
         else if (flag->bits & FLAG_ALERTS)
                 offer_objects(c, "ListAlerts", n_kept, /* in_list= */ true);
+        else if (flag->bits & FLAG_NODES)
+                offer_objects(c, "ListPeers", n_kept, /* in_list= */ true);
         else if (flag->file_of || is_file(flag->value))
                 offer_files(c, n_kept);
 }

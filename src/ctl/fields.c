@@ -59,8 +59,8 @@ static void add_field(GArray *flags, const Field *field, bool is_new) {
                 .alias = field->option ? dashed_name(field) : field->alias,
                 .type = type_of(field),
                 .bits = (is_new && field->flags & FIELD_NEEDED ? FLAG_REQUIRED : 0) |
-                        (is_secret ? FLAG_SECRET : 0) | (is_file ? FLAG_FILE : 0) |
-                        (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
+                        (is_secret ? FLAG_SECRET : 0) | (field->flags & FIELD_NODES ? FLAG_NODES : 0) |
+                        (is_file ? FLAG_FILE : 0) | (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
                 .value = field->value,
                 .names = field->names,
                 .standard = is_new ? field->standard : NULL,

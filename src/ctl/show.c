@@ -22,8 +22,8 @@ static char *master_text(const NodeInfo *node) {
         if (!node->master || !*node->master)
                 return g_strdup("none (no quorum, or an election is running)");
         if (node->master_via && *node->master_via)
-                return g_strdup_printf("%s via %s", node->master, node->master_via);
-        return g_strdup(node->master);
+                return g_strdup_printf("%s via %s", node->master_name, node->master_via_name);
+        return g_strdup(node->master_name);
 }
 
 void show_node(const NodeInfo *node) {
@@ -37,7 +37,7 @@ void show_node(const NodeInfo *node) {
                         node->quorum_need);
         version = g_strdup_printf("%" G_GUINT64_FORMAT, node->config_version);
 
-        print_line("node", node->node_id, COLOR_NONE);
+        print_line("node", node->name, COLOR_NONE);
         print_line("term", term, COLOR_NONE);
         print_line("master", master, COLOR_NONE);
         print_line("quorum", quorum, node->quorum ? COLOR_GOOD : COLOR_BAD);
@@ -71,7 +71,7 @@ static bool has_problem(const PeerInfo *peer) {
 }
 
 void show_peers(const Context *context, const GPtrArray *peers) {
-        static const char *const headers[] = { "", "NODE_ID", "ADVERTISE", "LIVE", "LAST_SEEN" };
+        static const char *const headers[] = { "", "NODE_ID", "NAME", "ADVERTISE", "LIVE", "LAST_SEEN" };
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
         const TableStyle style = table_style(context, /* may_cut= */ false);
 
@@ -90,6 +90,7 @@ void show_peers(const Context *context, const GPtrArray *peers) {
                                                      : "");
                 table_add(table, peer->self ? "*" : "");
                 table_add_start(table, peer->peer.node_id, shown);
+                table_add(table, peer->peer.name);
                 table_add(table, peer->peer.advertise);
                 table_add_color(table, live, peer->live && !has_problem(peer) ? COLOR_NONE : COLOR_BAD);
                 table_add(table, last_seen);

@@ -14,6 +14,11 @@
 #include "ctl/verbs.h"
 
 static const Flag init_flags[] = {
+        { .name = "name",
+                        .type = FLAG_TEXT,
+                        .value = "NAME",
+                        .field = "name",
+                        .help = "Set the name of this node (default: the host name)" },
         { .name = "advertise",
                         .alias = "address",
                         .type = FLAG_TEXT,
@@ -132,7 +137,7 @@ static ExitStatus check_uninitialized(Context *context) {
         if (node->initialized)
                 return fail(STATUS_FAILED,
                                 "This host is already node %s. To start over, run \"quctl node reset\".",
-                                node->node_id);
+                                node->name);
         return STATUS_DONE;
 }
 

@@ -170,7 +170,7 @@ static void print_connected(const Monitor *monitor) {
         const NodeInfo *node = monitor->known;
         g_autofree char *words = g_strdup_printf("to node %s: master %s in term %" G_GUINT64_FORMAT
                                                  ", quorum %s, config version %" G_GUINT64_FORMAT,
-                        text_or(node->node_id, "(not initialized)"), text_or(node->master, "none"),
+                        text_or(node->name, "(not initialized)"), text_or(node->master_name, "none"),
                         node->term, node->quorum ? "met" : "lost", node->config_version);
 
         print_node(monitor, "connected", /* names= */ NULL, COLOR_NONE, words);
@@ -195,8 +195,8 @@ static void print_changes(const Monitor *monitor, const NodeInfo *before) {
         const bool has_master = now->master && *now->master;
 
         if (g_strcmp0(before->master, now->master) != 0 || before->term != now->term) {
-                g_autofree char *words = g_strdup_printf(
-                                "%s in term %" G_GUINT64_FORMAT, text_or(now->master, "none"), now->term);
+                g_autofree char *words = g_strdup_printf("%s in term %" G_GUINT64_FORMAT,
+                                text_or(now->master_name, "none"), now->term);
 
                 print_node(monitor, "master", master, has_master ? COLOR_NONE : COLOR_BAD, words);
         }

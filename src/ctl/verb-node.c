@@ -3,6 +3,7 @@
 
 #include "ctl/ask.h"
 #include "ctl/call.h"
+#include "ctl/change.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
 #include "ctl/show.h"
@@ -69,7 +70,7 @@ static ExitStatus add(Context *context, const char *address, const Answer *node)
         if (status != STATUS_DONE)
                 return status;
 
-        inform(context, "added node %s (cluster version now %" G_GUINT64_FORMAT ")", answer->node_id,
+        inform(context, "added node %s (cluster version now %" G_GUINT64_FORMAT ")", answer->name,
                         answer->version);
         return STATUS_DONE;
 }
@@ -135,30 +136,15 @@ const Verb verb_node_list = {
         .run = run_list,
 };
 
-static ExitStatus run_edit(Context *context, const Arguments *arguments) {
-        const char *id = arguments_word(arguments, 0), *address = arguments_text(arguments, "advertise");
-        g_autofree char *json = client_arguments("node_id", id, "address", address, NULL);
-        _cleanup_(answer_freep) Answer *answer = NULL;
-        ExitStatus status;
-
-        if (!address)
-                return fail(STATUS_USAGE, "--advertise is required. Usage: quctl node edit NODE-ID "
-                                          "--advertise HOST:PORT");
-        status = daemon_call(context, "EditNode", json, &answer);
-        if (status == STATUS_DONE)
-                inform(context, "updated node %s: %s (cluster version now %" G_GUINT64_FORMAT ")", id,
-                                address, answer->version);
-        return status;
-}
-
 const Verb verb_node_edit = {
         .name = "node edit",
-        .args = "NODE-ID",
-        .help = "Change the address of a node",
+        .args = "ID|NAME",
+        .help = "Change the name or address of a node",
         .listed_by = "ListPeers",
         .type = &peer_type,
         .method = "EditNode",
-        .run = run_edit,
+        .done = "updated",
+        .run = change_edit,
 };
 
 static ExitStatus run_remove(Context *context, const Arguments *arguments) {
@@ -175,7 +161,7 @@ static ExitStatus run_remove(Context *context, const Arguments *arguments) {
 
 const Verb verb_node_remove = {
         .name = "node remove",
-        .args = "NODE-ID",
+        .args = "ID|NAME",
         .help = "Remove a node and block its key",
         .listed_by = "ListPeers",
         .method = "RemoveNode",
@@ -197,20 +183,20 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
 
-        question = g_strdup_printf("Reset node %s, including its key and its copy of the cluster state?",
-                        node->node_id);
+        question = g_strdup_printf(
+                        "Reset node %s, including its key and its copy of the cluster state?", node->name);
         if (!arguments_bool(arguments, "yes") && !ask_yes(question))
                 return aborted("--yes");
 
         json = client_arguments("node_id", node->node_id, NULL);
         status = daemon_call(context, "ResetNode", json, &answer);
         if (status == STATUS_DONE) {
-                inform(context, "Node %s was reset. Its files were moved to %s.", node->node_id,
+                inform(context, "Node %s was reset. Its files were moved to %s.", node->name,
                                 answer->directory);
                 inform(context,
                                 "If the node is still listed in a cluster, run \"quctl node remove %s\" on "
                                 "another node.",
-                                node->node_id);
+                                node->name);
         }
         return status;
 }

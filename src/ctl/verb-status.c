@@ -71,7 +71,7 @@ static bool has_sender(const AlertInfo *alert, const GPtrArray *peers) {
                 const PeerInfo *peer = g_ptr_array_index(peers, i);
                 const char *id = peer->peer.node_id;
 
-                if (peer->live && alert_may_send(&alert->alert, id) &&
+                if (peer->live && peer_is_among(&peer->peer, alert->alert.senders) &&
                                 !(alert->lacking &&
                                                 g_strv_contains((const char *const *) alert->lacking, id)))
                         return true;
@@ -113,8 +113,8 @@ static ExitStatus report_health(const Report *report, const Context *context) {
 
 /* Scripts rely on these keys: see quctl(1), JSON OUTPUT. */
 static ExitStatus print_json(Report *report, Context *context) {
-        static const char *const peer_keys[] = { "node_id", "advertise", "live", "last_seen", "problem",
-                NULL };
+        static const char *const peer_keys[] = { "node_id", "name", "advertise", "live", "last_seen",
+                "problem", NULL };
         static const char *const alert_keys[] = { "id", "name", "pending", "failing_since", "answer", NULL };
         static const char *const check_keys[] = { "id", "name", "type", "target", "state", "ok", "total",
                 "holds", "alerts", "detail", NULL };

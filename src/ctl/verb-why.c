@@ -8,11 +8,10 @@
 
 static void show(const Context *context, const Explanation *explanation) {
         unsigned width = context->full ? 0 : output_width();
-        g_autoptr(GPtrArray) lines = why_lines(
-                        explanation, &(WhyStyle){ .now_realtime = (usec_t) g_get_real_time(),
-                                                     .width = width,
-                                                     .short_ids = output_is_terminal() && !context->full,
-                                                     .no_headers = context->no_legend });
+        g_autoptr(GPtrArray) lines =
+                        why_lines(explanation, &(WhyStyle){ .now_realtime = (usec_t) g_get_real_time(),
+                                                               .width = width,
+                                                               .no_headers = context->no_legend });
 
         lines_print(lines, color_wanted(), stdout);
 }

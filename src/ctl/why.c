@@ -8,16 +8,12 @@
 #include "client/hold-text.h"
 #include "ctl/table.h"
 
-enum {
-        SHORT_ID_LEAST = 8,
-        WIDE_LEAST = 120 /* on narrower terminals, tables omit some columns */
-};
+#define WIDE_LEAST 120 /* on narrower terminals, tables omit some columns */
 
 typedef struct Page {
         const Explanation *e;
         const WhyStyle *style;
         GPtrArray *lines;
-        int id_chars; /* of a NodeID that are shown */
 } Page;
 
 static bool is_narrow(const Page *page) {
@@ -26,26 +22,8 @@ static bool is_narrow(const Page *page) {
 
 /* ---- words ---- */
 
-/* The length at which the node IDs are unique. */
-static int id_chars(const Explanation *e) {
-        unsigned n = SHORT_ID_LEAST;
-
-        for (guint i = 0; e->votes && i < e->votes->len; i++)
-                for (guint j = 0; j < i; j++) {
-                        const char *a = ((const ExplainedVote *) g_ptr_array_index(e->votes, i))->node_id;
-                        const char *b = ((const ExplainedVote *) g_ptr_array_index(e->votes, j))->node_id;
-
-                        while (a && b && strncmp(a, b, n) == 0 && n < strlen(a))
-                                n++;
-                }
-        return (int) n;
-}
-
-/* caller frees */
-static char *node_text(const Page *page, const char *node_id) {
-        if (!text_is_set(node_id))
-                return g_strdup("-");
-        return page->style->short_ids ? g_strdup_printf("%.*s", page->id_chars, node_id) : g_strdup(node_id);
+static const char *or_dash(const char *text) {
+        return text_is_set(text) ? text : "-";
 }
 
 /* "850µs", "12.3ms", "1.204s"; "-" for a phase that did not happen; caller frees */
@@ -94,7 +72,7 @@ static void add_table(Page *page, const Table *table) {
 
 static void add_state(Page *page) {
         const Explanation *e = page->e;
-        g_autofree char *since = text_time(e->since), *node = node_text(page, e->decided_by);
+        g_autofree char *since = text_time(e->since);
         g_autofree char *age = text_age(usec_sub(page->style->now_realtime, e->since));
         Line *line = add_label(page, "state");
 
@@ -115,8 +93,8 @@ static void add_state(Page *page) {
         line_printf(line, COLOR_NONE,
                         "%" G_GUINT64_FORMAT " time%s, last decided by master %s in term %" G_GUINT64_FORMAT
                         ": %" G_GUINT64_FORMAT " ok, %" G_GUINT64_FORMAT " failing",
-                        e->transitions, plural(e->transitions), node, e->decided_term, e->decided_ok,
-                        e->decided_not_ok);
+                        e->transitions, plural(e->transitions), or_dash(e->decided_by_name), e->decided_term,
+                        e->decided_ok, e->decided_not_ok);
         if (text_is_set(e->decided_detail))
                 line_printf(line, COLOR_NONE, ": %s", e->decided_detail);
 }
@@ -205,24 +183,24 @@ static void add_vote_detail(const Page *page, Table *table, const ExplainedVote 
 }
 
 static void add_vote(const Page *page, Table *table, const ExplainedVote *vote) {
-        g_autofree char *node = node_text(page, vote->node_id), *age = text_age(vote->age), *result = NULL;
+        g_autofree char *age = text_age(vote->age), *result = NULL;
         bool is_silent = g_strcmp0(vote->result, "silent") == 0;
 
         result = g_strdup_printf("%s%s", vote->result, is_silent || vote->counts ? "" : " (too old)");
-        table_add(table, node);
+        table_add(table, vote->name);
         if (!is_narrow(page))
                 table_add(table, vote->advertise);
         table_add_color(table, result, vote_color(vote));
         table_add(table, is_silent ? "-" : age);
         add_phases(table, vote);
         if (!is_narrow(page))
-                table_add(table, text_is_set(vote->address) ? vote->address : "-");
+                table_add(table, or_dash(vote->address));
         add_vote_detail(page, table, vote);
 }
 
 static void add_source(Page *page) {
         const Explanation *e = page->e;
-        g_autofree char *master = node_text(page, e->master);
+        const char *master = or_dash(e->master_name);
         Line *line = lines_add(page->lines);
 
         if (g_strcmp0(e->source, EXPLAINED_BY_MASTER) == 0)
@@ -360,7 +338,6 @@ static char *when_text(const Page *page, const DeliveryReport *telling) {
 
 static void add_telling(const Page *page, Table *table, const DeliveryReport *telling) {
         g_autofree char *when = when_text(page, telling), *result = result_text(page, telling);
-        g_autofree char *node = node_text(page, telling->node_id);
         g_autofree char *tries = g_strdup_printf("%" G_GUINT64_FORMAT, telling->attempts);
         bool is_known = telling->attempts > 0 || g_strcmp0(telling->result, "pending") == 0;
 
@@ -373,7 +350,7 @@ static void add_telling(const Page *page, Table *table, const DeliveryReport *te
         table_add(table, when);
         if (!is_narrow(page))
                 table_add(table, is_known ? tries : "-");
-        table_add(table, node);
+        table_add(table, or_dash(telling->node_name));
         table_add(table, telling->answer);
 }
 
@@ -403,7 +380,6 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         assert(explanation);
         assert(style);
 
-        page.id_chars = id_chars(explanation);
         add_head(&page);
         add_rule(&page);
         add_votes(&page);

@@ -10,7 +10,6 @@ typedef struct WhyStyle {
         usec_t now_realtime;
         unsigned width;  /* last columns are shortened to fit; 0: unlimited */
         bool is_whole;   /* do not shorten columns, because the caller wraps lines */
-        bool short_ids;  /* show unique prefixes of node IDs */
         bool no_headers; /* of tables */
 } WhyStyle;
 

@@ -57,8 +57,8 @@ static const char *find_origin(const Value *before, const Value *after, const De
         return found;
 }
 
-static void log_member(
-                const char *id, const Peer *old, const Peer *new, const char *version, const char *origin) {
+static void log_member(const char *id, const Peer *old, const Peer *new, const char *version,
+                const char *origin, const char *by) {
         static const struct {
                 const char *change, *text;
         } kinds[] = {
@@ -78,8 +78,8 @@ static void log_member(
                         JOURNAL_FIELDS({ JOURNAL_NODE, id }, { JOURNAL_CHANGE, kinds[kind].change },
                                         { JOURNAL_ADDRESS, (new ?: old)->advertise },
                                         { JOURNAL_VERSION, version }, { JOURNAL_ORIGIN, origin }),
-                        "Node %s %s (version %s%s%s)", id, kinds[kind].text, version,
-                        origin ? ", by node " : "", origin ?: "");
+                        "Node %s %s (version %s%s%s)", peer_name(new ?: old), kinds[kind].text, version,
+                        by ? ", by node " : "", by ?: "");
 }
 
 /* Returns "interval: 30s -> 15s, …" with secrets masked, or NULL for an added or removed object. */
@@ -113,8 +113,10 @@ static const struct {
         [RECORD_WINDOW] = { "Maintenance window", JOURNAL_WINDOW, JOURNAL_WINDOW_NAME },
 };
 
-static void log_change(const DeltaOp *op, const void *before, const void *after, uint64_t version,
+static void log_change(const DeltaOp *op, const void *before, const void *after, const Value *value,
                 const char *origin) {
+        const uint64_t version = value_meta(value) ? value_meta(value)->version : 0;
+        g_autofree char *by = value_name_nodes(value, origin);
         g_autofree char *version_text = g_strdup_printf("%" G_GUINT64_FORMAT, version);
         const DocumentList *list = document_list_of(record_object_type(op->kind)->name);
         const char *change = !after ? "removed" : !before ? "added" : "changed";
@@ -123,7 +125,7 @@ static void log_change(const DeltaOp *op, const void *before, const void *after,
         const char *name;
 
         if (op->kind == RECORD_PEER) {
-                log_member(op->id, before, after, version_text, origin);
+                log_member(op->id, before, after, version_text, origin, by);
                 return;
         }
         name = document_list_label(list, object);
@@ -134,8 +136,8 @@ static void log_change(const DeltaOp *op, const void *before, const void *after,
                                         { JOURNAL_DETAIL, detail }, { JOURNAL_VERSION, version_text },
                                         { JOURNAL_ORIGIN, origin }),
                         "%s %s was %s%s%s (version %s%s%s)", logged[op->kind].noun, name, change,
-                        detail && *detail ? ": " : "", detail ?: "", version_text,
-                        origin ? ", by node " : "", origin ?: "");
+                        detail && *detail ? ": " : "", detail ?: "", version_text, by ? ", by node " : "",
+                        by ?: "");
 }
 
 /* ---- transitions ---- */
@@ -317,10 +319,9 @@ static void announce(Manager *m, const DeltaOp *op, const Value *before, const V
 static void log_op(Announcements *announcements, const DeltaOp *op) {
         const void *old = value_object(announcements->before, op->kind, op->id);
         const void *new = op->record ? op->record->object : NULL;
-        const ClusterMeta *meta = value_meta(announcements->after);
 
         if (is_object(op->kind))
-                log_change(op, old, new, meta ? meta->version : 0,
+                log_change(op, old, new, announcements->after,
                                 find_origin(announcements->before, announcements->after, op));
         else if (op->kind == RECORD_STATUS && new)
                 log_transition(announcements->after, old, new);

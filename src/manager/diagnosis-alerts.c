@@ -52,8 +52,9 @@ static const Reached *find(const ReachResult *result, const char *alert_id) {
         return NULL;
 }
 
-/* Returns "node 1a2b3c4d: connection refused; …" or "". ret_reached counts the nodes without a problem. */
-static char *list_problems(const GArray *reports, const char *alert_id, unsigned *ret_reached) {
+/* Returns "node alpha: connection refused; …" or "". ret_reached counts the nodes without a problem. */
+static char *list_problems(
+                const Value *value, const GArray *reports, const char *alert_id, unsigned *ret_reached) {
         GString *problems = g_string_new(NULL);
 
         *ret_reached = 0;
@@ -69,15 +70,15 @@ static char *list_problems(const GArray *reports, const char *alert_id, unsigned
                         continue;
                 }
                 text = detail_clean(reached->problem, strlen(reached->problem));
-                g_string_append_printf(problems, "%snode %.8s: %s", problems->len > 0 ? "; " : "",
-                                report->node_id, text);
+                g_string_append_printf(problems, "%snode %s: %s", problems->len > 0 ? "; " : "",
+                                value_node_name(value, report->node_id), text);
         }
         return g_string_free(problems, /* free_segment= */ FALSE);
 }
 
 static void check_alert(const Manager *m, const Alert *alert, const GArray *reports, GPtrArray *findings) {
         unsigned reached = 0;
-        g_autofree char *problems = list_problems(reports, alert->id, &reached);
+        g_autofree char *problems = list_problems(m->value, reports, alert->id, &reached);
         g_autofree char *name = g_strdup_printf("alert %s", alert->name), *since = NULL, *remedy = NULL;
         g_auto(GStrv) able = core_able(m->core, instant_now(), alert);
         AlertFailure failure;
@@ -116,6 +117,19 @@ void diagnosis_check_alerts(
                         check_alert(m, g_ptr_array_index(alerts, i), reports, findings);
 }
 
+static void check_probers(const Manager *m, const Check *check, GPtrArray *findings) {
+        g_autofree char *name = NULL;
+        size_t n;
+
+        (void) value_check_rank(m->value, check, manager_node_id(m), &n);
+        if (n > 0 || check->disabled)
+                return;
+        name = g_strdup_printf("check %s", check->name);
+        finding_add(findings, name, GRADE_FAIL,
+                        "add the node again, or choose other nodes with \"quctl check edit --nodes\"",
+                        "not probed: none of its nodes is in the cluster");
+}
+
 /* Adds the alerts that apply to a check to the set "used". */
 static void check_coverage(
                 const Manager *m, const GPtrArray *alerts, GHashTable *used, GPtrArray *findings) {
@@ -127,6 +141,7 @@ static void check_coverage(
                 const Check *check = g_ptr_array_index(checks, i);
                 g_autoptr(GPtrArray) applying = effective_alerts(check, alerts);
 
+                check_probers(m, check, findings);
                 for (unsigned j = 0; j < applying->len; j++)
                         g_hash_table_add(used, g_ptr_array_index(applying, j));
                 if (applying->len == 0 && !check->disabled && n++ == 0)

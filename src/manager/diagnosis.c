@@ -84,7 +84,8 @@ static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
         const Manager *m = diagnosis->manager;
         const Peer *peer = value_peer(m->value, answer->node_id);
         const char *address = peer ? peer->advertise : "";
-        g_autofree char *name = g_strdup_printf("peer %.8s", answer->node_id), *remedy = NULL;
+        g_autofree char *name = g_strdup_printf("peer %s", value_node_name(m->value, answer->node_id)),
+                        *remedy = NULL;
         const usec_t election = consensus_election_timeout(core_consensus(m->core));
         double round_trip = (double) answer->round_trip / USEC_PER_MSEC;
         int64_t skew = skew_of(answer);

@@ -112,6 +112,7 @@ typedef struct Inquiry {
 void explain_inquiry_free(void *p) {
         Inquiry *inquiry = p;
 
+        explanation_name_nodes(inquiry->explanation, inquiry->manager->value);
         call_answer(inquiry->call,
                         &(ManagerAnswer){ .outcome = CHANGE_DONE, .explanation = inquiry->explanation });
         (void) explanation_free(inquiry->explanation);

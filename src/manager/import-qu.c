@@ -90,7 +90,7 @@ int manager_import_qu(Manager *m, char **reterr_text) {
 
         /* The state ID is written last, so the import restarts after a crash. */
         m->files->config->state_id = random_id();
-        first = first_state(m->files->config, m->files->identity);
+        first = first_state(m->files->config, m->files->identity, /* name= */ NULL);
         meta = cluster_meta_copy(value_meta(first));
         meta->version = MAX(meta->version, document->version);
         put_all(delta, meta, document);

@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <string.h>
+#include <sys/utsname.h>
 
 #include "base/names.h"
 #include "manager/announcements.h"
@@ -21,10 +22,13 @@
 
 /* ---- init ---- */
 
-Value *first_state(const NodeConfig *config, const TransportIdentity *identity) {
+Value *first_state(const NodeConfig *config, const TransportIdentity *identity, const char *name) {
+        struct utsname system; /* not g_get_host_name(), which misses a later change */
+        g_autofree char *host = node_name_of_host(uname(&system) >= 0 ? system.nodename : "");
         g_autofree char *cluster_id = random_id();
         const Peer self = {
                 .node_id = config->node_id,
+                .name = (char *) name ?: host,
                 .advertise = config->advertise,
                 .fingerprint = (char *) identity_fingerprint_text(identity),
                 .cert_pem = (char *) identity_certificate(identity),
@@ -99,6 +103,9 @@ static int initialize(Manager *m, const InitOptions *options, bool *ret_made_sec
         bool made_secret = false;
         int r;
 
+        if (options->name && !node_name_is_valid(options->name))
+                return FAIL(-EINVAL, reterr_text, "Invalid --name \"%s\": " NODE_NAME_RULE ".",
+                                options->name);
         r = identity_files_prepare_init(options->advertise, options->bind,
                         options->port ?: activation_port(m->peer_fds, m->n_peer_fds), options->secret,
                         options->key_type, &new_node, reterr_text);
@@ -112,7 +119,7 @@ static int initialize(Manager *m, const InitOptions *options, bool *ret_made_sec
                 return r;
 
         made_secret = new_node->made_secret;
-        value = first_state(new_node->config, new_node->identity);
+        value = first_state(new_node->config, new_node->identity, options->name);
         r = manager_create_state(m, new_node->config->state_id, value, reterr_text);
         if (r >= 0)
                 r = store_open(m->event, m->files->paths->database, NULL, &store, &durable, reterr_text);
@@ -144,7 +151,7 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
                 call_fail(call, CHANGE_EXISTS,
                                 "%s/node.yaml already exists: this host is node %s. To start over, run "
                                 "\"quctl node reset\".",
-                                m->files->paths->config_dir, manager_node_id(m));
+                                m->files->paths->config_dir, manager_node_name(m));
                 return;
         }
 
@@ -156,7 +163,7 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
         }
 
         journal_event(EVENT_INITIALIZED, JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }),
-                        "Initialized as node %s with fingerprint %s.", manager_node_id(m),
+                        "Initialized as node %s with fingerprint %s.", manager_node_name(m),
                         identity_fingerprint_text(m->files->identity));
         call_answer(call,
                         &(ManagerAnswer){
@@ -178,9 +185,9 @@ void manager_node_reset(Manager *m, const char *node_id, manager_answer_t done, 
         g_autofree char *where = NULL;
         int r;
 
-        if (strcmp(node_id, manager_node_id(m)) != 0) {
+        if (strcmp(value_node_id(m->value, node_id), manager_node_id(m)) != 0) {
                 call_fail(call, CHANGE_INVALID, "This is node %s, not %s. Nothing was changed.",
-                                manager_node_id(m), node_id);
+                                manager_node_name(m), node_id);
                 return;
         }
 

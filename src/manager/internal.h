@@ -78,6 +78,7 @@ struct Manager {
 /* ---- for the parts ---- */
 
 const char *manager_node_id(const Manager *manager);
+const char *manager_node_name(const Manager *manager);
 /* The leader that this node knows, or "". */
 const char *manager_master(const Manager *manager);
 /* Checks the lease against the current time. */

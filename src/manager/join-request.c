@@ -134,6 +134,13 @@ static void refuse(const Manager *m, const Joiner *joiner, TransportCall *call) 
         transport_call_fail(call, text);
 }
 
+static void consent(const Manager *m, TransportCall *call) {
+        g_autofree char *text = codec_encode_text(
+                        &join_consent_type, &(JoinConsent){ (char *) manager_node_name(m) });
+
+        transport_call_reply(call, text);
+}
+
 void join_request_call(Manager *m, const Joiner *joiner, const char *method, const char *params,
                 TransportCall *call) {
         _cleanup_(join_offer_freep) JoinOffer *offer = NULL;
@@ -149,7 +156,7 @@ void join_request_call(Manager *m, const Joiner *joiner, const char *method, con
         else if (!is_free(m) && !(adopts && is_member_of(m->value, offer->cluster_id)))
                 refuse(m, joiner, call);
         else if (strcmp(method, METHOD_JOIN_OFFER) == 0)
-                transport_call_reply(call, "{}");
+                consent(m, call);
         else if (!adopts)
                 transport_call_fail(call, "no such method");
         else if (adoption_value(offer, manager_node_id(m), identity_fingerprint_text(m->files->identity),
@@ -160,7 +167,7 @@ void join_request_call(Manager *m, const Joiner *joiner, const char *method, con
                                 JOURNAL_FIELDS({ JOURNAL_NODE, joiner->node_id },
                                                 { JOURNAL_ADDRESS, joiner->address }),
                                 "Joining cluster %s at the request of node %s at %s.", offer->cluster_id,
-                                joiner->node_id, joiner->address);
+                                value_node_name(value, joiner->node_id), joiner->address);
                 adopt_later(m, value, call);
         }
 }

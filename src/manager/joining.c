@@ -34,6 +34,7 @@ typedef struct Addition {
         usec_t deadline; /* 0: not begun */
         JoinSession *session;
         char *node_id; /* set when the new node has proven the secret */
+        JoinConsent *consent;
         AdditionStage stage;
         char *busy; /* why it waits, while another node is joining */
         sd_event_source *retry;
@@ -60,6 +61,7 @@ static void addition_free(void *p) {
         manager_forget(m, addition);
         (void) join_session_free(addition->session);
         sd_event_source_disable_unref(addition->retry);
+        (void) join_consent_free(addition->consent);
         g_free(addition->busy);
         g_free(addition->address);
         g_free(addition->node_id);
@@ -258,6 +260,7 @@ static void admit(Addition *addition) {
 
         peer = (Peer){
                 .node_id = addition->node_id,
+                .name = addition->consent->name,
                 .advertise = addition->address,
                 .fingerprint = (char *) join_session_fingerprint(addition->session),
                 .cert_pem = (char *) join_session_certificate(addition->session),
@@ -269,12 +272,17 @@ static void admit(Addition *addition) {
 }
 
 static void on_offered(void *userdata, int error, const char *result, const char *text) {
+        Addition *addition = userdata;
+
         if (error == -ECANCELED)
                 return; /* the addition was freed */
         if (error < 0)
-                addition_failed(userdata, CHANGE_REFUSED, text ?: g_strerror(-error));
+                addition_failed(addition, CHANGE_REFUSED, text ?: g_strerror(-error));
+        else if (codec_decode(&join_consent_type, result, strlen(result), (void **) &addition->consent,
+                                 NULL) < 0)
+                addition_failed(addition, CHANGE_REFUSED, "The new node sent an invalid answer.");
         else
-                admit(userdata);
+                admit(addition);
 }
 
 static void on_authenticated(void *userdata, int error, JoinSession *session, const char *text) {
@@ -377,11 +385,12 @@ void joining_committed(Joining *joining, const Value *value) {
         journal_event(EVENT_JOIN,
                         JOURNAL_FIELDS({ JOURNAL_NODE, addition->node_id },
                                         { JOURNAL_ADDRESS, addition->address }),
-                        "Node %s at %s joined the cluster.", addition->node_id, addition->address);
+                        "Node %s at %s joined the cluster.", peer_name(peer), addition->address);
         call_answer(TAKE_PTR(addition->call), &(ManagerAnswer){
                                                               .outcome = CHANGE_DONE,
                                                               .version = value_meta(value)->version,
                                                               .id = addition->node_id,
+                                                              .name = peer_name(peer),
                                                               .fingerprint = peer->fingerprint,
                                               });
         end_first(joining);

@@ -193,7 +193,7 @@ int manager_start(Manager *m, char **reterr_text) {
                 return r;
 
         journal_event(EVENT_STARTED, JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }),
-                        "Node %s is listening on port %u.", manager_node_id(m),
+                        "Node %s is listening on port %u.", manager_node_name(m),
                         transport_port(m->transport));
         return 0;
 }

@@ -116,6 +116,7 @@ typedef void (*manager_answer_t)(void *userdata, const ManagerAnswer *answer);
 void manager_forget(Manager *manager, void *userdata);
 
 typedef struct InitOptions {
+        const char *name;      /* NULL: the name of the host */
         const char *advertise; /* "" or NULL: bind:port */
         const char *bind;      /* NULL: 0.0.0.0 */
         uint16_t port;         /* 0: PORT_DEFAULT */

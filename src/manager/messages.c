@@ -54,3 +54,8 @@ static const Field join_offer_fields[] = {
         FIELD(JoinOffer, peers, FIELD_LIST, .object = &peer_type, .max = PEERS_MAX),
 };
 const ObjectType join_offer_type = OBJECT_TYPE(JoinOffer, "offer", join_offer_fields);
+
+static const Field join_consent_fields[] = {
+        FIELD(JoinConsent, name, FIELD_STRING, .max = NODE_NAME_MAX_BYTES),
+};
+const ObjectType join_consent_type = OBJECT_TYPE(JoinConsent, "consent", join_consent_fields);

@@ -67,3 +67,9 @@ typedef struct JoinOffer {
         GPtrArray *peers; /* of Peer, including the new node; only for METHOD_JOIN_ADOPT */
 } JoinOffer;
 DECLARE_OBJECT(JoinOffer, join_offer);
+
+/* The new node's answer to METHOD_JOIN_OFFER. */
+typedef struct JoinConsent {
+        char *name;
+} JoinConsent;
+DECLARE_OBJECT(JoinConsent, join_consent);

@@ -13,14 +13,15 @@
 
 /* ---- leader and lease ---- */
 
-static void log_leader(const CoreEffect *effect) {
+static void log_leader(const Manager *m, const CoreEffect *effect) {
         g_autofree char *term = g_strdup_printf("%" G_GUINT64_FORMAT, effect->term);
         const char *leader = effect->node ?: "", *via = effect->via ?: "";
 
         journal_event(EVENT_LEADER,
                         JOURNAL_FIELDS({ JOURNAL_NODE, *leader ? leader : NULL }, { JOURNAL_TERM, term }),
                         *leader ? "Term %s: node %s was elected master%s%s." : "Term %s: no master%s%s%s.",
-                        term, leader, *via ? ", reachable via " : "", via);
+                        term, value_node_name(m->value, leader), *via ? ", reachable via " : "",
+                        value_node_name(m->value, via));
 }
 
 static void log_lease(const Manager *m, const CoreEffect *effect) {
@@ -35,7 +36,7 @@ static void log_lease(const Manager *m, const CoreEffect *effect) {
 
 /* ---- problems ---- */
 
-static void log_removal(const CoreEffect *effect) {
+static void log_removal(const CoreEffect *effect, const char *name) {
         const JournalField *fields = JOURNAL_FIELDS({ JOURNAL_NODE, effect->node });
 
         if (effect->gained)
@@ -43,23 +44,23 @@ static void log_removal(const CoreEffect *effect) {
                                 "This node was removed from its cluster at version %" G_GUINT64_FORMAT
                                 ", according to node %s. It no longer probes. To reuse this host, run "
                                 "\"quctl node reset\".",
-                                effect->seq, effect->node);
+                                effect->seq, name);
         else
                 journal_event(EVENT_WARNING, fields,
                                 "Node %s reports that this node was removed from the cluster at version "
                                 "%" G_GUINT64_FORMAT ". This node continues until a majority of the other "
                                 "nodes confirms the removal.",
-                                effect->node, effect->seq);
+                                name, effect->seq);
 }
 
-static void log_two_hosts(const CoreEffect *effect) {
+static void log_two_hosts(const CoreEffect *effect, const char *name) {
         g_autofree char *hosts = text_clean(effect->via, DETAIL_MAX_BYTES); /* may come from a peer */
 
         journal_event(EVENT_TWO_HOSTS,
                         JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }, { JOURNAL_ADDRESS, hosts }),
                         "Two hosts use the identity of node %s: %s. One is a copy of the other, and neither "
                         "counts as a voter. Run \"quctl node reset\" on the copy.",
-                        effect->node, hosts);
+                        name, hosts);
 }
 
 /* ---- probes ---- */
@@ -128,6 +129,8 @@ static void log_faults(const CoreEffect *effect) {
 /* ---- effects ---- */
 
 void node_journal_effect(const Manager *m, const CoreEffect *effect) {
+        const char *name = value_node_name(m->value, effect->node);
+
         switch (effect->kind) {
         case CORE_PROBE:
                 log_round(m, effect);
@@ -136,13 +139,13 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
                 log_faults(effect);
                 break;
         case CORE_LEADER:
-                log_leader(effect);
+                log_leader(m, effect);
                 break;
         case CORE_MASTER:
                 log_lease(m, effect);
                 break;
         case CORE_REMOVED:
-                log_removal(effect);
+                log_removal(effect, name);
                 break;
         case CORE_DISK:
                 journal_event(effect->gained ? EVENT_DISK_RECOVERED : EVENT_DISK_FAILED, NULL,
@@ -156,17 +159,17 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
                 journal_event(EVENT_PEER_BEHIND, JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }),
                                 "Node %s lost data that it had acknowledged, and no longer counts. Run "
                                 "\"quctl node remove %s\", then reset that node and add it again.",
-                                effect->node, effect->node);
+                                name, name);
                 break;
         case CORE_TWO_HOSTS:
-                log_two_hosts(effect);
+                log_two_hosts(effect, name);
                 break;
         case CORE_IMPOSSIBLE:
                 journal_event(EVENT_WARNING, JOURNAL_FIELDS({ JOURNAL_NODE, effect->node }),
                                 "Ignoring a message from node %s: term %" G_GUINT64_FORMAT
                                 " and sequence %" G_GUINT64_FORMAT
                                 " are impossible. If the node is compromised, run \"quctl node remove %s\".",
-                                effect->node, effect->term, effect->seq, effect->node);
+                                name, effect->term, effect->seq, name);
                 break;
         default:
                 break;

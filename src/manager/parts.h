@@ -22,7 +22,7 @@ int manager_try_listen(Manager *manager, const TransportIdentity *identity, cons
                 uint16_t port, char **reterr_text);
 
 /* The cluster state of a new cluster with only this node. */
-Value *first_state(const NodeConfig *config, const TransportIdentity *identity);
+Value *first_state(const NodeConfig *config, const TransportIdentity *identity, const char *name);
 /* Create the database, or replace its content in one transaction. Both block, and no core may be running. */
 int manager_create_state(Manager *manager, const char *state_id, const Value *value, char **reterr_text);
 int manager_replace_state(Manager *manager, const Value *value, char **reterr_text);

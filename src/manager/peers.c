@@ -83,7 +83,8 @@ static void on_peer_up(void *userdata, const TransportPeerInfo *info) {
 
         journal_event(EVENT_PEER_UP,
                         JOURNAL_FIELDS({ JOURNAL_NODE, info->node_id }, { JOURNAL_ADDRESS, info->address }),
-                        "Connected to node %s (%s).", info->node_id, info->address);
+                        "Connected to node %s (%s).", value_node_name(m->value, info->node_id),
+                        info->address);
         if (!m->core)
                 return;
         core_connected(m->core, instant_now(), info->node_id);
@@ -104,7 +105,7 @@ static void on_peer_down(void *userdata, const char *node_id, const char *reason
         Manager *m = userdata;
 
         journal_event(EVENT_PEER_DOWN, JOURNAL_FIELDS({ JOURNAL_NODE, node_id }, { JOURNAL_DETAIL, reason }),
-                        "Lost the connection to node %s: %s", node_id, reason);
+                        "Lost the connection to node %s: %s", value_node_name(m->value, node_id), reason);
         if (!m->core)
                 return;
         core_disconnected(m->core, instant_now(), node_id);
@@ -132,6 +133,7 @@ static void on_event(void *userdata, const TransportEvent *event) {
                 [TRANSPORT_EVENT_UNREACHABLE] = EVENT_PEER_DOWN,
                 [TRANSPORT_EVENT_PROTOCOL] = EVENT_WARNING,
         };
+        g_autofree char *text = value_name_nodes(((Manager *) userdata)->value, event->text);
         g_autofree char *more = event->suppressed > 0 ? g_strdup_printf(" (%u similar messages suppressed)",
                                                                         event->suppressed)
                                                       : NULL;
@@ -141,7 +143,7 @@ static void on_event(void *userdata, const TransportEvent *event) {
                                                                                   : events[event->kind],
                         JOURNAL_FIELDS({ JOURNAL_ADDRESS, event->address },
                                         { JOURNAL_NODE, *event->node_id ? event->node_id : NULL }),
-                        "%s: %s%s", event->address, event->text, more ?: "");
+                        "%s: %s%s", event->address, text, more ?: "");
 }
 
 /* ---- joining ---- */

@@ -153,7 +153,8 @@ static void begin(Reach *reach) {
         for (size_t i = 0; i < n && reach->tries->len < REACH_ALERTS_MAX; i++) {
                 const Alert *alert = alerts[i]->object;
 
-                if (!alert->disabled && alert_may_send(alert, manager_node_id(m)))
+                if (!alert->disabled &&
+                                peer_is_among(value_peer(m->value, manager_node_id(m)), alert->senders))
                         try_alert(reach, alert);
         }
         end_at(reach, now_boottime() + (reach->tries->len > 0 ? REACH_USEC : 0));

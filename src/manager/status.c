@@ -23,6 +23,10 @@ const char *manager_node_id(const Manager *m) {
         return m->files->config ? m->files->config->node_id : "";
 }
 
+const char *manager_node_name(const Manager *m) {
+        return value_node_name(m->value, manager_node_id(m));
+}
+
 const char *manager_master(const Manager *m) {
         return m->core ? consensus_leader(core_consensus(m->core)) : "";
 }
@@ -95,7 +99,8 @@ static const char *add_alert_hints(Manager *m, const char *hint) {
                 g_auto(GStrv) lacking =
                                 name || has_senders ? core_lacking(m->core, instant_now(), alert, &n_live)
                                                     : NULL;
-                g_autofree char *nodes = lacking ? g_strjoinv(", ", lacking) : NULL;
+                g_autofree char *ids = lacking ? g_strjoinv(", ", lacking) : NULL;
+                g_autofree char *nodes = value_name_nodes(m->value, ids);
 
                 if (!nodes || (!*nodes && n_live > 0) || ++n_hints > HINT_ALERTS_MAX)
                         continue;
@@ -181,8 +186,9 @@ static int on_status(sd_event_source *source, void *userdata) {
         else
                 (void) sd_notifyf(0,
                                 "STATUS=master %s, quorum %s (%u of %u live, need %u), %zu check%s down",
-                                *status.master ? status.master : "none", status.quorum ? "yes" : "no",
-                                status.live, status.n_voters, status.need, n_down, n_down == 1 ? "" : "s");
+                                *status.master ? value_node_name(m->value, status.master) : "none",
+                                status.quorum ? "yes" : "no", status.live, status.n_voters, status.need,
+                                n_down, n_down == 1 ? "" : "s");
         if (m->window_timer)
                 window_timer_update(m->window_timer);
         if (m->observer)

@@ -281,7 +281,7 @@ static void route_test(Manager *m, Request *request) {
         } else if (ask_master(m, request) < 0)
                 call_fail(request->caller, CHANGE_REFUSED,
                                 "Cannot reach the master from this node. Run the command on node %s.",
-                                master);
+                                value_node_name(m->value, master));
 }
 
 void manager_alert_test(Manager *m, const char *id_or_name, manager_answer_t done, void *userdata) {

@@ -84,7 +84,7 @@ static void edit(Manager *m, const DocumentRequest *request, bool check_only, ma
                                         .adopt = request->adopt,
                                         .check_only = check_only,
                                         .change_peers = request->change_peers,
-                                        .remove_node = request->remove_node,
+                                        .remove_node = value_node_id(m->value, request->remove_node),
                                         .cause = request->cause }));
         call_wait_for(call, name);
         core_loop_run(m);
@@ -132,7 +132,7 @@ void manager_node_remove(Manager *m, const char *node_id, manager_answer_t done,
 
         change->kind = CHANGE_REMOVE;
         change->object_kind = g_strdup("peer");
-        change->target = g_strdup(node_id);
+        change->target = g_strdup(value_node_id(m->value, node_id));
         change->cause = g_strdup("node remove");
         manager_change(m, change, /* deadline_usec= */ 0, done, userdata);
 }
@@ -140,7 +140,7 @@ void manager_node_remove(Manager *m, const char *node_id, manager_answer_t done,
 void manager_trust_remove(Manager *m, const char *node_id, manager_answer_t done, void *userdata) {
         Call *call = call_new(m->calls, done, userdata);
 
-        if (value_peer(m->value, node_id))
+        if (value_peer(m->value, value_node_id(m->value, node_id)))
                 call_fail(call, CHANGE_REFUSED,
                                 "Node %s is a member of the cluster and must remain trusted. To remove it, "
                                 "run \"quctl node remove %s\".",

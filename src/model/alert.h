@@ -29,7 +29,7 @@ typedef struct Alert {
         char **smtp_to;
         bool smtp_starttls;
         char *discord_webhook;
-        char **senders; /* NodeIDs of the nodes that may send it; none: all may */
+        char **senders; /* names or IDs of the nodes that may send it; none: all may */
         char *subject_template;
         char *body_template;
         uint64_t order;
@@ -40,6 +40,5 @@ DECLARE_OBJECT(Alert, alert);
 
 uint64_t alert_smtp_port(const Alert *alert); /* effective */
 bool alert_smtp_uses_tls(const Alert *alert);
-bool alert_may_send(const Alert *alert, const char *node_id);
 bool alert_is_per_incident(const Alert *alert); /* it gets one message for each event */
 char **alert_recipients(const Alert *alert);    /* the caller frees; NULL: none */

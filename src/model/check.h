@@ -41,6 +41,7 @@ typedef struct Check {
         usec_t timeout;  /* 0: the smaller of TIMEOUT_DEFAULT_USEC and the interval */
         uint64_t expect_status;
         char *body_match;
+        char **nodes;              /* names or IDs of the nodes that probe and vote; none: all */
         char **alert_ids;          /* ids or names */
         char **suppress_alert_ids; /* ids or names */
         char **depends_on;         /* ids or names of checks */

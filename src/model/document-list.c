@@ -15,7 +15,7 @@
         }
 
 const DocumentList document_lists[DOCUMENT_N_LISTS] = {
-        [DOCUMENT_PEERS] = LIST(peers, Peer, peer, PEERS_MAX, node_id, node_id),
+        [DOCUMENT_PEERS] = LIST(peers, Peer, peer, PEERS_MAX, node_id, name),
         [DOCUMENT_CHECKS] = LIST(checks, Check, check, CHECKS_MAX, id, name),
         [DOCUMENT_ALERTS] = LIST(alerts, Alert, alert, ALERTS_MAX, id, name),
         [DOCUMENT_WINDOWS] = LIST(maintenance, Maintenance, maintenance, WINDOWS_MAX, id, name),
@@ -57,6 +57,8 @@ const char *document_list_id(const DocumentList *list, const void *object) {
 }
 
 const char *document_list_label(const DocumentList *list, const void *object) {
+        if (list->type == &peer_type)
+                return peer_name(object) ?: "";
         return *AT(char *const, list->label, object) ?: "";
 }
 

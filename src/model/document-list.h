@@ -15,7 +15,7 @@ typedef struct DocumentList {
         size_t offset; /* of the GPtrArray * in Document */
         /* offsets in the object */
         size_t id;    /* identifies the object */
-        size_t label; /* its name; of a peer, the NodeID */
+        size_t label; /* its name */
         size_t order;
         size_t revision;
 } DocumentList;

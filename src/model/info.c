@@ -21,6 +21,7 @@ const ObjectType hold_info_type = OBJECT_TYPE(HoldInfo, "hold", hold_info_fields
 
 static const Field peer_info_fields[] = {
         FIELD_AS("node_id", PeerInfo, peer.node_id, FIELD_STRING, .flags = FIELD_FIXED),
+        FIELD_AS("name", PeerInfo, peer.name, FIELD_STRING),
         FIELD_AS("advertise", PeerInfo, peer.advertise, FIELD_STRING),
         FIELD_AS("fingerprint", PeerInfo, peer.fingerprint, FIELD_STRING),
         FIELD_AS("joining", PeerInfo, peer.joining, FIELD_BOOL),
@@ -52,11 +53,14 @@ static const Field node_info_fields[] = {
         FIELD(NodeInfo, directory, FIELD_STRING, .flags = FIELD_FIXED),
         FIELD(NodeInfo, initialized, FIELD_BOOL),
         FIELD(NodeInfo, node_id, FIELD_STRING),
+        FIELD(NodeInfo, name, FIELD_STRING),
         FIELD(NodeInfo, cluster_id, FIELD_STRING),
         FIELD(NodeInfo, fingerprint, FIELD_STRING),
         FIELD(NodeInfo, advertise, FIELD_STRING),
         FIELD(NodeInfo, master, FIELD_STRING),
         FIELD(NodeInfo, master_via, FIELD_STRING),
+        FIELD(NodeInfo, master_name, FIELD_STRING),
+        FIELD(NodeInfo, master_via_name, FIELD_STRING),
         FIELD(NodeInfo, term, FIELD_UINT),
         FIELD(NodeInfo, quorum, FIELD_BOOL),
         FIELD(NodeInfo, quorum_live, FIELD_UINT, .flags = FIELD_LIVE),

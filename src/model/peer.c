@@ -6,9 +6,12 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 
 static const Field peer_fields[] = {
         FIELD(Peer, node_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED | FIELD_FIXED),
+        FIELD(Peer, name, FIELD_STRING, .max = NODE_NAME_MAX_BYTES, .value = "NAME",
+                        .help = "Set the name of the node"),
         FIELD(Peer, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES, .flags = FIELD_NEEDED,
                         .alias = "address", .value = "HOST:PORT",
                         .help = "Set the address at which other nodes reach the node"),
@@ -27,6 +30,28 @@ static const Field barred_fields[] = {
         FIELD(Barred, version, FIELD_UINT),
 };
 const ObjectType barred_type = OBJECT_TYPE(Barred, "barred", barred_fields);
+
+const char *peer_name(const Peer *peer) {
+        return text_is_set(peer->name) ? peer->name : peer->node_id;
+}
+
+bool peer_is_among(const Peer *peer, char *const *nodes) {
+        for (char *const *p = nodes; peer && p && *p; p++)
+                if (g_strcmp0(*p, peer->node_id) == 0 || g_strcmp0(*p, peer->name) == 0)
+                        return true;
+        return !nodes || !*nodes;
+}
+
+bool node_name_is_valid(const char *name) {
+        return name && g_ascii_isalnum(name[0]) && strlen(name) <= NODE_NAME_MAX_BYTES &&
+               strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-") == strlen(name);
+}
+
+char *node_name_of_host(const char *host) {
+        g_autofree char *name = g_strndup(host, MIN(strcspn(host, "."), NODE_NAME_MAX_BYTES));
+
+        return g_strdup(node_name_is_valid(name) ? name : "node");
+}
 
 static bool host_is_valid(const char *host, bool bracketed) {
         const char *allowed = bracketed ? ":.%-_" : ".-_";

@@ -7,6 +7,7 @@
 
 typedef struct Peer {
         char *node_id;     /* lower-case UUID; nodes are ranked by it */
+        char *name;        /* unique in the cluster */
         char *advertise;   /* host:port where others reach it */
         char *fingerprint; /* "sha256:" + hex of the SPKI: its identity */
         char *cert_pem;
@@ -16,6 +17,17 @@ typedef struct Peer {
         char *extra;
 } Peer;
 DECLARE_OBJECT(Peer, peer);
+
+#define NODE_NAME_MAX_BYTES 63 /* like one label of a host name */
+
+#define NODE_NAME_RULE "use up to 63 letters, digits and \"._-\", and begin with a letter or digit"
+
+const char *peer_name(const Peer *peer); /* the node ID if it has no name */
+/* nodes: names or IDs. An empty list means all nodes. peer may be NULL. */
+bool peer_is_among(const Peer *peer, char *const *nodes);
+bool node_name_is_valid(const char *name);
+/* A valid name for the node on this host: "alpha" for "alpha.example.com". The caller frees it. */
+char *node_name_of_host(const char *host);
 
 /* A key that was removed and is never admitted again. */
 typedef struct Barred {

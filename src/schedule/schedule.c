@@ -10,6 +10,8 @@ typedef struct Entry {
         Record *record; /* keeps the check alive */
         const Check *check;
         uint64_t hash; /* of the id: its phase */
+        size_t rank;   /* of this node among the voters of the check */
+        size_t n_voters;
         usec_t slot;
         usec_t due;
         usec_t last;  /* when it was last handed out, 0: never */
@@ -20,8 +22,6 @@ typedef struct Entry {
 
 struct Schedule {
         uint64_t seed;
-        size_t rank;
-        size_t n_voters;
         usec_t clock_offset; /* wall clock minus CLOCK_BOOTTIME, modulo 2^64 */
         GPtrArray *entries;  /* by check id */
         GSequence *queue;    /* of the same, by (due, id) */
@@ -70,8 +70,7 @@ static usec_t tick_up(usec_t usec) {
 /* first regular slot at or after earliest */
 static usec_t slot_after(const Schedule *schedule, const Entry *entry, usec_t earliest) {
         usec_t interval = check_interval(entry->check);
-        usec_t phase = (entry->hash % interval + schedule->rank * (interval / schedule->n_voters)) %
-                       interval;
+        usec_t phase = (entry->hash % interval + entry->rank * (interval / entry->n_voters)) % interval;
         usec_t place = (earliest + schedule->clock_offset) % interval;
 
         return earliest + (phase + interval - place) % interval;
@@ -169,77 +168,68 @@ static bool entry_update(Entry *entry, Record *record) {
         return changed;
 }
 
-/* Both lists are sorted by ID, so one pass is enough. */
-static void merge_checks(Schedule *schedule, Record *const *records, size_t n, usec_t now_usec) {
-        GPtrArray *old = schedule->entries;
-        GPtrArray *merged = g_ptr_array_new_full((guint) n, entry_destroy);
+/* Both lists are sorted by ID, so one pass is enough. Frees the entries that it passes. */
+static Entry *take_entry(GPtrArray *old, size_t *position, const Record *record) {
+        for (; *position < old->len; (*position)++) {
+                Entry *entry = g_ptr_array_index(old, *position);
+                int order = !record                   ? -1
+                            : entry->record == record ? 0
+                                                      : strcmp(entry->record->id, record->id);
+
+                if (order >= 0)
+                        return order == 0 ? g_ptr_array_index(old, (*position)++) : NULL;
+                (void) entry_free(entry);
+        }
+        return NULL;
+}
+
+static void merge_checks(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec) {
+        g_autoptr(GPtrArray) old = schedule->entries;
+        size_t n, position = 0;
+        Record *const *records = value_slice(value, RECORD_CHECK, &n);
+        int rank_among_all = value_voter_rank(value, node_id);
         usec_t start = now_usec;
-        size_t i = 0, j = 0;
 
+        schedule->entries = g_ptr_array_new_full((guint) n, entry_destroy);
         g_ptr_array_set_free_func(old, NULL);
-        while (i < old->len || j < n) {
-                Entry *entry = i < old->len ? g_ptr_array_index(old, i) : NULL;
-                int order;
+        for (size_t i = 0; i < n; i++) {
+                const Check *check = records[i]->object;
+                size_t n_voters = value_n_voters(value);
+                int rank = check->nodes ? value_check_rank(value, check, node_id, &n_voters)
+                                        : rank_among_all;
+                bool is_new, has_moved;
+                Entry *entry;
 
-                /* The next iteration removes the entry of a disabled check. */
-                if (j < n && ((const Check *) records[j]->object)->disabled) {
-                        j++;
+                if (check->disabled || rank < 0)
                         continue;
-                }
-                order = !entry                        ? 1
-                        : j >= n                      ? -1
-                        : entry->record == records[j] ? 0
-                                                      : strcmp(entry->record->id, records[j]->id);
+                entry = take_entry(old, &position, records[i]);
+                is_new = !entry || (entry->record != records[i] && entry_update(entry, records[i]));
+                entry = entry ?: entry_new(records[i]);
+                has_moved = entry->rank != (size_t) rank || entry->n_voters != n_voters;
+                entry->rank = (size_t) rank;
+                entry->n_voters = n_voters;
+                g_ptr_array_add(schedule->entries, entry);
 
-                if (order < 0) {
-                        (void) entry_free(entry);
-                        i++;
-                        continue;
-                }
-                if (order > 0)
-                        entry = entry_new(records[j]);
-                else
-                        i++;
-                g_ptr_array_add(merged, entry);
-
-                if (order > 0 || (entry->record != records[j] && entry_update(entry, records[j]))) {
+                if (is_new) {
                         entry_plan_at_once(schedule, entry, now_usec, start);
                         start += SCHEDULE_START_SPREAD_USEC;
-                }
-                j++;
+                } else if (has_moved)
+                        entry_move(schedule, entry, now_usec);
         }
-        g_ptr_array_unref(old);
-        schedule->entries = merged;
+        (void) take_entry(old, &position, NULL);
 }
 
 void schedule_configure(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec,
                 usec_t realtime_usec) {
-        Record *const *records;
-        size_t n, n_voters;
-        int rank;
-
         assert(schedule);
         assert(value);
         assert(node_id);
-
-        rank = value_voter_rank(value, node_id);
-        n_voters = value_n_voters(value);
-        records = value_slice(value, RECORD_CHECK, &n);
-        if (rank < 0) {
-                g_ptr_array_set_size(schedule->entries, 0);
-                return;
-        }
 
         if (schedule->entries->len == 0)
                 schedule->clock_offset = realtime_usec - now_usec;
         else
                 (void) schedule_set_clock(schedule, now_usec, realtime_usec);
-        if (schedule->rank != (size_t) rank || schedule->n_voters != n_voters) {
-                schedule->rank = (size_t) rank;
-                schedule->n_voters = n_voters;
-                replan_all(schedule, now_usec);
-        }
-        merge_checks(schedule, records, n, now_usec);
+        merge_checks(schedule, value, node_id, now_usec);
 }
 
 bool schedule_set_clock(Schedule *schedule, usec_t now_usec, usec_t realtime_usec) {

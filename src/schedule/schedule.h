@@ -35,7 +35,7 @@ DEFINE_CLEANUP(Schedule, schedule_free);
 
 /* Reads the checks and this node's rank from a committed value. Cheap enough to call for every commit. A
  * check is due at once if it is new, or if its probe or interval changed. Other checks keep their phase.
- * Disabled checks are not probed, and only voters probe.
+ * Disabled checks are not probed, and only the voters of a check probe it.
  *
  * now_usec: CLOCK_BOOTTIME. realtime_usec: CLOCK_REALTIME at the same instant. */
 void schedule_configure(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec,

@@ -50,7 +50,7 @@ static Request *request_for(ActionContext *context, Tab tab, const void *row) {
         request->context = context;
         request->tab = tab;
         request->id = g_strdup(tab_models[tab]->id(row));
-        request->name = g_strdup(tab == TAB_PEERS    ? request->id
+        request->name = g_strdup(tab == TAB_PEERS    ? peer_name(row)
                                  : tab == TAB_CHECKS ? check->name
                                                      : alert->name);
         return request;

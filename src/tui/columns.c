@@ -34,10 +34,10 @@ static char *age_text(usec_t then, usec_t now_realtime) {
 
 /* ---- peers ---- */
 
-enum { PEER_ID, PEER_ADVERTISE, PEER_LIVE, PEER_SEEN, N_PEER_COLUMNS };
+enum { PEER_NAME, PEER_ADVERTISE, PEER_LIVE, PEER_SEEN, N_PEER_COLUMNS };
 
 static const ListColumn peer_columns[N_PEER_COLUMNS] = {
-        [PEER_ID] = { "NODE_ID", ID_LEAST, 1 },
+        [PEER_NAME] = { "NAME", 9, 1 },
         [PEER_ADVERTISE] = { "ADVERTISE", 12, 2 },
         [PEER_LIVE] = { "LIVE", 6, 3 },
         [PEER_SEEN] = { "LAST SEEN", 0, 0 },
@@ -51,8 +51,8 @@ static char *peer_cell(const void *row, size_t column, usec_t now_realtime, Styl
         const PeerInfo *peer = row;
 
         switch (column) {
-        case PEER_ID:
-                return g_strdup(peer->peer.node_id);
+        case PEER_NAME:
+                return g_strdup(peer_name(&peer->peer));
         case PEER_ADVERTISE:
                 return g_strdup(peer->peer.advertise);
         case PEER_LIVE:
@@ -75,8 +75,8 @@ static int peer_compare(const void *a, const void *b, size_t column) {
         const PeerInfo *x = a, *y = b;
 
         switch (column) {
-        case PEER_ID:
-                return compare_text(x->peer.node_id, y->peer.node_id);
+        case PEER_NAME:
+                return compare_names(peer_name(&x->peer), peer_name(&y->peer));
         case PEER_ADVERTISE:
                 return compare_text(x->peer.advertise, y->peer.advertise);
         case PEER_LIVE:
@@ -90,12 +90,13 @@ static int peer_compare(const void *a, const void *b, size_t column) {
 static size_t peer_texts(const void *row, const char **ret, size_t max) {
         const PeerInfo *peer = row;
 
-        assert(max >= 3);
+        assert(max >= 4);
 
         ret[0] = peer->peer.advertise;
         ret[1] = peer->live ? "live" : "dead";
         ret[2] = peer->peer.joining ? "joining" : "";
-        return 3;
+        ret[3] = peer->peer.name;
+        return 4;
 }
 
 static const ListModel peer_model = {

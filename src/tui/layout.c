@@ -148,6 +148,7 @@ typedef struct Segment {
 
 #define SEGMENTS_MAX 8
 #define SEGMENT_GAP 2
+#define NAME_CHARS 20 /* of a node */
 
 G_GNUC_PRINTF(5, 6)
 static void add(Segment *segments, size_t *n, Style style, unsigned drop_order, const char *format, ...) {
@@ -170,11 +171,11 @@ static void add_master(const NodeInfo *node, Segment *segments, size_t *n) {
                 add(segments, n, STYLE_BAD, 0, "no master");
                 return;
         }
-        add(segments, n, STYLE_BAR, 0, "master %.*s", SHORT_ID_CHARS, node->master);
+        add(segments, n, STYLE_BAR, 0, "master %.*s", NAME_CHARS, node->master_name);
         if (g_strcmp0(node->master, node->node_id) == 0)
                 add(segments, n, STYLE_BAR, 2, "(this node)");
         else if (has_text(node->master_via))
-                add(segments, n, STYLE_BAR, 2, "(via %.*s)", SHORT_ID_CHARS, node->master_via);
+                add(segments, n, STYLE_BAR, 2, "(via %.*s)", NAME_CHARS, node->master_via_name);
         else
                 add(segments, n, STYLE_BAR, 2, "(follower)");
 }
@@ -187,7 +188,7 @@ static size_t make_segments(const Layout *layout, Segment *segments) {
         if (!node)
                 return n;
         if (has_text(node->node_id))
-                add(segments, &n, STYLE_BAR, 5, "node %.*s", SHORT_ID_CHARS, node->node_id);
+                add(segments, &n, STYLE_BAR, 5, "node %.*s", NAME_CHARS, node->name);
         if (!node->initialized)
                 return n;
         add_master(node, segments, &n);

@@ -33,7 +33,8 @@ static char *validate(const FormDialog *dialog) {
 static void left(FormDialog *dialog, Input *input) {
         g_autofree char *problem = validate(dialog);
 
-        input_set_error(input, problem);
+        if (input == form_input(dialog->form, "address"))
+                input_set_error(input, problem);
 }
 
 static bool is_valid(FormDialog *dialog) {
@@ -76,7 +77,7 @@ static void on_added(ActionContext *context, FormDialog *dialog, const char *err
         }
         if (dialog)
                 dialog->dialog.done = true;
-        text = error ? g_strdup(error) : g_strdup_printf("Added node %s.", answer->node_id);
+        text = error ? g_strdup(error) : g_strdup_printf("Added node %s.", answer->name);
         context->report(context->userdata, !error, text);
 }
 
@@ -152,30 +153,38 @@ Dialog *node_dialog_add(ActionContext *context) {
 
 /* ---- editing ---- */
 
-static void save_moved(FormDialog *dialog) {
-        NodeDialog *self = (NodeDialog *) dialog;
-        g_autofree char *text = NULL, *json = NULL;
+static void save_edited(FormDialog *dialog) {
+        const char *name = input_text(form_input(dialog->form, "name"));
+        g_autofree char *fields = client_arguments("name", name, "advertise", address_of(dialog), NULL);
+        g_autofree char *target = client_arguments("id_or_name", ((NodeDialog *) dialog)->node_id, NULL);
+        g_autofree char *json =
+                        g_strdup_printf("%.*s,\"fields\":%s}", (int) strlen(target) - 1, target, fields);
+        g_autofree char *text = g_strdup_printf("Node %s is now at %s.", name, address_of(dialog));
 
         if (!is_valid(dialog))
                 return;
-        text = g_strdup_printf("Node %s is now at %s.", self->node_id, address_of(dialog));
-        json = client_arguments("node_id", self->node_id, "address", address_of(dialog), NULL);
-        form_dialog_call(dialog, "EditNode", json, "Saving …", text,
-                        /* answered= */ NULL);
+        form_set_error(dialog->form, "name", node_name_is_valid(name) ? NULL : NODE_NAME_RULE);
+        if (node_name_is_valid(name))
+                form_dialog_call(dialog, "EditNode", json, "Saving …", text, /* answered= */ NULL);
 }
 
 Dialog *node_dialog_edit(ActionContext *context, const PeerInfo *peer) {
         static const FormDialogKind kind = {
                 .footer = "Ctrl-S save  Esc cancel",
-                .save = save_moved,
+                .save = save_edited,
                 .left = left,
                 .done = done,
         };
+        const Field *field = object_field(&peer_type, "name");
         NodeDialog *self;
 
         assert(peer);
 
         self = make(context, &kind, "Edit a node", peer->peer.advertise);
+        form_add(self->base.form, input_new(&(InputSpec){ .name = field->name,
+                                                            .max = field->max,
+                                                            .help = field->help },
+                                                  peer_name(&peer->peer)));
         self->node_id = g_strdup(peer->peer.node_id);
         return &self->base.dialog;
 }

@@ -49,8 +49,7 @@ static GPtrArray *make(void *userdata, unsigned width) {
         if (why->explanation)
                 lines = why_lines(why->explanation, &(WhyStyle){ .now_realtime = (usec_t) g_get_real_time(),
                                                                     .width = width,
-                                                                    .is_whole = true,
-                                                                    .short_ids = true });
+                                                                    .is_whole = true });
         else
                 lines = lines_new();
         if (why->problem)

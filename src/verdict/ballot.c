@@ -54,7 +54,7 @@ void ballot_init(Ballot *ballot, size_t n) {
 static void slot_clear(BallotSlot *slot) {
         (void) observation_free(slot->observation);
         (void) observation_free(slot->answer);
-        *slot = (BallotSlot){};
+        *slot = (BallotSlot){ .excluded = slot->excluded };
 }
 
 void ballot_clear(Ballot *ballot) {
@@ -80,6 +80,22 @@ void ballot_remap(Ballot *ballot, const int *from, size_t n) {
                         old.slots[from[i]] = (BallotSlot){};
                 }
         ballot_done(&old);
+}
+
+bool ballot_exclude(Ballot *ballot, size_t i, bool excluded) {
+        if (ballot->slots[i].excluded == excluded)
+                return false;
+        slot_clear(&ballot->slots[i]);
+        ballot->slots[i].excluded = excluded;
+        return true;
+}
+
+size_t ballot_n_voters(const Ballot *ballot) {
+        size_t n = 0;
+
+        for (size_t i = 0; i < ballot->n; i++)
+                n += !ballot->slots[i].excluded;
+        return n;
 }
 
 bool ballot_is_fresh(const Ballot *ballot, size_t i, usec_t fresh_after) {
@@ -121,7 +137,7 @@ void ballot_refute(Ballot *ballot, CheckState state, usec_t fresh_after) {
 }
 
 Tally ballot_tally(const Ballot *ballot, usec_t fresh_after) {
-        Tally tally = { .n = ballot->n };
+        Tally tally = { .n = ballot_n_voters(ballot) };
 
         for (size_t i = 0; i < ballot->n; i++)
                 if (ballot_is_fresh(ballot, i, fresh_after))
@@ -130,7 +146,7 @@ Tally ballot_tally(const Ballot *ballot, usec_t fresh_after) {
 }
 
 Tally ballot_tally_answers(const Ballot *ballot) {
-        Tally tally = { .n = ballot->n };
+        Tally tally = { .n = ballot_n_voters(ballot) };
 
         for (size_t i = 0; i < ballot->n; i++)
                 if (ballot->slots[i].answer)
@@ -154,7 +170,7 @@ size_t ballot_contradicting(
 
 usec_t ballot_majority_at(const Ballot *ballot) {
         g_autofree usec_t *latest = g_new0(usec_t, ballot->n + 1); /* descending */
-        size_t n = 0;
+        size_t n = 0, majority = majority_of(ballot_n_voters(ballot));
 
         for (size_t i = 0; i < ballot->n; i++) {
                 const BallotSlot *slot = &ballot->slots[i];
@@ -166,7 +182,7 @@ usec_t ballot_majority_at(const Ballot *ballot) {
                         latest[j] = latest[j - 1];
                 latest[j] = slot->at;
         }
-        return n >= majority_of(ballot->n) ? latest[majority_of(ballot->n) - 1] : 0;
+        return n >= majority ? latest[majority - 1] : 0;
 }
 
 const char *ballot_failing_answer(const Ballot *ballot) {
@@ -243,6 +259,8 @@ char *ballot_detail(const Ballot *ballot, usec_t fresh_after) {
         g_autoptr(GArray) abstentions = count_details(ballot, OBSERVATION_ABSTAINED, fresh_after);
         GString *s = g_string_new(NULL);
 
+        if (ballot_n_voters(ballot) == 0)
+                g_string_append(s, "not probed: none of its nodes is in the cluster");
         append_failures(s, failures);
         append_abstentions(s, abstentions);
         cut_utf8(s, DETAIL_MAX_BYTES);

@@ -14,6 +14,7 @@ typedef struct BallotSlot {
         usec_t later_end;         /* the earliest end among those */
         Observation *answer;      /* to the open round; NULL: none yet */
         bool refuted;             /* it contradicted the state, and a round's majority disagreed */
+        bool excluded;            /* not among the nodes of the check; the slot stays empty */
 } BallotSlot;
 
 typedef struct Ballot {
@@ -36,6 +37,7 @@ void ballot_remap(Ballot *ballot, const int *from, size_t n);
 void ballot_clear(Ballot *ballot); /* votes and answers */
 
 /* steps */
+bool ballot_exclude(Ballot *ballot, size_t i, bool excluded); /* returns whether that is a change */
 /* Consumes the observation, which must not be older than the slot's. Returns whether more than times
  * changed. */
 bool ballot_vote(Ballot *ballot, size_t i, Observation *observation, usec_t at, usec_t fresh_after);
@@ -46,6 +48,7 @@ void ballot_clear_answers(Ballot *ballot);
 void ballot_refute(Ballot *ballot, CheckState state, usec_t fresh_after);
 
 /* questions; a vote is fresh when its probe ended at fresh_after or later */
+size_t ballot_n_voters(const Ballot *ballot);
 bool ballot_is_fresh(const Ballot *ballot, size_t i, usec_t fresh_after);
 Tally ballot_tally(const Ballot *ballot, usec_t fresh_after);
 Tally ballot_tally_answers(const Ballot *ballot);

@@ -213,6 +213,7 @@ static void decide(Coordinator *coordinator, VerdictEffect *effect, const Coordi
         Transition *transition = TAKE_PTR(effect->transition);
 
         transition->node_id = g_strdup(coordinator->node_id);
+        transition->node_name = g_strdup(value_node_name(coordinator->value, coordinator->node_id));
         transition->term = now->term;
         transition->when = now->realtime_usec;
         g_ptr_array_add(coordinator->decided, transition);

@@ -106,12 +106,12 @@ int verdict_judgement(const Verdict *verdict, const char *check_id, usec_t now_u
 
 /* ---- views ---- */
 
-static CheckView *view_new(const Verdict *verdict, const CheckVotes *votes) {
+static CheckView *view_new(const CheckVotes *votes) {
         CheckView *view = check_view_new();
 
         view->check_id = g_strdup(votes->record->id);
         view->state = check_votes_state(votes);
-        view->total = verdict->voters->len;
+        view->total = ballot_n_voters(&votes->ballot);
         return view;
 }
 
@@ -122,7 +122,7 @@ static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckVie
         usec_t began = vote_instant(MAX(votes->known_since, verdict->led_since), 0);
         usec_t last = MAX(ballot_majority_at(&votes->ballot), began);
 
-        view->stale = view->ok + view->not_ok < majority_of(verdict->voters->len) && last < fresh_after;
+        view->stale = view->ok + view->not_ok < majority_of(view->total) && last < fresh_after;
         view->stale_for = view->stale ? fresh_after - last : 0;
 }
 
@@ -145,7 +145,7 @@ static CheckView *view_from_votes(
                 const Verdict *verdict, const CheckVotes *votes, bool with_votes, usec_t now_usec) {
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         Tally tally = ballot_tally(&votes->ballot, fresh_after);
-        CheckView *view = view_new(verdict, votes);
+        CheckView *view = view_new(votes);
 
         view->live = true;
         view->suspect = votes->phase != CHECK_PHASE_CALM;
@@ -188,7 +188,7 @@ CheckView *verdict_view(const Verdict *verdict, const char *check_id, bool with_
         if (votes->pushed)
                 return view_from_push(votes, with_votes, now_usec);
 
-        view = view_new(verdict, votes);
+        view = view_new(votes);
         view->stale_for = usec_sub(now_usec, verdict->no_master_since);
         view->stale = view->state != CHECK_UNKNOWN && view->stale_for > VIEW_PATIENCE_USEC;
         if (!view->stale)

@@ -108,6 +108,20 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
                 check_votes_restart(verdict, votes, now_usec);
 }
 
+/* Even an unchanged list of names can mean other nodes than before. */
+static void choose_voters(Verdict *verdict, CheckVotes *votes, const Value *value, usec_t now_usec) {
+        char *const *nodes = votes->check->nodes;
+        bool changed = false;
+
+        for (size_t i = 0; i < votes->ballot.n; i++)
+                changed |= ballot_exclude(&votes->ballot, i,
+                                nodes && !peer_is_among(value_peer(value, value_voter(value, i)), nodes));
+        if (!changed)
+                return;
+        check_votes_changed(verdict, votes, now_usec);
+        check_votes_restart(verdict, votes, now_usec);
+}
+
 static void change_status(Verdict *verdict, CheckVotes *votes, Record *status, usec_t now_usec) {
         uint64_t before = check_votes_transitions(votes);
         CheckState state = check_votes_state(votes);
@@ -165,6 +179,7 @@ static void merge_checks(Verdict *verdict, const Value *value, usec_t now_usec) 
 
                 if (votes->record != records[j])
                         change_check(verdict, votes, records[j], now_usec);
+                choose_voters(verdict, votes, value, now_usec);
                 certificates_configure(votes,
                                 record_of(certificates, n_certificates, &next_certificate, records[j]->id));
                 change_status(verdict, votes, record_of(states, n_states, &position, records[j]->id),
@@ -270,7 +285,7 @@ void verdict_observe(Verdict *verdict, const char *node_id, Observation *observa
 
         votes = verdict_find(verdict, observation->check_id);
         voter = verdict_voter(verdict, node_id);
-        if (!votes || voter < 0)
+        if (!votes || voter < 0 || votes->ballot.slots[voter].excluded)
                 return;
 
         /* A voter with another revision abstains. That answers the round, but is not a vote. */

@@ -81,7 +81,7 @@ class Bed:
             (cluster.base / name).write_text("{{.Check.Name}}\n")
 
     def words(self, step):
-        """The command as it is run here; on one machine each daemon needs a port of its own."""
+        """The command as it is run here; on one machine each daemon needs a port and a name of its own."""
         command = step.command.replace("<paste>", self.secret or "")
         for written, here in self.typed:
             command = command.replace(written, here)
@@ -89,7 +89,7 @@ class Bed:
             command = command.replace(f"{host.upper()}-ID", node.node_id or "")
         words = [word.replace("\\n", "\n") for word in shlex.split(command)]
         if "--advertise" in words:
-            words += ["--bind", "127.0.0.1", "--port", self.nodes[step.host].port]
+            words += ["--name", step.host, "--bind", "127.0.0.1", "--port", self.nodes[step.host].port]
         return words
 
     def learn(self, node, text):

@@ -40,7 +40,7 @@ def test_shows_checks_notifies_and_finds_the_daemon_again(d):
         wait_for("both rows, down first", lambda: d.names() == ["absent", "<b>web</b> & co"])
         wait_for("no problem", lambda: d.line("problem") == "")
         wait_for("live values", lambda: [row[5] for row in d.rows()] == ["0/1", "1/1"])
-        assert "2 checks, 1 down" in d.line("summary") and f"master {node.advertise}" in d.line("summary"), d.shown()
+        assert "2 checks, 1 down" in d.line("summary") and f"master {node.name}" in d.line("summary"), d.shown()
         assert "quorum yes (1 of 1 live, need 1)" in d.line("summary"), d.shown()
         assert "refused" in d.rows()[0][6], d.rows()
         assert len({row for row in d.screen()[2]}) > 50, "nothing is drawn"

@@ -48,7 +48,7 @@ static const struct {
 
 /* of results, which name no method */
 static const ObjectType *const results[] = { &join_state_type, &proof_type, &test_results_type,
-        &explanation_type };
+        &explanation_type, &join_consent_type };
 
 /* of the decoder: places and numbers, nothing of what came in but names of fields */
 #define SENTENCE_MAX 1024

@@ -189,7 +189,8 @@ class Node:
         return done
 
     def init(self, secret=None, *more):
-        args = ["init", "--advertise", self.advertise, "--bind", self.address, "--port", self.port, *more]
+        args = ["init", "--name", self.name, "--advertise", self.advertise, "--bind", self.address,
+                "--port", self.port, *more]
         if secret:
             args += ["--secret", secret]
         out = self.quctl(*args)

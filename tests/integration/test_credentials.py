@@ -68,7 +68,7 @@ def test_the_one_holder_sends_whoever_leads():
             lacking = sorted(n.node_id for n in others_than(cluster, holder))
             wait_for(f"{node.name} says who lacks it",
                      lambda node=node, lacking=lacking: alert_row(node).get("lacking") == lacking)
-            assert "the credential hook is missing on " + ", ".join(lacking) in said(node)
+            assert "the credential hook is missing on " + ", ".join(cluster.by_id(i).name for i in lacking) in said(node)
             assert alert_row(node)["discord_webhook"] == {"credential": "hook"}
         assert "{credential: hook}" in (asker.dir / "cluster.yaml").read_text()
 

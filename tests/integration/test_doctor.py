@@ -79,11 +79,11 @@ def test_one():
 def test_peers():
     with Cluster(3) as cluster:
         a, b, c = cluster.up().nodes
-        names = [f"peer {other.node_id[:8]}" for other in (b, c)]
+        names = [f"peer {other.name}" for other in (b, c)]
         for name in names:
             assert " ms" in until(a, name, "ok")["detail"]
         found = diagnose(a, 0)
-        assert f"peer {a.node_id[:8]}" not in found and found["cluster"]["verdict"] == "ok"
+        assert f"peer {a.name}" not in found and found["cluster"]["verdict"] == "ok"
 
         # one that hangs, one that is gone; the first answer comes in time all the same
         c.kill(signal.SIGSTOP)
@@ -117,7 +117,7 @@ def test_advice_for_dead_nodes():
         d.kill()
         shows("quctl node remove")
         assert a.quctl("status", "--check=alerts", check=False).returncode == 6
-        assert "man quptime-operations" in until(a, f"peer {d.node_id[:8]}", "fail")["remedy"]
+        assert "man quptime-operations" in until(a, f"peer {d.name}", "fail")["remedy"]
         c.kill()
         shows('no notifications are sent; see "man quptime-operations"')
         shows("?/4")

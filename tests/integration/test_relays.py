@@ -50,10 +50,10 @@ def test_a_master_whose_port_is_blocked_has_others_send():
             assert cluster.settled() is master
             assert smtp.mails[0].peer != master.address
             found = findings(cluster.nodes[1])["alert ops"]
-            assert found["verdict"] == "warn" and f"node {master.node_id[:8]}: " in found["detail"], found
-            assert not any(n.node_id[:8] in found["detail"] for n in cluster.nodes if n is not master), found
+            assert found["verdict"] == "warn" and f"node {master.name}: " in found["detail"], found
+            assert not any(n.name in found["detail"] for n in cluster.nodes if n is not master), found
             tested = master.quctl("alert", "test", "ops")
-            assert f"not reached from node {master.node_id[:8]}" in tested.stdout, tested
+            assert f"not reached from node {master.name}" in tested.stdout, tested
             wait_for("nothing is owed", lambda: not owed(master))
             assert len(smtp.subjects("DOWN")) == 2, smtp.subjects()
             # only one node may send: what the others reach does not matter

@@ -42,7 +42,7 @@ ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() fo
     r'<property name="(\w+)"', (ROOT / "dbus/org.quptime1.Check.xml").read_text())}
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
               "smtp_from", "smtp_to", "smtp_starttls", "discord_webhook", "senders", "subject_template", "body_template", "pending",
-              "lacking", "failing_since", "answer", "endpoint", "revision"]
+              "lacking", "failing_since", "answer", "endpoint", "revision", "remind"]
 
 
 @dataclasses.dataclass
@@ -91,7 +91,7 @@ BEFORE = [
     ok("-q init --advertise {delta} --bind 127.0.0.1 --port {delta_port} --secret-file -", "", at="delta",
        input="a secret of more than twenty characters\n"),
     no(REFUSED, "init", "already exists", at="delta"),
-    Row("node reset", REFUSED, err="Aborted", at="delta", input="n\n", out=r"Reset node " + UUID + r", .*\? \[y/N\] \n?"),
+    Row("node reset", REFUSED, err="Aborted", at="delta", input="n\n", out=r"Reset node \S+, .*\? \[y/N\] \n?"),
     ok("node reset --yes", r"(?s).+", at="delta"),
 ]
 
@@ -153,8 +153,8 @@ OPTIONS = [
 ]
 
 NODES = [
-    ok("status", r"(?s)node +{alpha_id}\nterm +\d+\nmaster +{master_id}\nquorum +true \(need 2\)\nconfig ver +\d+\n\n"
-       r"PEERS\n +NODE_ID +ADVERTISE +LIVE +LAST_SEEN\n.*\* +{alpha_id} +{alpha} +true +" + TIME +
+    ok("status", r"(?s)node +{alpha_name}\nterm +\d+\nmaster +node\d\nquorum +true \(need 2\)\nconfig ver +\d+\n\n"
+       r"PEERS\n +NODE_ID +NAME +ADVERTISE +LIVE +LAST_SEEN\n.*\* +{alpha_id} +{alpha_name} +{alpha} +true +" + TIME +
        r"\n.*\(\* = this node\)\n\nCHECKS\n.*\(alerts marked \* are attached as defaults\)\n"),
     ok("--no-legend status", r"(?s)node(?!.*NODE_ID)(?!.*\(\* =).*"),
     ok("--json=short status", keys=STATUS_KEYS),
@@ -162,9 +162,9 @@ NODES = [
     ok("--json=off -q status"),
     ok("fingerprint", r"sha256:[0-9a-f]{64}\n"),
     no(USAGE, "fingerprint of", "Unexpected argument"),
-    ok("node list", r"(?s)node +{bravo_id}\n.*PEERS\n +NODE_ID +ADVERTISE +LIVE +LAST_SEEN\n.*\* +{bravo_id}.*\(\* = this node\)\n",
+    ok("node list", r"(?s)node +{bravo_name}\n.*PEERS\n +NODE_ID +NAME +ADVERTISE +LIVE +LAST_SEEN\n.*\* +{bravo_id}.*\(\* = this node\)\n",
        at="bravo"),
-    ok("--json=short node list", keys=["node_id", "advertise", "live", "last_seen", "fingerprint", "self", "joining",
+    ok("--json=short node list", keys=["node_id", "name", "advertise", "live", "last_seen", "fingerprint", "self", "joining",
                                        "problem", "remedy"]),
     no(USAGE, "node add", "Too few arguments. Usage: quctl node add HOST:PORT"),
     no(REFUSED, "node add nonsense", "host:port"),
@@ -175,12 +175,15 @@ NODES = [
     no(REFUSED, "node add {delta} --fingerprint sha256:" + 64 * "0", "Nothing was changed"),
     Row("node add {delta}", REFUSED, input="\n", err="Aborted",
         out=r"(?s)remote node +" + UUID + r"\nfingerprint +sha256:.*Trust this fingerprint and add {delta} to the cluster\? .*"),
-    ok("node add {delta} --yes", r"(?s)remote node.*added node " + UUID + " " + NOW, at="bravo"),
+    ok("node add {delta} --yes", r"(?s)remote node.*added node \S+ " + NOW, at="bravo"),
     no(REFUSED, "node add {delta} --yes", "already"),
     no(REFUSED, "node edit {delta_id} --advertise nonsense", "host:port"),
-    no(USAGE, "node edit {delta_id}", "--advertise"),
+    no(USAGE, "node edit {delta_id}", "nothing to change"),
+    no(REFUSED, "node edit {delta_id} --name a,b", "is not a node name"),
+    no(REFUSED, "node edit {delta_id} --name {alpha_name}", "There is already"),
+    ok("node edit {delta_id} --name echo", r"updated node {delta_id} — " + VERSION),
     no(REFUSED, "node edit nobody --advertise a:1", 'no peer "nobody"'),
-    ok("node edit {delta_id} --advertise {delta_local}", r"updated node {delta_id}: {delta_local} " + NOW),
+    ok("node edit echo --advertise {delta_local}", r"updated node echo — " + VERSION),
     no(REFUSED, "trust remove {delta_id}", "is a member"),
     no(REFUSED, "node remove nobody", 'no peer "nobody"'),
     no(USAGE, "node remove", "Too few arguments"),
@@ -399,7 +402,7 @@ class Play:
     def learn(self):
         for name, node in self.nodes.items():
             if node.process and node.node_id:
-                self.names |= {f"{name}_id": node.node_id, name: node.advertise}
+                self.names |= {f"{name}_id": node.node_id, f"{name}_name": node.name, name: node.advertise}
 
     def fill(self, text, quote=lambda word: word):
         return re.sub(r"(?<!\{)\{([a-z_]+)\}(?!\})", lambda name: quote(self.names[name[1]]), text)
@@ -449,7 +452,7 @@ class Play:
         assert objects, "an empty list"
         for one in objects:
             assert set(row.keys) <= set(one) if row.words.endswith(("why database", "ops")) else set(one) == set(row.keys), list(one)
-        for name, keys in (("peers", ["node_id", "advertise", "live", "last_seen", "problem"]), ("checks", CHECK_KEYS)):
+        for name, keys in (("peers", ["node_id", "name", "advertise", "live", "last_seen", "problem"]), ("checks", CHECK_KEYS)):
             for one in value.get(name, []) if isinstance(value, dict) and "quorum" in value and "peers" in value else []:
                 assert set(one) == set(keys), list(one)
 
@@ -552,7 +555,7 @@ def test_every_verb():
         assert in_terminal(play.nodes["alpha"]) == DONE
         play.rows.append(ok("tui"))
         line = monitored(play.nodes["alpha"])
-        assert re.fullmatch(play.fill(TIME + r" +connected +to node {alpha_id}: master .*\n", re.escape), line), line
+        assert re.fullmatch(play.fill(TIME + r" +connected +to node {alpha_name}: master .*\n", re.escape), line), line
         first = json.loads(monitored(play.nodes["alpha"], "--json=short"))
         assert list(first) == ["time", "event", "node_id", "master", "term", "quorum", "version"], first
         play.rows.append(ok("monitor", keys=list(first)))

@@ -36,6 +36,8 @@ class Hosts:
         self.bed = b
         self.nodes = dict(zip(NAMES, b.nodes))
         self.alpha, self.bravo, self.charlie = b.nodes[:3]
+        for name, node in self.nodes.items():
+            node.sh(f"echo {name} >/etc/hostname; hostname {name}")
         self.secret = ""  # the last one that a command printed
 
         cert, key = b.base / "cert.pem", b.base / "key.pem"

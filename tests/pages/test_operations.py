@@ -5,10 +5,6 @@ from hosts import NAMES, WORLD, booted, harness, main, wait_for
 from page import Page
 
 
-def id_of(node):
-    return {"NODE_ID": node.status()["node_id"]}
-
-
 def checks_and_alerts(node):
     """As the node has them on disk, with secrets."""
     version = node.status()["version"]
@@ -23,11 +19,10 @@ def destroy(node):
 
 
 def replace_a_dead_node(hosts, page):
-    dead = id_of(hosts.charlie)
     destroy(hosts.charlie)
     hosts.secret = "forgotten"
     wait_for("a dead node", lambda: not all(peer["live"] for peer in hosts.alpha.status()["peers"]), every=0.5)
-    hosts.run(page.take("Replace a dead node", 2), replace=dead)
+    hosts.run(page.take("Replace a dead node", 2))
     hosts.charlie.boot()
     hosts.run(page.take("Replace a dead node"))
 
@@ -49,16 +44,15 @@ def recover_from_a_lost_majority(hosts, page):
 
 
 def reset_a_damaged_node(hosts, page):
-    damaged = id_of(hosts.charlie)
     hosts.charlie.sh("systemctl stop quptime; rm /var/lib/quptime/*; ! systemctl start quptime")
-    hosts.run(page.take("Reset a damaged node") + Page(page.path).take("Replace a dead node"), replace=damaged)
+    hosts.run(page.take("Reset a damaged node") + Page(page.path).take("Replace a dead node"))
 
 
 def add_remove_and_uninstall(hosts, page):
     delta = hosts.nodes["delta"]
     hosts.run(page.take("Add a node"))
     hosts.wait_until_healthy(NAMES)
-    hosts.run(page.take("Remove a node") + page.take("Uninstall"), replace=id_of(delta))
+    hosts.run(page.take("Remove a node") + page.take("Uninstall"))
     assert not delta.sh("find /etc /var/lib -name '*quptime*'; ss -Hltn")
 
 
@@ -90,7 +84,7 @@ def move_a_node(hosts, page):
     for node in hosts.bed.nodes:
         node.sh("echo 192.0.2.33 charlie.example.net >>/etc/hosts")
     hosts.charlie.sh("ip address del 192.0.2.3/24 dev eth0 && ip address add 192.0.2.33/24 dev eth0")
-    hosts.run(page.take("Move a node"), replace=id_of(hosts.charlie))
+    hosts.run(page.take("Move a node"))
 
 
 def test_operations():

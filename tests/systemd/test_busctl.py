@@ -203,7 +203,7 @@ def test_introspection_reads_well():
             assert re.search(rf"\b{name}\b", text), (name, text)
     # arguments have names, values are there
     text = node.sh("gdbus introspect --system --dest org.quptime1 --object-path /org/quptime1")
-    assert re.search(r"AddNode\(in +s address,\s+in +s fingerprint,\s+out s node_id,\s+out t version\)", text), text
+    assert re.search(r"AddNode\(in +s address,\s+in +s fingerprint,\s+out s node_id,\s+out s name,\s+out t version\)", text), text
     assert "readonly b Quorum = true;" in text, text
 
 

@@ -154,7 +154,7 @@ def test_start_and_the_status_line():
         node.init()
         node.quctl("check", "add", "tcp", "closed", "127.0.0.1:1", *bed.FAST)
         wait_for("STATUS= in systemctl status", lambda: re.search(
-            f'Status: "master {node.node_id}, quorum yes .*, 1 checks? down"',
+            f'Status: "master {node.name}, quorum yes .*, 1 checks? down"',
             node.run("systemctl", "--no-pager", "status", "quptime").stdout))
         # nobody but the daemon's user and root sees what it keeps
         assert node.sh("find /etc/quptime /var/lib/quptime ! -user quptime") == ""

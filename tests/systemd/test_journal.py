@@ -115,7 +115,7 @@ def answers(shared):
         "Was ops@example.com notified that homepage was down?": (
             ["Alert ops: DOWN of homepage to ops@example.com was delivered"], ["RECOVERED", " UP "]),
         "Which node was master, and when?": (
-            [f"{first.node_id} was elected master"], ["Check homepage"]),
+            [f"{first.name} was elected master"], ["Check homepage"]),
         "Which nodes were unreachable since yesterday?": (
             [second.node_id], ["Connected to"]),
         "Which checks can this node not probe, and why?": (

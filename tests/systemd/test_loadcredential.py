@@ -54,10 +54,11 @@ def row(node, name="oncall"):
 def is_lacking(b, *nodes):
     """Every node says of all three that these lack it, in the list and in `status`."""
     wanted = sorted(node.node_id for node in nodes)
+    names = [node.name for node in sorted(nodes, key=lambda node: node.node_id)]
 
     def said(node):
         found = row(node).get("lacking", [])
-        if found != wanted or (wanted and "the credential smtp-ops is missing on " + ", ".join(wanted)
+        if found != wanted or (wanted and "the credential smtp-ops is missing on " + ", ".join(names)
                                not in node.quctl("status", "--check=quorum").stdout):
             raise Failure(f"{node.name} says {found}, not {wanted}: {node.quctl('status', '--check=quorum').stdout}")
         return True

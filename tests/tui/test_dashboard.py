@@ -39,7 +39,7 @@ def normal(screen):
     columns stay columns."""
     screen = re.sub(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "I" * 36, screen)
     screen = re.sub(r"[0-9a-f]{8}-[0-9a-f-]*…", lambda m: "I" * len(m[0]), screen)
-    screen = re.sub(r"(node|master) [0-9a-f]{8}", r"\1 NNNNNNNN", screen)
+    screen = re.sub(r"node\d", "nodeN", screen)
     screen = re.sub(r"127\.0\.0\.1:\d{5}", "127.0.0.1:PPPPP", screen)
     screen = re.sub(r"term \d+  ver \d+ .*", "term T  ver V", screen)
     screen = re.sub(r"└─ \d\d:\d\d:\d\d .*", "└─ EVENT", screen)
@@ -97,7 +97,7 @@ def three_nodes():
 
 
 TOP = """
-┌─ node NNNNNNNN  master NNNNNNNN  (follower)  ● quorum 3/2  term T  ver V
+┌─ node nodeN  master nodeN  (follower)  ● quorum 3/2  term T  ver V
 │ [1] Peers (3)  [2] Checks (4, 1 down)  [3] Alerts (2)                        │
 ├───┤
 """
@@ -110,10 +110,10 @@ CHECKS = TOP + """\
 └───┘
 """
 PEERS = TOP + """\
-│ NODE_ID                               ADVERTISE        LIVE    LAST SEEN     │
-│ IIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIII  127.0.0.1:PPPPP  ● live  0s ago        │
-│ IIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIII  127.0.0.1:PPPPP  ● live  this node     │
-│ IIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIIII  127.0.0.1:PPPPP  ● live  0s ago        │
+│ NAME   ADVERTISE        LIVE    LAST SEEN                                    │
+│ nodeN  127.0.0.1:PPPPP  ● live  0s ago                                       │
+│ nodeN  127.0.0.1:PPPPP  ● live  this node                                    │
+│ nodeN  127.0.0.1:PPPPP  ● live  0s ago                                       │
 └───┘
 """
 ALERTS = TOP + """\

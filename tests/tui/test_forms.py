@@ -247,7 +247,7 @@ def test_node_forms():
             wait_for("the first sees it", lambda: any(peer["advertise"] == f"localhost:{port}"
                                                       for peer in first.status()["peers"]))
             # and out again
-            terminal.keys("d").wait(f"Remove the node {third.node_id}? [y/N]", "banned permanently")
+            terminal.keys("d").wait(f"Remove the node {third.name}? [y/N]", "banned permanently")
             terminal.keys("n").gone("[y/N]")
             terminal.keys("d").wait("[y/N]")
             terminal.keys("y").wait("Removed node")

@@ -179,13 +179,13 @@ static void test_limit(void) {
 
 static void test_summary(void) {
         NodeInfo node = { .master = (char *) "m",
+                .master_name = (char *) "alpha",
                 .quorum = true,
                 .term = 7,
                 .quorum_live = 2,
                 .quorum_need = 2,
                 .hint = (char *) "h\ni" };
-        PeerInfo m = { .peer = { .node_id = (char *) "m", .advertise = (char *) "alpha:9901" },
-                .live = true };
+        PeerInfo m = { .peer = { .node_id = (char *) "m", .name = (char *) "alpha" }, .live = true };
         PeerInfo n = { .peer.node_id = (char *) "n" };
         g_autoptr(GPtrArray) peers = g_ptr_array_new();
         const Summary *summary;
@@ -201,9 +201,8 @@ static void test_summary(void) {
         g_ptr_array_add(peers, &n);
         board_set_cluster(w.board, &node, peers);
         g_assert_cmpuint(w.summarized, ==, 2);
-        g_assert_cmpstr(summary->cluster, ==,
-                        "master alpha:9901 · quorum yes (2 of 2 live, need 2) · term 7");
-        g_assert_cmpstr(summary->peers, ==, "● alpha:9901    ○ n (dead)");
+        g_assert_cmpstr(summary->cluster, ==, "master alpha · quorum yes (2 of 2 live, need 2) · term 7");
+        g_assert_cmpstr(summary->peers, ==, "● alpha    ○ n (dead)");
         g_assert_cmpstr(summary->hint, ==, "h i");
 
         node.quorum = false;

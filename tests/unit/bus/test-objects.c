@@ -152,10 +152,10 @@ static void test_lists(void) {
                         checks));
         peers = call_text(&w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "ListPeers");
         g_assert_cmpstr(peers, ==,
-                        "node_id " FAKE_NODE
+                        "node_id " FAKE_NODE " name " FAKE_NODE
                         " advertise 127.0.0.1:9901 fingerprint sha256:00 joining 0 self 1 live 1 "
                         "last_seen 1970-01-01T00:00:00.000042Z problem  remedy  "
-                        "node_id " FAKE_OTHER
+                        "node_id " FAKE_OTHER " name " FAKE_OTHER
                         " advertise 127.0.0.2:9901 fingerprint sha256:00 joining 0 self 0 live 1 "
                         "last_seen 1970-01-01T00:00:00.000042Z problem  remedy  ");
         trust = call_text(&w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "ListTrust");
@@ -369,10 +369,11 @@ static void test_verbs(void) {
         g_assert_cmpstr(w.manager->last_text, ==, "test-check homepage up");
 
         assert_done(manager_call(&w, client, "AddNode", "ss", "10.0.0.1:9901", "sha256:11"));
-        assert_error(manager_call(&w, client, "EditNode", "ss", FAKE_OTHER, "10.0.0.2"), BUS_ERROR_INVALID,
-                        "host:port");
+        assert_error(manager_call(&w, client, "EditNode", "sa{sv}", FAKE_OTHER, 1, "joining", "b", true),
+                        BUS_ERROR_INVALID, "joining");
         w.manager->outcome = CHANGE_NOT_FOUND;
-        (void) sd_bus_message_unref(manager_call(&w, client, "EditNode", "ss", FAKE_OTHER, "10.0.0.2:9901"));
+        (void) sd_bus_message_unref(manager_call(
+                        &w, client, "EditNode", "sa{sv}", FAKE_OTHER, 1, "advertise", "s", "10.0.0.2:9901"));
         g_assert_cmpint(w.manager->last->kind, ==, CHANGE_EDIT);
         g_assert_cmpstr(w.manager->last->object_kind, ==, "peer");
         g_assert_cmpstr(w.manager->last->target, ==, FAKE_OTHER);

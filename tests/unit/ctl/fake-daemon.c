@@ -170,11 +170,12 @@ static char *answer_init(void) {
 }
 
 static char *answer_list_peers(void) {
-        return g_strdup_printf("{\"peers\":[{\"node_id\":\"" SELF
+        return g_strdup_printf("{\"peers\":[{\"name\":\"alpha\",\"node_id\":\"" SELF
                                "\",\"advertise\":\"alpha.example.com:9901\",\"fingerprint\":\"" FINGERPRINT
                                "\",\"live\":true,\"last_seen\":\"" SEEN
                                "\",\"self\":true,\"joining\":false,\"from_the_future\":[{\"x\":7}]},"
-                               "{\"node_id\":\"" OTHER "\",\"advertise\":\"%s\",\"live\":false}]}",
+                               "{\"node_id\":\"" OTHER
+                               "\",\"name\":\"bravo\",\"advertise\":\"%s\",\"live\":false}]}",
                         evil("bravo:9901", "\\u001b]0;owned\\u0007"));
 }
 
@@ -234,12 +235,14 @@ static char *answer_explain(void) {
                         "{\"explanation\":{\"id\":\"00000000-0000-4000-8000-000000000000\",\"name\":\"%s\","
                         "\"type\":\"http\",\"target\":\"https://***@example.com\",\"alerts\":[\"oncall\","
                         "\"ops\"],\"state\":\"down\",\"since\":\"" SEEN "\",\"transitions\":4,"
-                        "\"decided_by\":\"" SELF "\",\"decided_not_ok\":2,\"node_id\":\"" SELF "\","
+                        "\"decided_by\":\"" SELF "\",\"decided_by_name\":\"alpha\",\"master_name\":"
+                        "\"alpha\",\"decided_not_ok\":2,\"node_id\":\"" SELF "\","
                         "\"source\":\"%s\",\"master\":\"%s\",\"asked\":1,\"interval\":\"30s\","
                         "\"fresh_for\":\"1m30s\",\"rounds_needed\":2,\"voters\":2,\"majority\":2,\"ok\":1,"
                         "\"phase\":\"%s\",\"due_in\":\"1.5s\",\"from_the_future\":{\"x\":[\"y\"]},"
-                        "\"votes\":[{\"node_id\":\"" SELF "\",\"result\":\"ok\",\"counts\":true,"
-                        "\"age\":\"4s\",\"connect\":\"12.345ms\"},{\"node_id\":\"" OTHER
+                        "\"votes\":[{\"name\":\"alpha\",\"node_id\":\"" SELF
+                        "\",\"result\":\"ok\",\"counts\":true,"
+                        "\"age\":\"4s\",\"connect\":\"12.345ms\"},{\"name\":\"bravo\",\"node_id\":\"" OTHER
                         "\",\"result\":\"silent\"}],\"rounds\":[{\"number\":12884901894,\"open\":true}],"
                         "\"deliveries\":[{\"event\":\"DOWN\",\"alert\":\"ops\",\"recipient\":"
                         "\"ops@example.com\",\"result\":\"refused\",\"attempts\":1,\"answer\":\"%s\"}]}}",
@@ -311,7 +314,7 @@ static char *answer(sd_bus_message *call, const char *member) {
                 { "AddWindow", "{\"id\":\"new-id\",\"version\":7}" },
                 { "AddCheck", "{\"id\":\"new-id\",\"version\":7}" },
                 { "AddAlert", "{\"id\":\"new-id\",\"version\":7}" },
-                { "AddNode", "{\"node_id\":\"" OTHER "\",\"version\":7}" },
+                { "AddNode", "{\"name\":\"bravo\",\"node_id\":\"" OTHER "\",\"version\":7}" },
                 { "RemoveAlert", "{\"version\":8,\"detached_from\":[\"homepage\",\"db\\u001b\"]}" },
                 { "TestAlert", "{\"results\":[{\"alert\":\"ops\",\"delivered\":true,\"answer\":"
                                "\"250 2.0.0 Ok\\r\\nqueued\"}]}" },
@@ -401,9 +404,9 @@ static int chatter(sd_bus *bus) {
                                 "n-1", "ops", "db1", "DOWN", "a@x", "pending", "450 busy");
         if (r >= 0)
                 r = sd_bus_emit_signal(bus, BUS_PATH, "org.freedesktop.DBus.Properties", "PropertiesChanged",
-                                "sa{sv}as", BUS_INTERFACE_MANAGER, 5, "Hint", "s", "two", "Master", "s",
-                                OTHER, "Term", "t", UINT64_C(9), "Quorum", "b", opt_no_quorum,
-                                "ConfigVersion", "t", UINT64_C(5), 0);
+                                "sa{sv}as", BUS_INTERFACE_MANAGER, 6, "MasterName", "s", "bravo", "Hint",
+                                "s", "two", "Master", "s", OTHER, "Term", "t", UINT64_C(9), "Quorum", "b",
+                                opt_no_quorum, "ConfigVersion", "t", UINT64_C(5), 0);
         return r;
 }
 
@@ -415,12 +418,14 @@ static int on_get_all(sd_bus_message *m) {
         json = g_strdup_printf(
                         "{\"Version\":\"0.1.0\",\"Directory\":\"/etc/quptime\",\"NodeId\":\"%s\","
                         "\"Fingerprint\":\"%s\",\"Advertise\":\"alpha.example.com:9901\",\"Master\":\"%s\","
-                        "\"MasterVia\":\"%s\",\"Hint\":\"%s\",\"Initialized\":%s,\"Quorum\":%s,"
+                        "\"Name\":\"alpha\",\"MasterName\":\"%s\",\"MasterViaName\":\"bravo\",\"MasterVia\":"
+                        "\"%s\",\"Hint\":\"%s\",\"Initialized\":%s,\"Quorum\":%s,"
                         "\"QuorumLive\":%d,\"QuorumNeed\":2,\"Term\":2,\"ConfigVersion\":4,"
                         "\"FromTheFuture\":[\"x\"]}",
                         opt_uninitialized ? "" : SELF, opt_uninitialized ? "" : FINGERPRINT,
-                        opt_no_quorum ? "" : SELF, opt_via ?: "", opt_hint ?: "", truth(!opt_uninitialized),
-                        truth(!opt_no_quorum), opt_no_quorum ? 1 : 3);
+                        opt_no_quorum ? "" : SELF, opt_no_quorum ? "" : "alpha", opt_via ?: "",
+                        opt_hint ?: "", truth(!opt_uninitialized), truth(!opt_no_quorum),
+                        opt_no_quorum ? 1 : 3);
         r = sd_bus_message_new_method_return(m, &reply);
         if (r >= 0)
                 r = message_append_json(reply, "a{sv}", /* object= */ NULL, json, strlen(json));

@@ -136,16 +136,16 @@ class Status(Case):
         self.assertEqual(
             self.out("status", status=6),
             f"""\
-node        {SELF}
+node        alpha
 term        2
-master      {SELF}
+master      alpha
 quorum      true (need 2)
 config ver  4
 
 PEERS
-   NODE_ID                               ADVERTISE               LIVE   LAST_SEEN
-*  {SELF}  alpha.example.com:9901  true   2026-05-12T15:01:32Z
-   {OTHER}  bravo:9901              false  -
+   NODE_ID                               NAME   ADVERTISE               LIVE   LAST_SEEN
+*  {SELF}  alpha  alpha.example.com:9901  true   2026-05-12T15:01:32Z
+   {OTHER}  bravo  bravo:9901              false  -
 (* = this node)
 
 ALERTS
@@ -174,7 +174,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
     def test_hint_via_stale(self):
         self.daemon("--hint=two nodes: neither may die", f"--via={OTHER}", "--stale")
         text = self.out("status", status=6)
-        self.assertIn(f"\nmaster      {SELF} via {OTHER}\n", text)
+        self.assertIn(f"\nmaster      alpha via bravo\n", text)
         self.assertIn("\nhint        two nodes: neither may die\n", text)
         self.assertIn("up (stale 4m)  3/3", text)
 
@@ -195,15 +195,13 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
                     "version": 4,
                     "peers": [
                         {
-                            "node_id": SELF,
-                            "advertise": "alpha.example.com:9901",
+                            "node_id": SELF, "name": "alpha", "advertise": "alpha.example.com:9901",
                             "live": True,
                             "last_seen": "2026-05-12T15:01:32Z",
                             "problem": "",
                         },
                         {
-                            "node_id": OTHER,
-                            "advertise": "bravo:9901",
+                            "node_id": OTHER, "name": "bravo", "advertise": "bravo:9901",
                             "live": False,
                             "last_seen": None,
                             "problem": "",
@@ -351,8 +349,7 @@ class Lists(Case):
         self.assertEqual(
             rows[0],
             {
-                "node_id": SELF,
-                "advertise": "alpha.example.com:9901",
+                "node_id": SELF, "name": "alpha", "advertise": "alpha.example.com:9901",
                 "live": True,
                 "last_seen": "2026-05-12T15:01:32Z",
                 "fingerprint": FINGERPRINT,
@@ -496,7 +493,7 @@ class Node(Case):
             self.assertIn(OTHER, text)
             self.assertIn(FINGERPRINT, text)
             self.assertIn("[y/N]", text)
-            self.assertIn(f"added node {OTHER} (cluster version now 7)\n", text)
+            self.assertIn(f"added node bravo (cluster version now 7)\n", text)
             self.assertEqual(self.last("AddNode"), ["bravo:9901", FINGERPRINT])
 
     def test_no(self):
@@ -540,10 +537,10 @@ class Node(Case):
         for typed in (OTHER, "2222"):
             self.assertEqual(
                 self.out("node", "edit", typed, "--advertise", "charlie:9901"),
-                f"updated node {OTHER}: charlie:9901 (cluster version now 8)\n",
+                f"updated node {OTHER} — cluster version 8\n",
             )
-            self.assertEqual(self.last("EditNode"), [OTHER, "charlie:9901"])
-        self.assertIn("--advertise is required", self.error("node", "edit", OTHER, status=2))
+            self.assertEqual(self.last("EditNode"), [OTHER, {"advertise": {"s": "charlie:9901"}}])
+        self.assertIn("nothing to change", self.error("node", "edit", OTHER, status=2))
 
 
 class Check(Case):
@@ -1356,11 +1353,11 @@ class Monitor(Case):
         connected, transition, delivery, master, quorum, config = self.lines(self.monitor(), 6)
         time = r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ  "
         self.assertRegex(
-            connected, rf"\A{time}connected   to node {SELF}: master {SELF} in term 2, quorum met, config version 4\Z"
+            connected, rf"\A{time}connected   to node alpha: master alpha in term 2, quorum met, config version 4\Z"
         )
         self.assertEqual(transition, "2026-05-12T15:01:32Z  transition  homepage: up -> down: timeout")
         self.assertRegex(delivery, rf"\A{time}delivery    DOWN of db1 through ops to a@x: pending: 450 busy\Z")
-        self.assertRegex(master, rf"\A{time}master      {OTHER} in term 9\Z")
+        self.assertRegex(master, rf"\A{time}master      bravo in term 9\Z")
         self.assertRegex(quorum, rf"\A{time}quorum      lost\Z")
         self.assertRegex(config, rf"\A{time}config      version 5\Z")
 
@@ -1485,12 +1482,12 @@ class Why(Case):
         self.assertEqual(self.last("ExplainCheck"), ["homepage"])
         self.assertRegex(text, r"(?m)^check +homepage \(http\)$")
         self.assertRegex(text, r"(?m)^state +down since 2026-05-12T15:01:32Z \(\d+d ago\)$")
-        self.assertRegex(text, rf"(?m)^changed +4 times, last decided by master {SELF} in term 0: 0 ok, 2 failing$")
+        self.assertRegex(text, rf"(?m)^changed +4 times, last decided by master alpha in term 0: 0 ok, 2 failing$")
         self.assertIn("A vote counts for 1m30s", text)
         self.assertIn("Each round needs 2 of 2 nodes", text)
         self.assertIn("0 of 1 other node answered", text)
-        self.assertRegex(text, rf"(?m)^{SELF} .* ok +4s +- +12\.3ms +- ")
-        self.assertRegex(text, rf"(?m)^{OTHER} .* silent +- ")
+        self.assertRegex(text, rf"(?m)^alpha .* ok +4s +- +12\.3ms +- ")
+        self.assertRegex(text, rf"(?m)^bravo .* silent +- ")
         self.assertIn("A round is running and ends within 1.500s. So far, 0 of 2 rounds agreed.", text)
         self.assertRegex(text, r"(?m)^3\.6 .*\(open\)$")
         self.assertRegex(text, r"(?m)DOWN +ops +ops@example\.com +refused .* 550 no$")

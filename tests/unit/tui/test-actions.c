@@ -8,6 +8,7 @@
 #include <systemd/sd-event.h>
 
 #include "../client/server.h"
+#include "bus/json.h"
 #include "keys.h"
 #include "tui/actions.h"
 #include "tui/canvas.h"
@@ -56,7 +57,7 @@ static const char *answer_of(const char *method) {
                 return "{\"version\":8,\"detached_from\":[\"db\",\"web\"]}";
         if (strcmp(method, "ProbeNode") == 0)
                 return "{\"node_id\":\"" OTHER "\",\"fingerprint\":\"" FINGERPRINT "\"}";
-        return strcmp(method, "AddNode") == 0 ? "{\"node_id\":\"" OTHER "\"}" : "{\"version\":8}";
+        return strcmp(method, "AddNode") == 0 ? "{\"name\":\"bravo\"}" : "{\"version\":8}";
 }
 
 static void note_call(World *world, sd_bus_message *call) {
@@ -67,6 +68,11 @@ static void note_call(World *world, sd_bus_message *call) {
         while (sd_bus_message_peek_type(call, &type, NULL) > 0 && type == 's') {
                 g_assert_cmpint(sd_bus_message_read_basic(call, 's', &word), >, 0);
                 g_string_append_printf(text, " %s", word);
+        }
+        if (sd_bus_message_is_method_call(call, NULL, "EditNode")) {
+                g_autofree char *error = NULL;
+
+                g_assert_cmpint(message_read_json(call, "a{sv}", text, &error), >=, 0);
         }
         g_free(world->called);
         world->called = g_string_free(text, /* free_segment= */ FALSE);
@@ -469,7 +475,7 @@ static void test_node(void) {
         press(&world, control('s'));
         WAIT_FOR(&world, sees(&world, FINGERPRINT));
         type(&world, "y");
-        assert_said(&world, true, "Added node " OTHER ".");
+        assert_said(&world, true, "Added node bravo.");
         g_assert_cmpstr(world.called, ==, "AddNode 192.0.2.9:9901 " FINGERPRINT);
         g_assert_false(dialogs_are_open(world.dialogs));
 
@@ -477,9 +483,13 @@ static void test_node(void) {
                         ->run(&world.action_context, TAB_PEERS, row(client_peers(world.client), 0));
         press(&world, control('u'));
         type(&world, "192.0.2.2:9901");
+        press(&world, special(TYPED_TAB));
+        press(&world, control('u'));
+        type(&world, "bravo");
         press(&world, control('s'));
-        assert_said(&world, true, "Node " OTHER " is now at 192.0.2.2:9901.");
-        g_assert_cmpstr(world.called, ==, "EditNode " OTHER " 192.0.2.2:9901");
+        assert_said(&world, true, "Node bravo is now at 192.0.2.2:9901.");
+        g_assert_cmpstr(world.called, ==,
+                        "EditNode " OTHER "{\"name\":\"bravo\",\"advertise\":\"192.0.2.2:9901\"}");
 }
 
 int main(int argc, char *argv[]) {

@@ -67,6 +67,8 @@ static void world_init(World *world) {
         layout_init(&world->layout);
         node->initialized = true;
         node->node_id = g_strdup("88a00af9-0000-4000-8000-000000000000");
+        node->name = g_strdup("helsinki");
+        node->master_name = g_strdup("brussels");
         node->master = g_strdup("3438fd6f-0000-4000-8000-000000000000");
         node->term = 4;
         node->quorum = true;
@@ -117,7 +119,7 @@ static void test_tabs(void) {
 
         world_init(&world);
         assert_picture(&world, 80, 12,
-                        "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
@@ -131,10 +133,10 @@ static void test_tabs(void) {
                         "\n");
         world.layout.tab = TAB_PEERS;
         assert_picture(&world, 80, 12,
-                        "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ NODE_ID                               ADVERTISE       LIVE    LAST SEEN      │\n"
+                        "│ NAME                                  ADVERTISE       LIVE    LAST SEEN      │\n"
                         "│ 88a00af9-0000-4000-8000-000000000000  192.0.2.1:9901  ● live  this node      │\n"
                         "│ 3438fd6f-0000-4000-8000-000000000000  192.0.2.1:9901  ● live  1m ago         │\n"
                         "│ ddbd0000-0000-4000-8000-000000000000  192.0.2.1:9901  ○ dead  1m ago         │\n"
@@ -145,7 +147,7 @@ static void test_tabs(void) {
                         "\n");
         world.layout.tab = TAB_ALERTS;
         assert_picture(&world, 80, 12,
-                        "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID                NAME    TYPE     DEFAULT  ON  CUSTOM  PENDING  ENDPOINT    │\n"
@@ -224,7 +226,7 @@ static void test_small(void) {
 
         world_init(&world);
         assert_picture(&world, 40, 10,
-                        "┌─ master 3438fd6f  ● quorum 3/2  ─────┐\n"
+                        "┌─ master brussels  ● quorum 3/2  ─────┐\n"
                         "│ 1 Peers  2 Checks  3 Alerts          │\n"
                         "├──────────────────────────────────────┤\n"
                         "│ NAME      STATE       OK/TOTAL  ALE… │\n"
@@ -234,7 +236,7 @@ static void test_small(void) {
                         "│                                      │\n"
                         "└──────────────────────────────────────┘\n");
         assert_picture(&world, 24, 8,
-                        "┌─ master 3438fd6f  …──┐\n"
+                        "┌─ master brussels  …──┐\n"
                         "│ 1 Peers  2 Checks  3…│\n"
                         "├──────────────────────┤\n"
                         "│ NAME      STATE      │\n"
@@ -242,12 +244,12 @@ static void test_small(void) {
                         "│ db        ● down     │\n"
                         "└─────────── 1-2 of 3 ─┘\n");
         assert_picture(&world, 23, 5,
-                        "master 3438fd6f  ● quo…\n"
+                        "master brussels  ● quo…\n"
                         "NAME      STATE       …\n"
                         "homepage  ● up        …\n"
                         "db        ● down      …\n"
                         "gateway   ○ unknown…  …\n");
-        assert_picture(&world, 9, 1, "master 3…\n");
+        assert_picture(&world, 9, 1, "master b…\n");
         assert_picture(&world, 1, 1, "…\n");
         assert_picture(&world, 0, 0, "");
 }
@@ -260,7 +262,7 @@ static void test_wide(void) {
         world_init(&world);
         layout_draw(&world.layout, canvas, world.dialogs);
         dump = canvas_dump(canvas);
-        g_assert_nonnull(strstr(dump, "┌─ quptime  node 88a00af9"));
+        g_assert_nonnull(strstr(dump, "┌─ quptime  node helsinki"));
         g_assert_nonnull(strstr(dump, "│ 1111aaaa-0000-4000-8000-000000000001  db        ● down    "));
         g_assert_nonnull(strstr(dump, "  no route\\nto host     "));
 }
@@ -271,7 +273,7 @@ static void test_troubles(void) {
         world_init(&world);
         world.layout.problem = "the daemon is gone";
         assert_picture(&world, 80, 9,
-                        "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ Last updated 5s ago. the daemon is gone ────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
@@ -289,7 +291,7 @@ static void test_troubles(void) {
         /* the clock's zone is the machine's */
         memcpy(world.layout.event, "22:31:05", 8);
         assert_picture(&world, 80, 9,
-                        "┌─ quptime  node 88a00af9  no master  ○ NO QUORUM 1/2  term 4  ver 10  ────────┐\n"
+                        "┌─ quptime  node helsinki  no master  ○ NO QUORUM 1/2  term 4  ver 10  ────────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
@@ -300,7 +302,7 @@ static void test_troubles(void) {
                         "─────────────────────────────────────┘\n");
         world.node->initialized = false;
         assert_picture(&world, 80, 8,
-                        "┌─ quptime  node 88a00af9  ────────────────────────────────────────────────────┐\n"
+                        "┌─ quptime  node helsinki  ────────────────────────────────────────────────────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
@@ -336,7 +338,7 @@ static void test_filter(void) {
         type(&world, "DOWNé");
         g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_BACKSPACE }));
         assert_picture(&world, 80, 9,
-                        "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
@@ -351,7 +353,7 @@ static void test_filter(void) {
         layout_begin_filter(&world.layout);
         type(&world, " nowhere");
         assert_picture(&world, 80, 9,
-                        "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
@@ -389,7 +391,7 @@ static void test_sorted_by_state(void) {
         for (size_t i = 0; i < 3; i++)
                 list_sort_next(list);
         assert_picture(&world, 80, 12,
-                        "┌─ node 88a00af9  master 3438fd6f  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (4, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ ID         NAME      STATE ▲               OK/TOTAL  ALERTS  DETAIL          │\n"

@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "cluster.h"
+
+#include <string.h>
+
+#include "config/yaml.h"
+#include "wire/codec.h"
+
+#define EACH_RUNNING(host)                                                                                  \
+        for (Host *host = cluster.hosts; host < cluster.hosts + G_N_ELEMENTS(cluster.hosts); host++)        \
+                if (host->core)
+
+Cluster cluster;
+
+Instant cluster_now(void) {
+        return (Instant){ cluster.now, 1800000000 * SEC + cluster.now };
+}
+
+static const char *no_text(uint64_t version, void *userdata) {
+        return NULL;
+}
+
+static void note_answer(ChangeOutcome outcome, const char *text) {
+        cluster.outcome = outcome;
+        g_free(cluster.refusal);
+        cluster.refusal = g_strdup(text);
+}
+
+static void send(const Host *from, const CoreEffect *effect) {
+        Host *to = &cluster.hosts[effect->node[strlen("id-")] - '0'];
+
+        if (to->core && !to->is_cut_off && !from->is_cut_off)
+                g_assert_cmpint(core_receive(to->core, cluster_now(), from->id, effect->method,
+                                                effect->params, strlen(effect->params), NULL),
+                                ==, 0);
+}
+
+static void deliver(Host *host, CoreEffect *effect) {
+        bool works = !host->sending_fails && core_may_deliver(host->core, cluster_now(), effect->number);
+
+        host->n_attempts++;
+        if (works)
+                g_ptr_array_add(cluster.mails, TAKE_PTR(effect->message));
+        core_delivered(host->core, cluster_now(), effect->number,
+                        &(AttemptOutcome){ .result = works ? ATTEMPT_DELIVERED : ATTEMPT_UNREACHED,
+                                        .answer = "" });
+}
+
+static void carry_out(Host *host, CoreEffect *effect) {
+        Observation *observation;
+
+        switch (effect->kind) {
+        case CORE_WRITE:
+                core_written(host->core, cluster_now(), effect->number, 0);
+                break;
+        case CORE_SEND:
+                send(host, effect);
+                break;
+        case CORE_PROBE:
+                host->n_probes++;
+                observation = observation_new();
+                observation->result = host->probes_fail ? OBSERVATION_FAILED : OBSERVATION_OK;
+                core_probed(host->core, cluster_now(), effect->number, observation);
+                break;
+        case CORE_DELIVER:
+                deliver(host, effect);
+                break;
+        case CORE_JUDGE:
+                edit_job_run(effect->job, no_text, NULL);
+                core_judged(host->core, cluster_now(), TAKE_PTR(effect->job));
+                break;
+        case CORE_ANSWER:
+                note_answer(effect->answer->outcome, effect->answer->text);
+                break;
+        case CORE_EDITED:
+                note_answer(effect->result->outcome, effect->result->text);
+                break;
+        default:
+                break;
+        }
+        (void) core_effect_free(effect);
+}
+
+void cluster_play(usec_t lasts) {
+        const usec_t end = cluster.now + lasts;
+
+        for (;;) {
+                usec_t next = USEC_INFINITY;
+
+                EACH_RUNNING(host) {
+                        if (core_deadline(host->core) <= cluster.now)
+                                core_tick(host->core, cluster_now());
+                        for (CoreEffect *effect; (effect = core_next(host->core, cluster_now())); next = 0)
+                                carry_out(host, effect);
+                        next = MIN(next, core_deadline(host->core));
+                }
+                cluster.now = CLAMP(next, cluster.now, end);
+                if (next > end)
+                        return;
+        }
+}
+
+/* ---- hosts ---- */
+
+void host_start(unsigned i) {
+        /* Fewer messages than by default, because the tests play hours. */
+        ClusterTiming timing = CLUSTER_TIMING_DEFAULT;
+        Host *host = &cluster.hosts[i];
+
+        timing.election_default = 4 * SEC;
+        timing.heartbeat = 2 * SEC;
+        host->disk.vote = (char *) "";
+        host->disk.accepted = host->disk.committed;
+        host->disk.accepted_term = host->disk.committed_term;
+        host->disk.accepted_seq = host->disk.committed_seq;
+        host->core = core_new(&(CoreSetup){ .node_id = host->id,
+                                              .seed = i + 1,
+                                              .incarnation = cluster.now + 100 * i,
+                                              .cluster_timing = &timing,
+                                              .durable = &host->disk },
+                        cluster_now());
+        host->disk.committed = value_unref(host->disk.committed);
+        EACH_RUNNING(other) {
+                if (other == host)
+                        continue;
+                core_connected(host->core, cluster_now(), other->id);
+                core_connected(other->core, cluster_now(), host->id);
+        }
+}
+
+void host_stop(unsigned i) {
+        Host *host = &cluster.hosts[i];
+        const Consensus *consensus = core_consensus(host->core);
+
+        host->disk = (Durable){ .term = consensus_term(consensus),
+                .committed_term = consensus_committed_term(consensus),
+                .committed_seq = consensus_committed_seq(consensus),
+                .committed = value_ref(consensus_committed(consensus)) };
+        host->core = core_free(host->core);
+        EACH_RUNNING(other) {
+                core_disconnected(other->core, cluster_now(), host->id);
+        }
+}
+
+void cluster_add(unsigned i, const char *name) {
+        g_autofree char *fingerprint = g_strdup_printf("sha256:%064u", i),
+                        *address = g_strdup_printf("192.0.2.%u:9901", i + 1);
+        const Peer peer = { .node_id = g_strdup_printf("id-%u", i),
+                .name = (char *) name,
+                .advertise = address,
+                .fingerprint = fingerprint,
+                .cert_pem = (char *) "certificate" };
+        g_autofree char *body = codec_encode_text_as(&peer_type, &peer, CODEC_PEOPLE);
+        Host *host = &cluster.hosts[i];
+
+        host->id = peer.node_id;
+        if (i == 0) {
+                host->disk.term = host->disk.committed_term = host->disk.committed_seq = 1;
+                host->disk.committed = consensus_first_value("cluster", &peer, cluster_now().realtime);
+        } else {
+                assert_done(cluster_change(CHANGE_ADD, "peer", NULL, body));
+                host->disk.committed = value_ref((Value *) cluster_value());
+        }
+        host_start(i);
+        cluster_play(10 * SEC);
+        g_assert_cmpint(value_voter_rank(cluster_value(), host->id), >=, 0);
+}
+
+void cluster_begin(unsigned n) {
+        cluster = (Cluster){ .now = 1000 * SEC, .mails = g_ptr_array_new_with_free_func(message_free_item) };
+        for (unsigned i = 0; i < n; i++)
+                cluster_add(i, (char[]){ (char) ('a' + i), '\0' });
+        assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
+                        "{'name':'ops','type':'smtp','default':true,'smtp_host':'mail',"
+                        "'smtp_from':'q@example.com','smtp_to':['ops@example.com']}"));
+}
+
+void cluster_end(void) {
+        for (size_t i = 0; i < G_N_ELEMENTS(cluster.hosts); i++) {
+                (void) core_free(cluster.hosts[i].core);
+                (void) value_unref(cluster.hosts[i].disk.committed);
+                g_free(cluster.hosts[i].id);
+        }
+        g_ptr_array_unref(cluster.mails);
+        g_free(cluster.refusal);
+}
+
+/* ---- what users do ---- */
+
+static Core *first_core(void) {
+        EACH_RUNNING(host) {
+                return host->core;
+        }
+        g_assert_not_reached();
+}
+
+const Value *cluster_value(void) {
+        return core_value(first_core());
+}
+
+CheckState cluster_state(const char *check) {
+        const CheckStatus *status = value_object(
+                        cluster_value(), RECORD_STATUS, value_check(cluster_value(), check)->id);
+
+        return status ? status->state : CHECK_UNKNOWN;
+}
+
+static ChangeOutcome await_answer(void) {
+        note_answer(CHANGE_UNKNOWN_OUTCOME, "no answer");
+        cluster_play(2 * SEC);
+        return cluster.outcome;
+}
+
+ChangeOutcome cluster_change(
+                ChangeKind kind, const char *object_kind, const char *target, const char *body) {
+        Change *change = change_new();
+
+        change->id = g_strdup_printf("%" G_GUINT64_FORMAT, cluster.now);
+        change->kind = kind;
+        change->object_kind = g_strdup(object_kind);
+        change->target = g_strdup(target);
+        change->body = g_strdelimit(g_strdup(body ?: ""), "'", '"');
+        core_submit(first_core(), cluster_now(), change, cluster.now + 2 * SEC);
+        return await_answer();
+}
+
+char *cluster_yaml(void) {
+        _cleanup_(document_freep) Document *document = value_document(cluster_value());
+
+        return yaml_emit(&document_type, document, NULL, 0);
+}
+
+ChangeOutcome cluster_edit(const char *find, const char *replace) {
+        g_autofree char *before = cluster_yaml();
+        g_autoptr(GString) text = g_string_new(before);
+
+        g_assert_cmpuint(g_string_replace(text, find, replace, 1), ==, 1);
+        (void) core_edit(first_core(), cluster_now(),
+                        &(EditRequest){ .source = EDIT_RENAMED,
+                                        .text = text->str,
+                                        .size = text->len,
+                                        .last_text = before,
+                                        .cause = "test" });
+        return await_answer();
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* A cluster in virtual time, formed by changes as users form one. Messages arrive and writes succeed at
+ * once. The default alert is "ops". */
+
+#include "core/core.h"
+
+#define SEC USEC_PER_SEC
+#define MINUTE USEC_PER_MINUTE
+
+typedef struct Host {
+        char *id;   /* "id-0" is named "a", "id-1" is named "b" … */
+        Core *core; /* NULL: switched off */
+        Durable disk;
+        bool is_cut_off; /* from the other nodes */
+        bool probes_fail;
+        bool sending_fails;
+        unsigned n_probes;
+        unsigned n_attempts;
+} Host;
+
+typedef struct Cluster {
+        Host hosts[6];
+        usec_t now;
+        GPtrArray *mails;      /* of Message: delivered ones */
+        ChangeOutcome outcome; /* of the last change or edit */
+        char *refusal;
+} Cluster;
+extern Cluster cluster;
+
+void cluster_begin(unsigned n);
+void cluster_end(void);
+void cluster_add(unsigned i, const char *name);
+void cluster_play(usec_t lasts);
+Instant cluster_now(void);
+const Value *cluster_value(void); /* of the first node that runs, which also takes the changes */
+CheckState cluster_state(const char *check);
+/* body: JSON with single quotes */
+ChangeOutcome cluster_change(ChangeKind kind, const char *object_kind, const char *target, const char *body);
+char *cluster_yaml(void);
+ChangeOutcome cluster_edit(const char *find, const char *replace); /* in cluster.yaml */
+void host_start(unsigned i);
+void host_stop(unsigned i);
+
+#define assert_done(outcome) g_assert_cmpstr((outcome) == CHANGE_DONE ? "" : cluster.refusal, ==, "")
+#define assert_refused(outcome, words)                                                                      \
+        g_assert_cmpstr((outcome) != CHANGE_DONE && strstr(cluster.refusal, words) ? words                  \
+                                                                                   : cluster.refusal,       \
+                        ==, words)

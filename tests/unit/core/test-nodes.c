@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The names of nodes, and checks that only some nodes probe. */
+
+#include <string.h>
+
+#include "cluster.h"
+
+static ChangeOutcome add_check(const char *nodes) {
+        g_autofree char *body =
+                        g_strdup_printf("{'name':'db','type':'tcp','target':'db:1','nodes':[%s]}", nodes);
+
+        return cluster_change(CHANGE_ADD, "check", NULL, body);
+}
+
+static CheckView *view(void) {
+        return verdict_view(core_verdict(cluster.hosts[0].core), value_check(cluster_value(), "db")->id,
+                        /* with_votes= */ true, cluster.now);
+}
+
+static void test_names_are_unique(void) {
+        cluster_begin(1);
+        cluster_add(1, "a");
+        cluster_add(2, "a");
+        g_assert_cmpstr(value_node_name(cluster_value(), "id-1"), ==, "a-2");
+        g_assert_cmpstr(value_node_name(cluster_value(), "id-2"), ==, "a-3");
+        assert_refused(cluster_change(CHANGE_EDIT, "peer", "a-2", "{'name':'a'}"), "There is already");
+        assert_refused(cluster_change(CHANGE_EDIT, "peer", "a-2", "{'name':'id-0'}"), "There is already");
+        assert_refused(cluster_change(CHANGE_EDIT, "peer", "a-2", "{'name':''}"), "missing");
+        assert_refused(cluster_change(CHANGE_EDIT, "peer", "a-2", "{'name':'x y'}"), "not a node name");
+        assert_refused(cluster_edit("name: a-2", "name: a"), "already in use");
+        assert_done(cluster_edit("name: a-2", ""));
+        g_assert_cmpstr(value_node_name(cluster_value(), "id-1"), ==, "a-2");
+        cluster_end();
+}
+
+static void test_references_follow_a_rename(void) {
+        cluster_begin(3);
+        assert_refused(add_check("'x'"), "there is no node \"x\"");
+        assert_done(add_check("'b','id-2'"));
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'senders':['b']}"));
+        assert_done(cluster_change(CHANGE_EDIT, "peer", "b", "{'name':'bravo'}"));
+        assert_done(cluster_edit("name: bravo", "name: berlin"));
+        g_assert_cmpstr(value_check(cluster_value(), "db")->nodes[0], ==, "berlin");
+        g_assert_cmpstr(value_alert(cluster_value(), "ops")->senders[0], ==, "berlin");
+        assert_refused(cluster_edit("checks:\n",
+                                       "checks:\n  - {name: e, type: icmp, target: e, nodes: [b]}\n"),
+                        "checks[0].nodes: there is no node");
+        cluster_end();
+}
+
+static void test_the_majority_is_theirs(void) {
+        cluster_begin(5);
+        assert_done(add_check("'c','d','e'"));
+        cluster.hosts[4].probes_fail = true;
+        cluster_play(MINUTE);
+        g_assert_cmpint(cluster_state("db"), ==, CHECK_UP);
+        cluster.hosts[3].probes_fail = true;
+        cluster_play(MINUTE);
+        g_assert_cmpint(cluster_state("db"), ==, CHECK_DOWN);
+        g_assert_true(core_is_master(cluster.hosts[0].core, cluster_now()));
+        g_assert_cmpuint(cluster.hosts[0].n_probes + cluster.hosts[1].n_probes, ==, 0);
+
+        assert_done(cluster_change(CHANGE_EDIT, "check", "db", "{'nodes':[]}"));
+        cluster_play(10 * SEC);
+        g_assert_cmpint(cluster_state("db"), ==, CHECK_UP);
+        cluster_end();
+}
+
+static void test_other_nodes_have_no_vote(void) {
+        _cleanup_(check_view_freep) CheckView *seen = NULL;
+        g_autofree char *lie = NULL;
+        const Check *check;
+
+        cluster_begin(3);
+        assert_done(add_check("'c'"));
+        check = value_check(cluster_value(), "db");
+        lie = g_strdup_printf(
+                        "{\"observations\":[{\"check_id\":\"%s\",\"revision\":%u,\"result\":\"failed\"}]}",
+                        check->id, (unsigned) check->revision);
+        g_assert_cmpint(core_receive(cluster.hosts[0].core, cluster_now(), "id-1", "observe", lie,
+                                        strlen(lie), NULL),
+                        ==, 0);
+        seen = view();
+        g_assert_cmpuint(seen->total, ==, 1);
+        g_assert_cmpuint(seen->ok, ==, 1);
+        g_assert_cmpuint(seen->not_ok, ==, 0);
+        cluster_end();
+}
+
+static void test_a_replacement_takes_over(void) {
+        _cleanup_(check_view_freep) CheckView *seen = NULL;
+
+        cluster_begin(3);
+        assert_done(add_check("'c'"));
+        cluster_play(10 * SEC);
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "c", NULL));
+        assert_done(cluster_edit("db:1", "db:2"));
+        cluster_play(2 * MINUTE);
+        seen = view();
+        g_assert_true(seen->stale);
+        g_assert_cmpstr(seen->detail, ==, "not probed: none of its nodes is in the cluster");
+        g_assert_cmpuint(cluster.hosts[0].n_probes + cluster.hosts[1].n_probes, ==, 0);
+
+        cluster.hosts[3].probes_fail = true;
+        cluster_add(3, "c");
+        g_assert_cmpint(cluster_state("db"), ==, CHECK_DOWN);
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/core/nodes/names-are-unique", test_names_are_unique);
+        g_test_add_func("/core/nodes/references-follow-a-rename", test_references_follow_a_rename);
+        g_test_add_func("/core/nodes/the-majority-is-theirs", test_the_majority_is_theirs);
+        g_test_add_func("/core/nodes/other-nodes-have-no-vote", test_other_nodes_have_no_vote);
+        g_test_add_func("/core/nodes/a-replacement-takes-over", test_a_replacement_takes_over);
+        return g_test_run();
+}
