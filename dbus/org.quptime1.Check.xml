@@ -57,6 +57,15 @@
     <!-- Ip: The IP version that probes use: 4 or 6, or 0 for both. -->
     <property name="Ip" type="t" access="read"/>
 
+    <!-- Every: The time between the beats of a job, unless the check has a schedule. -->
+    <property name="Every" type="s" access="read"/>
+
+    <!-- Schedule: The calendar expression of the beats, or empty. -->
+    <property name="Schedule" type="s" access="read"/>
+
+    <!-- Grace: The effective time that a beat may be late. -->
+    <property name="Grace" type="s" access="read"/>
+
     <!-- Starttls: The protocol that starts TLS: "none", "smtp", "imap", "pop3", "ldap" or "postgres". -->
     <property name="Starttls" type="s" access="read"/>
 
@@ -77,6 +86,18 @@
 
     <!-- CertificateExpires: When the certificate expires that a majority of the nodes is served, or empty. -->
     <property name="CertificateExpires" type="s" access="read"/>
+
+    <!-- LastBeat: The time of the last beat, or empty. -->
+    <property name="LastBeat" type="s" access="read"/>
+
+    <!-- BeatDuration: The time from the start of the job to the last beat, if the job reported its start. -->
+    <property name="BeatDuration" type="s" access="read"/>
+
+    <!-- BeatMessage: The message of the last beat, or empty. -->
+    <property name="BeatMessage" type="s" access="read"/>
+
+    <!-- RunningSince: The time of a start that no beat has followed yet, or empty. -->
+    <property name="RunningSince" type="s" access="read"/>
 
     <!-- Ok: The number of fresh votes for up. -->
     <property name="Ok" type="t" access="read">

@@ -99,6 +99,8 @@
       - decided_by (s), decided_term (t): the master and term of the last state change
       - decided_ok, decided_not_ok (t), decided_detail (s): the result of the deciding round
       - certificate_expires (s): as in org.quptime1.Check
+      - every, schedule, grace, last_beat, beat_duration, beat_message, running_since (s): likewise
+      - next_beat (s): when the next beat is expected
 
       The source of the explanation:
       - node_id, master (s), term (t), quorum (b): the status of this node
@@ -211,6 +213,27 @@
       <arg type="s" name="id_or_name" direction="in"/>
       <arg type="s" name="state" direction="in"/>
       <arg type="aa{sv}" name="results" direction="out"/>
+    </method>
+
+    <!--
+      Beat: Reports to a check of type beat that its job has run. The configuration version does not change. After the
+      error UnknownOutcome, the daemon keeps retrying. Requires the polkit action org.quptime1.beat.
+
+      The options:
+      - start (b): the job only begins; excludes the other options
+      - fail (b): the job failed
+      - message (s): at most 400 bytes, which all local users can read
+    -->
+    <method name="Beat">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="a{sv}" name="options" direction="in"/>
+    </method>
+
+    <!-- BeatWithToken: Like Beat, for any user with the token of the check. A wrong token is the error Refused. -->
+    <method name="BeatWithToken">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="s" name="token" direction="in"/>
+      <arg type="a{sv}" name="options" direction="in"/>
     </method>
 
     <!--

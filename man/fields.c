@@ -48,7 +48,9 @@ static void print_field(const Field *field, const GString *description) {
         g_autofree char *choices = field->names ? strtab_to_list(field->names) : NULL;
 
         printf(".TP\n\\fB%s\\fR (%s", field->name, choices ?: type_name(field));
-        if (field->kinds)
+        if (field->kinds && *field->kinds == '!')
+                printf(", not for type %s", field->kinds + 1);
+        else if (field->kinds)
                 printf(", only for type %s", field->kinds);
         if (field->flags & (FIELD_REQUIRED | FIELD_NEEDED))
                 printf(", required");

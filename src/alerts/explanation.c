@@ -45,6 +45,14 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, decided_not_ok, FIELD_UINT),
         FIELD(Explanation, decided_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Explanation, certificate_expires, FIELD_TIME),
+        FIELD(Explanation, every, FIELD_DURATION),
+        FIELD(Explanation, schedule, FIELD_STRING),
+        FIELD(Explanation, grace, FIELD_DURATION),
+        FIELD(Explanation, last_beat, FIELD_TIME),
+        FIELD(Explanation, beat_duration, FIELD_DURATION),
+        FIELD(Explanation, beat_message, FIELD_STRING),
+        FIELD(Explanation, running_since, FIELD_TIME),
+        FIELD(Explanation, next_beat, FIELD_TIME),
         FIELD(Explanation, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, term, FIELD_UINT),
         FIELD(Explanation, master, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -111,6 +119,24 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
         e->decided_ok = status->ok;
         e->decided_not_ok = status->not_ok;
         e->decided_detail = g_strdup(status->detail);
+}
+
+static void fill_beat(Explanation *e, const ExplanationSources *from) {
+        const Beat *beat = value_object(from->value, RECORD_BEAT, from->check->id);
+        _cleanup_(calendar_freep) Calendar *calendar = beat_calendar_new(from->check);
+
+        e->every = from->check->every;
+        e->schedule = g_strdup(from->check->schedule);
+        e->grace = beat_grace(from->check);
+        if (!beat)
+                return;
+        e->last_beat = beat->number > 0 ? beat->at : 0;
+        e->beat_duration = beat->duration;
+        e->beat_message = g_strdup(beat->message);
+        e->running_since = beat->started_at;
+        e->next_beat = beat_expected(from->check, calendar, beat->at);
+        if (e->next_beat == USEC_INFINITY)
+                e->next_beat = 0;
 }
 
 static void fill_rule(Explanation *e, const ExplanationSources *from) {
@@ -302,6 +328,8 @@ Explanation *explanation_new_of(const ExplanationSources *from) {
         fill_check(e, from);
         fill_status(e, from);
         fill_rule(e, from);
+        if (from->check->type == CHECK_BEAT)
+                fill_beat(e, from);
         fill_votes(e, from);
         fill_judgement(e, from);
         fill_deliveries(e, from);

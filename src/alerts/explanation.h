@@ -56,6 +56,16 @@ typedef struct Explanation {
         usec_t certificate_expires; /* 0: none */
         GPtrArray *holds;           /* of HoldInfo; from the node that the client asked */
 
+        /* of a beat check, as in CheckInfo */
+        usec_t every;
+        char *schedule;
+        usec_t grace;
+        usec_t last_beat;
+        usec_t beat_duration;
+        char *beat_message;
+        usec_t running_since;
+        usec_t next_beat; /* when it is expected; 0: never */
+
         /* the source */
         char *node_id; /* the node that made this explanation */
         uint64_t term;

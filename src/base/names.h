@@ -30,6 +30,7 @@
 /* polkit actions; polkit/org.quptime1.policy describes them */
 #define BUS_ACTION_TEST "org.quptime1.test"
 #define BUS_ACTION_ON_CALL "org.quptime1.on-call"
+#define BUS_ACTION_BEAT "org.quptime1.beat"
 #define BUS_ACTION_PAUSE "org.quptime1.pause"
 #define BUS_ACTION_CONFIGURE "org.quptime1.configure"
 #define BUS_ACTION_PEERS "org.quptime1.manage-peers"

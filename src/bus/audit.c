@@ -30,9 +30,9 @@ static char *masked(const char *text) {
 }
 
 static RecordKind kind_of(const char *member) {
-        return g_str_has_suffix(member, "Check")   ? RECORD_CHECK
-               : g_str_has_suffix(member, "Alert") ? RECORD_ALERT
-                                                   : _RECORD_KIND_MAX;
+        return g_str_has_suffix(member, "Check") || g_str_equal(member, "Beat") ? RECORD_CHECK
+               : g_str_has_suffix(member, "Alert")                              ? RECORD_ALERT
+                                                                                : _RECORD_KIND_MAX;
 }
 
 /* Returns the first argument if it names an object. Other arguments may be secret. */

@@ -10,6 +10,8 @@
 
 #include "base/limits.h"
 #include "base/names.h"
+#include "base/text.h"
+#include "bus/audit.h"
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "bus/user-name.h"
@@ -148,4 +150,52 @@ int read_acknowledge(const ChangeArguments *arguments, Change **ret, sd_bus_erro
 
 int read_unacknowledge(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr) {
         return read_acknowledgement(arguments, /* begins= */ false, ret, reterr);
+}
+
+/* ---- beats ---- */
+
+typedef struct BeatOptions {
+        bool start;
+        bool fail;
+        char *message;
+} BeatOptions;
+DECLARE_OBJECT(BeatOptions, beat_options);
+
+static const Field beat_options_fields[] = {
+        FIELD(BeatOptions, start, FIELD_BOOL),
+        FIELD(BeatOptions, fail, FIELD_BOOL),
+        FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
+};
+const ObjectType beat_options_type = OBJECT_TYPE(BeatOptions, "beat", beat_options_fields);
+
+int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
+        const Check *check = value_check(snapshot_value(a->connection->bus->snapshot), a->target);
+        _cleanup_(beat_options_freep) BeatOptions *options = NULL;
+        usec_t now = (usec_t) g_get_real_time();
+        g_autofree char *text = NULL;
+
+        if (!check)
+                return bus_error_setf(
+                                reterr, BUS_ERROR_NOT_FOUND, "There is no check \"%.128s\".", a->target);
+        if (a->token && !beat_token_matches(check, a->token)) {
+                audit_refused(a->connection->bus, (uid_t) -1, "BeatWithToken", "wrong token");
+                return bus_error_setf(reterr, BUS_ERROR_REFUSED,
+                                "This is not the token of check \"%s\". To set a token, use \"quctl check "
+                                "edit\".",
+                                check->name);
+        }
+        if (codec_decode_as(&beat_options_type, a->json, strlen(a->json), CODEC_PEOPLE, (void **) &options,
+                            &text) < 0)
+                return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+        if (options->start && (options->fail || text_is_set(options->message)))
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
+                                "A start cannot be combined with fail or message.");
+
+        *ret = new_change(a, CHANGE_BEAT);
+        (*ret)->body = codec_encode_text(&beat_type, &(Beat){ .check_id = check->id,
+                                                                     .at = options->start ? 0 : now,
+                                                                     .started_at = options->start ? now : 0,
+                                                                     .failed = options->fail,
+                                                                     .message = options->message });
+        return 0;
 }

@@ -9,6 +9,7 @@ typedef struct ChangeArguments {
         Connection *connection;
         const ObjectType *type; /* check_type, alert_type or peer_type */
         const char *target;     /* ID or name; NULL for a new object */
+        const char *token;      /* of BeatWithToken() */
         const char *json;       /* the fields */
         const char *duration;   /* to add to a window */
 } ChangeArguments;
@@ -17,3 +18,4 @@ typedef struct ChangeArguments {
 typedef int change_read_t(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr);
 change_read_t read_add, read_edit, read_remove, read_enable, read_disable;
 change_read_t read_extend, read_end, read_acknowledge, read_unacknowledge;
+change_read_t read_beat;

@@ -79,6 +79,7 @@ static int change_object(const Request *request, sd_bus_error *reterr) {
                 .connection = request->connection,
                 .type = request->verb->type,
                 .target = request->texts[0],
+                .token = request->texts[1],
                 .json = request->dictionary ? request->dictionary->str : NULL,
                 .duration = request->texts[1],
         };
@@ -304,6 +305,8 @@ static const Verb verbs[] = {
         { "EnableCheck", change_object, .read_change = read_enable, .type = &check_type },
         { "DisableCheck", change_object, .read_change = read_disable, .type = &check_type },
         { "TestCheck", call_with_texts, .with_texts = manager_check_test },
+        { "Beat", change_object, .read_change = read_beat, .type = &check_type },
+        { "BeatWithToken", change_object, .read_change = read_beat, .type = &check_type },
         { "AddAlert", change_object, .read_change = read_add, .type = &alert_type },
         { "EditAlert", change_object, .read_change = read_edit, .type = &alert_type },
         { "RemoveAlert", change_object, .read_change = read_remove, .type = &alert_type },

@@ -53,6 +53,17 @@ static GPtrArray *notified_alerts(Bus *bus, const Check *check) {
         return list;
 }
 
+static void show_beat(CheckInfo *info, const Beat *beat) {
+        info->check.grace = beat_grace(&info->check);
+        info->check.timeout = 0;
+        if (!beat)
+                return;
+        info->last_beat = beat->number > 0 ? beat->at : 0;
+        info->beat_duration = beat->duration;
+        info->beat_message = g_strdup(beat->message);
+        info->running_since = beat->started_at;
+}
+
 void *show_check(Bus *bus, const void *object) {
         const Check *check = object;
         const CheckStatus *status = value_object(snapshot_value(bus->snapshot), RECORD_STATUS, check->id);
@@ -81,6 +92,8 @@ void *show_check(Bus *bus, const void *object) {
                 if (view->stale && !check->disabled) /* a disabled check has no votes */
                         info->stale_since = usec_sub((usec_t) g_get_real_time(), view->stale_for);
         }
+        if (check->type == CHECK_BEAT)
+                show_beat(info, value_object(snapshot_value(bus->snapshot), RECORD_BEAT, check->id));
         return info;
 }
 

@@ -8,7 +8,7 @@
 #include "cluster/plan.h"
 
 DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
-                "acknowledge", "extend", "end");
+                "acknowledge", "extend", "end", "beat");
 DEFINE_STRTAB(change_outcome, ChangeOutcome, "done", "invalid", "exists", "not-found", "conflict", "refused",
                 "no-quorum", "unknown-outcome");
 
@@ -107,14 +107,15 @@ static void remember(Plan *plan) {
 }
 
 /* A change of the configuration increments the version and is remembered. CHANGE_RECORDS needs neither: its
- * expected digests make a repeat harmless. */
+ * expected digests make a repeat harmless. So do the number and time of a beat. */
 static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
         plan_follow_nodes(plan);
         plan_update_references(plan);
         plan_update_periods(plan);
         plan_collect_templates(plan);
         plan_follow_checks(plan);
-        if (plan->change->kind == CHANGE_RECORDS || delta_is_empty(plan->delta)) {
+        if (plan->change->kind == CHANGE_RECORDS || plan->change->kind == CHANGE_BEAT ||
+                        delta_is_empty(plan->delta)) {
                 plan->answer->version = plan->current->version;
                 return;
         }
@@ -148,6 +149,8 @@ static bool plan_kind(Plan *plan) {
                 return plan_promote(plan);
         case CHANGE_WITHDRAW:
                 return plan_withdraw(plan);
+        case CHANGE_BEAT:
+                return plan_beat(plan);
         case CHANGE_RECORDS:
                 return plan_records(plan);
         case CHANGE_ACKNOWLEDGE:

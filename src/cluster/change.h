@@ -24,6 +24,7 @@ typedef enum ChangeKind {
         CHANGE_ACKNOWLEDGE, /* body: an Acknowledgement. The answer lists the affected checks. */
         CHANGE_EXTEND,      /* target: a window, or a period without one; body: the duration to add */
         CHANGE_END,         /* target: likewise */
+        CHANGE_BEAT,        /* body: a Beat */
         _CHANGE_KIND_MAX
 } ChangeKind;
 DECLARE_STRTAB(change_kind, ChangeKind);

@@ -2,7 +2,13 @@
 
 /* Plans the records that only some kinds of checks have. */
 
+#include <string.h>
+
+#include "base/text.h"
 #include "cluster/plan.h"
+#include "wire/codec.h"
+
+#define RUN_MAX_USEC (365 * USEC_PER_DAY) /* a longer duration comes from a wrong clock */
 
 static bool is_same_server(const Check *a, const Check *b) {
         return g_strcmp0(a->target, b->target) == 0 &&
@@ -17,6 +23,12 @@ static void follow_check(Plan *plan, const char *id, const Check *after) {
         if (value_find(plan->value, RECORD_CERTIFICATE, id) &&
                         !(is_watched && before && is_same_server(before, after)))
                 delta_delete(plan->delta, RECORD_CERTIFICATE, id);
+
+        if (!is_watched && value_find(plan->value, RECORD_BEAT, id))
+                delta_delete(plan->delta, RECORD_BEAT, id);
+        if (is_watched && after->type == CHECK_BEAT && !value_find(plan->value, RECORD_BEAT, id))
+                delta_put_object(plan->delta, RECORD_BEAT,
+                                beat_copy(&(Beat){ .check_id = after->id, .at = plan->change->asked_at }));
 }
 
 void plan_follow_checks(Plan *plan) {
@@ -26,4 +38,67 @@ void plan_follow_checks(Plan *plan) {
                 if (op->kind == RECORD_CHECK)
                         follow_check(plan, op->id, op->record ? op->record->object : NULL);
         }
+}
+
+/* ---- beats ---- */
+
+/* A report may have waited for a quorum. Times are compared only if another beat came in
+ * between. Otherwise one beat from a clock that is ahead would block all later ones. */
+static bool is_new(const Beat *last, const Beat *report, usec_t at) {
+        return at > 0 && (report->number == last->number || at > last->at);
+}
+
+static void end_run(Beat *beat, const Beat *report) {
+        usec_t duration = usec_sub(report->at, beat->started_at);
+
+        beat->number++;
+        beat->at = report->at;
+        beat->delay = report->delay;
+        beat->failed = report->failed;
+        g_free(beat->message);
+        beat->message = text_clean(report->message ?: "", BEAT_MESSAGE_MAX_BYTES);
+        beat->duration = beat->started_at > 0 && duration < RUN_MAX_USEC ? duration : 0;
+        beat->started_at = 0;
+}
+
+/* A report may contain a start and a beat, in either order. */
+static void apply_report(Beat *beat, const Beat *report) {
+        bool starts = is_new(beat, report, report->started_at);
+
+        if (report->at == beat->at && beat->number > 0)
+                return; /* a repeat */
+        if (starts && report->started_at <= report->at)
+                beat->started_at = report->started_at;
+        if (is_new(beat, report, report->at))
+                end_run(beat, report);
+        if (starts && report->started_at > report->at)
+                beat->started_at = report->started_at;
+}
+
+bool plan_beat(Plan *plan) {
+        _cleanup_(beat_freep) Beat *report = NULL, *beat = NULL;
+        const char *body = plan->change->body ?: "";
+        g_autofree char *error = NULL;
+        const Check *check;
+        const Beat *last;
+
+        if (codec_decode(&beat_type, body, strlen(body), (void **) &report, &error) < 0)
+                return plan_refuse(plan, CHANGE_INVALID, "%s", error);
+        check = value_object(plan->value, RECORD_CHECK, report->check_id);
+        if (!check)
+                return plan_refuse(plan, CHANGE_NOT_FOUND, "The check was removed.");
+        if (check->type != CHECK_BEAT)
+                return plan_refuse(plan, CHANGE_INVALID,
+                                "The check \"%s\" is of type %s and takes no beats. Add one with \"quctl "
+                                "check add beat\".",
+                                check->name, check_kind_to_string(check->type));
+        if (check->disabled) /* the job must not fail because of that */
+                return true;
+
+        last = value_object(plan->value, RECORD_BEAT, check->id);
+        beat = beat_copy(last ?: &(Beat){ .check_id = check->id, .at = plan->change->asked_at });
+        apply_report(beat, report);
+        if (!beat_equal(beat, last))
+                delta_put_object(plan->delta, RECORD_BEAT, TAKE_PTR(beat));
+        return true;
 }

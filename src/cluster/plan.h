@@ -40,6 +40,7 @@ bool plan_window_end(Plan *plan); /* moves the end, for CHANGE_EXTEND and CHANGE
 bool plan_promote(Plan *plan);
 bool plan_withdraw(Plan *plan);
 bool plan_records(Plan *plan);
+bool plan_beat(Plan *plan);
 bool plan_acknowledge(Plan *plan);
 
 /* shared between planners */

@@ -10,7 +10,7 @@
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
-                "notice", "change", "incident", "period", "certificate", "window");
+                "notice", "change", "incident", "period", "certificate", "window", "beat");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -49,6 +49,7 @@ static const struct {
         [RECORD_INCIDENT] = { &incident_type, offsetof(Incident, id) },
         [RECORD_PERIOD] = { &period_type, offsetof(Period, id) },
         [RECORD_CERTIFICATE] = { &certificate_type, offsetof(Certificate, check_id) },
+        [RECORD_BEAT] = { &beat_type, offsetof(Beat, check_id) },
 };
 
 const ObjectType *record_object_type(RecordKind kind) {

@@ -8,6 +8,7 @@
 
 #include <stdint.h>
 
+#include "model/beat.h"
 #include "model/document.h"
 #include "model/incident.h"
 
@@ -25,6 +26,7 @@ typedef enum RecordKind {
         RECORD_PERIOD,      /* Period, by id */
         RECORD_CERTIFICATE, /* Certificate, by check_id */
         RECORD_WINDOW,      /* Maintenance, by id */
+        RECORD_BEAT,        /* Beat, by check_id */
         _RECORD_KIND_MAX
 } RecordKind;
 DECLARE_STRTAB(record_kind, RecordKind);

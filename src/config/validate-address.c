@@ -98,6 +98,7 @@ static int validate_form(TargetForm form, const char *target, char **reterr_text
                 return 0;
         case TARGET_HOST:
                 return validate_host(target, reterr_text);
+        case TARGET_NONE:
         case _TARGET_FORM_MAX:
                 break;
         }
@@ -111,6 +112,8 @@ int target_validate(CheckKind type, const char *target, char **reterr_text) {
         if ((unsigned) type >= _CHECK_KIND_MAX)
                 return refuse(reterr_text, "the type is unknown");
         form = check_kinds[type].form;
+        if (form == TARGET_NONE)
+                return 0;
         if (!target || !*target)
                 return refuse(reterr_text, "missing; for example %s", check_kinds[type].example.target);
         if (strlen(target) > TARGET_MAX_BYTES)

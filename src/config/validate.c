@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/calendar.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/host.h"
@@ -218,6 +219,25 @@ static int validate_expectation(const Check *check, Diagnostic **reterr) {
         return 0;
 }
 
+static int validate_beat(const Check *check, Diagnostic **reterr) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        char *text = NULL;
+
+        if (check->every == 0 && is_empty(check->schedule))
+                return refuse(reterr, "every", "missing; enter a duration such as 1d, or a schedule");
+        if (check->every > 0 && !is_empty(check->schedule))
+                return refuse(reterr, "every",
+                                "cannot be combined with a schedule; set it to 0, or the schedule to \"\"");
+        if (check->every > 0 && check->every < INTERVAL_MIN_USEC)
+                return refuse(reterr, "every", "too short; use at least 1s");
+        if (!is_empty(check->token) && strlen(check->token) < SECRET_MIN_CHARS)
+                return refuse(reterr, "token", "too short; use at least %d random characters",
+                                SECRET_MIN_CHARS);
+        if (check->every == 0 && calendar_new(check->schedule, &calendar, &text) < 0)
+                return refuse_text(reterr, "schedule", text);
+        return 0;
+}
+
 int check_validate(const Check *check, Diagnostic **reterr) {
         int r;
 
@@ -236,6 +256,8 @@ int check_validate(const Check *check, Diagnostic **reterr) {
                 r = validate_target(check, reterr);
         if (r >= 0)
                 r = validate_times(check, reterr);
+        if (r >= 0 && check->type == CHECK_BEAT)
+                r = validate_beat(check, reterr);
         if (r >= 0)
                 r = validate_expectation(check, reterr);
         return r;

@@ -94,7 +94,8 @@ ExitStatus daemon_try(
                 return status;
 
         if (client_call(context->client, method, json, ret, &error) >= 0) {
-                if (context->json != JSON_OFF && g_strcmp0(method, context->verb->method) == 0)
+                if (context->json != JSON_OFF && context->verb->method &&
+                                g_str_has_prefix(method, context->verb->method))
                         print_results(context, method, *ret);
                 return STATUS_DONE;
         }

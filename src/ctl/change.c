@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/calendar.h"
 #include "base/secret.h"
 #include "ctl/call.h"
 #include "ctl/text.h"
@@ -26,6 +27,19 @@ static void name_option(const Verb *verb, ClientError *error) {
         }
 }
 
+/* Timers and cron use local time, which is not the same on all nodes. */
+static void warn_of_utc(const Verb *verb, const Arguments *arguments) {
+        const char *schedule = verb->type == &check_type && flag_find(verb->flags, "schedule", 0)
+                                               ? arguments_text(arguments, "schedule")
+                                               : NULL;
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+
+        if (schedule && calendar_new(schedule, &calendar, NULL) >= 0 && !calendar_names_zone(calendar))
+                warn("The schedule is in UTC. If the job uses local time, add its zone: \"%s "
+                     "Europe/Berlin\".",
+                                schedule);
+}
+
 ExitStatus change_call(Context *context, GString *json_consumed, const Arguments *arguments, Answer **ret) {
         _cleanup_(secret_freep) char *text = NULL;
         ClientError error = {};
@@ -35,6 +49,8 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
         g_string_append(json_consumed, "}}");
         text = g_string_free(json_consumed, /* free_segment= */ FALSE);
         status = daemon_try(context, context->verb->method, text, ret, &error);
+        if (!error.text && status == STATUS_DONE)
+                warn_of_utc(context->verb, arguments);
         if (!error.text)
                 return status;
         name_option(context->verb, &error);
@@ -50,7 +66,7 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
 
         g_string_append_printf(json, "{\"%s\":{\"type\":\"%s\"", verb->type->name, verb->kind);
         for (size_t i = 0; i < verb->type->n_fields; i++)
-                if (verb->type->fields[i].flags & FIELD_WORD)
+                if (verb->type->fields[i].flags & FIELD_WORD && n_words < arguments_n_words(arguments))
                         append_field(json, verb->type->fields[i].name, arguments_word(arguments, n_words++));
         status = change_call(context, json, arguments, &answer);
         if (status == STATUS_DONE)

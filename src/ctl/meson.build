@@ -22,6 +22,7 @@ room_sources = files(
         'values.c',
         'verb-ack.c',
         'verb-alert.c',
+        'verb-beat.c',
         'verb-check.c',
         'verb-config.c',
         'verb-doctor.c',

@@ -157,12 +157,20 @@ char *check_votes_text(const CheckInfo *check) {
 }
 
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
-        g_autofree char *left = NULL;
+        g_autofree char *text = NULL;
 
-        if (text_is_set(check->detail) || check->certificate_expires == 0)
+        if (text_is_set(check->detail))
                 return g_strdup(check->detail);
-        left = text_days_left(check->certificate_expires, now_realtime);
-        return g_strdup_printf("certificate: %s", left);
+        if (check->certificate_expires > 0) {
+                text = text_days_left(check->certificate_expires, now_realtime);
+                return g_strdup_printf("certificate: %s", text);
+        }
+        if (check->last_beat > 0) {
+                text = text_beat(usec_sub(now_realtime, check->last_beat), check->beat_duration,
+                                check->beat_message);
+                return g_strdup_printf("%slast beat %s", check->running_since > 0 ? "running; " : "", text);
+        }
+        return g_strdup("");
 }
 
 bool check_is(const CheckInfo *check, CheckState state) {

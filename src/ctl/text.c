@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "base/text.h"
 #include "ctl/text.h"
 
 #include <assert.h>
@@ -169,6 +170,14 @@ char *text_days_left(usec_t end_realtime, usec_t now_realtime) {
         if (days > 0)
                 return g_strdup_printf("%" G_GUINT64_FORMAT " day%s left", days, days == 1 ? "" : "s");
         return left > 0 ? g_strdup_printf("%s left", age) : g_strdup("expired");
+}
+
+char *text_beat(usec_t age, usec_t duration, const char *message) {
+        usec_t unit = duration < USEC_PER_SEC ? USEC_PER_MSEC : USEC_PER_SEC;
+        g_autofree char *ago = text_age(age), *took = usec_to_duration(duration / unit * unit);
+
+        return g_strdup_printf("%s ago%s%s%s%s", ago, duration > 0 ? ", took " : "",
+                        duration > 0 ? took : "", text_is_set(message) ? ": " : "", message ?: "");
 }
 
 char *text_time(usec_t realtime_usec) {

@@ -26,6 +26,7 @@ static const Verb *const verbs[] = {
         &verb_check_disable,
         &verb_check_test,
         &verb_check_remove,
+        &verb_beat,
         &verb_alert_add,
         &verb_alert_list,
         &verb_alert_edit,
@@ -75,7 +76,8 @@ static void add_verbs_of_kinds(GPtrArray *all, const Verb *verb) {
                 of_kind->name = g_strdup_printf("%s %s", verb->name, of_kind->kind);
                 of_kind->help = kind_help(verb->type, i);
                 if (is_check)
-                        of_kind->args = g_strdup_printf("NAME %s", target_form_value(check_kinds[i].form));
+                        of_kind->args = g_strchomp(
+                                        g_strdup_printf("NAME %s", target_form_value(check_kinds[i].form)));
                 g_ptr_array_add(all, of_kind);
         }
 }

@@ -24,7 +24,7 @@ typedef struct Verb {
          * expanded to one verb for each kind. */
         const ObjectType *type;
         const char *kind;   /* of the object that it adds: "http" */
-        const char *method; /* does the work; --json prints its results */
+        const char *method; /* does the work; --json prints the results of methods that begin so */
         const char *done;   /* for ctl/change.h: "removed" */
 } Verb;
 
@@ -40,7 +40,7 @@ extern const Verb verb_ack, verb_unack, verb_maintenance_start, verb_maintenance
 extern const Verb verb_maintenance_list, verb_maintenance_extend, verb_maintenance_end,
                 verb_maintenance_remove;
 extern const Verb verb_trust_list, verb_trust_remove;
-extern const Verb verb_check_test, verb_why, verb_monitor;
+extern const Verb verb_check_test, verb_beat, verb_why, verb_monitor;
 extern const Verb verb_config_show, verb_config_check, verb_config_diff, verb_config_apply;
 extern const Verb verb_edit, verb_doctor;
 extern const Verb verb_help;

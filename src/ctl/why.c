@@ -122,13 +122,30 @@ static void add_hold(Page *page, const HoldInfo *hold) {
                 line_printf(line, COLOR_NONE, ": %s", hold->reason);
 }
 
+static void add_beat(Page *page) {
+        const Explanation *e = page->e;
+        g_autofree char *last = text_beat(usec_sub(page->style->now_realtime, e->last_beat),
+                        e->beat_duration, e->beat_message);
+        g_autofree char *every = usec_to_duration(e->every), *grace = usec_to_duration(e->grace);
+        g_autofree char *next = text_time(e->next_beat), *started = text_time(e->running_since);
+
+        line_add(add_label(page, "last beat"), COLOR_NONE, e->last_beat > 0 ? last : "none");
+        if (e->running_since > 0)
+                line_printf(add_label(page, "running"), COLOR_NONE, "since %s", started);
+        line_printf(add_label(page, "expected"), COLOR_NONE, "%s (%s%s, grace %s)", next,
+                        e->every > 0 ? "every " : "", text_is_set(e->schedule) ? e->schedule : every, grace);
+}
+
 static void add_head(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *alerts = e->alerts ? g_strjoinv(", ", e->alerts) : NULL;
 
         line_printf(add_label(page, "check"), COLOR_NONE, "%s (%s)", e->name, e->type);
         line_add(add_label(page, "id"), COLOR_NONE, e->id);
-        line_add(add_label(page, "target"), COLOR_NONE, e->target);
+        if (e->grace > 0)
+                add_beat(page);
+        else
+                line_add(add_label(page, "target"), COLOR_NONE, e->target);
         add_state(page);
         add_certificate(page);
         FOREACH (const HoldInfo, hold, e->holds)
@@ -143,9 +160,14 @@ static void add_rule(Page *page) {
         g_autofree char *fresh = usec_to_duration(e->fresh_for), *delay = usec_to_duration(e->confirm_delay);
 
         add_section(page, "RULE");
-        line_printf(lines_add(page->lines), COLOR_NONE,
-                        "Each node probes every %s, with a timeout of %s. A vote counts for %s.", interval,
-                        timeout, fresh);
+        if (e->grace > 0)
+                line_printf(lines_add(page->lines), COLOR_NONE,
+                                "Each node votes after a beat, and every %s. A vote counts for %s.",
+                                interval, fresh);
+        else
+                line_printf(lines_add(page->lines), COLOR_NONE,
+                                "Each node probes every %s, with a timeout of %s. A vote counts for %s.",
+                                interval, timeout, fresh);
         line_printf(lines_add(page->lines), COLOR_NONE,
                         "The state changes after %" G_GUINT64_FORMAT
                         " consecutive rounds agree, %s apart. Each round needs %" G_GUINT64_FORMAT

@@ -137,6 +137,14 @@ static void check_certificate(GString *text, const char *name, const char *label
         append_instant(text, name, labelled, ((const CheckInfo *) object)->certificate_expires);
 }
 
+static void check_last_beat(GString *text, const char *name, const char *labelled, const void *object) {
+        append_instant(text, name, labelled, ((const CheckInfo *) object)->last_beat);
+}
+
+static void check_beat_duration(GString *text, const char *name, const char *labelled, const void *object) {
+        append_instant(text, name, labelled, ((const CheckInfo *) object)->beat_duration);
+}
+
 static const ObjectMetric check_metrics[] = {
         { "check_up", "Whether the check is up (1) or down (0). No sample: unknown or disabled.", check_up },
         { "check_held", "Why notifications of the check are held back. No sample: they are not.",
@@ -144,6 +152,8 @@ static const ObjectMetric check_metrics[] = {
         { "check_stale", "Whether too few nodes have a recent result.", check_stale },
         { "check_last_change_timestamp_seconds", "When the state of the check last changed.", check_since },
         { "check_certificate_expiry_timestamp_seconds", "When the certificate expires.", check_certificate },
+        { "check_last_beat_timestamp_seconds", "When the job last reported.", check_last_beat },
+        { "check_beat_duration_seconds", "How long the last run of the job took.", check_beat_duration },
 };
 
 static char *label_alert(const void *object) {

@@ -306,8 +306,8 @@ static void announce(Manager *m, const DeltaOp *op, const Value *before, const V
                 m->observer->object_changed(m->observer_userdata, op->kind, op->id);
         else if (is_object(op->kind) && new)
                 m->observer->object_added(m->observer_userdata, op->kind, op->id);
-        if (op->kind == RECORD_CERTIFICATE && value_find(before, RECORD_CHECK, op->id) &&
-                        value_find(after, RECORD_CHECK, op->id))
+        if ((op->kind == RECORD_CERTIFICATE || op->kind == RECORD_BEAT) &&
+                        value_find(before, RECORD_CHECK, op->id) && value_find(after, RECORD_CHECK, op->id))
                 m->observer->object_changed(m->observer_userdata, RECORD_CHECK, op->id);
         if (op->kind != RECORD_STATUS || !new)
                 return;

@@ -12,6 +12,7 @@
         X(CHECK_TCP, tcp_probe)                                                                             \
         X(CHECK_ICMP, icmp_probe)                                                                           \
         X(CHECK_TLS, tls_probe)                                                                             \
+        X(CHECK_BEAT, no_probe)                                                                             \
         /* end */
 
 #define CHECK_KIND_VALUE(kind, probe) kind,
@@ -55,6 +56,11 @@ typedef struct Check {
         char *client_key;  /* PEM */
         Starttls starttls;
         char *server_name; /* NULL: the host of the target */
+
+        usec_t every;   /* a beat check has this or a schedule */
+        char *schedule; /* a calendar expression */
+        usec_t grace;   /* 0: BEAT_GRACE_DEFAULT_USEC */
+        char *token;
 
         uint64_t order;    /* place in lists and files, then id */
         uint64_t revision; /* configuration version that last changed this object */

@@ -151,8 +151,8 @@ bool field_is_of_kind(const Field *field, const char *kind) {
 
         if (!field->kinds)
                 return true;
-        kinds = g_strsplit(field->kinds, " ", -1);
-        return g_strv_contains((const char *const *) kinds, kind);
+        kinds = g_strsplit_set(field->kinds, "! ", -1);
+        return g_strv_contains((const char *const *) kinds, kind) != (*field->kinds == '!');
 }
 
 const char *field_allowed_controls(const Field *field) {

@@ -12,6 +12,8 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
         [CHECK_TLS] = { "tls", "Monitor a TLS server and its certificate", TARGET_ADDRESS,
                         { "mail", "mail.example.com:993", "TLS: certificate has expired",
                                         "certificate is valid" } },
+        [CHECK_BEAT] = { "beat", "Monitor a job that reports with \"quctl beat\"", TARGET_NONE,
+                        { "backup", "", "no beat within 25h0m0s", "reported in time" } },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 
@@ -26,6 +28,7 @@ const char *target_form_value(TargetForm form) {
                 [TARGET_URL] = "URL",
                 [TARGET_ADDRESS] = "HOST:PORT",
                 [TARGET_HOST] = "HOST",
+                [TARGET_NONE] = "",
         };
 
         return values[form];

@@ -9,7 +9,13 @@
 #include "model/check.h"
 
 /* Rules: config/validate-address.c. */
-typedef enum TargetForm { TARGET_URL, TARGET_ADDRESS, TARGET_HOST, _TARGET_FORM_MAX } TargetForm;
+typedef enum TargetForm {
+        TARGET_URL,
+        TARGET_ADDRESS,
+        TARGET_HOST,
+        TARGET_NONE,
+        _TARGET_FORM_MAX
+} TargetForm;
 const char *target_form_value(TargetForm form); /* placeholder in help: "HOST:PORT" */
 
 typedef struct CheckKindInfo {

@@ -24,6 +24,8 @@ const Method methods[] = {
         { "EnableCheck", CHANGES_OBJECT, BUS_ACTION_PAUSE, 0 },
         { "DisableCheck", CHANGES_OBJECT, BUS_ACTION_PAUSE, 0 },
         { "TestCheck", "s id_or_name, s state", "aa{sv} results", BUS_ACTION_TEST, METHOD_SLOW },
+        { "Beat", "s id_or_name, a{sv} options", "", BUS_ACTION_BEAT, 0 },
+        { "BeatWithToken", "s id_or_name, s token, a{sv} options", "", NULL, METHOD_SENSITIVE },
         { "AddAlert", "a{sv} alert", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "EditAlert", "s id_or_name, a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "RemoveAlert", "s id_or_name", "t version, as detached_from", BUS_ACTION_CONFIGURE, 0 },

@@ -16,6 +16,7 @@
 
 #define DECLARE_PROBE(kind, probe) extern const ProbeVTable probe;
 CHECK_KINDS(DECLARE_PROBE)
+const ProbeVTable no_probe = {}; /* core/ votes on such checks by itself */
 #define LIST_PROBE(kind, probe) [kind] = &probe,
 static const ProbeVTable *const probe_vtables[_CHECK_KIND_MAX] = { CHECK_KINDS(LIST_PROBE) };
 

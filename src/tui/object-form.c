@@ -283,7 +283,9 @@ static void replace_kept(char **text, const char *kept, const char *by) {
 static int validate_check(const Form *form, Check *check, const void *row, Diagnostic **reterr) {
         if (row)
                 replace_kept(&check->target, "://***@", "://kept@");
-        if (!input_is_changed(form_input(form, "timeout")))
+        if (g_strcmp0(check->token, SECRET_KEPT) == 0)
+                g_clear_pointer(&check->token, g_free);
+        if (form_input(form, "timeout") && !input_is_changed(form_input(form, "timeout")))
                 check->timeout = 0; /* it may be the default one, which follows the interval */
         return check_validate(check, reterr);
 }

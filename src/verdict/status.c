@@ -123,6 +123,8 @@ static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckVie
         usec_t last = MAX(ballot_majority_at(&votes->ballot), began);
 
         view->stale = view->ok + view->not_ok < majority_of(view->total) && last < fresh_after;
+        if (votes->check->type == CHECK_BEAT && view->state == CHECK_UNKNOWN)
+                view->stale = false; /* the nodes abstain until the first beat is due */
         view->stale_for = view->stale ? fresh_after - last : 0;
 }
 

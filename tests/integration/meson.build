@@ -15,6 +15,7 @@ foreach t : [
         'main_job',
         'relays',
         'tls',
+        'beat',
         'faults',
         'credentials',
         'config',

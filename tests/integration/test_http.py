@@ -39,6 +39,14 @@ def get(address):
         return error.code, error.read().decode()
 
 
+def assert_metric(node, name, check, value):
+    """For the tests of the kinds of checks. value: how the sample begins."""
+    if os.path.exists(HTTP):
+        with served(node) as address:
+            lines = get(address)[1].splitlines()
+        assert any(line.startswith(name) and f'name="{check}"' in line and f"}} {value}" in line for line in lines), lines
+
+
 def test_metrics():
     if not os.path.exists(HTTP):
         return "quptime-http is not built: there is no libsoup"

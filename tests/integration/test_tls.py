@@ -6,6 +6,7 @@ import signal
 
 import harness
 from harness import Cluster, Failure, wait_for
+from test_http import assert_metric
 from tls_servers import Certificate, Servers
 
 TIMING = "confirm-delay=100ms"
@@ -94,6 +95,7 @@ def test_certificates():
         assert "certificate: 90 days left" in node.quctl("status", "https-good").stdout
         assert f"90 days left, valid until {good.expires}" in node.quctl("why", "tls-good").stdout
         assert f"expired, valid until {expired.expires}" in node.quctl("why", "tls-expired").stdout
+        assert_metric(node, "quptime_check_certificate_expiry_timestamp_seconds", "tls-good", int(good.end.timestamp()))
 
         # another server is no renewal, which would take twenty probes
         node.quctl("check", "edit", "tls-expired", "--target", f"127.0.0.1:{servers.port('good')}",

@@ -109,6 +109,8 @@ def expectations(node, other):
         "maintenance extend": lambda a: row_of(node, "maintenance", "mail")["duration"] == "1h30m0s",
         "maintenance end": lambda a: names(node, "maintenance") == ["patches"],
         "maintenance remove": lambda a: not names(node, "maintenance"),
+        "check add beat": lambda a: row_of(node, "check", "backup")["id"] == a[0],
+        "beat": lambda a: row_of(node, "check", "backup")["beat_message"] == "done",
         "doctor": lambda a: {"cluster", "icmp", "disk", "watchdog"} <= {row["name"] for row in a[0]},
         "config show": lambda a: a[1] == node.status()["version"] and "{kept: true}" in node.quctl("config", "show").stdout,
         "config diff": lambda a: [(row["kind"], row["field"], row["to"]) for row in a[0]]

@@ -2,6 +2,7 @@
 """Who may what over the system bus: root, those whom a polkit rule allows it, and nobody else; and who it was."""
 
 import json
+import pathlib
 import re
 import time
 
@@ -212,6 +213,30 @@ def test_a_caller_that_is_killed_while_polkit_thinks():
     people(node)[0].quctl("check", "remove", "next")
     assert version(node) == before + 2 and "homepage" in node.quctl("status", "--check=quorum").stdout
     assert len(entries(node, MESSAGE_ID=CALLED)) == n_calls + 2
+
+
+def test_beats_need_the_action_or_the_token():
+    if WHY:
+        return WHY
+    shared = bed.shared()
+    shared.cluster()
+    node = shared.nodes[1]
+    _, bob, carol = people(node)
+    node.sh("umask 077; openssl rand -hex 16 >/etc/backup.token")
+    node.quctl("check", "add", "beat", "backup", "--every", "1d", "--token-file", "/etc/backup.token",
+               "--suppress-alerts", "ops")
+    refused(bob.quctl("beat", "backup", check=False))
+    assert "not the token" in bob.quctl("beat", "backup", "--token", "guess", check=False).stderr
+    assert "last beat none" in bob.quctl("why", "backup").stdout
+    carol.quctl("beat", "backup", "--message", "by polkit")
+    assert "ago: by polkit" in bob.quctl("why", "backup").stdout
+
+    page = (pathlib.Path(__file__).resolve().parents[2] / "docs" / "checks.md").read_text()
+    unit = page.partition("### Permission to send beats")[2].split("```")[1].removeprefix("ini")
+    node.sh("cat >/run/systemd/system/backup.service; systemctl start backup",
+            input=unit.replace("/usr/local/bin/backup", "true"))
+    assert "ago, took " in bob.quctl("why", "backup").stdout, node.sh("journalctl -u backup")
+    node.quctl("check", "remove", "backup")
 
 
 # ---- who it was ----

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['core-beats', files('test-beats.c'), pure_dep],
         ['core-core', files('test-core.c'), pure_dep],
         ['core-nodes', files('test-nodes.c', 'cluster.c'), pure_dep],
         ['core-edit', files('test-edit.c'), pure_dep],

@@ -1680,6 +1680,7 @@ class ExitStatus(Case):
         "alert remove x": "RemoveAlert",
         "alert test x": "TestAlert",
         "check test x": "TestCheck",
+        "beat x": "Beat",
         "alert render ops": "ListAlerts",
         "alert default ops on": "EditAlert",
         "ack --all": "Acknowledge",

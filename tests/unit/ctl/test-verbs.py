@@ -130,6 +130,9 @@ class Manual:
             elif fresh:
                 self.tag(section, plain(line), depth, current, fresh == ".TQ")
                 fresh, said = None, ""
+            elif line.startswith("Not for "):  # about the latest option
+                for verb in self.named(line):
+                    self.options[verb].popitem()
             elif section == "COMMANDS" and depth == 0 and not line.startswith((".SS", ".IP")):
                 said = f"{said} {plain(line)}"
                 refers = re.search(r"Takes the options of ([^.:]*[a-z])", said)

@@ -348,8 +348,23 @@ static void test_no_subject(void) {
         assert_sent(form, &alert_type, false, "name:talk");
 }
 
+/* A beat check has neither target nor timeout, and its token cannot be a credential. */
+static void test_beat(void) {
+        const Check row = { .name = (char *) "backup",
+                .type = CHECK_BEAT,
+                .every = USEC_PER_DAY,
+                .token = (char *) SECRET_KEPT };
+        _cleanup_(form_freep) Form *form = object_form_make(&check_type, "beat", &row, NULL);
+
+        g_assert_null(form_input(form, "target"));
+        assert_validated(form, &check_type, "beat", &row, NULL, NULL);
+        type_into(form, "schedule", "daily");
+        assert_validated(form, &check_type, "beat", &row, "every", "cannot be combined");
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/tui/object-form/beat", test_beat);
         g_test_add_func("/tui/object-form/add-check", test_add_check);
         g_test_add_func("/tui/object-form/misread", test_misread);
         g_test_add_func("/tui/object-form/edit-check", test_edit_check);

@@ -1,0 +1,303 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Checks of type beat: commits what jobs report to this node, and votes on whether a beat is overdue.
+ *
+ * The node that took a beat may have a wrong clock. So each node measures the age of a beat itself, from the
+ * moment of its commit. Only a node that was absent at that moment reads the time in the record. */
+
+#include <string.h>
+
+#include "base/text.h"
+#include "core/state.h"
+#include "wire/codec.h"
+
+#define SUBMIT_EVERY_USEC USEC_PER_SEC        /* for one check; reports in between are merged */
+#define SUBMIT_WITHIN_USEC (7 * USEC_PER_SEC) /* covers a failover, and ends before a client's timeout */
+#define CALLERS_MAX 64                        /* that wait, for one check */
+
+typedef struct Report {
+        Beat *beat;      /* NULL: none */
+        usec_t taken_at; /* CLOCK_BOOTTIME of beat->at */
+} Report;
+
+typedef struct BeatWatch {
+        Record *check;
+        Calendar *calendar;
+
+        Beat *last;     /* committed */
+        usec_t seen_at; /* CLOCK_BOOTTIME when this node learned of the last beat */
+        bool witnessed; /* that was the moment of its commit */
+
+        Report sending; /* repeated until it is committed */
+        Report next;
+        uint64_t number; /* of the change in progress; 0: none */
+        usec_t submit_at;
+        GPtrArray *callers; /* IDs of their changes, oldest first */
+        unsigned n_sending; /* how many of them wait for `sending` */
+} BeatWatch;
+
+struct Beats {
+        GTree *watches;  /* ID of a check -> BeatWatch */
+        GPtrArray *busy; /* the watches with a report */
+        uint64_t term;   /* of the last commit */
+};
+
+/* ---- lifecycle ---- */
+
+static void watch_free(void *p) {
+        BeatWatch *watch = p;
+
+        (void) record_unref(watch->check);
+        (void) calendar_free(watch->calendar);
+        (void) beat_free(watch->last);
+        (void) beat_free(watch->sending.beat);
+        (void) beat_free(watch->next.beat);
+        g_ptr_array_unref(watch->callers);
+        g_free(watch);
+}
+
+static int compare_ids(const void *a, const void *b, void *userdata) {
+        return strcmp(a, b);
+}
+
+Beats *beats_new(void) {
+        Beats *beats = g_new0(Beats, 1);
+
+        beats->watches = g_tree_new_full(compare_ids, NULL, g_free, watch_free);
+        beats->busy = g_ptr_array_new();
+        return beats;
+}
+
+Beats *beats_free(Beats *beats) {
+        g_tree_unref(beats->watches);
+        g_ptr_array_unref(beats->busy);
+        g_free(beats);
+        return NULL;
+}
+
+/* ---- reports ---- */
+
+static void answer_caller(Core *core, const char *id, ChangeOutcome outcome, const char *text) {
+        core_emit(core, CORE_ANSWER)->answer = change_answer_copy(
+                        &(ChangeAnswer){ .id = (char *) id, .outcome = outcome, .text = (char *) text });
+}
+
+static void answer_callers(
+                Core *core, BeatWatch *watch, unsigned n, ChangeOutcome outcome, const char *text) {
+        for (; n > 0; n--) {
+                answer_caller(core, g_ptr_array_index(watch->callers, 0), outcome, text);
+                g_ptr_array_remove_index(watch->callers, 0);
+        }
+        watch->n_sending = 0;
+}
+
+static void merge_report(Report *report, Beat *beat_consumed, Instant now) {
+        _cleanup_(beat_freep) Beat *beat = beat_consumed;
+        Beat *earlier = report->beat;
+
+        if (earlier && beat->at == 0) {
+                earlier->started_at = beat->started_at;
+                return;
+        }
+        if (earlier && earlier->started_at > earlier->at)
+                beat->started_at = earlier->started_at;
+        (void) beat_free(earlier);
+        *report = (Report){ .beat = TAKE_PTR(beat), .taken_at = now.boottime };
+}
+
+bool beats_take(Core *core, Instant now, const Change *change) {
+        _cleanup_(beat_freep) Beat *beat = NULL;
+        BeatWatch *watch;
+
+        if (change->kind != CHANGE_BEAT || core->removed ||
+                        codec_decode(&beat_type, change->body, strlen(change->body), (void **) &beat, NULL) <
+                                        0)
+                return false;
+        watch = g_tree_lookup(core->beats->watches, beat->check_id);
+        if (!watch)
+                return false;
+        if (watch->callers->len >= CALLERS_MAX) {
+                answer_caller(core, change->id, CHANGE_REFUSED,
+                                "Too many beats of this check are waiting. Try again later.");
+                return true;
+        }
+
+        if (!watch->sending.beat && !watch->next.beat)
+                g_ptr_array_add(core->beats->busy, watch);
+        beat->number = watch->last->number;
+        merge_report(&watch->next, TAKE_PTR(beat), now);
+        g_ptr_array_add(watch->callers, g_strdup(change->id));
+        return true;
+}
+
+static void submit(Core *core, Instant now, BeatWatch *watch) {
+        Change *change = change_new();
+
+        if (!watch->sending.beat) {
+                watch->sending = watch->next;
+                watch->next = (Report){};
+                watch->n_sending = watch->callers->len;
+        }
+        watch->sending.beat->delay = now.boottime - watch->sending.taken_at;
+        watch->number = ++core->last_number;
+        watch->submit_at = now.boottime + SUBMIT_EVERY_USEC;
+
+        change->kind = CHANGE_BEAT;
+        change->body = codec_encode_text(&beat_type, watch->sending.beat);
+        changes_submit(core, now, change, now.boottime + SUBMIT_WITHIN_USEC, ASKER_BEAT, watch->number);
+}
+
+bool beats_submit(Core *core, Instant now) {
+        FOREACH (BeatWatch, watch, core->beats->busy)
+                if (watch->number == 0 && watch->submit_at <= now.boottime) {
+                        submit(core, now, watch);
+                        return true;
+                }
+        return false;
+}
+
+usec_t beats_deadline(const Core *core) {
+        usec_t deadline = USEC_INFINITY;
+
+        FOREACH (const BeatWatch, watch, core->beats->busy)
+                if (watch->number == 0)
+                        deadline = MIN(deadline, watch->submit_at);
+        return deadline;
+}
+
+static void settle(Core *core, BeatWatch *watch, const ChangeAnswer *answer) {
+        watch->number = 0;
+        if (answer->outcome == CHANGE_NO_QUORUM || answer->outcome == CHANGE_UNKNOWN_OUTCOME ||
+                        answer->outcome == CHANGE_REFUSED) {
+                answer_callers(core, watch, watch->callers->len, CHANGE_UNKNOWN_OUTCOME,
+                                "The cluster has not confirmed the beat. This node keeps retrying, unless "
+                                "its daemon is restarted. Check the quorum with \"quctl status\".");
+                return;
+        }
+        answer_callers(core, watch, watch->n_sending, answer->outcome, answer->text);
+        watch->sending.beat = beat_free(watch->sending.beat);
+        if (!watch->next.beat)
+                (void) g_ptr_array_remove(core->beats->busy, watch);
+}
+
+void beats_answered(Core *core, uint64_t number, const ChangeAnswer *answer) {
+        FOREACH (BeatWatch, watch, core->beats->busy)
+                if (watch->number == number)
+                        return settle(core, watch, answer);
+}
+
+/* ---- commits ---- */
+
+static BeatWatch *watch_check(Beats *beats, Record *check) {
+        BeatWatch *watch = g_tree_lookup(beats->watches, check->id);
+
+        if (!watch) {
+                watch = g_new0(BeatWatch, 1);
+                watch->callers = g_ptr_array_new_with_free_func(g_free);
+                g_tree_insert(beats->watches, g_strdup(check->id), watch);
+        }
+        if (watch->check != check) {
+                (void) record_unref(watch->check);
+                (void) calendar_free(watch->calendar);
+                watch->check = record_ref(check);
+                watch->calendar = beat_calendar_new(check->object);
+        }
+        return watch;
+}
+
+static void follow_beat(Core *core, Instant now, BeatWatch *watch, bool witnessed) {
+        static const Beat none = { .at = RFC3339_LAST_USEC }; /* counts from seen_at */
+        const Beat *beat = value_object(core->value, RECORD_BEAT, watch->check->id) ?: &none;
+
+        if (watch->last && watch->last->number == beat->number && watch->last->at == beat->at)
+                return;
+        if (watch->last && beat->number > 0)
+                probing_start(core, watch->check, /* round= */ 0, now.boottime);
+        (void) beat_free(watch->last);
+        watch->last = beat_copy(beat);
+        watch->seen_at = now.boottime;
+        watch->witnessed = witnessed;
+}
+
+static void drop_removed(Core *core) {
+        g_autoptr(GPtrArray) removed = g_ptr_array_new();
+
+        for (GTreeNode *node = g_tree_node_first(core->beats->watches); node; node = g_tree_node_next(node))
+                if (!value_find(core->value, RECORD_CHECK, g_tree_node_key(node)))
+                        g_ptr_array_add(removed, g_tree_node_value(node));
+        FOREACH (BeatWatch, watch, removed) {
+                answer_callers(core, watch, watch->callers->len, CHANGE_NOT_FOUND, "The check was removed.");
+                (void) g_ptr_array_remove(core->beats->busy, watch);
+                (void) g_tree_remove(core->beats->watches, watch->check->id);
+        }
+}
+
+void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
+        /* The first commit of a master may contain what its predecessor accepted long ago. */
+        bool witnessed = !missed && term == core->beats->term;
+        size_t n;
+        Record *const *checks = value_slice(core->value, RECORD_CHECK, &n);
+
+        core->beats->term = term;
+        drop_removed(core);
+        for (size_t i = 0; i < n; i++)
+                if (((const Check *) checks[i]->object)->type == CHECK_BEAT)
+                        follow_beat(core, now, watch_check(core->beats, checks[i]), witnessed);
+}
+
+/* ---- votes ---- */
+
+/* When the last beat was, by this node's clock. */
+static usec_t last_beat_at(const BeatWatch *watch, Instant now) {
+        usec_t latest = usec_sub(now.realtime, usec_add(now.boottime - watch->seen_at, watch->last->delay));
+
+        return watch->witnessed ? latest : MIN(latest, watch->last->at);
+}
+
+/* The same text on all nodes, and for the whole outage. */
+static char *overdue_text(const BeatWatch *watch, usec_t expected) {
+        const Check *check = watch->check->object;
+        g_autofree char *time = watch->calendar ? calendar_format(watch->calendar, expected)
+                                                : usec_to_duration(check->every + beat_grace(check));
+
+        return g_strdup_printf(watch->calendar ? "no beat for the run of %s" : "no beat within %s", time);
+}
+
+static ObservationResult judge(const BeatWatch *watch, Instant now, char **ret_detail) {
+        const Check *check = watch->check->object;
+        const Beat *beat = watch->last;
+        usec_t expected = beat_expected(check, watch->calendar, last_beat_at(watch, now));
+
+        if (beat->failed) {
+                g_autofree char *message = text_clean(beat->message ?: "", BEAT_MESSAGE_MAX_BYTES);
+
+                *ret_detail = g_strdup_printf("the job failed%s%s", *message ? ": " : "", message);
+                return OBSERVATION_FAILED;
+        }
+        if (expected == USEC_INFINITY) {
+                *ret_detail = g_strdup(watch->calendar ? "the schedule matches no further time"
+                                                       : "this node lacks the time zone of the schedule");
+                return OBSERVATION_ABSTAINED;
+        }
+        if (now.realtime > usec_add(expected, beat_grace(check))) {
+                *ret_detail = overdue_text(watch, expected);
+                return OBSERVATION_FAILED;
+        }
+        *ret_detail = g_strdup(beat->number == 0 ? "waiting for the first beat" : "");
+        return beat->number == 0 ? OBSERVATION_ABSTAINED : OBSERVATION_OK;
+}
+
+bool beats_probe(Core *core, Instant now, const CoreEffect *effect) {
+        const BeatWatch *watch;
+        Observation *observation;
+
+        if (effect->kind != CORE_PROBE || ((const Check *) effect->check->object)->type != CHECK_BEAT)
+                return false;
+        watch = g_tree_lookup(core->beats->watches, effect->check->id);
+        if (watch) {
+                observation = observation_new();
+                observation->result = judge(watch, now, &observation->detail);
+                core_probed(core, now, effect->number, observation);
+        }
+        return true;
+}

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "model/beat.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/text.h"
+
+#define EARLY_MAX_USEC (10 * USEC_PER_SEC)
+
+static const Field beat_fields[] = {
+        FIELD(Beat, check_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(Beat, number, FIELD_UINT),
+        FIELD(Beat, at, FIELD_USEC),
+        FIELD(Beat, delay, FIELD_USEC),
+        FIELD(Beat, failed, FIELD_BOOL),
+        FIELD(Beat, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
+        FIELD(Beat, duration, FIELD_USEC),
+        FIELD(Beat, started_at, FIELD_USEC),
+};
+const ObjectType beat_type = OBJECT_TYPE(Beat, "beat", beat_fields);
+
+usec_t beat_grace(const Check *check) {
+        return check->grace > 0 ? check->grace : BEAT_GRACE_DEFAULT_USEC;
+}
+
+Calendar *beat_calendar_new(const Check *check) {
+        Calendar *calendar;
+
+        return text_is_set(check->schedule) && calendar_new(check->schedule, &calendar, NULL) >= 0 ? calendar
+                                                                                                   : NULL;
+}
+
+usec_t beat_expected(const Check *check, const Calendar *calendar, usec_t last_usec) {
+        /* If the job's clock is ahead, a short job reports just before its scheduled time. */
+        usec_t early = MIN(EARLY_MAX_USEC, beat_grace(check) / 10);
+
+        if (check->every > 0)
+                return usec_add(last_usec, check->every);
+        return calendar ? calendar_next(calendar, usec_add(last_usec, early)) : USEC_INFINITY;
+}
+
+/* Compares hashes, so that the time it takes reveals nothing about the token. */
+bool beat_token_matches(const Check *check, const char *token) {
+        g_autofree char *right = NULL, *given = NULL;
+
+        if (!text_is_set(check->token) || strlen(token) > SECRET_FIELD_MAX_BYTES)
+                return false;
+        right = g_compute_checksum_for_string(G_CHECKSUM_SHA256, check->token, -1);
+        given = g_compute_checksum_for_string(G_CHECKSUM_SHA256, token, -1);
+        return strcmp(right, given) == 0;
+}

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What a job has reported to its check of type beat. A Beat is a record of the cluster state, and the body
+ * of CHANGE_BEAT. Its instants are CLOCK_REALTIME of the node that took the report. */
+
+#include "base/calendar.h"
+#include "model/check.h"
+
+#define BEAT_GRACE_DEFAULT_USEC (5 * USEC_PER_MINUTE)
+#define BEAT_MESSAGE_MAX_BYTES 400 /* fits into a detail */
+
+typedef struct Beat {
+        char *check_id;
+        uint64_t number; /* of beats so far; in a change: of those that the node knew */
+        /* Of the last beat. Before the first: when the check was added or enabled. 0 in a change that only
+         * reports a start. */
+        usec_t at;
+        usec_t delay; /* from the beat to the request that committed it */
+        bool failed;
+        char *message;
+        usec_t duration;   /* from the start to the last beat; 0: no start was reported */
+        usec_t started_at; /* of a run that has not ended; 0: none */
+} Beat;
+DECLARE_OBJECT(Beat, beat);
+
+usec_t beat_grace(const Check *check); /* effective */
+/* The caller frees it. NULL: the check has no schedule, or this host lacks its time zone. */
+Calendar *beat_calendar_new(const Check *check);
+/* When the beat after the one at last_usec is expected, without the grace time. USEC_INFINITY: never. */
+usec_t beat_expected(const Check *check, const Calendar *calendar, usec_t last_usec);
+bool beat_token_matches(const Check *check, const char *token);

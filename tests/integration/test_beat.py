@@ -1,0 +1,88 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Checks of type beat on real daemons. Clocks and rates are in unit/core/test-beats.c."""
+
+import datetime
+import json
+
+import harness
+from harness import Cluster, wait_for
+from test_http import assert_metric
+
+TOKEN = "6f1d0c52a7e94b38a0c4d2e9"
+
+
+def shown(node):
+    return json.loads(node.quctl("--json=short", "check", "list", "backup").stdout)[0]
+
+
+def expect(node, **fields):
+    wait_for(f"{fields} on {node.name}", lambda: fields.items() <= shown(node).items(), 40, every=0.3)
+
+
+def refused(node, text, *words, **more):
+    done = node.quctl(*words, check=False, **more)
+    assert done.returncode != 0 and text in done.stderr, done
+
+
+def test_a_beat_counts_for_all():
+    with Cluster(3, timing="confirm-delay=200ms") as cluster:
+        first, second, third = cluster.up().nodes
+        # at this interval, only the beats themselves can cause votes
+        third.quctl("check", "add", "beat", "backup", "--every", "1d", "--grace", "1h", "--interval", "24h")
+        version = third.status()["version"]
+        third.quctl("beat", "backup", "--start")
+        assert shown(third)["running_since"] and shown(third)["state"] == "unknown"
+        assert third.quctl("beat", "backup", "--message", "12 GB").stdout == ""
+        expect(second, state="up", beat_message="12 GB", running_since=None)
+        for verb in "status", "why":
+            assert " ago, took " in second.quctl(verb, "backup").stdout
+        assert_metric(second, "quptime_check_last_beat_timestamp_seconds", "backup",
+                      int(datetime.datetime.fromisoformat(shown(second)["last_beat"]).timestamp()))
+
+        first.kill()
+        second.quctl("beat", "backup", "--fail", "--message", "disk full", check=False)  # during the election
+        expect(third, state="down", detail="the job failed: disk full")
+
+        second.kill()
+        refused(third, "keeps retrying", "beat", "backup", "--message", "alone")
+        first.start()
+        expect(first, state="up", beat_message="alone")
+
+        before = shown(first)
+        first.kill()
+        third.kill()
+        first.start()
+        second.start()
+        expect(second, state="up", ok=2, last_beat=before["last_beat"], since=before["since"])
+        assert second.status()["version"] == version
+
+        second.quctl("check", "edit", "backup", "--every", "1s", "--grace", "1s", "--interval", "1s")
+        expect(first, state="down", detail="no beat within 2s")
+
+
+def test_tokens_and_mistakes():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        add = ("check", "add", "beat", "backup")
+        refused(node, "--every: missing", *add)
+        refused(node, "cannot be combined", *add, "--every", "1d", "--schedule", "daily")
+        refused(node, "--schedule: ", *add, "--schedule", "0 2 * * *")
+        refused(node, "at least 20", *add, "--every", "1d", "--token", "short")
+        assert "in UTC" in node.quctl(*add, "--schedule", "Mon..Fri 02:00").stderr
+        assert "T02:00:00Z (Mon..Fri 02:00, grace 5m0s)" in node.quctl("why", "backup").stdout
+        node.quctl("check", "add", "tcp", "port", "127.0.0.1:1")
+        refused(node, "takes no beats", "beat", "port")
+        refused(node, 'no check "bakup"', "beat", "bakup")
+        refused(node, "not the token", "beat", "backup", "--token=")
+
+        node.quctl("check", "edit", "backup", "--token-file", "-", input=TOKEN + "\n")
+        node.quctl("check", "edit", "backup", "--schedule", "", "--every", "1h")
+        refused(node, "not the token", "beat", "backup", "--token", TOKEN[:-1])
+        assert shown(node)["last_beat"] is None
+        node.quctl("beat", "backup", "--token-file", "-", "--message", "ä\n" * 999, input=TOKEN)
+        assert shown(node)["beat_message"].startswith("ä")
+        assert TOKEN[:-1] not in node.text() + str(shown(node)) + node.quctl("config", "show").stdout
+
+
+if __name__ == "__main__":
+    harness.main(globals())

@@ -1,0 +1,301 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "core/core.h"
+
+#include <string.h>
+
+#include "../fixture.h"
+#include "wire/codec.h"
+
+/* Three cores in virtual time, each with a wall clock of its own, and the check "job". */
+
+#define SEC USEC_PER_SEC
+#define FRIDAY_NOON (UINT64_C(1798200000) * SEC) /* 2026-12-25T12:00:00Z */
+#define YEAR ((int64_t) (365 * USEC_PER_DAY))
+#define EVERY "\"every\":\"100s\",\"grace\":\"20s\""
+
+typedef struct Node {
+        const char *id;
+        Core *core;
+        int64_t skew;
+        bool is_cut_off;
+} Node;
+
+static Node nodes[3];
+static usec_t now;
+static unsigned n_answers[_CHANGE_OUTCOME_MAX], n_changes;
+
+static Instant instant(const Node *node) {
+        return (Instant){ now + 1000 * SEC, FRIDAY_NOON + now + (usec_t) node->skew };
+}
+
+static void carry_out(Node *node, const CoreEffect *e) {
+        g_assert_cmpint(e->kind, !=, CORE_PROBE);
+        if (e->kind == CORE_WRITE)
+                core_written(node->core, instant(node), e->number, 0);
+        if (e->kind == CORE_ANSWER)
+                n_answers[e->answer->outcome]++;
+        for (Node *to = nodes; e->kind == CORE_SEND && to < nodes + 3; to++)
+                if (strcmp(to->id, e->node) == 0 && !to->is_cut_off && !node->is_cut_off)
+                        g_assert_cmpint(core_receive(to->core, instant(to), node->id, e->method, e->params,
+                                                        strlen(e->params), NULL),
+                                        ==, 0);
+}
+
+static void play(usec_t lasts) {
+        for (usec_t end = now + lasts, next; now < end; now = MAX(now, next)) {
+                next = end;
+                for (Node *node = nodes; node < nodes + 3; node++) {
+                        if (core_deadline(node->core) <= instant(node).boottime)
+                                core_tick(node->core, instant(node));
+                        for (CoreEffect *e; (e = core_next(node->core, instant(node))); next = now) {
+                                carry_out(node, e);
+                                (void) core_effect_free(e);
+                        }
+                        next = MIN(next, usec_sub(core_deadline(node->core), 1000 * SEC));
+                }
+        }
+}
+
+static void start_all(Value *value) {
+        const Durable durable = { .term = 1,
+                .vote = (char *) "",
+                .accepted_term = 1,
+                .accepted_seq = 1,
+                .accepted = value,
+                .committed_term = 1,
+                .committed_seq = 1,
+                .committed = value };
+
+        for (Node *node = nodes; node < nodes + 3; node++) {
+                node->core = core_new(&(CoreSetup){ .node_id = node->id,
+                                                      .seed = g_str_hash(node->id),
+                                                      .incarnation = 1,
+                                                      .durable = &durable },
+                                instant(node));
+                for (Node *other = nodes; other < nodes + 3; other++) {
+                        if (other != node)
+                                core_connected(node->core, instant(node), other->id);
+                }
+        }
+        play(10 * SEC);
+}
+
+static void finish(void) {
+        for (Node *node = nodes; node < nodes + 3; node++) {
+                node->core = core_free(node->core);
+        }
+}
+
+static void restart_after(usec_t pause) {
+        _cleanup_(value_unrefp) Value *value = value_ref((Value *) core_value(nodes[0].core));
+
+        finish();
+        now += pause;
+        start_all(value);
+}
+
+static void submit(Node *node, ChangeKind kind, const char *body) {
+        Change *change = change_copy(&(Change){ .kind = kind,
+                        .object_kind = (char *) "check",
+                        .target = (char *) "job",
+                        .body = (char *) body });
+
+        change->id = g_strdup_printf("change-%u", ++n_changes);
+        core_submit(node->core, instant(node), change, instant(node).boottime + 10 * SEC);
+}
+
+static void begin(const char *fields) {
+        _cleanup_(value_unrefp) Value *value = fixture_value(3, 0, 0);
+        g_autofree char *check =
+                        g_strdup_printf("{\"id\":\"job\",\"name\":\"job\",\"type\":\"beat\",%s}", fields);
+
+        memcpy(nodes, (Node[]){ { "node-0" }, { "node-1" }, { "node-2" } }, sizeof(nodes));
+        now = 0;
+        start_all(value);
+        submit(nodes, CHANGE_ADD, check);
+        play(SEC);
+        memset(n_answers, 0, sizeof(n_answers));
+}
+
+typedef enum Event { START, SUCCESS, FAILURE } Event;
+
+static void report(unsigned i, Event event) {
+        Beat beat = { .check_id = (char *) "job", .failed = event == FAILURE };
+        g_autofree char *body = NULL;
+
+        *(event == START ? &beat.started_at : &beat.at) = instant(nodes + i).realtime;
+        body = codec_encode_text(&beat_type, &beat);
+        submit(nodes + i, CHANGE_BEAT, body);
+}
+
+static const Beat *committed(void) {
+        return value_object(core_value(nodes[1].core), RECORD_BEAT, "job");
+}
+
+static const CheckStatus *status(void) {
+        static const CheckStatus unknown;
+
+        return value_object(core_value(nodes[1].core), RECORD_STATUS, "job") ?: &unknown;
+}
+
+#define assert_after(seconds, expected)                                                                     \
+        do {                                                                                                \
+                play(SEC *(seconds));                                                                       \
+                g_assert_cmpint(status()->state, ==, expected);                                             \
+        } while (false)
+
+static void test_every(void) {
+        begin(EVERY);
+        assert_after(118, CHECK_UNKNOWN);
+        assert_after(20, CHECK_DOWN);
+        g_assert_cmpstr(status()->detail, ==, "no beat within 2m0s");
+        report(2, START);
+        assert_after(30, CHECK_DOWN);
+        report(2, SUCCESS);
+        assert_after(5, CHECK_UP);
+        g_assert_cmpuint(committed()->duration, ==, 30 * SEC);
+        report(1, FAILURE);
+        assert_after(5, CHECK_DOWN);
+        g_assert_cmpuint(committed()->duration, ==, 0);
+        g_assert_cmpuint(n_answers[CHANGE_DONE], ==, 3);
+        g_assert_cmpuint(value_meta(core_value(nodes[0].core))->version, ==, 2);
+        finish();
+}
+
+static void test_schedule(void) {
+        begin("\"schedule\":\"Mon..Fri 13:01 Europe/Berlin\",\"grace\":\"1m\"");
+        play(58 * SEC - now); /* two seconds early */
+        report(1, SUCCESS);
+        assert_after(90, CHECK_UP);
+        restart_after(3 * USEC_PER_DAY - now);
+        assert_after(105, CHECK_UP);
+        assert_after(25, CHECK_DOWN);
+        g_assert_cmpstr(status()->detail, ==, "no beat for the run of Mon 2026-12-28 13:01:00 CET");
+        finish();
+}
+
+static void test_restart(void) {
+        begin(EVERY);
+        report(1, SUCCESS);
+        assert_after(5, CHECK_UP);
+        restart_after(60 * SEC);
+        assert_after(40, CHECK_UP);
+        assert_after(25, CHECK_DOWN);
+        finish();
+}
+
+static void test_wrong_clock(void) {
+        for (unsigned i = 0; i < 4; i++) { /* ahead and behind, of the master and of a follower */
+                begin(EVERY);
+                nodes[i / 2].skew = i % 2 ? YEAR : -YEAR;
+                report(i / 2, SUCCESS);
+                assert_after(118, CHECK_UP);
+                assert_after(30, CHECK_DOWN);
+                report(2, SUCCESS);
+                assert_after(5, CHECK_UP);
+                finish();
+        }
+}
+
+static void test_future_beat_expires_after_restart(void) {
+        begin(EVERY);
+        nodes[2].skew = YEAR;
+        report(2, SUCCESS);
+        assert_after(5, CHECK_UP);
+        restart_after(0);
+        assert_after(140, CHECK_DOWN);
+        finish();
+}
+
+static void test_without_quorum(void) {
+        begin(EVERY);
+        report(2, SUCCESS);
+        assert_after(5, CHECK_UP);
+        nodes[0].is_cut_off = nodes[1].is_cut_off = true;
+        play(90 * SEC);
+        report(2, START);
+        play(5 * SEC);
+        report(2, SUCCESS);
+        play(60 * SEC);
+        g_assert_cmpuint(n_answers[CHANGE_UNKNOWN_OUTCOME], ==, 2);
+
+        nodes[1].is_cut_off = false;
+        assert_after(55, CHECK_UP);
+        g_assert_cmpuint(status()->transitions, ==, 1);
+        g_assert_cmpuint(committed()->duration, ==, 5 * SEC);
+        assert_after(40, CHECK_DOWN); /* the beat has kept its time */
+        finish();
+}
+
+static void test_delayed_beat_is_outdated(void) {
+        begin(EVERY);
+        nodes[2].is_cut_off = true;
+        report(2, FAILURE);
+        play(20 * SEC);
+        report(1, SUCCESS);
+        assert_after(5, CHECK_UP);
+        nodes[2].is_cut_off = false;
+        assert_after(30, CHECK_UP);
+        g_assert_cmpuint(committed()->number, ==, 1);
+        finish();
+}
+
+static void test_flood(void) {
+        begin(EVERY);
+        for (unsigned i = 0; i < 1000; i++) {
+                report(1, SUCCESS);
+                play(10 * USEC_PER_MSEC);
+        }
+        play(2 * SEC);
+        g_assert_cmpuint(committed()->number, <=, 11);
+        g_assert_cmpuint(n_answers[CHANGE_REFUSED], >, 0);
+        g_assert_cmpuint(n_answers[CHANGE_DONE] + n_answers[CHANGE_REFUSED], ==, 1000);
+        finish();
+}
+
+static void test_disabled_and_removed(void) {
+        begin(EVERY);
+        submit(nodes, CHANGE_EDIT, "{\"disabled\":true}");
+        report(1, FAILURE);
+        play(130 * SEC);
+        g_assert_cmpuint(n_answers[CHANGE_DONE], ==, 2);
+        submit(nodes, CHANGE_EDIT, "{\"disabled\":false}");
+        assert_after(60, CHECK_UNKNOWN);
+
+        report(1, SUCCESS);
+        submit(nodes, CHANGE_REMOVE, NULL);
+        play(5 * SEC);
+        g_assert_cmpuint(n_answers[CHANGE_NOT_FOUND], ==, 1);
+        g_assert_null(committed());
+        finish();
+}
+
+static void test_lies(void) {
+        begin(EVERY);
+        submit(nodes + 2, CHANGE_BEAT, "[");
+        submit(nodes + 2, CHANGE_BEAT,
+                        "{\"check_id\":\"job\",\"at\":9223372036854775807,\"started_at\":1,\"message\":"
+                        "\"\\u001b[2J\"}");
+        assert_after(5, CHECK_UP);
+        g_assert_cmpuint(n_answers[CHANGE_INVALID], ==, 1);
+        g_assert_null(strchr(committed()->message, '\033'));
+        g_assert_cmpuint(committed()->duration, ==, 0);
+        assert_after(135, CHECK_DOWN);
+        finish();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/core/beats/every", test_every);
+        g_test_add_func("/core/beats/schedule", test_schedule);
+        g_test_add_func("/core/beats/restart", test_restart);
+        g_test_add_func("/core/beats/wrong-clock", test_wrong_clock);
+        g_test_add_func("/core/beats/future-beat-expires-after-restart",
+                        test_future_beat_expires_after_restart);
+        g_test_add_func("/core/beats/without-quorum", test_without_quorum);
+        g_test_add_func("/core/beats/delayed-beat-is-outdated", test_delayed_beat_is_outdated);
+        g_test_add_func("/core/beats/flood", test_flood);
+        g_test_add_func("/core/beats/disabled-and-removed", test_disabled_and_removed);
+        g_test_add_func("/core/beats/lies", test_lies);
+        return g_test_run();
+}
