@@ -54,6 +54,20 @@ test(
         suite: 'unit',
         protocol: 'tap',
 )
+notification_scenarios = executable(
+        'notification-scenarios',
+        files('notifications/scenarios.c'),
+        dependencies: [pure_dep, json_glib],
+)
+foreach cases, build : {'hand': [], 'random_public': ['plain']}
+        test(
+                'notification-scenarios-' + cases,
+                notification_scenarios,
+                args: files('notifications' / cases + '.jsonl'),
+                suite: ['unit'] + build,
+                timeout: 300,
+        )
+endforeach
 # Tests start in this order. Those that wait come first; those that compute use the processors meanwhile.
 subdir('systemd')
 subdir('pages')

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Which notifications a transition causes, and how delivery attempts change them.
+/* How configuration changes and delivery attempts change notifications.
  *
  * Each function takes a committed value and returns a Delta to commit. There is no other state, so a new
  * master continues where the old one stopped. Instants are CLOCK_REALTIME, because other nodes read them. */
@@ -9,26 +9,10 @@
 #include "cluster/value.h"
 #include "model/notice.h"
 
-/* transitions and changes */
-
-/* Returns the new CheckStatus and its notifications:
- *   any -> down     DOWN to every effective alert
- *   down -> up      RECOVERED to each recipient whose DOWN is pending, delivered or possibly delivered
- *   unknown -> up   UP to every effective alert, only the first time
+/* Returns what a configuration change means for incidents and notifications; the delta may be empty.
  *
- * Fills in transition->number and ->check. Returns NULL if the check or its state has changed since. If
- * NOTICES_OWED_MAX are pending for one alert and check, the oldest DOWN/RECOVERED pair is dropped. The next
- * notification counts the dropped ones. */
-Delta *alerts_on_transition(const Value *value, Transition *transition);
-/* Combines transitions in one delta, until it has TRANSITION_OPS_MAX records. *ret_n: how many were
- * processed. An outdated transition is skipped and gets number 0. Returns NULL if all are outdated. */
-Delta *alerts_on_transitions(const Value *value, Transition *const *transitions, size_t n, size_t *ret_n);
-
-/* Returns the changes to notifications that a configuration change causes; the delta may be empty.
- *
- * Removing a check that is down sends UNWATCHED to the recipients that would get RECOVERED. Pending
- * notifications are dropped for removed recipients and for removed or disabled alerts. A current DOWN that
- * may have arrived is kept as expired, in case the recipient returns. */
+ * Pending notifications are dropped for removed recipients and disabled alerts. If a DOWN reaches nobody for
+ * that reason, or had failed before the alert was edited, it is due again while its outage lasts. */
 Delta *alerts_on_change(const Value *before, const Value *after, const char *node_id, uint64_t term,
                 usec_t realtime_usec);
 
@@ -69,8 +53,8 @@ typedef struct AttemptOutcome {
  * Recipient.in_doubt is set if any attempt may have arrived. That includes every change of term, because a
  * master may have died before reporting an attempt.
  *
- * Finished notifications are deleted with their templates. A DOWN is kept during its outage, to find the
- * recipients of RECOVERED. The last NOTICES_FAILED_KEPT failures of an alert are kept for users to see. */
+ * Finished notifications are deleted with their templates. The last NOTICES_FAILED_KEPT failures of an alert
+ * are kept for users to see. */
 Delta *alerts_on_outcome(const Value *value, const char *notice_id, const char *recipient,
                 const AttemptOutcome *outcome, usec_t realtime_usec, DeliveryState *ret_state);
 
@@ -88,20 +72,12 @@ typedef struct AlertFailure {
         const char *answer; /* of the last attempt; borrowed from the value */
         usec_t at;          /* of that attempt */
         bool needs_edit;    /* an edit of the alert can fix it */
+        bool is_retrying;   /* a pending notification has failed, perhaps before an edit */
 } AlertFailure;
 /* Returns false if the alert has no failures. */
 bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret);
 /* Adds one notification of the alert, for callers that handle all alerts in one pass. */
 void alert_failure_add(AlertFailure *failure, const Alert *alert, const Notice *notice);
-
-typedef struct AlertSummary {
-        size_t n_owed;             /* pending notifications */
-        size_t n_failed;           /* kept notifications that failed permanently or expired */
-        const Notice *oldest_owed; /* borrowed from the value; NULL: none */
-        const Notice *last_failed; /* borrowed from the value; NULL: none */
-} AlertSummary;
-/* alert_id NULL: of all alerts; check_id NULL: about all checks */
-AlertSummary alerts_summary(const Value *value, const char *alert_id, const char *check_id);
 
 /* For `quctl check test`: an uncommitted notification about a simulated transition of a real check (copied).
  * event: NOTICE_DOWN, NOTICE_RECOVERED or NOTICE_UP. The detail starts with "[test]". test_id becomes the

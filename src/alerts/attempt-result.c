@@ -144,7 +144,7 @@ static bool is_new(const Recipient *recipient, const AttemptOutcome *outcome) {
  * between sending and reporting. */
 static bool casts_doubt(const Notice *notice, const AttemptOutcome *outcome) {
         return outcome->result == ATTEMPT_UNKNOWN || outcome->result == ATTEMPT_BROKEN_OFF ||
-               outcome->term != notice->transition->term;
+               outcome->term != notice->term;
 }
 
 /* whether it changed anything */
@@ -164,7 +164,6 @@ static bool recipient_learn(const Notice *notice, Recipient *recipient, const At
 Delta *alerts_on_outcome(const Value *value, const char *notice_id, const char *recipient,
                 const AttemptOutcome *outcome, usec_t realtime_usec, DeliveryState *ret_state) {
         _cleanup_(notice_freep) Notice *notice = NULL;
-        const CheckStatus *status;
         const Alert *alert;
         Recipient *settled;
         Delta *delta;
@@ -181,11 +180,9 @@ Delta *alerts_on_outcome(const Value *value, const char *notice_id, const char *
         *ret_state = settled->state;
 
         delta = delta_new();
-        status = value_object(value, RECORD_STATUS, notice->check_id);
         if (settled->state == DELIVERY_DELIVERED && !notice_has_failed(notice))
                 notices_works_again(value, delta, notice, recipient);
-        notices_sweep_check(value, delta, notice, status);
-        notices_settle(value, delta, TAKE_PTR(notice), status);
+        notices_settle(value, delta, TAKE_PTR(notice));
         notices_sweep_templates(value, delta);
         return delta;
 }

@@ -27,26 +27,34 @@ static const Field delivery_report_fields[] = {
 };
 const ObjectType delivery_report_type = OBJECT_TYPE(DeliveryReport, "delivery", delivery_report_fields);
 
-typedef struct Entry {
+/* What a delivery said about one check. */
+typedef struct Subject {
         char *check_id;
+        NoticeEvent event;
+        uint64_t number;
+} Subject;
+
+typedef struct Entry {
+        GArray *subjects; /* of Subject */
         DeliveryReport *report;
 } Entry;
 
 struct DeliveryHistory {
         GQueue entries;    /* of Entry, most recently updated last */
+        size_t n_subjects; /* of all entries */
         GHashTable *links; /* make_key() -> link */
 };
 
-DeliveryReport *delivery_report_new_of(
-                const Notice *notice, const Recipient *recipient, const char *node_id) {
+DeliveryReport *delivery_report_new_of(const Notice *notice, const NoticeItem *item,
+                const Recipient *recipient, const char *node_id) {
         DeliveryReport *report = delivery_report_new();
 
         assert(notice);
         assert(recipient);
 
         report->notice = g_strdup(notice->id);
-        report->event = g_strdup(notice_event_to_string(notice->event));
-        report->number = notice->sequence;
+        report->event = g_strdup(notice_event_to_string(item->event));
+        report->number = item->transition->number;
         report->alert = g_strdup(notice->alert_name);
         report->alert_id = g_strdup(notice->alert_id);
         report->recipient = g_strdup(recipient->address);
@@ -99,7 +107,9 @@ static void entry_free(gpointer p) {
         Entry *entry = p;
 
         (void) delivery_report_free(entry->report);
-        g_free(entry->check_id);
+        for (unsigned i = 0; i < entry->subjects->len; i++)
+                g_free(g_array_index(entry->subjects, Subject, i).check_id);
+        g_array_unref(entry->subjects);
         g_free(entry);
 }
 
@@ -134,11 +144,12 @@ static void forget_oldest(DeliveryHistory *history) {
         g_autofree char *key = key_of(oldest->report);
 
         g_hash_table_remove(history->links, key);
+        history->n_subjects -= oldest->subjects->len;
         entry_free(g_queue_pop_head(&history->entries));
 }
 
 /* consumed */
-static void take(DeliveryHistory *history, const char *check_id, DeliveryReport *report) {
+static Entry *take(DeliveryHistory *history, DeliveryReport *report) {
         g_autofree char *key = key_of(report);
         GList *link = g_hash_table_lookup(history->links, key);
         Entry *entry;
@@ -148,28 +159,43 @@ static void take(DeliveryHistory *history, const char *check_id, DeliveryReport 
                 (void) delivery_report_free(report);
                 g_queue_unlink(&history->entries, link);
                 g_queue_push_tail_link(&history->entries, link);
-                return;
+                return link->data;
         }
 
-        if (history->entries.length >= DELIVERY_REPORTS_MAX)
-                forget_oldest(history);
         entry = g_new0(Entry, 1);
-        entry->check_id = g_strdup(check_id);
+        entry->subjects = g_array_new(FALSE, FALSE, sizeof(Subject));
         entry->report = report;
         g_queue_push_tail(&history->entries, entry);
         g_hash_table_insert(history->links, TAKE_PTR(key), history->entries.tail);
+        return entry;
+}
+
+static void add_subject(DeliveryHistory *history, Entry *newest, const char *check_id, NoticeEvent event,
+                uint64_t number) {
+        const Subject subject = { g_strdup(check_id), event, number };
+
+        g_array_append_val(newest->subjects, subject);
+        if (++history->n_subjects > DELIVERY_REPORTS_MAX)
+                forget_oldest(history);
 }
 
 void delivery_history_add(DeliveryHistory *history, const Notice *notice, const Recipient *recipient,
                 const char *node_id, usec_t at) {
         DeliveryReport *report;
+        Entry *entry;
 
         assert(history);
 
-        report = delivery_report_new_of(notice, recipient, node_id);
+        report = delivery_report_new_of(notice, notice_first(notice), recipient, node_id);
         if (report->at == 0)
                 report->at = at;
-        take(history, notice->check_id, report);
+        entry = take(history, report);
+        while (entry->subjects->len < notice->items->len) {
+                const NoticeItem *item = g_ptr_array_index(notice->items, entry->subjects->len);
+
+                add_subject(history, entry, notice_item_check_id(item), item->event,
+                                item->transition->number);
+        }
 }
 
 bool delivery_report_is_valid(const DeliveryReport *report) {
@@ -179,6 +205,8 @@ bool delivery_report_is_valid(const DeliveryReport *report) {
 }
 
 void delivery_history_receive(DeliveryHistory *history, const char *check_id, DeliveryReport *report) {
+        Entry *entry;
+
         assert(history);
         assert(report);
 
@@ -188,7 +216,11 @@ void delivery_history_receive(DeliveryHistory *history, const char *check_id, De
         }
         report->kept = false; /* only the local cluster state decides this */
         object_clean(&delivery_report_type, report);
-        take(history, check_id, report);
+        entry = take(history, report);
+        if (entry->subjects->len == 0)
+                add_subject(history, entry, check_id,
+                                (NoticeEvent) notice_event_from_string(entry->report->event),
+                                entry->report->number);
 }
 
 const DeliveryReport *delivery_history_find(
@@ -209,8 +241,15 @@ void delivery_history_list(const DeliveryHistory *history, const char *check_id,
         for (const GList *link = history->entries.head; link; link = link->next) {
                 const Entry *entry = link->data;
 
-                if (g_strcmp0(entry->check_id, check_id) == 0)
-                        g_ptr_array_add(reports, delivery_report_copy(entry->report));
+                for (unsigned i = 0; i < entry->subjects->len; i++) {
+                        const Subject *subject = &g_array_index(entry->subjects, Subject, i);
+                        DeliveryReport report = *entry->report;
+
+                        report.event = (char *) notice_event_to_string(subject->event);
+                        report.number = subject->number;
+                        if (g_strcmp0(subject->check_id, check_id) == 0)
+                                g_ptr_array_add(reports, delivery_report_copy(&report));
+                }
         }
 }
 

@@ -2,7 +2,7 @@
 #pragma once
 
 /* The recent deliveries, for `quctl why`. Delivered notifications leave the cluster state, and the server's
- * answer with them. This history keeps up to DELIVERY_REPORTS_MAX reports, in memory only. The master sends
+ * answer with them. This history keeps up to DELIVERY_REPORTS_MAX events, in memory only. The master sends
  * each report to all nodes, so that it survives a failover. */
 
 #include "cluster/value.h"
@@ -28,8 +28,8 @@ typedef struct DeliveryReport {
 DECLARE_OBJECT(DeliveryReport, delivery_report);
 
 /* node_id: may be NULL; copied. Consumes nothing. */
-DeliveryReport *delivery_report_new_of(
-                const Notice *notice, const Recipient *recipient, const char *node_id);
+DeliveryReport *delivery_report_new_of(const Notice *notice, const NoticeItem *item,
+                const Recipient *recipient, const char *node_id);
 /* Moves newer or missing data from another report of the same delivery. */
 void delivery_report_merge(DeliveryReport *report, DeliveryReport *other);
 bool delivery_report_is_same(const DeliveryReport *a, const DeliveryReport *b);

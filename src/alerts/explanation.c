@@ -286,22 +286,27 @@ static void sort_and_cut(GPtrArray *reports) {
                 (void) delivery_report_free(g_ptr_array_remove_index(reports, reports->len - 1));
 }
 
+static void add_kept(Explanation *e, const Notice *notice, const NoticeItem *item) {
+        FOREACH (const Recipient, recipient, notice->recipients) {
+                DeliveryReport *report =
+                                delivery_report_new_of(notice, item, recipient, /* node_id= */ NULL);
+
+                report->kept = true;
+                g_ptr_array_add(e->deliveries, report);
+        }
+}
+
 static void fill_deliveries(Explanation *e, const ExplanationSources *from) {
         size_t n;
-        Record *const *records = notices_of_check(from->value, from->check->id, &n);
+        Record *const *records = value_slice(from->value, RECORD_NOTICE, &n);
 
         e->deliveries = object_list_new(&delivery_report_type);
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
-                for (guint j = 0; j < notice_n_recipients(notice); j++) {
-                        DeliveryReport *report = delivery_report_new_of(notice,
-                                        g_ptr_array_index(notice->recipients, j),
-                                        /* node_id= */ NULL);
-
-                        report->kept = true;
-                        g_ptr_array_add(e->deliveries, report);
-                }
+                FOREACH (const NoticeItem, item, notice->items)
+                        if (strcmp(notice_item_check_id(item), from->check->id) == 0)
+                                add_kept(e, notice, item);
         }
         if (from->history) {
                 g_autoptr(GPtrArray) remembered = g_ptr_array_new();

@@ -67,7 +67,7 @@ const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
 }
 
 /* Whether the state of a dependency may explain an outage. */
-static bool explains(Holds *holds, const CheckStatus *status) {
+static bool explains(Holds *holds, const CheckStatus *status, bool *is_probing) {
         if (!status || status->state == CHECK_UNKNOWN)
                 return false;
         if (status->state == CHECK_DOWN)
@@ -75,7 +75,10 @@ static bool explains(Holds *holds, const CheckStatus *status) {
         if (status->down_end > 0 && holds_within(holds, status->down_end, holds->timing->grace))
                 return true;
         holds->until_round = true;
-        return holds->verdict && verdict_is_deciding(holds->verdict, status->check_id);
+        if (!holds->verdict || !verdict_is_deciding(holds->verdict, status->check_id))
+                return false;
+        *is_probing = true;
+        return verdict_is_contradicted(holds->verdict, status->check_id);
 }
 
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
@@ -92,7 +95,7 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
                         hold.maintenance = holds_period(holds, other, grace);
                 /* The farthest dependency is the most likely cause. */
                 if (alert_applies(alert, other) && holds_within(holds, since, holds->timing->behind) &&
-                                explains(holds, status))
+                                explains(holds, status, &hold.is_probing))
                         hold.behind = other;
         }
         return hold;

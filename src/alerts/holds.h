@@ -47,6 +47,7 @@ const Period *holds_period(Holds *holds, const Check *check, usec_t longer);
 typedef struct Hold {
         const Period *maintenance; /* of the check or of a dependency */
         const Check *behind;
+        bool is_probing; /* a dependency is being probed, and has not failed so far */
 } Hold;
 /* What holds back a DOWN to this alert. since: when the incident began. */
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since);

@@ -13,20 +13,6 @@ static char *hash_of(const char *text) {
         return g_compute_checksum_for_string(G_CHECKSUM_SHA256, text ? text : "", -1);
 }
 
-char *notice_make_id(const Transition *transition, const char *alert_id) {
-        g_autofree char *check_hash = NULL, *seed = NULL, *alert_hash = NULL;
-
-        assert(transition);
-        assert(transition->check);
-
-        check_hash = hash_of(transition->check->id);
-        seed = g_strdup_printf(
-                        "%s\n%s\n%" G_GUINT64_FORMAT, alert_id, transition->check->id, transition->when);
-        alert_hash = hash_of(seed);
-        return g_strdup_printf("%.*s-%010" G_GUINT64_FORMAT "-%.*s", HASH_CHARS, check_hash,
-                        transition->number, HASH_CHARS, alert_hash);
-}
-
 /* The lower bound, or with `after` the upper bound, of the IDs that start with HASH_CHARS bytes of
  * prefix. */
 static size_t bound(Record *const *records, size_t n, const char *prefix, bool after) {
@@ -44,14 +30,21 @@ static size_t bound(Record *const *records, size_t n, const char *prefix, bool a
         return low;
 }
 
-Record *const *notices_of_check(const Value *value, const char *check_id, size_t *ret_n) {
-        g_autofree char *prefix = hash_of(check_id);
+Record *const *notices_of_alert(const Value *value, const char *alert_id, size_t *ret_n) {
         size_t n, first;
         Record *const *records = value_slice(value, RECORD_NOTICE, &n);
+        g_autofree char *prefix = n > 0 ? hash_of(alert_id) : NULL;
 
         first = bound(records, n, prefix, /* after= */ false);
         *ret_n = bound(records, n, prefix, /* after= */ true) - first;
         return records ? records + first : NULL;
+}
+
+uint64_t notices_last_sequence(const Value *value, const char *alert_id) {
+        size_t n;
+        Record *const *records = notices_of_alert(value, alert_id, &n);
+
+        return n > 0 ? ((const Notice *) records[n - 1]->object)->sequence : 0;
 }
 
 static void add_recipient(Notice *notice, const char *address) {
@@ -65,22 +58,21 @@ static void add_recipient(Notice *notice, const char *address) {
         g_ptr_array_add(notice->recipients, recipient);
 }
 
-Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeEvent event) {
-        _cleanup_(notice_freep) Notice *notice = notice_new();
+Notice *notice_begin(const Alert *alert, uint64_t sequence, uint64_t term, usec_t realtime_usec,
+                const char *seed) {
+        g_autofree char *unique = g_strdup_printf("%s %" G_GUINT64_FORMAT, seed, realtime_usec);
+        g_autofree char *alert_hash = hash_of(alert->id), *unique_hash = hash_of(unique);
         g_auto(GStrv) addresses = alert_recipients(alert);
+        Notice *notice = notice_new();
 
-        assert(alert);
-        assert(transition);
-
-        notice->id = notice_make_id(transition, alert->id);
-        notice->check_id = g_strdup(transition->check->id);
+        notice->id = g_strdup_printf("%.*s-%010" G_GUINT64_FORMAT "-%.*s", HASH_CHARS, alert_hash, sequence,
+                        HASH_CHARS, unique_hash);
         notice->alert_id = g_strdup(alert->id);
         notice->alert_name = g_strdup(alert->name);
-        notice->sequence = transition->number;
-        notice->event = event;
-        notice->transition = transition_copy(transition);
-        (void) notice_add_item(notice, event, transition_copy(transition));
-        notice->created = transition->when;
+        notice->sequence = sequence;
+        notice->term = term;
+        notice->items = object_list_new(&notice_item_type);
+        notice->created = realtime_usec;
         if (text_is_set(alert->subject_template))
                 notice->subject_template_hash = hash_of(alert->subject_template);
         if (text_is_set(alert->body_template))
@@ -89,7 +81,15 @@ Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeE
         notice->recipients = object_list_new(&recipient_type);
         for (char **p = addresses; p && *p; p++)
                 add_recipient(notice, *p);
-        return notice->recipients->len > 0 ? TAKE_PTR(notice) : NULL;
+        return notice;
+}
+
+Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeEvent event) {
+        g_autofree char *seed = g_strdup_printf("%s %d", transition->check->id ?: "", event);
+        Notice *notice = notice_begin(alert, transition->number, transition->term, transition->when, seed);
+
+        (void) notice_add_item(notice, event, transition_copy(transition));
+        return notice->recipients->len > 0 ? notice : notice_free(notice);
 }
 
 guint notice_n_recipients(const Notice *notice) {
@@ -152,75 +152,39 @@ void notices_sweep_templates(const Value *value, Delta *delta) {
                 delta_delete_unused_templates(delta, value);
 }
 
-static int compare_created(gconstpointer a, gconstpointer b) {
-        const Notice *x = *(const Notice *const *) a, *y = *(const Notice *const *) b;
+void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id) {
+        size_t n, n_kept = added_id ? 1 : 0;
+        Record *const *records = notices_of_alert(value, alert_id, &n);
 
-        return x->created != y->created ? (x->created < y->created ? -1 : 1) : strcmp(x->id, y->id);
+        while (n-- > 0)
+                if (g_strcmp0(records[n]->id, added_id) != 0 && !notice_is_owed(records[n]->object) &&
+                                ++n_kept > NOTICES_FAILED_KEPT)
+                        delta_delete(delta, RECORD_NOTICE, records[n]->id);
 }
 
-/* Deletes the alert's oldest failures, so that at most NOTICES_FAILED_KEPT remain with the new one. */
-static void make_room_for_failed(const Value *value, Delta *delta, const Notice *failed) {
-        g_autoptr(GPtrArray) kept = g_ptr_array_new();
-        size_t n;
-        Record *const *records = value_slice(value, RECORD_NOTICE, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                Notice *notice = records[i]->object;
-
-                if (g_strcmp0(notice->alert_id, failed->alert_id) != 0 ||
-                                strcmp(notice->id, failed->id) == 0 || notice_is_owed(notice) ||
-                                !notice_has_failed(notice) ||
-                                notice_is_current_down(notice,
-                                                value_object(value, RECORD_STATUS, notice->check_id)))
-                        continue;
-                g_ptr_array_add(kept, notice);
-        }
-        g_ptr_array_sort(kept, compare_created);
-        for (guint i = 0; i + NOTICES_FAILED_KEPT <= kept->len; i++)
-                delta_delete(delta, RECORD_NOTICE, ((const Notice *) g_ptr_array_index(kept, i))->id);
-}
-
-void notices_settle(const Value *value, Delta *delta, Notice *notice, const CheckStatus *status) {
+void notices_settle(const Value *value, Delta *delta, Notice *notice) {
         _cleanup_(notice_freep) Notice *given = notice;
-        bool owed = notice_is_owed(notice);
-        /* needed to find the recipients of RECOVERED */
-        bool is_of_use = notice_is_current_down(notice, status) && notice_n_recipients(notice) > 0;
 
-        if (!owed && !is_of_use) {
+        if (!notice_is_owed(notice)) {
                 if (!notice_has_failed(notice)) {
                         delta_delete(delta, RECORD_NOTICE, notice->id);
                         return;
                 }
-                make_room_for_failed(value, delta, notice);
+                notices_limit_failed(value, delta, notice->alert_id, notice->id);
         }
         delta_put_object(delta, RECORD_NOTICE, TAKE_PTR(given));
 }
 
-void notices_sweep_check(
-                const Value *value, Delta *delta, const Notice *settled, const CheckStatus *status) {
-        size_t n;
-        Record *const *records = notices_of_check(value, settled->check_id, &n);
-
-        for (size_t i = 0; i < n; i++) {
-                const Notice *notice = records[i]->object;
-
-                if (strcmp(notice->id, settled->id) != 0 && !notice_is_owed(notice) &&
-                                !notice_has_failed(notice) && !notice_is_current_down(notice, status))
-                        delta_delete(delta, RECORD_NOTICE, notice->id);
-        }
-}
-
 void notices_works_again(const Value *value, Delta *delta, const Notice *delivered, const char *address) {
         size_t n;
-        Record *const *records = value_slice(value, RECORD_NOTICE, &n);
+        Record *const *records = notices_of_alert(value, delivered->alert_id, &n);
 
         for (size_t i = 0; i < n; i++) {
                 Notice *notice = records[i]->object;
                 const Recipient *recipient;
 
                 if (!notice_has_failed(notice) || strcmp(notice->id, delivered->id) == 0 ||
-                                g_strcmp0(notice->alert_id, delivered->alert_id) != 0 ||
-                                notice->transition->term > delivered->transition->term)
+                                notice->term > delivered->term)
                         continue;
                 recipient = notice_recipient(notice, address);
                 if (!recipient || recipient->state == DELIVERY_OWED || recipient->met == 0)
@@ -236,6 +200,9 @@ static void put_template(const Value *value, Delta *delta, const char *text, con
 
         if (!text_is_set(hash) || value_find(value, RECORD_TEMPLATE, hash))
                 return;
+        FOREACH (const DeltaOp, op, delta->ops)
+                if (op->kind == RECORD_TEMPLATE && strcmp(op->id, hash) == 0)
+                        return;
         template = template_text_new();
         template->hash = g_strdup(hash);
         template->text = g_strdup(text);
@@ -243,6 +210,10 @@ static void put_template(const Value *value, Delta *delta, const char *text, con
 }
 
 void notices_put_new(const Value *value, Delta *delta, const Alert *alert, Notice *notice) {
+        if (!notice_is_owed(notice)) { /* the alert has no recipient */
+                (void) notice_free(notice);
+                return;
+        }
         put_template(value, delta, alert->subject_template, notice->subject_template_hash);
         put_template(value, delta, alert->body_template, notice->body_template_hash);
         delta_put_object(delta, RECORD_NOTICE, notice);

@@ -3,17 +3,19 @@
 
 /* How notifications are stored in the cluster state.
  *
- * An ID has three parts: the hash of the check, the number of the transition, and a hash of alert and time.
- * The time keeps IDs unique if a check is removed and restored. Records are sorted by ID, so a check's
- * notifications are adjacent and in order. */
+ * An ID has three parts: the hash of the alert, the sequence number, and a hash that makes it unique.
+ * Records are sorted by ID, so an alert's notifications are adjacent and in order. */
 
 #include "cluster/value.h"
 
-char *notice_make_id(const Transition *transition, const char *alert_id);
 /* borrowed from the value */
-Record *const *notices_of_check(const Value *value, const char *check_id, size_t *ret_n);
+Record *const *notices_of_alert(const Value *value, const char *alert_id, size_t *ret_n);
+uint64_t notices_last_sequence(const Value *value, const char *alert_id); /* 0: it has none */
 
-/* a new notification to every recipient of the alert; NULL: it has none. transition is copied. */
+/* A notification to every recipient of the alert, still without items. The seed goes into its ID. */
+Notice *notice_begin(const Alert *alert, uint64_t sequence, uint64_t term, usec_t realtime_usec,
+                const char *seed);
+/* A notification of one event that is not committed. NULL: the alert has no recipient. */
 Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeEvent event);
 guint notice_n_recipients(const Notice *notice);
 Recipient *notice_recipient(const Notice *notice, const char *address); /* NULL: none */
@@ -26,10 +28,10 @@ bool notice_has_failed(const Notice *notice); /* permanently, for any recipient 
 bool recipient_begin_again(Recipient *recipient);
 
 /* Consumes the notification. Stores it, or deletes it if it is no longer needed. */
-void notices_settle(const Value *value, Delta *delta, Notice *notice, const CheckStatus *status);
-/* Deletes the check's other finished notifications that are no longer needed. One can be left over if an
- * outcome and the end of the outage were planned concurrently. */
-void notices_sweep_check(const Value *value, Delta *delta, const Notice *settled, const CheckStatus *status);
+void notices_settle(const Value *value, Delta *delta, Notice *notice);
+/* Deletes the alert's oldest failures, so that NOTICES_FAILED_KEPT remain with the added one (may be
+ * NULL). */
+void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id);
 /* After a delivery, earlier failures for this recipient no longer mark the alert as failing. Notifications
  * of later terms are skipped, because a former master may not change them. */
 void notices_works_again(const Value *value, Delta *delta, const Notice *delivered, const char *address);

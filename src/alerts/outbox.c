@@ -15,6 +15,17 @@ typedef enum ItemPhase {
         ITEM_SETTLING /* it ended; its outcome is not committed yet */
 } ItemPhase;
 
+/* One recipient of one alert. Its instants are CLOCK_BOOTTIME. */
+typedef struct Lane {
+        unsigned n_items;
+        bool gathers;
+        bool is_busy;       /* an attempt has begun, and its outcome is not committed yet */
+        usec_t next_made;   /* no notification is made before */
+        usec_t next_sent;   /* and none is sent before, */
+        char *last_id;      /* except for this one again */
+        GHashTable *checks; /* for find_blocked() */
+} Lane;
+
 /* One pending recipient of one notification. */
 typedef struct Item {
         Record *record;
@@ -22,6 +33,8 @@ typedef struct Item {
         const Recipient *recipient; /* of the notification */
         usec_t due;                 /* CLOCK_BOOTTIME */
         usec_t alone;               /* other mails wait for this one until then; 0: no refused password */
+        Lane *lane;
+        bool is_blocked; /* an earlier notification about one of its checks is pending */
         ItemPhase phase;
         uint64_t attempt; /* the running or last attempt */
 } Item;
@@ -37,8 +50,10 @@ typedef struct Finished {
 } Finished;
 
 struct Outbox {
+        usec_t gather;
+        GHashTable *lanes; /* lane_key() -> Lane */
         bool is_master;
-        GPtrArray *items;   /* of Item, by notification ID: grouped by check, in order of transitions */
+        GPtrArray *items;   /* of Item, by notification ID: grouped by alert, oldest first */
         GPtrArray *running; /* of Item, borrowed: few */
         GPtrArray *refused; /* of Item, borrowed: mails that others may wait for */
         GPtrArray *effects; /* of OutboxEffect */
@@ -49,6 +64,37 @@ struct Outbox {
         unsigned n_committing; /* how many of the first ones are being committed */
         usec_t commit_again;   /* after a refusal */
 };
+
+static void lane_destroy(gpointer data) {
+        Lane *lane = data;
+
+        g_hash_table_unref(lane->checks);
+        g_free(lane->last_id);
+        g_free(lane);
+}
+
+static char *lane_key(const char *alert_id, const char *address) {
+        return g_strconcat(alert_id, "\n", address, NULL);
+}
+
+static Lane *lane_get(Outbox *outbox, const char *alert_id, const char *address) {
+        g_autofree char *key = lane_key(alert_id, address);
+        Lane *lane = g_hash_table_lookup(outbox->lanes, key);
+
+        if (!lane) {
+                lane = g_new0(Lane, 1);
+                lane->checks = g_hash_table_new(g_str_hash, g_str_equal);
+                (void) g_hash_table_insert(outbox->lanes, TAKE_PTR(key), lane);
+        }
+        return lane;
+}
+
+/* The message has arrived, or may have. */
+static void lane_pause(const Outbox *outbox, const Item *item, usec_t now_usec) {
+        item->lane->next_sent = now_usec + outbox->gather;
+        g_free(item->lane->last_id);
+        item->lane->last_id = g_strdup(item->notice->id);
+}
 
 static void item_destroy(gpointer data) {
         Item *item = data;
@@ -78,10 +124,12 @@ OutboxEffect *outbox_effect_free(OutboxEffect *effect) {
         return NULL;
 }
 
-Outbox *outbox_new(void) {
+Outbox *outbox_new(usec_t gather_usec) {
         Outbox *outbox = g_new0(Outbox, 1);
 
         outbox->items = g_ptr_array_new_with_free_func(item_destroy);
+        outbox->gather = gather_usec;
+        outbox->lanes = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, lane_destroy);
         outbox->running = g_ptr_array_new();
         outbox->refused = g_ptr_array_new();
         outbox->effects = g_ptr_array_new_with_free_func(outbox_effect_free_item);
@@ -100,6 +148,7 @@ Outbox *outbox_free(Outbox *outbox) {
         g_ptr_array_unref(outbox->items);
         g_ptr_array_unref(outbox->effects);
         g_hash_table_unref(outbox->held);
+        g_hash_table_unref(outbox->lanes);
         g_ptr_array_unref(outbox->finished);
         g_free(outbox);
         return NULL;
@@ -140,25 +189,6 @@ static void stop(Outbox *outbox, Item *item) {
 
 /* starting attempts */
 
-static bool goes_same_way(const Item *a, const Item *b) {
-        return g_strcmp0(a->notice->alert_id, b->notice->alert_id) == 0 &&
-               g_strcmp0(a->recipient->address, b->recipient->address) == 0;
-}
-
-static bool is_first_in_lane(const Outbox *outbox, guint index) {
-        const Item *item = g_ptr_array_index(outbox->items, index);
-
-        for (guint i = index; i-- > 0;) {
-                const Item *earlier = g_ptr_array_index(outbox->items, i);
-
-                if (g_strcmp0(earlier->notice->check_id, item->notice->check_id) != 0)
-                        return true;
-                if (goes_same_way(earlier, item))
-                        return false;
-        }
-        return true;
-}
-
 static bool alert_has_slot(const Outbox *outbox, const char *alert_id) {
         guint n = 0;
 
@@ -184,18 +214,20 @@ static usec_t others_until(const Outbox *outbox, const Item *item, usec_t now_us
         for (guint i = 0; i < outbox->refused->len; i++) {
                 const Item *other = g_ptr_array_index(outbox->refused, i);
 
-                if (other != item && goes_same_way(other, item) &&
+                if (other != item && other->lane == item->lane &&
                                 (item->alone <= now_usec || strcmp(other->notice->id, item->notice->id) < 0))
                         until = MAX(until, other->alone);
         }
         return until;
 }
 
-static void find_refused(Outbox *outbox) {
+static void find_refused_and_busy(Outbox *outbox) {
         g_ptr_array_set_size(outbox->refused, 0);
-        for (guint i = 0; i < outbox->items->len; i++) {
-                Item *item = g_ptr_array_index(outbox->items, i);
-
+        FOREACH (Item, item, outbox->items)
+                item->lane->is_busy = false;
+        FOREACH (Item, item, outbox->items) {
+                if (item->phase != ITEM_WAITING)
+                        item->lane->is_busy = true;
                 if (item->alone > 0)
                         g_ptr_array_add(outbox->refused, item);
         }
@@ -206,7 +238,7 @@ static void go_alone(Outbox *outbox, Item *item, usec_t now_usec) {
         bool is_refused = item->alone > 0, tests_login = is_refused;
 
         for (guint i = 0; i < outbox->refused->len && !tests_login; i++)
-                tests_login = goes_same_way(g_ptr_array_index(outbox->refused, i), item);
+                tests_login = ((const Item *) g_ptr_array_index(outbox->refused, i))->lane == item->lane;
         if (tests_login)
                 item->alone = usec_add(now_usec, LOGIN_REFUSED_USEC);
         if (tests_login && !is_refused)
@@ -233,14 +265,16 @@ static Item *find_next(const Outbox *outbox, usec_t now_usec, usec_t *ret_deadli
                 Item *item = g_ptr_array_index(outbox->items, i);
                 usec_t due;
 
-                if (item->phase != ITEM_WAITING)
+                if (item->phase != ITEM_WAITING || item->is_blocked ||
+                                (item->lane->gathers && item->lane->is_busy))
                         continue;
                 due = MAX(item->due, held_until(outbox, item->notice->alert_id));
                 due = MAX(due, others_until(outbox, item, now_usec));
+                if (item->lane->gathers && g_strcmp0(item->lane->last_id, item->notice->id) != 0)
+                        due = MAX(due, item->lane->next_sent);
                 if (due > now_usec)
                         deadline = MIN(deadline, due);
-                else if (goes_before(item, found) && alert_has_slot(outbox, item->notice->alert_id) &&
-                                is_first_in_lane(outbox, i))
+                else if (goes_before(item, found) && alert_has_slot(outbox, item->notice->alert_id))
                         found = item;
         }
         *ret_deadline = deadline;
@@ -250,13 +284,14 @@ static Item *find_next(const Outbox *outbox, usec_t now_usec, usec_t *ret_deadli
 static void start_what_may(Outbox *outbox, usec_t now_usec) {
         outbox->deadline = USEC_INFINITY;
         (void) g_hash_table_foreach_remove(outbox->held, is_over, &now_usec);
-        find_refused(outbox);
+        find_refused_and_busy(outbox);
         while (outbox->is_master && outbox->running->len < DELIVERIES_AT_ONCE) {
                 Item *item = find_next(outbox, now_usec, &outbox->deadline);
 
                 if (!item)
                         return;
                 item->phase = ITEM_RUNNING;
+                item->lane->is_busy = true;
                 item->attempt = item->recipient->attempts + 1;
                 go_alone(outbox, item, now_usec);
                 g_ptr_array_add(outbox->running, item);
@@ -296,8 +331,8 @@ static Item *find_recipient(GPtrArray *items, guint first, guint end, const char
 
 /* Keeps the phase, because another master may have changed the record. A running attempt continues, and a
  * finished one still waits for outbox_settled(). */
-static void item_update(Item *item, Record *record, const Recipient *recipient, usec_t now_usec,
-                usec_t realtime_usec) {
+static void item_update(const Outbox *outbox, Item *item, Record *record, const Recipient *recipient,
+                usec_t now_usec, usec_t realtime_usec) {
         Record *old = item->record;
         bool is_new = !item->recipient || recipient->attempts != item->recipient->attempts ||
                       recipient->retry_at != item->recipient->retry_at ||
@@ -310,11 +345,14 @@ static void item_update(Item *item, Record *record, const Recipient *recipient, 
                 item->due = due_of(recipient, now_usec, realtime_usec);
                 item->alone = alone_of(recipient, now_usec, realtime_usec);
         }
+        if (is_new && recipient->in_doubt)
+                lane_pause(outbox, item, now_usec);
         record_unref(old);
 }
 
-/* Adds the items of one notification. Existing items are moved from old[first, end), leaving NULL. */
-static void take_notice(GPtrArray *items, Record *record, GPtrArray *old, guint first, guint end,
+/* Adds the items of one notification. Existing items are moved from outbox->items[first, end), leaving
+ * NULL. */
+static void take_notice(Outbox *outbox, GPtrArray *items, Record *record, guint first, guint end,
                 usec_t now_usec, usec_t realtime_usec) {
         const Notice *notice = record->object;
 
@@ -324,24 +362,60 @@ static void take_notice(GPtrArray *items, Record *record, GPtrArray *old, guint 
 
                 if (recipient->state != DELIVERY_OWED)
                         continue;
-                item = find_recipient(old, first, end, recipient->address);
-                if (!item)
+                item = find_recipient(outbox->items, first, end, recipient->address);
+                if (!item) {
                         item = g_new0(Item, 1);
+                        item->lane = lane_get(outbox, notice->alert_id, recipient->address);
+                        item->lane->n_items++;
+                        item->lane->next_made = now_usec + outbox->gather;
+                }
                 if (item->record != record)
-                        item_update(item, record, recipient, now_usec, realtime_usec);
+                        item_update(outbox, item, record, recipient, now_usec, realtime_usec);
                 g_ptr_array_add(items, item);
         }
 }
 
-static void drop(Outbox *outbox, GPtrArray *old) {
+static void drop(Outbox *outbox, GPtrArray *old, usec_t now_usec) {
         for (guint i = 0; i < old->len; i++) {
                 Item *item = g_ptr_array_index(old, i);
 
                 if (!item)
                         continue;
                 stop(outbox, item);
+                lane_pause(outbox, item, now_usec);
+                item->lane->n_items--;
                 item_destroy(item);
         }
+}
+
+static void find_blocked(Outbox *outbox, const Value *value) {
+        FOREACH (Item, item, outbox->items) {
+                const Alert *alert = value_object(value, RECORD_ALERT, item->notice->alert_id);
+                Lane *lane = item->lane;
+
+                lane->gathers = outbox->gather > 0 && alert && !alert_is_per_incident(alert);
+                item->is_blocked = false;
+                if (lane->n_items == 1)
+                        continue;
+                FOREACH (const NoticeItem, about, item->notice->items) {
+                        const Item *first = g_hash_table_lookup(lane->checks, notice_item_check_id(about));
+
+                        if (!first)
+                                (void) g_hash_table_insert(
+                                                lane->checks, (char *) notice_item_check_id(about), item);
+                        else if (first != item)
+                                item->is_blocked = true;
+                }
+        }
+        FOREACH (Item, item, outbox->items)
+                if (g_hash_table_size(item->lane->checks) > 0)
+                        g_hash_table_remove_all(item->lane->checks);
+}
+
+static gboolean is_unused(gpointer key, gpointer data, gpointer now_usec) {
+        const Lane *lane = data;
+
+        return lane->n_items == 0 && lane->next_sent <= *(const usec_t *) now_usec;
 }
 
 void outbox_set_value(Outbox *outbox, const Value *value, usec_t now_usec, usec_t realtime_usec) {
@@ -372,12 +446,14 @@ void outbox_set_value(Outbox *outbox, const Value *value, usec_t now_usec, usec_
                         if (item->record != records[i] && strcmp(item->notice->id, records[i]->id) != 0)
                                 break;
                 }
-                take_notice(items, records[i], old, first, end, now_usec, realtime_usec);
+                take_notice(outbox, items, records[i], first, end, now_usec, realtime_usec);
                 first = end;
         }
-        drop(outbox, old);
+        drop(outbox, old, now_usec);
         g_ptr_array_unref(old);
         outbox->items = items;
+        find_blocked(outbox, value);
+        (void) g_hash_table_foreach_remove(outbox->lanes, is_unused, &now_usec);
         start_what_may(outbox, now_usec);
 }
 
@@ -567,6 +643,21 @@ void outbox_answered(Outbox *outbox, ChangeOutcome outcome, usec_t now_usec) {
 }
 
 /* ---- questions ---- */
+
+/* The earliest recipient counts, so that one with a backlog does not delay the others. */
+usec_t outbox_free_at(const Outbox *outbox, const Alert *alert) {
+        g_auto(GStrv) addresses = alert_recipients(alert);
+        usec_t earliest = addresses && *addresses ? USEC_INFINITY : 0;
+
+        for (char **p = addresses; p && *p; p++) {
+                g_autofree char *key = lane_key(alert->id, *p);
+                const Lane *lane = g_hash_table_lookup(outbox->lanes, key);
+                usec_t at = lane ? MAX(lane->next_made, lane->n_items == 0 ? lane->next_sent : 0) : 0;
+
+                earliest = MIN(earliest, at);
+        }
+        return earliest;
+}
 
 usec_t outbox_next_deadline(const Outbox *outbox) {
         assert(outbox);

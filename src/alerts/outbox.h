@@ -3,10 +3,11 @@
 
 /* The master's outbox: decides which pending notifications to send now.
  *
- * It is rebuilt from the committed value, so it survives restarts and failovers. Notifications for the same
- * check, alert and recipient are sent in order. All others are sent concurrently, up to DELIVERIES_PER_ALERT
- * and DELIVERIES_AT_ONCE. If a mail server refused the password, mails to one address are sent singly,
- * LOGIN_REFUSED_USEC apart.
+ * It is rebuilt from the committed value, so it survives restarts and failovers. Notifications that share a
+ * check, alert and recipient are sent in order. Unless the alert is per_incident, a recipient gets one
+ * message at a time, and then no other for gather_usec. All others are sent concurrently, up to
+ * DELIVERIES_PER_ALERT and DELIVERIES_AT_ONCE. If a mail server refused the password, mails to one address
+ * are sent singly, LOGIN_REFUSED_USEC apart.
  *
  * The steps of an attempt:
  *   1. OUTBOX_START: the caller sends the message.
@@ -36,7 +37,7 @@ OutboxEffect *outbox_effect_free(OutboxEffect *effect);
 DEFINE_CLEANUP(OutboxEffect, outbox_effect_free);
 
 /* lifecycle */
-Outbox *outbox_new(void);
+Outbox *outbox_new(usec_t gather_usec);
 Outbox *outbox_free(Outbox *outbox);
 DEFINE_CLEANUP(Outbox, outbox_free);
 
@@ -68,6 +69,8 @@ Change *outbox_plan(Outbox *outbox, const Value *committed, uint64_t term, usec_
 void outbox_answered(Outbox *outbox, ChangeOutcome outcome, usec_t now_usec);
 
 /* questions */
+/* When the alert's next notification may be made (CLOCK_BOOTTIME). Followers keep track of this, too. */
+usec_t outbox_free_at(const Outbox *outbox, const Alert *alert);
 usec_t outbox_next_deadline(const Outbox *outbox); /* of outbox_tick() and outbox_plan() */
 size_t outbox_n_owed(const Outbox *outbox);        /* recipients */
 size_t outbox_n_running(const Outbox *outbox);

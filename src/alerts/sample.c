@@ -47,9 +47,7 @@ Notice *sample_notice(Transition *transition_consumed, NoticeEvent event, const 
         Notice *notice = notice_new();
 
         notice->id = g_strdup(id);
-        notice->event = event;
-        notice->transition = transition_consumed;
-        (void) notice_add_item(notice, event, transition_copy(transition_consumed));
+        (void) notice_add_item(notice, event, transition_consumed);
         notice->created = transition_consumed->when;
         return notice;
 }

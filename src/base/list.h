@@ -28,3 +28,15 @@ static inline bool strv_overlap(char *const *a, char *const *b) {
                         return true;
         return false;
 }
+
+static inline void strv_remove(char **list, const char *text) {
+        char **end = list;
+
+        for (char **p = list; p && *p; p++)
+                if (g_str_equal(*p, text))
+                        g_free(*p);
+                else
+                        *end++ = *p;
+        if (end)
+                *end = NULL;
+}

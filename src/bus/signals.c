@@ -161,12 +161,12 @@ static void on_transition(void *userdata, const Transition *t) {
         add_signal(userdata, "CheckStateChanged", arguments);
 }
 
-static void on_delivery(void *userdata, const Notice *notice, const Recipient *recipient) {
-        const Check *check = notice->transition ? notice->transition->check : NULL;
-        const char *const arguments[] = { notice->id ?: "", notice->alert_name ?: "",
-                check && check->name ? check->name : "", notice_event_to_string(notice->event) ?: "",
-                recipient->address ?: "", delivery_state_to_string(recipient->state) ?: "",
-                recipient->answer ?: "", NULL };
+static void on_delivery(
+                void *userdata, const Notice *notice, const NoticeItem *item, const Recipient *recipient) {
+        const Check *check = item->transition->check;
+        const char *const arguments[] = { notice->id ?: "", notice->alert_name ?: "", check->name ?: "",
+                notice_event_to_string(item->event) ?: "", recipient->address ?: "",
+                delivery_state_to_string(recipient->state) ?: "", recipient->answer ?: "", NULL };
 
         add_signal(userdata, "AlertDelivered", arguments);
 }

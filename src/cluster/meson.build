@@ -3,6 +3,7 @@ room_sources = files(
         'change.c',
         'delta.c',
         'dependencies.c',
+        'draft.c',
         'periods.c',
         'plan-acknowledge.c',
         'plan-check.c',

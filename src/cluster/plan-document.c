@@ -110,9 +110,8 @@ static void remove_missing(Plan *plan, const DocumentList *list, const GPtrArray
                 delta_delete(plan->delta, record->kind, record->id);
                 if (record->kind == RECORD_CHECK) {
                         delta_delete(plan->delta, RECORD_STATUS, record->id);
-                        plan_drop_notices(plan, record->id, NULL);
                 } else if (record->kind == RECORD_ALERT) {
-                        plan_drop_notices(plan, NULL, record->id);
+                        plan_drop_notices(plan, record->id);
                 }
                 plan_affects(plan, document_list_label(list, record->object));
         }

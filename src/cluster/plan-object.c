@@ -255,15 +255,14 @@ bool plan_edit(Plan *plan) {
 
 /* removal */
 
-void plan_drop_notices(Plan *plan, const char *check_id, const char *alert_id) {
+void plan_drop_notices(Plan *plan, const char *alert_id) {
         size_t n;
         Record *const *notices = value_slice(plan->value, RECORD_NOTICE, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = notices[i]->object;
 
-                if ((!check_id || g_strcmp0(notice->check_id, check_id) == 0) &&
-                                (!alert_id || g_strcmp0(notice->alert_id, alert_id) == 0))
+                if (g_strcmp0(notice->alert_id, alert_id) == 0)
                         delta_delete(plan->delta, RECORD_NOTICE, notice->id);
         }
 }
@@ -281,11 +280,10 @@ bool plan_remove(Plan *plan) {
         delta_delete(plan->delta, record_kind_of(list->type), document_list_id(list, object));
         if (list->type == &check_type) {
                 delta_delete(plan->delta, RECORD_STATUS, document_list_id(list, object));
-                plan_drop_notices(plan, document_list_id(list, object), NULL);
         } else if (list->type == &alert_type) {
                 const Alert *alert = object;
 
-                plan_drop_notices(plan, NULL, alert->id);
+                plan_drop_notices(plan, alert->id);
                 replace_references(plan, (const char *[]){ alert->id, alert->name, NULL }, /* to= */ NULL);
         }
         return true;

@@ -19,8 +19,14 @@ static bool is_expected(const Record *record, const char *expect) {
         return record && strcmp(expect, record_digest_to_string(&record->digest, hex)) == 0;
 }
 
-/* The check or alert may have been removed since the change was made. */
+/* The check or alert may have been removed or disabled since the change was made. */
 static bool has_owner(Plan *plan, const Record *record) {
+        if (record->kind == RECORD_STATUS &&
+                        ((const CheckStatus *) record->object)->state != CHECK_UNKNOWN) {
+                const Check *check = value_object(plan->value, RECORD_CHECK, record->id);
+
+                return check && !check->disabled;
+        }
         if (record->kind == RECORD_STATUS || record->kind == RECORD_CERTIFICATE)
                 return value_find(plan->value, RECORD_CHECK, record->id);
         if (record->kind == RECORD_NOTICE)
@@ -125,10 +131,10 @@ static bool is_outcome(const Value *value, const ChangeOp *op, uint64_t led) {
                 return false;
 
         notice = record->object;
-        if (notice->transition->term > led)
+        if (notice->term > led)
                 return false;
         if (deletes)
-                return !notice_is_current_down(notice, value_object(value, RECORD_STATUS, notice->check_id));
+                return true;
         if (record_decode(RECORD_NOTICE, record->id, op->body, strlen(op->body), &new, NULL) < 0)
                 return false;
         fits = is_settled_form(notice, new->object);

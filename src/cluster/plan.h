@@ -58,6 +58,6 @@ bool plan_add_peer(Plan *plan, Peer *peer_consumed);
 /* Adds what follows from the planned change for the objects that refer to nodes. */
 void plan_follow_nodes(Plan *plan);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
-void plan_drop_notices(Plan *plan, const char *check_id, const char *alert_id); /* NULL: of any */
+void plan_drop_notices(Plan *plan, const char *alert_id);
 void plan_collect_templates(Plan *plan);
 void plan_follow_checks(Plan *plan); /* updates the records of the checks in the delta */

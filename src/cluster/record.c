@@ -126,6 +126,7 @@ Record *record_new(RecordKind kind, void *object) {
 int record_decode(RecordKind kind, const char *id, const char *body, size_t size, Record **ret,
                 char **reterr_text) {
         void *object = NULL;
+        const char *fault = NULL;
         int r;
 
         assert(kind >= 0 && kind < _RECORD_KIND_MAX);
@@ -137,10 +138,13 @@ int record_decode(RecordKind kind, const char *id, const char *body, size_t size
         if (r < 0)
                 return r;
 
-        if (strcmp(object_id(kind, object), id) != 0 || (!*id && !kinds[kind].single)) {
+        if (strcmp(object_id(kind, object), id) != 0 || (!*id && !kinds[kind].single))
+                fault = "the record's id is not that of its object";
+        else if (kind == RECORD_NOTICE && list_length(((const Notice *) object)->items) == 0)
+                fault = "it has no items";
+        if (fault) {
                 if (reterr_text)
-                        *reterr_text = g_strdup_printf("%s: the record's id is not that of its object",
-                                        record_kind_to_string(kind));
+                        *reterr_text = g_strdup_printf("%s: %s", record_kind_to_string(kind), fault);
                 (void) object_free(kinds[kind].type, object);
                 return -EBADMSG;
         }

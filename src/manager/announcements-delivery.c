@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "alerts/notices.h"
 #include "base/names.h"
 #include "manager/announcements.h"
 #include "manager/internal.h"
@@ -19,66 +20,50 @@ static const struct {
         [DELIVERY_GAVE_UP] = { EVENT_DELIVERY_EXPIRED, "expired" },
 };
 
-static void log_delivery(Manager *m, const Notice *notice, const Recipient *recipient) {
+static void log_item(Manager *m, const Notice *notice, const NoticeItem *item, const char *more,
+                const Recipient *recipient) {
         g_autofree char *attempt = g_strdup_printf("%" G_GUINT64_FORMAT, recipient->attempts);
-        const Check *check = notice->transition->check;
+        const Check *check = item->transition->check;
         bool needs_edit = recipient->state == DELIVERY_OWED && recipient_needs_edit(recipient);
 
         journal_event(delivery_texts[recipient->state].event,
-                        JOURNAL_FIELDS({ JOURNAL_CHECK, notice->check_id },
-                                        { JOURNAL_CHECK_NAME, check->name },
+                        JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
                                         { JOURNAL_ALERT, notice->alert_id },
                                         { JOURNAL_ALERT_NAME, notice->alert_name },
-                                        { JOURNAL_EVENT, notice_event_to_string(notice->event) },
+                                        { JOURNAL_EVENT, notice_event_to_string(item->event) },
                                         { JOURNAL_RECIPIENT, recipient->address },
                                         { JOURNAL_ATTEMPT, recipient->attempts > 0 ? attempt : NULL },
                                         { JOURNAL_NOTIFICATION, notice->id },
                                         { JOURNAL_DETAIL, recipient->answer }),
-                        "Alert %s: %s of %s to %s %s%s%s", notice->alert_name,
-                        notice_event_to_string(notice->event), check->name, recipient->address,
+                        "Alert %s: %s of %s%s to %s %s%s%s", notice->alert_name,
+                        notice_event_to_string(item->event), check->name ?: "", more, recipient->address,
                         needs_edit ? "was rejected because of the alert's settings"
                                    : delivery_texts[recipient->state].text,
                         recipient->answer && *recipient->answer ? ": " : "", recipient->answer ?: "");
-        if (m->history)
-                delivery_history_add(m->history, notice, recipient, /* node_id= */ NULL, now_realtime());
         if (m->observer)
-                m->observer->delivery(m->observer_userdata, notice, recipient);
+                m->observer->delivery(m->observer_userdata, notice, item, recipient);
 }
 
-static const Recipient *find_recipient(const Notice *notice, const char *address) {
-        for (unsigned i = 0; notice && notice->recipients && i < notice->recipients->len; i++) {
-                const Recipient *recipient = g_ptr_array_index(notice->recipients, i);
+/* A final result is reported for each check. A retry is reported once. */
+static void log_delivery(Manager *m, const Notice *notice, const Recipient *recipient) {
+        if (m->history)
+                delivery_history_add(m->history, notice, recipient, /* node_id= */ NULL, now_realtime());
+        if (recipient->state == DELIVERY_OWED && notice->items->len > 1) {
+                g_autofree char *more = g_strdup_printf(" and %u more", notice->items->len - 1);
 
-                if (strcmp(recipient->address, address) == 0)
-                        return recipient;
+                log_item(m, notice, notice_first(notice), more, recipient);
+                return;
         }
-        return NULL;
+        FOREACH (const NoticeItem, item, notice->items)
+                log_item(m, notice, item, "", recipient);
 }
 
 /* The commit that completes a notification can also delete it. Otherwise a notification is deleted only if
- * it was merged into another one, or its alert or recipients were removed. */
-static bool was_delivered(const Notice *notice, const Value *before, const Value *after) {
-        size_t n;
-        Record *const *notices = value_slice(after, RECORD_NOTICE, &n);
-
-        if (!value_object(after, RECORD_ALERT, notice->alert_id))
-                return false;
-        for (size_t i = 0; i < n; i++) {
-                const Notice *other = notices[i]->object;
-                const Notice *was = value_object(before, RECORD_NOTICE, other->id);
-
-                if (g_strcmp0(other->check_id, notice->check_id) == 0 &&
-                                g_strcmp0(other->alert_id, notice->alert_id) == 0 &&
-                                other->collapsed > (was ? was->collapsed : 0))
-                        return false;
-        }
-        return true;
-}
-
-static void log_removed(Manager *m, const Notice *old, const Value *before, const Value *after) {
+ * its alert or recipients were removed. */
+static void log_removed(Manager *m, const Notice *old, const Value *after) {
         const Alert *alert = value_object(after, RECORD_ALERT, old->alert_id);
 
-        if (!was_delivered(old, before, after))
+        if (!alert)
                 return;
         for (unsigned i = 0; old->recipients && i < old->recipients->len; i++) {
                 Recipient recipient = *(const Recipient *) g_ptr_array_index(old->recipients, i);
@@ -101,7 +86,7 @@ static void log_removed(Manager *m, const Notice *old, const Value *before, cons
 static void log_notice(Manager *m, const Notice *old, const Notice *new, const Value *before) {
         for (unsigned i = 0; value_meta(before) && new->recipients &&i < new->recipients->len; i++) {
                 const Recipient *recipient = g_ptr_array_index(new->recipients, i);
-                const Recipient *was = find_recipient(old, recipient->address);
+                const Recipient *was = old ? notice_recipient(old, recipient->address) : NULL;
 
                 if (recipient->state != (was ? was->state : DELIVERY_OWED) ||
                                 recipient->attempts != (was ? was->attempts : 0))
@@ -114,5 +99,5 @@ void announce_deliveries(
         if (new)
                 log_notice(m, old, new, before);
         else if (old)
-                log_removed(m, old, before, after);
+                log_removed(m, old, after);
 }

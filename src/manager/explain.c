@@ -69,7 +69,7 @@ void explain_sent(Manager *m, const CoreEffect *effect) {
                 .attempts = effect->attempt,
                 .answer = effect->text,
         };
-        ReportParams params = { .check = notice->check_id };
+        ReportParams params = { .check = (char *) notice_item_check_id(notice_first(notice)) };
         g_autofree char *text = NULL;
         Record *const *peers;
         size_t n;
@@ -94,8 +94,7 @@ int explain_received(Manager *m, const char *from, const char *params, char **re
         r = codec_decode(&report_params_type, params, strlen(params), (void **) &decoded, reterr_text);
         if (r < 0)
                 return r;
-        if (value_find(m->value, RECORD_CHECK, decoded->check))
-                delivery_history_receive(m->history, decoded->check, TAKE_PTR(decoded->report));
+        delivery_history_receive(m->history, decoded->check, TAKE_PTR(decoded->report));
         return 0;
 }
 

@@ -47,7 +47,8 @@ typedef struct ManagerObserver {
          * holds. */
         void (*object_changed)(void *userdata, RecordKind kind, const char *id);
         void (*transition)(void *userdata, const Transition *transition);
-        void (*delivery)(void *userdata, const Notice *notice, const Recipient *recipient);
+        void (*delivery)(void *userdata, const Notice *notice, const NoticeItem *item,
+                        const Recipient *recipient);
 } ManagerObserver;
 void manager_set_observer(Manager *manager, const ManagerObserver *observer, void *userdata);
 

@@ -116,7 +116,7 @@ static void log_faults(const CoreEffect *effect) {
                 g_autofree char *sentence = g_strndup(fault->text, strcspn(fault->text, "\n"));
 
                 journal_event(EVENT_TEMPLATE,
-                                JOURNAL_FIELDS({ JOURNAL_CHECK, notice->check_id },
+                                JOURNAL_FIELDS({ JOURNAL_CHECK, notice_item_check_id(notice_first(notice)) },
                                                 { JOURNAL_ALERT, notice->alert_id },
                                                 { JOURNAL_ALERT_NAME, notice->alert_name },
                                                 { JOURNAL_NOTIFICATION, notice->id },

@@ -65,19 +65,15 @@ const ObjectType recipient_type = OBJECT_TYPE(Recipient, "recipient", recipient_
 
 static const Field notice_fields[] = {
         FIELD(Notice, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
-        FIELD(Notice, check_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Notice, alert_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Notice, alert_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Notice, sequence, FIELD_UINT),
-        FIELD(Notice, event, FIELD_ENUM, .names = &notice_event_table,
-                        .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
-        FIELD(Notice, transition, FIELD_OBJECT, .object = &transition_type, .flags = FIELD_REQUIRED),
+        FIELD(Notice, term, FIELD_UINT),
         FIELD(Notice, items, FIELD_LIST, .object = &notice_item_type, .max = NOTICE_ITEMS_MAX),
         FIELD(Notice, subject_template_hash, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Notice, body_template_hash, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Notice, recipients, FIELD_LIST, .object = &recipient_type, .max = RECIPIENTS_MAX),
         FIELD(Notice, created, FIELD_USEC),
-        FIELD(Notice, collapsed, FIELD_UINT),
 };
 const ObjectType notice_type = OBJECT_TYPE(Notice, "notice", notice_fields);
 
@@ -109,10 +105,20 @@ NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *trans
         return item;
 }
 
-bool recipient_may_know(const Recipient *recipient) {
-        assert(recipient);
-        return recipient->state == DELIVERY_OWED || recipient->state == DELIVERY_DELIVERED ||
-               recipient->in_doubt;
+const NoticeItem *notice_first(const Notice *notice) {
+        return g_ptr_array_index(notice->items, 0);
+}
+
+const char *notice_item_check_id(const NoticeItem *item) {
+        return item->transition->check->id ?: "";
+}
+
+bool notice_may_be_known(const Notice *notice) {
+        FOREACH (const Recipient, recipient, notice->recipients)
+                if (recipient->state == DELIVERY_OWED || recipient->state == DELIVERY_DELIVERED ||
+                                recipient->in_doubt)
+                        return true;
+        return false;
 }
 
 bool notice_is_owed(const Notice *notice) {
@@ -125,10 +131,4 @@ bool notice_is_owed(const Notice *notice) {
                         return true;
         }
         return false;
-}
-
-bool notice_is_current_down(const Notice *notice, const CheckStatus *status) {
-        assert(notice);
-        return notice->event == NOTICE_DOWN && status && status->state == CHECK_DOWN &&
-               notice->sequence == status->transitions;
 }

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A Transition is a committed change of a check's state. A Notice is the notification of one alert about a
- * transition. The message is rendered from the Notice alone, so every node sends the same bytes. */
+/* A Transition is a committed change of a check's state. A Notice is one message to one alert, about one or
+ * more events. The message is rendered from the Notice alone, so every node sends the same bytes. */
 
 #include "model/check.h"
 
@@ -82,34 +82,30 @@ typedef struct Recipient {
 DECLARE_OBJECT(Recipient, recipient);
 
 typedef struct Notice {
-        char *id; /* transition and alert make it: the same on every node and every try */
-        char *check_id;
+        char *id;
         char *alert_id;
         char *alert_name;
-        uint64_t sequence; /* per check and alert: deliveries keep this order */
-        NoticeEvent event;
-        Transition *transition;
+        uint64_t sequence;           /* orders the notifications of one alert */
+        uint64_t term;               /* in which it was made */
         GPtrArray *items;            /* of NoticeItem, at least one */
         char *subject_template_hash; /* "" for the default text; the text is a record of its own */
         char *body_template_hash;
         GPtrArray *recipients; /* of Recipient */
         usec_t created;        /* CLOCK_REALTIME */
-        uint64_t collapsed;    /* number of older notifications that this one replaces */
 } Notice;
 DECLARE_OBJECT(Notice, notice);
 
 /* Adds an item whose incident begins with the transition, which is consumed. The result is borrowed. */
 NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *transition);
 
-/* Whether the recipient has or may get the message, and so must also be notified when the outage ends. */
-bool recipient_may_know(const Recipient *recipient);
+const NoticeItem *notice_first(const Notice *notice);
+const char *notice_item_check_id(const NoticeItem *item); /* never NULL */
+
+/* Whether any recipient has the message or may get it. */
+bool notice_may_be_known(const Notice *notice);
 
 /* whether any recipient is still pending */
 bool notice_is_owed(const Notice *notice);
-
-/* Whether this is the DOWN of an ongoing outage, which RECOVERED needs. status is NULL for a removed
- * check. */
-bool notice_is_current_down(const Notice *notice, const CheckStatus *status);
 
 /* What is sent: made by alerts/ from a notice, the same bytes on every node and every try. */
 typedef struct Message {

@@ -3,6 +3,7 @@
 
 /* Internal to verdict/: one check with its votes and rounds. */
 
+#include "cluster/dependencies.h"
 #include "verdict/ballot.h"
 #include "verdict/verdict.h"
 
@@ -44,6 +45,7 @@ typedef struct CheckVotes {
         usec_t due;
         GSequenceIter *place;   /* in a queue of the verdict, NULL: no deadline */
         bool forced;            /* the check was edited: open rounds even without a suspicion */
+        bool urgent;            /* a forced round opens without the delay */
         usec_t suspected_at;    /* first vote of this suspicion that no round has refuted */
         bool has_unrefuted;     /* there is such a vote */
         bool suspected_by_many; /* a majority contradicts */
@@ -69,6 +71,8 @@ typedef struct CheckVotes {
 struct Verdict {
         char *node_id;
         VerdictTiming timing;
+        Value *value;
+        Dependencies dependencies;
         GPtrArray *voters; /* of char *, sorted */
         GPtrArray *checks; /* of CheckVotes, by check id */
         GSequence *queue;  /* of CheckVotes with a deadline, by (due, check id) */
@@ -82,6 +86,7 @@ struct Verdict {
         unsigned n_opened; /* rounds in the current span */
         usec_t span_ends;
         uint64_t n_changes;
+        uint64_t n_restarts;
         usec_t led_since;
         usec_t no_master_since;   /* when the last view of a master was lost; 0: not yet */
         bool certificates_differ; /* votes may differ from the committed certificates */

@@ -26,6 +26,7 @@ struct Coordinator {
         char *node_id;
         Verdict *verdict;
         coordinator_follow_t follow;
+        const void *userdata;
         Value *value;
         GQueue effects;        /* of CoordinatorEffect */
         GPtrArray *batch;      /* of Observation: for the master at the end of the turn */
@@ -61,7 +62,8 @@ CoordinatorEffect *coordinator_effect_free(CoordinatorEffect *effect) {
         return NULL;
 }
 
-Coordinator *coordinator_new(const char *node_id, const VerdictTiming *timing, coordinator_follow_t follow) {
+Coordinator *coordinator_new(const char *node_id, const VerdictTiming *timing, coordinator_follow_t follow,
+                const void *userdata) {
         Coordinator *coordinator = g_new0(Coordinator, 1);
 
         assert(node_id);
@@ -69,6 +71,7 @@ Coordinator *coordinator_new(const char *node_id, const VerdictTiming *timing, c
         coordinator->node_id = g_strdup(node_id);
         coordinator->verdict = verdict_new(node_id, timing);
         coordinator->follow = follow;
+        coordinator->userdata = userdata;
         coordinator->value = value_new_empty();
         g_queue_init(&coordinator->effects);
         coordinator->batch = g_ptr_array_new_with_free_func(observation_free_item);
@@ -252,7 +255,8 @@ static void commit_decided(Coordinator *coordinator, const CoordinatorNow *now) 
                 size_t n = 0;
                 _cleanup_(delta_freep) Delta *delta = coordinator->follow(coordinator->value,
                                 (Transition *const *) coordinator->decided->pdata,
-                                MIN(coordinator->decided->len, coordinator->n_at_once), &n);
+                                MIN(coordinator->decided->len, coordinator->n_at_once),
+                                coordinator->userdata, &n);
                 CoordinatorEffect *effect;
 
                 if (!delta) {
@@ -280,8 +284,9 @@ void coordinator_answered(Coordinator *coordinator, uint64_t number, ChangeOutco
 
         n = coordinator->n_committing;
         coordinator->n_committing = 0;
-        if (outcome == CHANGE_CONFLICT && n > 1) {
-                coordinator->n_at_once = n / 2;
+        /* Notifications change the same records, so a single transition also gets a second try. */
+        if (outcome == CHANGE_CONFLICT && coordinator->n_at_once > 1) {
+                coordinator->n_at_once = MAX(n / 2, 1);
                 return;
         }
         coordinator->n_at_once = UINT_MAX;
@@ -529,7 +534,7 @@ usec_t coordinator_next_deadline(const Coordinator *coordinator) {
         return MIN(commit_at, MIN(verdict_next_deadline(coordinator->verdict), coordinator->push_at));
 }
 
-const Verdict *coordinator_verdict(const Coordinator *coordinator) {
+Verdict *coordinator_verdict(const Coordinator *coordinator) {
         assert(coordinator);
         return coordinator->verdict;
 }

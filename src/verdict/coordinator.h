@@ -7,7 +7,7 @@
  * transitions, and pushes changed views to the followers once a second.
  *
  * This is a pure state machine. After reporting events, call coordinator_next() until it returns NULL. Do so
- * at the end of the turn, so that all its transitions and their notifications form one change. One change is
+ * at the end of the turn, so that all its transitions and their incidents form one change. One change is
  * in progress at a time. After a conflict the change is retried in halves, so that unaffected checks need no
  * new rounds. */
 
@@ -48,12 +48,13 @@ typedef struct CoordinatorEffect {
 CoordinatorEffect *coordinator_effect_free(CoordinatorEffect *effect);
 DEFINE_CLEANUP(CoordinatorEffect, coordinator_effect_free);
 
-/* Returns the records to commit for these transitions: alerts_on_transitions(). */
-typedef Delta *(*coordinator_follow_t)(
-                const Value *value, Transition *const *transitions, size_t n, size_t *ret_n);
+/* Returns the records to commit for these transitions: incidents_on_transitions(). */
+typedef Delta *(*coordinator_follow_t)(const Value *value, Transition *const *transitions, size_t n,
+                const void *userdata, size_t *ret_n);
 
 /* lifecycle; copied */
-Coordinator *coordinator_new(const char *node_id, const VerdictTiming *timing, coordinator_follow_t follow);
+Coordinator *coordinator_new(const char *node_id, const VerdictTiming *timing, coordinator_follow_t follow,
+                const void *userdata);
 Coordinator *coordinator_free(Coordinator *coordinator);
 DEFINE_CLEANUP(Coordinator, coordinator_free);
 
@@ -80,4 +81,4 @@ CoordinatorEffect *coordinator_next(Coordinator *coordinator, const CoordinatorN
 
 /* questions */
 usec_t coordinator_next_deadline(const Coordinator *coordinator); /* of coordinator_next() */
-const Verdict *coordinator_verdict(const Coordinator *coordinator);
+Verdict *coordinator_verdict(const Coordinator *coordinator);

@@ -68,17 +68,51 @@ void check_votes_judge(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
 
         if (votes->phase == CHECK_PHASE_CALM)
                 check_votes_changed(verdict, votes, now_usec);
-        open = usec_add(votes->suspected_at, verdict->timing.confirm_delay);
+        open = usec_add(votes->suspected_at,
+                        votes->forced && votes->urgent ? 0 : verdict->timing.confirm_delay);
         if (votes->limited && !votes->suspected_by_many && !votes->forced)
                 open = MAX(open, usec_add(votes->limited_at, check_interval(votes->check)));
         check_votes_set_phase(verdict, votes, CHECK_PHASE_SUSPECT, open);
 }
 
 void check_votes_restart(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
+        verdict->n_restarts++;
         votes->n_agreed = 0;
         ballot_clear_answers(&votes->ballot);
         check_votes_set_phase(verdict, votes, CHECK_PHASE_CALM, USEC_INFINITY);
         check_votes_judge(verdict, votes, now_usec);
+}
+
+static void hurry(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
+        if (!verdict->leading || votes->check->disabled || votes->phase > CHECK_PHASE_SUSPECT)
+                return;
+        /* An old, refuted suspicion must not shorten the wait for the second round. */
+        if (!votes->has_unrefuted && !votes->suspected_by_many && !votes->urgent)
+                votes->suspected_at = now_usec;
+        votes->forced = votes->urgent = true;
+        check_votes_judge(verdict, votes, now_usec);
+}
+
+/* A dependency may have failed too, long before its next probe is due. Skips those with a round since
+ * then. */
+static void probe_dependencies(Verdict *verdict, const CheckVotes *votes, usec_t since, usec_t now_usec) {
+        g_autoptr(GPtrArray) dependencies = dependencies_of(&verdict->dependencies, votes->check);
+
+        FOREACH (const Check, check, dependencies) {
+                CheckVotes *other = verdict_find(verdict, check->id);
+
+                if (other && check_votes_state(other) != CHECK_DOWN && other->round_opened_at < since)
+                        hurry(verdict, other, now_usec);
+        }
+}
+
+void verdict_confirm(Verdict *verdict, const char *check_id, usec_t now_usec) {
+        CheckVotes *votes = verdict_find(verdict, check_id);
+
+        if (!votes)
+                return;
+        probe_dependencies(verdict, votes, now_usec, now_usec);
+        hurry(verdict, votes, now_usec);
 }
 
 static void open_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
@@ -101,7 +135,7 @@ static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_use
                 votes->limited = true;
                 votes->limited_at = now_usec;
         }
-        votes->forced = false;
+        votes->forced = votes->urgent = false;
         open_round(verdict, votes, now_usec);
 }
 
@@ -131,6 +165,8 @@ static void round_agreed(
                 votes->n_agreed = 0;
         }
 
+        if (said == CHECK_DOWN)
+                probe_dependencies(verdict, votes, votes->round_opened_at, now_usec);
         if (++votes->n_agreed >= ROUNDS_NEEDED) {
                 propose(verdict, votes, tally);
                 return;

@@ -54,6 +54,8 @@ Verdict *verdict_free(Verdict *verdict) {
         g_sequence_free(verdict->doubts);
         g_ptr_array_unref(verdict->effects);
         g_ptr_array_unref(verdict->voters);
+        dependencies_done(&verdict->dependencies);
+        (void) value_unref(verdict->value);
         g_free(verdict->node_id);
         g_free(verdict);
         return NULL;
@@ -195,6 +197,9 @@ void verdict_configure(Verdict *verdict, const Value *value, usec_t now_usec) {
         assert(verdict);
         assert(value);
 
+        dependencies_done(&verdict->dependencies);
+        (void) value_unref(verdict->value);
+        verdict->dependencies.value = verdict->value = value_ref((Value *) value);
         if (verdict->no_master_since == 0)
                 verdict->no_master_since = now_usec;
         if (!same_voters(verdict, value))
@@ -374,5 +379,18 @@ bool verdict_is_proposed(const Verdict *verdict, const char *check_id) {
 bool verdict_is_deciding(const Verdict *verdict, const char *check_id) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
 
-        return votes && votes->phase > CHECK_PHASE_SUSPECT;
+        return votes && (votes->phase > CHECK_PHASE_SUSPECT || (votes->forced && votes->urgent));
+}
+
+bool verdict_is_contradicted(const Verdict *verdict, const char *check_id) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        size_t n_unrefuted;
+
+        return votes && ballot_contradicting(&votes->ballot, check_votes_state(votes),
+                                        check_votes_fresh_after(verdict, votes, votes->round_opened_at),
+                                        &n_unrefuted) > 0;
+}
+
+uint64_t verdict_progress(const Verdict *verdict) {
+        return verdict->n_changes + verdict->n_rounds + verdict->n_restarts;
 }

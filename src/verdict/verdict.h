@@ -35,7 +35,7 @@ typedef struct Verdict Verdict;
 
 typedef enum VerdictEffectKind {
         VERDICT_ASK_ROUND, /* ask every voter, including this node, for one probe */
-        VERDICT_TRANSITION /* propose to commit it (alerts_on_transition()) */
+        VERDICT_TRANSITION /* propose to commit it (alerts/incidents.h) */
 } VerdictEffectKind;
 
 typedef struct VerdictEffect {
@@ -57,8 +57,7 @@ DEFINE_CLEANUP(Verdict, verdict_free);
 /* steps */
 
 /* Reads checks, states and voters from a committed value. Cheap enough to call for every commit. If its
- * probe settings changed, a check keeps its state, loses its votes and gets new rounds. A disabled check
- * keeps its state. */
+ * probe settings changed, a check keeps its state, loses its votes and gets new rounds. */
 void verdict_configure(Verdict *verdict, const Value *value, usec_t now_usec);
 /* This node became, or ceased to be, master. If it regains the lease within a term, earlier rounds do not
  * count. */
@@ -69,6 +68,8 @@ void verdict_follow(Verdict *verdict, usec_t now_usec);
 void verdict_observe(Verdict *verdict, const char *node_id, Observation *observation, usec_t now_usec);
 /* The transition could not be committed; the check is judged again. */
 void verdict_transition_failed(Verdict *verdict, const char *check_id, usec_t now_usec);
+/* Asks for a round of the check and of its dependencies at once, where none is under way. */
+void verdict_confirm(Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Opens and closes the rounds that are due. */
 void verdict_tick(Verdict *verdict, usec_t now_usec);
 /* The new effects (VerdictEffect), in order. The caller frees the array. */
@@ -84,6 +85,10 @@ bool verdict_is_leading(const Verdict *verdict);
 bool verdict_is_proposed(const Verdict *verdict, const char *check_id);
 /* Whether the check's rounds have begun and have not yet led to a result. */
 bool verdict_is_deciding(const Verdict *verdict, const char *check_id);
+/* Whether a vote contradicts the committed state. */
+bool verdict_is_contradicted(const Verdict *verdict, const char *check_id);
+/* A number that changes whenever one of these two answers may have changed. */
+uint64_t verdict_progress(const Verdict *verdict);
 /* This node's fresh observations with their ages, for a new master. The caller frees the array. */
 GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec);
 

@@ -2,8 +2,9 @@
 /* A value that a leader that lies has committed: its records were decoded, but no rule of the document was
  * asked. Everybody who reads a committed value must live with it. The input has a record a line: the kind, a
  * blank, the JSON. */
-#include "alerts/alerts.h"
+#include "alerts/incidents.h"
 #include "alerts/message.h"
+#include "alerts/notifier.h"
 #include "base/limits.h"
 #include "config/validate.h"
 #include "config/yaml.h"
@@ -139,6 +140,16 @@ static void apply(const Value *value, Delta *delta_consumed) {
         next = value_apply(value, delta);
 }
 
+static void notify(const Value *value) {
+        _cleanup_(verdict_freep) Verdict *verdict = verdict_new("n1", &verdict_timing_default);
+        _cleanup_(outbox_freep) Outbox *outbox = outbox_new(SECOND);
+        _cleanup_(notifier_freep) Notifier *notifier =
+                        notifier_new("n1", &rule_timing_default, verdict, outbox);
+
+        outbox_set_value(outbox, value, SECOND, SECOND);
+        apply(value, notifier_plan(notifier, value, 1, 9 * SECOND, 1700000000 * SECOND));
+}
+
 static void alert(const Value *value) {
         _cleanup_(value_unrefp) Value *empty = value_new_empty();
         AttemptOutcome outcome = { .result = ATTEMPT_REFUSED, .attempt = 1, .answer = "550 no" };
@@ -146,7 +157,7 @@ static void alert(const Value *value) {
         DeliveryState state;
         size_t n;
 
-        (void) alerts_summary(value, NULL, NULL);
+        notify(value);
         records = value_slice(value, RECORD_NOTICE, &n);
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
@@ -174,7 +185,8 @@ static void alert(const Value *value) {
                 };
 
                 transition.check = check_copy(records[i]->object);
-                apply(value, alerts_on_transition(value, &transition));
+                apply(value, incidents_on_transitions(value, &(Transition *){ &transition }, 1,
+                                             &rule_timing_default, NULL));
                 (void) check_free(transition.check);
         }
         apply(empty, alerts_on_change(value, empty, "n1", 1, SECOND));

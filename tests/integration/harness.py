@@ -33,6 +33,9 @@ QUPTIMED = BUILD / "src" / "quptimed"
 QUCTL = BUILD / "src" / "quctl"
 # how much longer everything may take than it should: for sanitizers and busy machines
 PATIENCE = float(os.environ.get("QUPTIME_PATIENCE", "1"))
+# Each transition is notified at once. A test of the notification rules sets its own times, or REAL_DELAYS.
+NO_DELAYS = "gather=0,calm=0"
+REAL_DELAYS = "gather=10s,calm=10m"
 
 
 class Failure(AssertionError):
@@ -133,8 +136,7 @@ class Node:
     def env(self):
         env = {k: v for k, v in os.environ.items() if not k.startswith(("QUPTIME_", "DBUS_", "NOTIFY_"))}
         env.update(QUPTIME_DIR=str(self.dir), QUPTIME_SOCKET=str(self.socket), LC_ALL="C.UTF-8")
-        if self.timing:
-            env["QUPTIME_TIMING"] = self.timing
+        env["QUPTIME_TIMING"] = ",".join(filter(None, (NO_DELAYS, self.timing)))
         env.pop("CREDENTIALS_DIRECTORY", None)
         if self.credentials:
             env["CREDENTIALS_DIRECTORY"] = str(self.credentials_dir)

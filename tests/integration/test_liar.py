@@ -302,9 +302,10 @@ def test_a_member_speaks_for_itself_alone():
         alert = json.loads(leader.quctl("--json=short", "alert", "list").stdout)[0]["id"]
         check, ghost = leader.check_state("homepage")["id"], str(uuid.uuid4())
         state = {"check_id": check, "state": "down", "transitions": 99, "since": 1, "was_known": True}
-        mail = {"id": "0" * 16 + "-0000000001-" + "0" * 16, "check_id": check, "alert_id": alert, "event": "DOWN",
+        mail = {"id": "0" * 16 + "-0000000001-" + "0" * 16, "alert_id": alert,
                 "created": int(time.time() * 1e6), "recipients": [{"address": "anybody@example.org"}],
-                "transition": {"check": {"id": check, "name": "log in at evil.example", "type": "http"}}}
+                "items": [{"event": "DOWN", "transition": {
+                    "check": {"id": check, "name": "log in at evil.example", "type": "http"}}}]}
         with Liar(liar, leader, id_of(leader)) as connection:
             term = leader.status()["term"]
             for kind, name, body in (("status", check, state), ("notice", mail["id"], mail)):

@@ -128,7 +128,7 @@ static void ask_out_of_step(Sim *sim, const SimNode *from, const SimNode *to, bo
                 net_inject(sim, from, to, METHOD_DELIVER, &deliver_params_type, &params);
         params.notice = (char *) BAD_NAME;
         params.is_test = true;
-        params.check = notice->check_id;
+        params.check = (char *) notice_item_check_id(notice_first(notice));
         params.revision = UINT32_MAX;
         net_inject(sim, from, to, METHOD_DELIVER, &deliver_params_type, &params);
 }

@@ -12,6 +12,7 @@ quptime_sim = executable(
                 'node.c',
                 'operators.c',
                 'oracle-end.c',
+                'oracle-inboxes.c',
                 'oracle-notices.c',
                 'oracle-protocol.c',
                 'oracle-verdicts.c',

@@ -135,41 +135,25 @@ MUTANTS = {
         "verdict/verdict.c", "if (votes && votes->phase == CHECK_PHASE_PROPOSED)", "if (false)"),
     # alerts: transitions
     "no RECOVERED": (
-        "alerts/alerts.c", "else if (transition->from == CHECK_DOWN)", "else if (false)"),
+        "alerts/rules.c", "if (!sent || !sent->knows)", "if (!sent || !sent->knows || incident->phase != INCIDENT_CLOSED)"),
     "RECOVERED only where DOWN was delivered": (
-        "alerts/alerts.c", "!recipient_may_know(told)", "(told->state != DELIVERY_DELIVERED && !told->in_doubt)"),
+        "model/notice.c", "recipient->state == DELIVERY_OWED || recipient->state == DELIVERY_DELIVERED",
+        "recipient->state == DELIVERY_DELIVERED"),
     "RECOVERED only where DOWN is owed": (
-        "alerts/alerts.c", "!recipient_may_know(told)", "(told->state != DELIVERY_OWED && !told->in_doubt)"),
-    "RECOVERED dropped after a failover": (
-        "alerts/alerts.c", "if (!notice_is_current_down(down, outage))",
-        "if (!notice_is_current_down(down, outage) || outage->decided_term != transition->term)"),
-    "RECOVERED to everyone": (
-        "alerts/alerts.c", "if (!told || !recipient_may_know(told))", "if (false)"),
-    "RECOVERED where DOWN was refused for certain": (
-        "alerts/alerts.c", "if (!told || !recipient_may_know(told))", "if (!told)"),
+        "alerts/rules.c", "(down && !notice_may_be_known(down))", "!down || !notice_may_be_known(down)"),
     "a refusal is believed, whatever came before": (
         "alerts/attempt-result.c", "else if (casts_doubt(notice, outcome)) recipient->in_doubt = true;", ""),
     "what a dead master began is forgotten": (
-        "alerts/attempt-result.c", "|| outcome->term != notice->transition->term;", ";"),
+        "alerts/attempt-result.c", "|| outcome->term != notice->term;", ";"),
     "what was broken off cannot have arrived": (
         "alerts/attempt-result.c", "|| outcome->result == ATTEMPT_BROKEN_OFF", ""),
-    "a delivered DOWN is forgotten at once": (
-        "alerts/notices.c", "if (!owed && !is_of_use)", "if (!owed)"),
-    "DOWN to the default alerts alone": (
-        "alerts/alerts.c", "owe_to_effective(value, delta, transition, NOTICE_DOWN);",
-        "if (value_object(value, RECORD_CHECK, transition->check->id) && transition->number % 4) "
-        "owe_to_effective(value, delta, transition, NOTICE_DOWN);"),
-    "a removed check takes its notices along": (
-        "alerts/alerts.c", "restore_owed(before, after, delta, check->id);", ""),
     "no word when a check that is down is removed": (
-        "alerts/alerts.c", "owe_to_whom_down_went(before, after, delta, status, transition, NOTICE_CLOSED);", ""),
+        "alerts/incidents.c", "if (status && status->state != CHECK_UNKNOWN)",
+        "if (op->record && status && status->state != CHECK_UNKNOWN)"),
     "a change of any alert drops what is owed": (
-        "alerts/alerts.c", "recipient->state != DELIVERY_OWED || alert_has_recipient(alert, recipient->address)",
-        "recipient->state != DELIVERY_OWED"),
-    "whoever is not wanted any more was never told": (
-        "alerts/alerts.c", "if (recipient->in_doubt && notice_is_current_down(notice, status)) {", "if (false) {"),
+        "alerts/alerts.c", "&& !alert_has_recipient(alert, recipient->address)", ""),
     "a transition nobody asked about": (
-        "alerts/alerts.c", "transition->from == (status ? status->state : CHECK_UNKNOWN)", "true",
+        "alerts/incidents.c", "transition->from != (old ? old->state : CHECK_UNKNOWN)", "false",
         "verdict/coordinator.c", "if (coordinator->n_committing == 0) drop_overtaken(coordinator);", ""),
     # alerts: deliveries
     "an owed notice leaves before its outcome is known": (
@@ -187,13 +171,12 @@ MUTANTS = {
     "a recipient is tried again before its outcome is committed": (
         "alerts/outbox.c", "item->phase = ITEM_SETTLING;", "item->phase = ITEM_WAITING;"),
     "later notices do not wait for earlier ones": (
-        "alerts/outbox.c", "is_first_in_lane(outbox, i))", "true)"),
+        "alerts/outbox.c", "item->is_blocked = true;", ";"),
     "the outbox starts what it likes, master or not": (
         "alerts/outbox.c", "while (outbox->is_master && outbox->running->len", "while (outbox->running->len"),
     "a repeat has other bytes": (
-        "alerts/texts.c", "char *text_body(const Notice *notice) {",
-        "char *text_body(const Notice *notice) { if (((Recipient *) g_ptr_array_index(notice->recipients, 0))->attempts) "
-        "return g_strdup(\"again\");"),
+        "core/deliveries.c", "effect->alert = record_ref(alert);",
+        "effect->alert = record_ref(alert); if (delivery->params->attempt > 1) effect->message->body = g_strdup(\"x\");"),
     "the first refusal is final": (
         "alerts/attempt-result.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
     "a refusal is final while a node is not connected": (
@@ -235,7 +218,7 @@ MUTANTS = {
         "core/changes.c", "coordinator_answered(core->coordinator, asked->number, answer->outcome, &instant);", ""),
     # the coordinator
     "one conflict costs all their decisions": (
-        "verdict/coordinator.c", "if (outcome == CHANGE_CONFLICT && n > 1)", "if (false)"),
+        "verdict/coordinator.c", "if (outcome == CHANGE_CONFLICT && coordinator->n_at_once > 1)", "if (false)"),
     "decides without a lease": (
         "verdict/coordinator.c", "if (now->is_master) commit_decided(coordinator, now);", "if (true) commit_decided(coordinator, now);"),
     "anyone may have us probe": (

@@ -33,11 +33,12 @@ static void sends_empty_greeting(Sim *sim, const SimNode *node) {
 
 /* If the change conflicts, its first half must be proposed again without new rounds. */
 void work_decides(Sim *sim, SimNode *node, const Change *change) {
-        const ChangeOp *first = g_ptr_array_index(change->ops, 0);
+        const ChangeOp *first = NULL;
         unsigned n = 0;
 
-        for (unsigned i = 0; i < change->ops->len; i++)
-                n += strcmp(((const ChangeOp *) g_ptr_array_index(change->ops, i))->kind, "status") == 0;
+        FOREACH (const ChangeOp, op, change->ops)
+                if (strcmp(op->kind, "status") == 0 && n++ == 0)
+                        first = op;
         g_free(node->seen.first_of_batch);
         node->seen.first_of_batch =
                         n > 1 && !sim->faults && node->disk.stuck_until > 0 ? g_strdup(first->id) : NULL;

@@ -25,8 +25,10 @@ struct Oracle {
 
         /* oracle-notices.c */
         GHashTable *taken; /* "notice recipient" -> Taken */
-        GHashTable *downs; /* "check alert recipient" -> DeliveryState of this outage's DOWN */
-        GHashTable *lanes; /* "check alert recipient" -> sequence of the last message */
+
+        /* oracle-inboxes.c */
+        GHashTable *made;   /* ID of a notification -> its position among all that were committed, from 1 */
+        GPtrArray *inboxes; /* of Inbox */
 };
 
 /* whether the node has ever stored the accepted value of that disk */
@@ -35,5 +37,11 @@ void verdicts_init(Oracle *oracle);
 void verdicts_done(Oracle *oracle);
 void notices_init(Oracle *oracle);
 void notices_done(Oracle *oracle);
+void inboxes_init(Oracle *oracle);
+void inboxes_done(Oracle *oracle);
+void inboxes_accept(Sim *sim, const SimAttempt *attempt); /* for the first time */
+void inboxes_refuse(Sim *sim, const SimAttempt *attempt);
+void inboxes_follow(Sim *sim, const Value *after);
+char *inboxes_why_not_complete(Sim *sim);
 /* the value that the transition was decided on; NULL: nobody decided it */
 const Value *oracle_base_of(const Oracle *oracle, const CheckStatus *status);

@@ -3,7 +3,9 @@
 
 /* Alerts, transitions and outcomes on a small value. */
 
-#include "alerts/alerts.h"
+#include "alerts/incidents.h"
+#include "alerts/notices.h"
+#include "alerts/notifier.h"
 
 #include "../fixture.h"
 
@@ -54,9 +56,74 @@ static inline Transition *fixture_transition(
         return transition;
 }
 
+/* With these times, each transition is notified at once. */
+static const RuleTiming fixture_timing = { .alert_failing = USEC_INFINITY };
+
+/* Commits all that is due, as a new master would. */
+static inline void fixture_notify_with(Value **value, const RuleTiming *timing, uint64_t term, usec_t when) {
+        _cleanup_(verdict_freep) Verdict *no_rounds = verdict_new("node-0", &verdict_timing_default);
+        _cleanup_(outbox_freep) Outbox *idle = outbox_new(/* gather_usec= */ 0);
+
+        for (bool any = true; any;) {
+                _cleanup_(notifier_freep) Notifier *notifier =
+                                notifier_new("node-0", timing, no_rounds, idle);
+                Delta *delta = notifier_plan(notifier, *value, term, SEC, when);
+
+                any = !delta_is_empty(delta);
+                fixture_apply(value, delta);
+        }
+}
+
+static inline void fixture_notify(Value **value, usec_t when) {
+        fixture_notify_with(value, &fixture_timing, TERM, when);
+}
+
+/* The transition with its notifications. NULL: it is outdated. */
+static inline Delta *fixture_decide(const Value *value, Transition *transition) {
+        _cleanup_(delta_freep) Delta *delta =
+                        incidents_on_transitions(value, &transition, 1, &fixture_timing, NULL);
+        _cleanup_(value_unrefp) Value *next = delta ? value_apply(value, delta) : NULL;
+
+        if (!next)
+                return NULL;
+        fixture_notify_with(&next, &fixture_timing, transition->term, transition->when);
+        return delta_between(value, next);
+}
+
+static inline const char *fixture_check_id(const Notice *notice) {
+        return notice_item_check_id(notice_first(notice));
+}
+
+typedef struct AlertSummary {
+        size_t n_owed, n_failed;
+        const Notice *oldest_owed, *last_failed;
+} AlertSummary;
+
+/* alert_id, check_id: NULL for all */
+static inline AlertSummary fixture_summary(const Value *value, const char *alert_id, const char *check_id) {
+        AlertSummary summary = {};
+        size_t n;
+        Record *const *records = alert_id ? notices_of_alert(value, alert_id, &n)
+                                          : value_slice(value, RECORD_NOTICE, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Notice *notice = records[i]->object;
+
+                if (check_id && !g_str_equal(fixture_check_id(notice), check_id))
+                        continue;
+                if (notice_is_owed(notice) && summary.n_owed++ == 0)
+                        summary.oldest_owed = notice;
+                if (notice_has_failed(notice)) {
+                        summary.n_failed++;
+                        summary.last_failed = notice;
+                }
+        }
+        return summary;
+}
+
 static inline void fixture_flip_at(Value **value, const char *check_id, CheckState to, usec_t when) {
         _cleanup_(transition_freep) Transition *transition = fixture_transition(*value, check_id, to, when);
-        Delta *delta = alerts_on_transition(*value, transition);
+        Delta *delta = fixture_decide(*value, transition);
 
         g_assert_nonnull(delta);
         fixture_apply(value, delta);
@@ -90,7 +157,7 @@ static inline const Notice *fixture_find(const Value *value, const char *alert_i
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
-                if (g_strcmp0(notice->alert_id, alert_id) == 0 && notice->event == event &&
+                if (g_strcmp0(notice->alert_id, alert_id) == 0 && notice_first(notice)->event == event &&
                                 (!found || notice->sequence > found->sequence))
                         found = notice;
         }
@@ -99,9 +166,7 @@ static inline const Notice *fixture_find(const Value *value, const char *alert_i
 
 static inline DeliveryState fixture_outcome(Value **value, const Notice *notice, const char *recipient,
                 AttemptResult result, usec_t when) {
-        AttemptOutcome outcome = {
-                .result = result, .term = notice->transition->term, .answer = "relay says"
-        };
+        AttemptOutcome outcome = { .result = result, .term = notice->term, .answer = "relay says" };
         DeliveryState state;
         Delta *delta = alerts_on_outcome(*value, notice->id, recipient, &outcome, when, &state);
 

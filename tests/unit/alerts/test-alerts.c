@@ -45,8 +45,7 @@ static void test_down_goes_to_every_effective_alert(void) {
         notice = fixture_find(value, "oncall", NOTICE_DOWN);
         g_assert_cmpuint(notice->recipients->len, ==, 1);
         g_assert_cmpstr(((Recipient *) g_ptr_array_index(notice->recipients, 0))->address, ==, "webhook");
-        g_assert_cmpuint(notice->sequence, ==, 6);
-        g_assert_cmpuint(notice->transition->number, ==, 6);
+        g_assert_cmpuint(notice_first(notice)->transition->number, ==, 6);
         g_assert_cmpuint(notice->created, ==, WALL);
         notice = fixture_find(value, "ops", NOTICE_DOWN);
         g_assert_cmpuint(notice->recipients->len, ==, 2);
@@ -57,7 +56,7 @@ static void test_down_goes_to_every_effective_alert(void) {
         finish();
 }
 
-static void test_the_state_and_the_notices_are_one_change(void) {
+static void test_the_status_of_a_transition(void) {
         start();
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
         fixture_flip(&value, CHECK_DOWN, WALL);
@@ -69,7 +68,7 @@ static void test_the_state_and_the_notices_are_one_change(void) {
         g_assert_cmpstr(status()->detail, ==, "connection refused");
         g_assert_cmpstr(status()->decided_by, ==, "node-0");
         g_assert_cmpuint(status()->decided_term, ==, 4);
-        g_assert_false(status()->was_known);
+        g_assert_true(status()->was_known);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1);
         finish();
 }
@@ -108,17 +107,17 @@ static void test_somebody_else_was_faster(void) {
         start();
         transition = fixture_transition(value, CHECK, CHECK_DOWN, WALL);
         fixture_commit_status(&value, CHECK, CHECK_DOWN, 1);
-        g_assert_null(alerts_on_transition(value, transition)); /* from unknown, but it is down */
+        g_assert_null(fixture_decide(value, transition)); /* from unknown, but it is down */
         transition->from = CHECK_DOWN;
-        g_assert_null(alerts_on_transition(value, transition)); /* to where it is */
+        g_assert_null(fixture_decide(value, transition)); /* to where it is */
         transition->to = CHECK_UP;
         check = check_copy(transition->check);
         g_free(check->target);
         check->target = g_strdup("192.0.2.77:80");
         fixture_put(&value, RECORD_CHECK, check);
-        g_assert_null(alerts_on_transition(value, transition)); /* of what is no longer watched */
+        g_assert_null(fixture_decide(value, transition)); /* of what is no longer watched */
         fixture_delete(&value, RECORD_CHECK, CHECK);
-        g_assert_null(alerts_on_transition(value, transition));
+        g_assert_null(fixture_decide(value, transition));
         finish();
 }
 
@@ -165,7 +164,8 @@ static void test_recovered_goes_where_down_is_owed_or_was_delivered(void) {
 
         fixture_flip(&value, CHECK_UP, WALL + 60 * SEC);
         notice = fixture_find(value, "ops", NOTICE_RECOVERED);
-        g_assert_cmpuint(notice->recipients->len, ==, 2);
+        g_assert_cmpuint(notice->recipients->len, ==, 4); /* an alert knows as a whole */
+        g_assert_null(notice_recipient(notice, "gone@x"));
         g_assert_nonnull(notice_recipient(notice, "got@x"));
         g_assert_nonnull(notice_recipient(notice, "owed@x"));
         g_assert_null(fixture_find(value, "refuses", NOTICE_RECOVERED));
@@ -205,13 +205,13 @@ static void test_recovered_looks_at_this_outage_only(void) {
 
 /* outcomes */
 
-static void test_a_delivered_down_stays_while_the_outage_lasts(void) {
+static void test_the_incident_remembers_a_delivered_down(void) {
         start();
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
         fixture_flip(&value, CHECK_DOWN, WALL);
         deliver("oncall", NOTICE_DOWN, "webhook");
-        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1);
-        g_assert_false(notice_is_owed(fixture_notice(value, 0)));
+        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 0);
+        g_assert_true(incident_is_known(value_incident(value, CHECK)));
         fixture_flip(&value, CHECK_UP, WALL + SEC);
         g_assert_null(fixture_find(value, "oncall", NOTICE_DOWN));
         deliver("oncall", NOTICE_RECOVERED, "webhook");
@@ -279,7 +279,7 @@ static void test_given_up_after_72_hours(void) {
         /* visible, and no RECOVERED follows */
         fixture_flip(&value, CHECK_UP, WALL + GIVE_UP_USEC + SEC);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1);
-        g_assert_cmpuint(alerts_summary(value, "oncall", NULL).n_failed, ==, 1);
+        g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_failed, ==, 1);
         finish();
 }
 
@@ -319,15 +319,15 @@ static void test_what_failed_stays_to_be_seen(void) {
                 fixture_flip(&value, CHECK_UP, when += SEC);
                 deliver("other", NOTICE_RECOVERED, "webhook");
         }
-        summary = alerts_summary(value, "oncall", NULL);
+        summary = fixture_summary(value, "oncall", NULL);
         g_assert_cmpuint(summary.n_failed, ==, NOTICES_FAILED_KEPT);
         g_assert_cmpuint(summary.n_owed, ==, 0);
         g_assert_null(summary.oldest_owed);
         g_assert_cmpuint(summary.last_failed->created, ==, when - SEC);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, NOTICES_FAILED_KEPT);
-        g_assert_cmpuint(alerts_summary(value, "other", NULL).n_failed, ==, 0);
-        g_assert_cmpuint(alerts_summary(value, NULL, CHECK).n_failed, ==, NOTICES_FAILED_KEPT);
-        g_assert_cmpuint(alerts_summary(value, NULL, "check-0001").n_failed, ==, 0);
+        g_assert_cmpuint(fixture_summary(value, "other", NULL).n_failed, ==, 0);
+        g_assert_cmpuint(fixture_summary(value, NULL, CHECK).n_failed, ==, NOTICES_FAILED_KEPT);
+        g_assert_cmpuint(fixture_summary(value, NULL, "check-0001").n_failed, ==, 0);
         finish();
 }
 
@@ -337,8 +337,8 @@ static void test_one_refusing_recipient_does_not_hide_the_others(void) {
         fixture_flip(&value, CHECK_UP, WALL);
         (void) fixture_outcome(&value, fixture_notice(value, 0), "a@x", ATTEMPT_REFUSED, WALL);
         g_assert_true(notice_is_owed(fixture_notice(value, 0)));
-        g_assert_cmpuint(alerts_summary(value, NULL, NULL).n_owed, ==, 1);
-        g_assert_nonnull(alerts_summary(value, NULL, NULL).oldest_owed);
+        g_assert_cmpuint(fixture_summary(value, NULL, NULL).n_owed, ==, 1);
+        g_assert_nonnull(fixture_summary(value, NULL, NULL).oldest_owed);
         (void) fixture_outcome(&value, fixture_notice(value, 0), "b@x", ATTEMPT_DELIVERED, WALL);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1); /* the refusal is seen */
         finish();
@@ -380,7 +380,8 @@ static bool outcome_of(AttemptResult result, uint64_t attempt, uint64_t term) {
         AttemptOutcome outcome = { .result = result, .attempt = attempt, .term = term, .answer = "so" };
         const Notice *down = fixture_find(value, "oncall", NOTICE_DOWN);
         DeliveryState state;
-        Delta *delta = alerts_on_outcome(value, down->id, "webhook", &outcome, WALL + SEC, &state);
+        Delta *delta = alerts_on_outcome(
+                        value, down ? down->id : "gone", "webhook", &outcome, WALL + SEC, &state);
 
         if (delta)
                 fixture_apply(&value, delta);
@@ -388,6 +389,8 @@ static bool outcome_of(AttemptResult result, uint64_t attempt, uint64_t term) {
 }
 
 static DeliveryState state_of_down(void) {
+        if (!fixture_find(value, "oncall", NOTICE_DOWN))
+                return DELIVERY_DELIVERED;
         return notice_recipient(fixture_find(value, "oncall", NOTICE_DOWN), "webhook")->state;
 }
 
@@ -429,7 +432,8 @@ static void test_the_next_node_tries_at_once(void) {
                 g_assert_cmpuint(outcome_at(ATTEMPT_UNREACHED, "c")->retry_at, >=,
                                 WALL + (pass ? 16 : 6) * SEC);
         }
-        g_assert_cmpint(outcome_at(ATTEMPT_DELIVERED, "a")->state, ==, DELIVERY_DELIVERED);
+        g_assert_true(outcome_of(ATTEMPT_DELIVERED, 7, TERM));
+        g_assert_cmpint(state_of_down(), ==, DELIVERY_DELIVERED);
         finish();
 }
 
@@ -551,10 +555,10 @@ static void test_an_alert_that_fails_says_so(void) {
 
         /* what is lost stays to be seen, and the alert works again */
         fixture_flip_at(&value, "check-0001", CHECK_DOWN, WALL + 9 * SEC);
-        (void) fixture_outcome(&value, alerts_summary(value, "oncall", "check-0001").oldest_owed, "webhook",
+        (void) fixture_outcome(&value, fixture_summary(value, "oncall", "check-0001").oldest_owed, "webhook",
                         ATTEMPT_DELIVERED, WALL + 10 * SEC);
         g_assert_false(fails(&failure));
-        g_assert_cmpuint(alerts_summary(value, "oncall", NULL).n_failed, ==, 1);
+        g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_failed, ==, 1);
         finish();
 }
 
@@ -568,7 +572,7 @@ static void test_an_edited_alert_does_not_fail(void) {
         g_assert_true(fails(&failure));
         edit_alert("oncall");
         g_assert_false(fails(&failure));
-        g_assert_cmpuint(alerts_summary(value, "oncall", NULL).n_failed, ==, 1);
+        g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_failed, ==, 1);
         finish();
 }
 
@@ -664,6 +668,7 @@ static void test_taken_from_one_and_refused_to_another(void) {
 }
 
 static void test_outcomes_of_what_is_not_owed(void) {
+        g_autofree char *id = NULL;
         AttemptOutcome outcome = { .result = ATTEMPT_DELIVERED };
         DeliveryState state;
         const Notice *notice;
@@ -674,9 +679,9 @@ static void test_outcomes_of_what_is_not_owed(void) {
         notice = fixture_notice(value, 0);
         g_assert_null(alerts_on_outcome(value, "no-such-notice", "webhook", &outcome, WALL, &state));
         g_assert_null(alerts_on_outcome(value, notice->id, "a@x", &outcome, WALL, &state));
+        id = g_strdup(notice->id);
         deliver("oncall", NOTICE_DOWN, "webhook");
-        notice = fixture_notice(value, 0);
-        g_assert_null(alerts_on_outcome(value, notice->id, "webhook", &outcome, WALL, &state));
+        g_assert_null(alerts_on_outcome(value, id, "webhook", &outcome, WALL, &state));
         finish();
 }
 
@@ -702,53 +707,41 @@ static void test_an_answer_is_cut_on_a_character(void) {
 
 /* collapsing */
 
-static void test_the_oldest_pair_collapses(void) {
-        const Notice *first;
-        usec_t when = WALL;
-        uint64_t collapsed = 0;
+static void test_a_backlog_is_bounded(void) {
+        uint64_t n_outages = 0, n_pending = 0;
 
         start();
-        fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
-        fixture_commit_status(&value, CHECK, CHECK_UP, 2);
-        for (unsigned i = 0; i < NOTICES_OWED_MAX / 2; i++) {
-                fixture_flip(&value, CHECK_DOWN, when += SEC);
-                fixture_flip(&value, CHECK_UP, when += SEC);
+        fixture_put(&value, RECORD_ALERT, fixture_smtp("ops", "works@x,fails@x", true));
+        for (unsigned i = 0; i < 200; i++) {
+                NoticeEvent event = i % 2 ? NOTICE_RECOVERED : NOTICE_DOWN;
+
+                fixture_flip(&value, i % 2 ? CHECK_UP : CHECK_DOWN, WALL + i * SEC);
+                g_assert_cmpuint(notice_first(fixture_find(value, "ops", event))->collapsed, ==, 0);
+                deliver("ops", event, "works@x");
         }
-        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, NOTICES_OWED_MAX);
-        g_assert_cmpuint(fixture_notice(value, 0)->collapsed, ==, 0);
+        for (size_t i = 0; i < fixture_n(value, RECORD_NOTICE); i++) {
+                const NoticeItem *item = notice_first(fixture_notice(value, i));
 
-        fixture_flip(&value, CHECK_DOWN, when += SEC);
-        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, NOTICES_OWED_MAX - 1);
-        first = fixture_notice(value, 0);
-        g_assert_cmpint(first->event, ==, NOTICE_DOWN);
-        g_assert_cmpuint(first->sequence, ==, 5);
-        g_assert_cmpuint(first->collapsed, ==, 2);
-
-        /* never more than the limit, and nothing is left uncounted */
-        for (unsigned i = 0; i < 100; i++)
-                fixture_flip(&value, i % 2 ? CHECK_DOWN : CHECK_UP, when += SEC);
-        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), <=, NOTICES_OWED_MAX);
-        for (size_t i = 0; i < fixture_n(value, RECORD_NOTICE); i++)
-                collapsed += fixture_notice(value, i)->collapsed;
-        g_assert_cmpuint(collapsed + fixture_n(value, RECORD_NOTICE), ==, NOTICES_OWED_MAX + 101);
+                if (!notice_is_owed(fixture_notice(value, i)))
+                        continue;
+                g_assert_cmpint(item->event, ==, n_pending++ % 2 ? NOTICE_RECOVERED : NOTICE_DOWN);
+                n_outages += item->collapsed + (item->event == NOTICE_DOWN);
+        }
+        g_assert_cmpuint(n_pending, ==, NOTICES_OWED_MAX);
+        g_assert_cmpuint(n_outages, ==, 100);
+        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), <=, NOTICES_OWED_MAX + NOTICES_FAILED_KEPT);
         finish();
 }
 
-static void test_a_pair_that_reached_nobody_collapses_first(void) {
-        usec_t when = WALL;
-
+static void test_what_may_be_under_way_is_kept(void) {
         start();
         fixture_put(&value, RECORD_ALERT, fixture_smtp("ops", "a@x,b@x", true));
-        fixture_commit_status(&value, CHECK, CHECK_UP, 2);
-        for (unsigned i = 0; i < NOTICES_OWED_MAX; i++) {
-                fixture_flip(&value, i % 2 ? CHECK_UP : CHECK_DOWN, when += SEC);
-                if (i == 0)
-                        deliver("ops", NOTICE_DOWN, "a@x");
+        for (unsigned i = 0; i <= NOTICES_OWED_MAX; i++) {
+                fixture_flip(&value, i % 2 ? CHECK_UP : CHECK_DOWN, WALL + i * SEC);
+                if (i < NOTICES_OWED_MAX - 1)
+                        deliver("ops", i % 2 ? NOTICE_RECOVERED : NOTICE_DOWN, "a@x");
         }
-        fixture_flip(&value, CHECK_DOWN, when += SEC);
-        g_assert_cmpuint(fixture_notice(value, 0)->sequence, ==, 3);
-        g_assert_cmpuint(fixture_notice(value, 2)->sequence, ==, 7);
-        g_assert_cmpuint(fixture_notice(value, 2)->collapsed, ==, 2);
+        g_assert_cmpuint(fixture_summary(value, "ops", NULL).n_owed, ==, NOTICES_OWED_MAX + 1);
         finish();
 }
 
@@ -770,6 +763,13 @@ static void test_other_pairs_are_not_counted(void) {
 
 /* ids */
 
+static char *make_id(const Transition *transition, const char *alert_id) {
+        _cleanup_(alert_freep) Alert *alert = fixture_discord(alert_id, true);
+        _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, NOTICE_DOWN);
+
+        return g_strdup(notice->id);
+}
+
 static void test_a_notice_id_is_stable(void) {
         _cleanup_(transition_freep) Transition *transition = NULL;
         g_autofree char *a = NULL, *b = NULL, *other_alert = NULL, *next = NULL, *again = NULL;
@@ -777,16 +777,16 @@ static void test_a_notice_id_is_stable(void) {
         start();
         transition = fixture_transition(value, CHECK, CHECK_DOWN, WALL);
         transition->number = 9;
-        a = notice_make_id(transition, "oncall");
-        b = notice_make_id(transition, "oncall");
+        a = make_id(transition, "oncall");
+        b = make_id(transition, "oncall");
         g_assert_cmpstr(a, ==, b);
-        other_alert = notice_make_id(transition, "ops");
+        other_alert = make_id(transition, "ops");
         g_assert_cmpstr(a, !=, other_alert);
         transition->number = 10;
-        next = notice_make_id(transition, "oncall");
+        next = make_id(transition, "oncall");
         g_assert_cmpint(strcmp(a, next), <, 0);
         transition->when++; /* the same check again after a restore */
-        again = notice_make_id(transition, "oncall");
+        again = make_id(transition, "oncall");
         g_assert_cmpstr(next, !=, again);
         finish();
 }
@@ -836,6 +836,7 @@ static void change(Value *after) {
         fixture_apply(&after, alerts_on_change(value, after, "node-2", 6, WALL + 500 * SEC));
         (void) value_unref(value);
         value = after;
+        fixture_notify(&value, WALL + 500 * SEC);
 }
 
 static Value *without(RecordKind kind, const char *id) {
@@ -861,20 +862,18 @@ static void test_removing_a_check_that_is_down_tells_so(void) {
         g_assert_null(status());
         notice = fixture_find(value, "oncall", NOTICE_CLOSED);
         g_assert_nonnull(notice);
-        g_assert_cmpuint(notice->sequence, ==, 6);
-        g_assert_cmpstr(notice->transition->check->name, ==, "name-0");
-        g_assert_cmpstr(notice->transition->node_id, ==, "node-2");
+        g_assert_cmpuint(notice_first(notice)->transition->number, ==, 6);
+        g_assert_cmpstr(notice_first(notice)->transition->check->name, ==, "name-0");
+        g_assert_cmpstr(notice_first(notice)->transition->node_id, ==, "node-2");
         g_assert_null(fixture_find(value, "refuses", NOTICE_CLOSED));
         g_assert_null(fixture_find(value, "oncall", NOTICE_DOWN)); /* not needed any more */
         deliver("oncall", NOTICE_CLOSED, "webhook");
-        g_assert_cmpuint(alerts_summary(value, NULL, NULL).n_owed, ==, 0);
+        g_assert_cmpuint(fixture_summary(value, NULL, NULL).n_owed, ==, 0);
         finish();
 }
 
-/* Also where the removal itself took the check's notices along. */
 static void test_what_is_owed_about_a_removed_check_stays_owed(void) {
         Value *after;
-        size_t n;
 
         start();
         fixture_put(&value, RECORD_ALERT, with_templates("oncall", "S", "B"));
@@ -885,13 +884,6 @@ static void test_what_is_owed_about_a_removed_check_stays_owed(void) {
         after = without(RECORD_CHECK, CHECK);
         fixture_delete(&after, RECORD_STATUS, CHECK);
         fixture_delete(&after, RECORD_ALERT, "gone");
-        while ((void) value_slice(after, RECORD_NOTICE, &n), n > 0)
-                fixture_delete(&after, RECORD_NOTICE, fixture_notice(after, 0)->id);
-        for (size_t i = 0; i < 2; i++) {
-                Record *const *templates = value_slice(after, RECORD_TEMPLATE, &n);
-
-                fixture_delete(&after, RECORD_TEMPLATE, templates[0]->id);
-        }
 
         change(after);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 4);
@@ -904,25 +896,14 @@ static void test_what_is_owed_about_a_removed_check_stays_owed(void) {
         finish();
 }
 
-/* The removal takes the delivered DOWN along, and the templates with it. */
 static void test_the_last_word_keeps_its_templates(void) {
-        Value *after;
-        size_t n;
 
         start();
         fixture_put(&value, RECORD_ALERT, with_templates("oncall", "S", "B"));
         fixture_flip(&value, CHECK_DOWN, WALL);
         deliver("oncall", NOTICE_DOWN, "webhook");
-        g_assert_cmpuint(fixture_n(value, RECORD_TEMPLATE), ==, 2);
-        after = without(RECORD_CHECK, CHECK);
-        fixture_delete(&after, RECORD_STATUS, CHECK);
-        fixture_delete(&after, RECORD_NOTICE, fixture_notice(after, 0)->id);
-        for (size_t i = 0; i < 2; i++) {
-                Record *const *templates = value_slice(after, RECORD_TEMPLATE, &n);
-
-                fixture_delete(&after, RECORD_TEMPLATE, templates[0]->id);
-        }
-        change(after);
+        g_assert_cmpuint(fixture_n(value, RECORD_TEMPLATE), ==, 0);
+        change(without(RECORD_CHECK, CHECK));
         g_assert_nonnull(fixture_find(value, "oncall", NOTICE_CLOSED));
         g_assert_cmpuint(fixture_n(value, RECORD_TEMPLATE), ==, 2);
         finish();
@@ -967,7 +948,7 @@ static void test_many_failures_at_once_are_not_all_kept(void) {
                 const Notice *down;
 
                 fixture_flip_at(&value, id, CHECK_DOWN, WALL + i * SEC);
-                down = alerts_summary(value, NULL, id).oldest_owed;
+                down = fixture_summary(value, NULL, id).oldest_owed;
                 (void) fixture_outcome(&value, down, "webhook", ATTEMPT_REFUSED, WALL + i * SEC);
         }
         after = value_ref(value);
@@ -978,7 +959,7 @@ static void test_many_failures_at_once_are_not_all_kept(void) {
         }
         change(after);
         fixture_flip_at(&value, "check-0039", CHECK_UP, WALL + 1000 * SEC);
-        g_assert_cmpuint(alerts_summary(value, NULL, NULL).n_failed, ==, NOTICES_FAILED_KEPT);
+        g_assert_cmpuint(fixture_summary(value, NULL, NULL).n_failed, ==, NOTICES_FAILED_KEPT);
         finish();
 }
 
@@ -1005,8 +986,8 @@ static void test_a_removed_alert_drops_what_it_is_owed(void) {
         change(without(RECORD_ALERT, "oncall"));
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 2);
         g_assert_cmpuint(fixture_n(value, RECORD_TEMPLATE), ==, 0);
-        g_assert_cmpuint(alerts_summary(value, "oncall", NULL).n_owed, ==, 0);
-        g_assert_cmpuint(alerts_summary(value, "other", NULL).n_owed, ==, 2);
+        g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_owed, ==, 0);
+        g_assert_cmpuint(fixture_summary(value, "other", NULL).n_owed, ==, 2);
         finish();
 }
 
@@ -1028,14 +1009,14 @@ static void test_a_disabled_alert_is_told_nothing(void) {
         fixture_flip_at(&value, "check-0001", CHECK_DOWN, WALL);
         deliver("paused", NOTICE_DOWN, "webhook");
         change(with_disabled("paused"));
-        g_assert_cmpuint(alerts_summary(value, "paused", NULL).n_owed, ==, 0);
-        g_assert_cmpuint(alerts_summary(value, "oncall", NULL).n_owed, ==, 2);
+        g_assert_cmpuint(fixture_summary(value, "paused", NULL).n_owed, ==, 0);
+        g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_owed, ==, 2);
 
         fixture_flip(&value, CHECK_UP, WALL + 600 * SEC);
         g_assert_nonnull(fixture_find(value, "oncall", NOTICE_RECOVERED));
         g_assert_null(fixture_find(value, "paused", NOTICE_RECOVERED));
         fixture_flip(&value, CHECK_DOWN, WALL + 700 * SEC);
-        g_assert_cmpuint(alerts_summary(value, "paused", NULL).n_owed, ==, 0);
+        g_assert_cmpuint(fixture_summary(value, "paused", NULL).n_owed, ==, 0);
         change(without(RECORD_CHECK, CHECK));
         g_assert_null(fixture_find(value, "paused", NOTICE_CLOSED));
         finish();
@@ -1055,8 +1036,8 @@ static void test_a_disabled_alert_keeps_nothing(void) {
         start_down();
         g_assert_true(outcome_of(ATTEMPT_DELIVERED, 1, TERM));
         change(with_disabled("oncall"));
-        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1);
         g_assert_false(is_end_owed());
+        g_assert_cmpuint(fixture_n(value, RECORD_INCIDENT), ==, 0);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 0);
         finish();
 }
@@ -1067,18 +1048,10 @@ static void test_an_alert_that_comes_back_hears_the_end(void) {
         start_down();
         g_assert_true(outcome_of(ATTEMPT_UNKNOWN, 1, TERM));
         change(with_disabled("oncall"));
-        g_assert_cmpuint(alerts_summary(value, "oncall", NULL).n_owed, ==, 0);
-        g_assert_cmpint(state_of_down(), ==, DELIVERY_GAVE_UP);
+        g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_owed, ==, 0);
         change(with_enabled("oncall"));
-        g_assert_cmpuint(alerts_summary(value, "oncall", NULL).n_owed, ==, 0);
+        g_assert_cmpint(state_of_down(), ==, DELIVERY_OWED); /* sent anew */
         g_assert_true(is_end_owed());
-        finish();
-
-        start_down();
-        g_assert_true(outcome_of(ATTEMPT_RETRY, 1, TERM));
-        change(with_disabled("oncall"));
-        change(with_enabled("oncall"));
-        g_assert_false(is_end_owed());
         finish();
 }
 
@@ -1093,7 +1066,7 @@ static void test_a_disabled_check_has_no_transition(void) {
         check = check_copy(transition->check);
         check->disabled = true;
         fixture_put(&value, RECORD_CHECK, check);
-        g_assert_null(alerts_on_transition(value, transition));
+        g_assert_null(fixture_decide(value, transition));
         finish();
 }
 
@@ -1111,7 +1084,7 @@ static void test_a_removed_recipient_is_owed_nothing(void) {
         finish();
 }
 
-/* nobody is left to whom RECOVERED could go, so nothing of the notice is kept either */
+/* A mistyped address is corrected during the outage. */
 static void test_the_only_recipient_is_replaced(void) {
         Value *after;
 
@@ -1121,8 +1094,8 @@ static void test_the_only_recipient_is_replaced(void) {
         after = value_ref(value);
         fixture_put(&after, RECORD_ALERT, fixture_smtp("ops", "b@x", true));
         change(after);
-        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 0);
-        change(value_ref(value));
+        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1);
+        g_assert_nonnull(notice_recipient(fixture_find(value, "ops", NOTICE_DOWN), "b@x"));
         finish();
 }
 
@@ -1143,10 +1116,10 @@ static void test_a_test_notice(void) {
         start();
         fixture_put(&value, RECORD_ALERT, fixture_smtp("ops", "a@x,b@x", false));
         notice = alerts_test_notice(value, value_alert(value, "ops"), "some-uuid", "node-1", 3, WALL);
-        g_assert_cmpint(notice->event, ==, NOTICE_TEST);
+        g_assert_cmpint(notice_first(notice)->event, ==, NOTICE_TEST);
         g_assert_cmpuint(notice->recipients->len, ==, 2);
-        g_assert_cmpstr(notice->transition->check->name, ==, "homepage");
-        g_assert_cmpint(notice->transition->to, ==, CHECK_DOWN);
+        g_assert_cmpstr(notice_first(notice)->transition->check->name, ==, "homepage");
+        g_assert_cmpint(notice_first(notice)->transition->to, ==, CHECK_DOWN);
         finish();
 }
 
@@ -1154,7 +1127,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
         g_test_add_func("/alerts/transition/down", test_down_goes_to_every_effective_alert);
-        g_test_add_func("/alerts/transition/one-change", test_the_state_and_the_notices_are_one_change);
+        g_test_add_func("/alerts/transition/status", test_the_status_of_a_transition);
         g_test_add_func("/alerts/transition/first-up", test_the_first_up_is_told_once_in_a_life);
         g_test_add_func("/alerts/transition/unknown-to-down", test_unknown_to_down_alerts);
         g_test_add_func("/alerts/transition/too-late", test_somebody_else_was_faster);
@@ -1164,8 +1137,7 @@ int main(int argc, char **argv) {
                         test_recovered_goes_where_down_is_owed_or_was_delivered);
         g_test_add_func("/alerts/recovered/detached", test_recovered_goes_to_a_detached_alert_too);
         g_test_add_func("/alerts/recovered/this-outage", test_recovered_looks_at_this_outage_only);
-        g_test_add_func("/alerts/outcome/delivered-down-stays",
-                        test_a_delivered_down_stays_while_the_outage_lasts);
+        g_test_add_func("/alerts/outcome/delivered-down", test_the_incident_remembers_a_delivered_down);
         g_test_add_func("/alerts/outcome/late-down-leaves", test_a_down_delivered_after_the_outage_leaves);
         g_test_add_func("/alerts/outcome/retry", test_a_retry_is_planned_and_kept);
         g_test_add_func("/alerts/outcome/given-up", test_given_up_after_72_hours);
@@ -1192,8 +1164,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/outcome/doubt/next-master", test_a_refusal_to_the_next_master);
         g_test_add_func("/alerts/outcome/doubt/taken", test_taken_from_one_and_refused_to_another);
         g_test_add_func("/alerts/outcome/answer-is-cut", test_an_answer_is_cut_on_a_character);
-        g_test_add_func("/alerts/collapse/oldest-pair", test_the_oldest_pair_collapses);
-        g_test_add_func("/alerts/collapse/untouched-first", test_a_pair_that_reached_nobody_collapses_first);
+        g_test_add_func("/alerts/collapse/bounded", test_a_backlog_is_bounded);
+        g_test_add_func("/alerts/collapse/under-way", test_what_may_be_under_way_is_kept);
         g_test_add_func("/alerts/collapse/per-pair", test_other_pairs_are_not_counted);
         g_test_add_func("/alerts/id-is-stable", test_a_notice_id_is_stable);
         g_test_add_func("/alerts/templates", test_each_template_is_kept_once_as_long_as_needed);

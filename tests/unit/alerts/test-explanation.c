@@ -9,9 +9,16 @@
 #include "wire/codec.h"
 
 static Notice notice_of(const char *id, uint64_t number) {
+        static Check check = { .id = (char *) CHECK };
+        static Transition transition = { .check = &check };
+        static NoticeItem item = { .transition = &transition };
+        static void *first = &item;
+        static GPtrArray items = { &first, 1 };
+
+        transition.number = number;
         return (Notice){
                 .id = (char *) id,
-                .check_id = (char *) CHECK,
+                .items = &items,
                 .alert_name = (char *) "ops",
                 .sequence = number,
                 .created = WALL,

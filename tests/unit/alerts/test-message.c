@@ -40,7 +40,7 @@ static void go_down(CheckKind kind, const char *name, const char *target, const 
         transition = fixture_transition(value, CHECK, CHECK_DOWN, WALL);
         g_free(transition->detail);
         transition->detail = g_strdup(detail);
-        fixture_apply(&value, alerts_on_transition(value, transition));
+        fixture_apply(&value, fixture_decide(value, transition));
 }
 
 static Message *render(const char *alert_id, NoticeEvent event) {
@@ -504,8 +504,8 @@ static void test_of_a_real_check(void) {
                 g_assert_true(g_str_has_prefix(message->body, "only a test"));
                 g_assert_nonnull(strstr(message->subject, verbs[i]));
                 g_assert_nonnull(strstr(message->subject, check->name));
-                g_assert_cmpuint(notice->transition->total, ==, 3);
-                g_assert_cmpuint(notice->transition->ok, ==, events[i] == NOTICE_DOWN ? 0 : 3);
+                g_assert_cmpuint(notice_first(notice)->transition->total, ==, 3);
+                g_assert_cmpuint(notice_first(notice)->transition->ok, ==, events[i] == NOTICE_DOWN ? 0 : 3);
         }
         finish();
 }

@@ -14,7 +14,7 @@ static usec_t now; /* since the beginning */
 
 static void start(void) {
         value = fixture_value(3, 60, 30 * SEC);
-        outbox = outbox_new();
+        outbox = outbox_new(/* gather_usec= */ 0);
         now = 0;
         outbox_set_master(outbox, true, BOOT);
 }
@@ -53,8 +53,8 @@ static void expect(const char *const *expected) {
                 g_autofree char *text = g_strdup_printf("%s %s %s %s %" G_GUINT64_FORMAT,
                                 effect->kind == OUTBOX_START ? "START" : "CANCEL",
                                 notice ? notice->alert_id : "-",
-                                notice ? notice_event_to_string(notice->event) : "-", effect->recipient,
-                                effect->attempt);
+                                notice ? notice_event_to_string(notice_first(notice)->event) : "-",
+                                effect->recipient, effect->attempt);
 
                 g_assert_cmpstr(text, ==, expected[i]);
         }
@@ -165,8 +165,8 @@ static void test_a_relay_that_wants_rest_gets_it(void) {
                 flip(id, CHECK_DOWN);
         }
         g_assert_cmpuint(count_effects(OUTBOX_START), ==, 2 * DELIVERIES_PER_ALERT);
-        busy = g_strdup(alerts_summary(value, "busy", CHECK).oldest_owed->id);
-        fine = g_strdup(alerts_summary(value, "fine", CHECK).oldest_owed->id);
+        busy = g_strdup(fixture_summary(value, "busy", CHECK).oldest_owed->id);
+        fine = g_strdup(fixture_summary(value, "fine", CHECK).oldest_owed->id);
 
         outbox_hold(outbox, busy, BOOT + 60 * SEC);
         outbox_finished(outbox, busy, "webhook", BOOT);
@@ -321,7 +321,7 @@ static void test_dead_relays_do_not_take_all_places(void) {
                         const OutboxEffect *effect = g_ptr_array_index(effects, k);
                         const Notice *notice = value_object(value, RECORD_NOTICE, effect->notice_id);
 
-                        g_assert_cmpstr(notice->check_id, ==, "check-0050"); /* no second retry before it */
+                        g_assert_cmpuint(effect->attempt, ==, 1); /* no second retry before it */
                         reached = reached || strcmp(notice->alert_id, "well") == 0;
                 }
         }
@@ -364,7 +364,7 @@ static void test_a_retry_waits_for_its_time(void) {
 }
 
 static void test_a_new_master_goes_on_with_the_plan(void) {
-        Outbox *other = outbox_new();
+        Outbox *other = outbox_new(/* gather_usec= */ 0);
         usec_t deadline;
 
         start();
@@ -382,7 +382,7 @@ static void test_a_new_master_goes_on_with_the_plan(void) {
         (void) outbox_free(other);
 
         /* one whose wall clock is years behind waits no longer than was planned */
-        other = outbox_new();
+        other = outbox_new(/* gather_usec= */ 0);
         outbox_set_master(other, true, 5 * SEC);
         outbox_set_value(other, value, 5 * SEC, 1000 * SEC);
         g_assert_cmpuint(outbox_next_deadline(other), >=, 5 * SEC + 900 * SEC);
@@ -392,7 +392,7 @@ static void test_a_new_master_goes_on_with_the_plan(void) {
 }
 
 static void test_a_clock_that_was_wrong_delays_nothing(void) {
-        Outbox *other = outbox_new();
+        Outbox *other = outbox_new(/* gather_usec= */ 0);
 
         start();
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
@@ -470,7 +470,7 @@ static void test_the_oldest_goes_first(void) {
         (void) count_effects(OUTBOX_START);
         for (unsigned i = 0; i < 16; i++) {
                 g_autoptr(GPtrArray) effects = NULL;
-                const Notice *oldest = alerts_summary(value, "one", NULL).oldest_owed;
+                const Notice *oldest = fixture_summary(value, "one", NULL).oldest_owed;
                 g_autofree char *id = g_strdup(oldest->id);
 
                 outbox_finished(outbox, id, "webhook", BOOT + now);
@@ -558,8 +558,8 @@ static void test_a_relay_of_moods(void) {
                 for (guint i = 0; i < effects->len; i++) {
                         const OutboxEffect *effect = g_ptr_array_index(effects, i);
                         const Notice *notice = value_object(value, RECORD_NOTICE, effect->notice_id);
-                        g_autofree char *lane = g_strdup_printf(
-                                        "%s %s %s", notice->check_id, notice->alert_id, effect->recipient);
+                        g_autofree char *lane = g_strdup_printf("%s %s %s", fixture_check_id(notice),
+                                        notice->alert_id, effect->recipient);
                         int die = g_rand_int_range(rand, 0, 10);
                         AttemptResult result = die < 5   ? ATTEMPT_DELIVERED
                                                : die < 8 ? ATTEMPT_RETRY

@@ -8,7 +8,7 @@
 /* Random transitions, outcomes, edits, removals and returns, lapsed leases and dead masters, against a model
  * that knows three things: what each DOWN has come to for each recipient, what each recipient has received,
  * and whose outcome is in doubt. Nothing owed disappears but for a reason; RECOVERED or the last word is
- * owed exactly where this outage's DOWN is owed, was delivered or may have been; each recipient of an alert
+ * owed wherever this outage's DOWN is owed, was delivered or may have been; each recipient of an alert
  * hears about a check in order, and nothing twice unless the outcome was in doubt. */
 
 enum { CHECKS = 3, ALERTS = 4, STEPS = 2500 };
@@ -50,7 +50,7 @@ static void attempt_free(gpointer data) {
 }
 
 static char *lane_of(const Notice *notice, const char *recipient) {
-        return g_strdup_printf("%s %s %s", notice->check_id, notice->alert_id, recipient);
+        return g_strdup_printf("%s %s %s", fixture_check_id(notice), notice->alert_id, recipient);
 }
 
 /* the relay's side */
@@ -87,14 +87,14 @@ static void cast_doubt(World *world, const Attempt *attempt) {
 /* another notice of the same alert about the same check says so */
 static bool is_collapsed(const Value *before, const Value *after, const Notice *gone) {
         size_t n;
-        Record *const *records = notices_of_check(after, gone->check_id, &n);
+        Record *const *records = notices_of_alert(after, gone->alert_id, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
                 const Notice *was = value_object(before, RECORD_NOTICE, notice->id);
 
                 if (g_strcmp0(notice->alert_id, gone->alert_id) == 0 &&
-                                notice->collapsed > (was ? was->collapsed : 0))
+                                notice_first(notice)->collapsed > (was ? notice_first(was)->collapsed : 0))
                         return true;
         }
         return false;
@@ -105,8 +105,6 @@ static bool is_entitled(const Value *value, const Notice *notice, const char *re
 
         return alert && alert_has_recipient(alert, recipient);
 }
-
-static void settle_down(World *world, const Notice *notice, const char *recipient, DeliveryState state);
 
 /* settled: whose outcome this commit brings, NULL: none */
 static void look_for_losses(World *world, const Value *before, const Value *after, const Attempt *settled) {
@@ -126,13 +124,7 @@ static void look_for_losses(World *world, const Value *before, const Value *afte
                         if (settled && strcmp(settled->notice_id, old->id) == 0 &&
                                         strcmp(settled->recipient, was->address) == 0)
                                 continue;
-                        /* not settled by anything else, but for who may know and is not wanted now */
-                        if (is) {
-                                g_assert_true(was->in_doubt && is->state == DELIVERY_GAVE_UP);
-                                g_assert_false(is_entitled(after, old, was->address));
-                                settle_down(world, old, was->address, DELIVERY_GAVE_UP);
-                                continue;
-                        }
+
                         if (!is_entitled(after, old, was->address))
                                 continue;
                         g_assert_true(is_collapsed(before, after, old));
@@ -152,14 +144,14 @@ static void adopt(World *world, Value *after, const Attempt *settled) {
 
 static void begin_outage(World *world, const char *check_id) {
         size_t n;
-        Record *const *records = notices_of_check(world->value, check_id, &n);
+        Record *const *records = value_slice(world->value, RECORD_NOTICE, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
                 if (notice->created != WALL + world->now)
                         continue;
-                g_assert_cmpint(notice->event, ==, NOTICE_DOWN);
+                g_assert_cmpint(notice_first(notice)->event, ==, NOTICE_DOWN);
                 for (guint k = 0; k < notice->recipients->len; k++) {
                         const Recipient *recipient = g_ptr_array_index(notice->recipients, k);
 
@@ -169,11 +161,11 @@ static void begin_outage(World *world, const char *check_id) {
         }
 }
 
-/* Exactly those who were or will be told of DOWN are owed its end. before: what it ends in */
+/* Those who were or will be told of DOWN are owed its end. before: what it ends in */
 static void end_outage(World *world, const char *check_id, NoticeEvent event) {
         g_autofree char *prefix = g_strdup_printf("%s ", check_id);
-        size_t n, n_owed = 0, n_expected = 0;
-        Record *const *records = notices_of_check(world->value, check_id, &n);
+        size_t n, n_owed = 0, n_missed = 0;
+        Record *const *records = value_slice(world->value, RECORD_NOTICE, &n);
         GHashTableIter iter;
         gpointer key, state;
 
@@ -182,13 +174,12 @@ static void end_outage(World *world, const char *check_id, NoticeEvent event) {
 
                 if (notice->created != WALL + world->now)
                         continue;
-                g_assert_cmpint(notice->event, ==, event);
-                n_owed += notice->recipients->len;
+                g_assert_cmpint(notice_first(notice)->event, ==, event);
                 for (guint k = 0; k < notice->recipients->len; k++) {
                         const Recipient *recipient = g_ptr_array_index(notice->recipients, k);
                         g_autofree char *lane = lane_of(notice, recipient->address);
 
-                        g_assert_true(g_hash_table_contains(world->downs, lane));
+                        n_owed += g_hash_table_remove(world->downs, lane);
                 }
         }
         g_hash_table_iter_init(&iter, world->downs);
@@ -203,23 +194,25 @@ static void end_outage(World *world, const char *check_id, NoticeEvent event) {
                 if (alert && alert_has_recipient(alert, parts[2]) &&
                                 (GPOINTER_TO_INT(state) == DELIVERY_OWED ||
                                                 GPOINTER_TO_INT(state) == DELIVERY_DELIVERED))
-                        n_expected++;
+                        n_missed++;
                 g_hash_table_iter_remove(&iter);
         }
-        g_assert_cmpuint(n_owed, ==, n_expected);
+        g_assert_cmpuint(n_missed, ==, 0);
         world->n_last_words += event == NOTICE_CLOSED && n_owed > 0;
 }
 
 static void settle_down(World *world, const Notice *notice, const char *recipient, DeliveryState state) {
-        const CheckStatus *status = value_object(world->value, RECORD_STATUS, notice->check_id);
+        const CheckStatus *status = value_object(world->value, RECORD_STATUS, fixture_check_id(notice));
         g_autofree char *lane = lane_of(notice, recipient);
         g_autofree char *key = g_strdup_printf("%s %s", notice->id, recipient);
 
         /* a refusal, or giving up, is not believed where the message was received or may have been */
         if (g_hash_table_contains(world->got, key) || g_hash_table_contains(world->said, key) ||
-                        world->term != notice->transition->term)
+                        world->term != notice->term)
                 state = state == DELIVERY_OWED ? state : DELIVERY_DELIVERED;
-        if (notice_is_current_down(notice, status) && g_hash_table_contains(world->downs, lane))
+        if (status && g_strcmp0(status->incident, notice_first(notice)->incident) == 0 &&
+                        status->since == notice_first(notice)->since &&
+                        g_hash_table_contains(world->downs, lane))
                 g_hash_table_replace(world->downs, g_steal_pointer(&lane), GINT_TO_POINTER(state));
 }
 
@@ -246,7 +239,7 @@ static void flip(World *world) {
         world->now += SEC;
         transition = fixture_transition(world->value, id, to, WALL + world->now);
         transition->term = world->term;
-        delta = alerts_on_transition(world->value, transition);
+        delta = fixture_decide(world->value, transition);
         adopt(world, value_apply(world->value, delta), NULL);
         if (to == CHECK_DOWN)
                 begin_outage(world, id);
@@ -258,6 +251,7 @@ static void change(World *world, Value *after) {
         Delta *delta = alerts_on_change(world->value, after, "node-1", 9, WALL + world->now);
 
         fixture_apply(&after, delta);
+        fixture_notify_with(&after, &fixture_timing, world->term, WALL + world->now);
         adopt(world, after, NULL);
         (void) g_hash_table_foreach_remove(world->downs, is_dropped, world->value);
 }
@@ -283,7 +277,7 @@ static void drop_unused_templates(Value **value) {
 }
 
 /* as whoever plans a removal does */
-static void drop_notices(Value **value, const char *check_id, const char *alert_id) {
+static void drop_notices(Value **value, const char *alert_id) {
         _cleanup_(value_unrefp) Value *before = value_ref(*value);
         size_t n;
         Record *const *records = value_slice(before, RECORD_NOTICE, &n);
@@ -291,7 +285,7 @@ static void drop_notices(Value **value, const char *check_id, const char *alert_
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
 
-                if (g_strcmp0(notice->check_id, check_id) == 0 || g_strcmp0(notice->alert_id, alert_id) == 0)
+                if (g_strcmp0(notice->alert_id, alert_id) == 0)
                         fixture_delete(value, RECORD_NOTICE, notice->id);
         }
         drop_unused_templates(value);
@@ -314,7 +308,6 @@ static void remove_or_add_check(World *world) {
         (void) check_free(check);
         fixture_delete(&after, RECORD_CHECK, id);
         fixture_delete(&after, RECORD_STATUS, id);
-        drop_notices(&after, id, NULL);
         change(world, after);
         if (down)
                 end_outage(world, id, NOTICE_CLOSED);
@@ -327,6 +320,8 @@ static Alert *some_alert(World *world, unsigned i) {
         bool is_default = pick(world, 4) > 0 || g_strcmp0(id, world->dead) == 0;
         Alert *alert = i % 2 == 0 ? fixture_discord(id, is_default)
                                   : fixture_smtp(id, recipients, is_default);
+
+        alert->per_incident = true; /* one event in each notification; the simulator plays gathering */
 
         if (pick(world, 2) == 0)
                 alert->body_template = g_strdup_printf("body %u", pick(world, 3));
@@ -344,7 +339,7 @@ static void edit_alert(World *world) {
         else {
                 (void) alert_free(alert);
                 fixture_delete(&after, RECORD_ALERT, id);
-                drop_notices(&after, NULL, id);
+                drop_notices(&after, id);
         }
         change(world, after);
 }
@@ -450,7 +445,7 @@ static void change_master(World *world) {
         }
         world->term++;
         (void) outbox_free(world->outbox);
-        world->outbox = outbox_new();
+        world->outbox = outbox_new(/* gather_usec= */ 0);
         outbox_set_value(world->outbox, world->value, world->now, WALL + world->now);
         outbox_set_master(world->outbox, true, world->now);
 }
@@ -511,9 +506,8 @@ static void check_remains(const World *world) {
 
         for (size_t i = 0; i < n; i++) {
                 const Notice *notice = records[i]->object;
-                const CheckStatus *status = value_object(world->value, RECORD_STATUS, notice->check_id);
 
-                g_assert_true(notice_has_failed(notice) || notice_is_current_down(notice, status));
+                g_assert_true(notice_has_failed(notice));
                 if (notice->body_template_hash) {
                         g_assert_nonnull(value_find(
                                         world->value, RECORD_TEMPLATE, notice->body_template_hash));
@@ -524,7 +518,7 @@ static void check_remains(const World *world) {
         for (unsigned i = 0; i < ALERTS; i++) {
                 g_autofree char *id = g_strdup_printf("alert-%u", i);
 
-                g_assert_cmpuint(alerts_summary(world->value, id, NULL).n_failed, <=,
+                g_assert_cmpuint(fixture_summary(world->value, id, NULL).n_failed, <=,
                                 NOTICES_FAILED_KEPT + CHECKS);
         }
 }
@@ -537,7 +531,7 @@ static void run_seed(guint32 seed, World *sum) {
         World world = {
                 .rand = g_rand_new_with_seed(seed),
                 .value = fixture_value(3, CHECKS, 30 * SEC),
-                .outbox = outbox_new(),
+                .outbox = outbox_new(/* gather_usec= */ 0),
                 .attempts = g_ptr_array_new_with_free_func(attempt_free),
                 .downs = text_set(),
                 .heard = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),

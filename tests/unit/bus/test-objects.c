@@ -169,10 +169,11 @@ static Notice *fake_notice(const char *id, DeliveryState state) {
         Recipient *recipient = recipient_new();
 
         notice->id = g_strdup(id);
-        notice->check_id = g_strdup("c-1");
         notice->alert_id = g_strdup("a-1");
         notice->alert_name = g_strdup("pager");
-        notice->event = NOTICE_DOWN;
+        (void) notice_add_item(notice, NOTICE_DOWN,
+                        transition_copy(&(Transition){ .check = &(Check){ .id = (char *) "c-1",
+                                                                       .name = (char *) "homepage" } }));
         notice->recipients = object_list_new(&recipient_type);
         recipient->address = g_strdup("ops@example.test");
         recipient->state = state;
@@ -608,9 +609,8 @@ static void test_events(void) {
 
         transition.check = fake_check("c-1", "homepage");
         w.manager->observer->transition(w.manager->observer_userdata, &transition);
-        notice->transition = transition_copy(&transition);
-        w.manager->observer->delivery(
-                        w.manager->observer_userdata, notice, g_ptr_array_index(notice->recipients, 0));
+        w.manager->observer->delivery(w.manager->observer_userdata, notice, notice_first(notice),
+                        g_ptr_array_index(notice->recipients, 0));
         transition.check = check_free(transition.check);
         WORLD_UNTIL(&w, transitions.n == 1 && deliveries.n == 1);
         first = read_all(transitions.m);

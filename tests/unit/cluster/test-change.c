@@ -282,8 +282,8 @@ static void test_passwords_stay_in_place(Fixture *f, gconstpointer data) {
 static void put_notice(
                 Fixture *f, const char *id, const char *check_id, const char *alert_id, const char *hash) {
         g_autofree char *body = g_strdup_printf(
-                        "{\"id\":\"%s\",\"check_id\":\"%s\",\"alert_id\":\"%s\",\"event\":\"DOWN\","
-                        "\"body_template_hash\":\"%s\",\"transition\":{\"check\":{\"type\":\"tcp\"}}}",
+                        "{\"id\":\"%s\",\"items\":[{\"event\":\"DOWN\",\"transition\":{\"check\":{\"id\":\"%"
+                        "s\",\"type\":\"tcp\"}}}],\"alert_id\":\"%s\",\"body_template_hash\":\"%s\"}",
                         id, check_id, alert_id, hash);
         ChangeOp notice = {
                 .kind = (char *) "notice", .id = (char *) id, .expect = (char *) "", .body = body
@@ -341,15 +341,6 @@ static void test_rename_alert(Fixture *f, gconstpointer data) {
         g_assert_cmpstr(value_check(f->value, "web")->alert_ids[0], ==, "post");
 }
 
-static void put_status(Fixture *f, const char *body) {
-        ChangeOp op = { (char *) "status", (char *) "c1", (char *) "*", (char *) body };
-        g_autoptr(GPtrArray) ops = g_ptr_array_new();
-        Change change = { .id = (char *) "status", .kind = CHANGE_RECORDS, .ops = ops };
-
-        g_ptr_array_add(ops, &op);
-        g_assert_cmpint(plan(f, &change), ==, CHANGE_DONE);
-}
-
 static void test_records(Fixture *f, gconstpointer data) {
         ChangeOp op = {
                 .kind = (char *) "status",
@@ -386,9 +377,9 @@ static void owe(Fixture *f, char hex[static RECORD_DIGEST_TEXT_SIZE]) {
                 .kind = (char *) "notice",
                 .id = (char *) "n1",
                 .expect = (char *) "",
-                .body = (char *) "{\"id\":\"n1\",\"check_id\":\"c1\",\"alert_id\":\"id-1\",\"event\":"
-                                 "\"DOWN\","
-                                 "\"sequence\":2,\"transition\":{\"check\":{\"type\":\"tcp\"},\"term\":5},"
+                .body = (char *) "{\"id\":\"n1\",\"alert_id\":\"id-1\",\"term\":5,"
+                                 "\"items\":[{\"event\":\"DOWN\",\"transition\":{\"check\":{\"type\":"
+                                 "\"tcp\"}}}],"
                                  "\"recipients\":[{\"address\":\"a\",\"state\":\"owed\"},"
                                  "{\"address\":\"b\",\"state\":\"refused\"}]}",
         };
@@ -415,8 +406,8 @@ static bool tells_outcomes(Fixture *f, uint64_t led, const char *kind, const cha
 /* What a node that led once may have the leader commit: what came of its own attempts, and no other word. */
 static void test_outcomes_of_others(Fixture *f, gconstpointer data) {
         static const char base[] =
-                        "{\"id\":\"n1\",\"check_id\":\"c1\",\"alert_id\":\"id-1\",\"event\":\"DOWN\","
-                        "\"sequence\":2,\"transition\":{\"check\":{\"type\":\"tcp\"},\"term\":5%s},"
+                        "{\"id\":\"n1\",\"alert_id\":\"id-1\",\"term\":5,"
+                        "\"items\":[{\"event\":\"DOWN\",\"transition\":{\"check\":{\"type\":\"tcp\"}%s}}],"
                         "\"recipients\":[%s]%s}";
         static const struct {
                 const char *transition, *recipients, *more;
@@ -465,14 +456,13 @@ static void test_outcomes_of_others(Fixture *f, gconstpointer data) {
                 g_assert_false(tells_outcomes(f, 5, "notice", "n2", "", body));
         }
 
-        /* it was the last thing owed, or RECOVERED still goes by it */
+        /* it was the last thing owed */
         g_assert_true(tells_outcomes(f, 5, "notice", "n1", hex, ""));
         g_assert_true(tells_outcomes(f, 5, "template", "h", "*", ""));
         g_assert_false(tells_outcomes(f, 5, "template", "h", "*", "{\"hash\":\"h\",\"text\":\"t\"}"));
         g_assert_false(tells_outcomes(
                         f, 5, "status", "c1", "*", "{\"check_id\":\"c1\",\"state\":\"down\"}"));
-        put_status(f, "{\"check_id\":\"c1\",\"state\":\"down\",\"transitions\":2}");
-        g_assert_false(tells_outcomes(f, 5, "notice", "n1", hex, ""));
+        g_assert_false(tells_outcomes(f, 5, "incident", "c1-2", "*", "")); /* RECOVERED goes by it */
 }
 
 static ChangeOutcome join(Fixture *f, unsigned number) {

@@ -50,11 +50,12 @@ static void test_stored_delivery_states(void) {
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(names); i++) {
-                g_autofree char *body = g_strdup_printf(
-                                "{\"id\":\"n\",\"check_id\":\"c\",\"alert_id\":\"a\",\"event\":\"DOWN\","
-                                "\"transition\":{\"check\":{\"id\":\"c\",\"name\":\"c\",\"type\":\"tcp\"}},"
-                                "\"recipients\":[{\"address\":\"x\",\"state\":\"%s\"}]}",
-                                names[i]);
+                g_autofree char *body =
+                                g_strdup_printf("{\"id\":\"n\",\"alert_id\":\"a\","
+                                                "\"items\":[{\"event\":\"DOWN\",\"transition\":{\"check\":{"
+                                                "\"type\":\"tcp\"}}}],"
+                                                "\"recipients\":[{\"address\":\"x\",\"state\":\"%s\"}]}",
+                                                names[i]);
                 _cleanup_(record_unrefp) Record *read = NULL;
                 g_autofree char *error = NULL;
                 const Recipient *recipient;

@@ -506,13 +506,14 @@ static usec_t cpu_time(void) {
 /* The loop has hundreds of turns a second. What is owed must not cost time in each. */
 static void test_much_is_owed(void) {
         _cleanup_(value_unrefp) Value *value = fixture_value(1, 1000, 30 * SEC);
+        Alert *alert = fixture_smtp("oncall", "a@example.com", true);
         usec_t begun;
 
-        fixture_put(&value, RECORD_ALERT, fixture_smtp("oncall", "a@example.com", true));
+        alert->per_incident = true;
+        fixture_put(&value, RECORD_ALERT, alert);
         for (unsigned i = 0; i < 1000; i++) {
                 g_autofree char *id = g_strdup_printf("check-%04u", i);
 
-                fixture_flip_at(&value, id, CHECK_UP, WALL);
                 fixture_flip_at(&value, id, CHECK_DOWN, WALL);
         }
         now = 1000 * SEC;

@@ -54,7 +54,8 @@ static void start(unsigned n_checks) {
         n_sent = 0;
         rounds = g_ptr_array_new_with_free_func(coordinator_effect_free_item);
         changes = g_ptr_array_new_with_free_func(coordinator_effect_free_item);
-        coordinator = coordinator_new("node-0", &verdict_timing_default, alerts_on_transitions);
+        coordinator = coordinator_new(
+                        "node-0", &verdict_timing_default, incidents_on_transitions, &fixture_timing);
         i = instant();
         coordinator_configure(coordinator, value, &i);
         coordinator_leadership(coordinator, &i);
@@ -178,7 +179,7 @@ static void test_mass_outage(void) {
         }
         g_assert_cmpuint(n_changes, ==, (2000 * 2 + TRANSITION_OPS_MAX - 1) / TRANSITION_OPS_MAX);
         g_assert_cmpuint(n_down(), ==, 2000);
-        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 2000);
+        g_assert_cmpuint(fixture_n(value, RECORD_INCIDENT), ==, 2000);
         now += 10 * SEC;
         turn();
         g_assert_cmpuint(rounds->len, ==, 0);
@@ -278,7 +279,7 @@ static void test_asked(void) {
 
 /* What came of attempts is committed all at once, one change at a time, again after a refusal. */
 static void test_outcomes(void) {
-        Outbox *outbox = outbox_new();
+        Outbox *outbox = outbox_new(/* gather_usec= */ 0);
         const Notice *notice;
         Change *change;
 
@@ -332,7 +333,7 @@ static ChangeOutcome commit(Change *change) {
 
 static Change *flip_of(const Value *base, const char *check_id, CheckState to) {
         _cleanup_(transition_freep) Transition *transition = fixture_transition(base, check_id, to, WALL);
-        _cleanup_(delta_freep) Delta *delta = alerts_on_transition(base, transition);
+        _cleanup_(delta_freep) Delta *delta = fixture_decide(base, transition);
 
         return change_from_delta(base, delta);
 }
@@ -369,7 +370,7 @@ static void side_by_side(bool delivery_first) {
                 g_assert_cmpint(commit(delivery), ==, CHANGE_DONE);
         }
         notice = fixture_notice(value, 0);
-        g_assert_cmpstr(notice->check_id, ==, "check-0001");
+        g_assert_cmpstr(fixture_check_id(notice), ==, "check-0001");
         g_assert_nonnull(value_find(value, RECORD_TEMPLATE, notice->body_template_hash));
         value = value_unref(value);
 }
@@ -382,7 +383,7 @@ static void test_texts(void) {
 /* A lease comes and goes while an attempt is in flight, and another master's failure of the same attempt is
  * committed meanwhile. Ours says nothing new then, and is not waited for. */
 static void test_overtaken(void) {
-        Outbox *outbox = outbox_new();
+        Outbox *outbox = outbox_new(/* gather_usec= */ 0);
         AttemptOutcome failure = { .result = ATTEMPT_UNKNOWN, .attempt = 1 };
         g_autoptr(GPtrArray) effects = NULL;
         g_autofree char *id = NULL;
@@ -409,7 +410,7 @@ static void test_overtaken(void) {
         value = value_unref(value);
 }
 
-/* DOWN is delivered while the outage ends: what is kept of it leaves with the next delivery. */
+/* DOWN is delivered while the outage ends: nothing of it is left. */
 static void test_leftover(void) {
         Change *delivery;
 
@@ -420,7 +421,7 @@ static void test_leftover(void) {
         delivery = delivery_of(value, fixture_notice(value, 0));
         g_assert_cmpint(commit(flip_of(value, CHECK, CHECK_UP)), ==, CHANGE_DONE);
         g_assert_cmpint(commit(delivery), ==, CHANGE_DONE);
-        g_assert_nonnull(fixture_find(value, "oncall", NOTICE_DOWN));
+        g_assert_null(fixture_find(value, "oncall", NOTICE_DOWN));
         g_assert_cmpint(commit(delivery_of(value, fixture_find(value, "oncall", NOTICE_RECOVERED))), ==,
                         CHANGE_DONE);
         g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 0);

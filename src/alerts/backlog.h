@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Bounds the pending notifications of an alert that has been failing for a long time. */
+
+#include "cluster/draft.h"
+
+typedef struct Backlog Backlog;
+
+/* Changes go into the draft. */
+Backlog *backlog_new(const Value *value, const char *alert_id, Draft *draft);
+Backlog *backlog_free(Backlog *backlog);
+DEFINE_CLEANUP(Backlog, backlog_free);
+
+/* If NOTICES_OWED_MAX items of the check are pending, drops the newest ones that `next` makes needless:
+ * a reminder before another one, or a whole outage before another DOWN. Dropped outages are counted in
+ * NoticeItem.collapsed. A notification with nothing else in it expires. */
+void backlog_make_room(Backlog *backlog, const NoticeItem *next);

@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/gather.h"
+
+#include <string.h>
+
+#include "alerts/backlog.h"
+#include "alerts/incidents.h"
+#include "alerts/notices.h"
+#include "alerts/rules.h"
+#include "base/limits.h"
+#include "wire/codec.h"
+
+/* The rest of a record is left for one more item and for the recipients. */
+#define ITEMS_MAX_BYTES (RECORD_BODY_MAX_BYTES / 2)
+
+IncidentAlert *gather_entry(Draft *draft, const Record *record, const Alert *alert) {
+        Incident *incident = draft_edit(draft, record);
+        IncidentAlert *sent = incident_find_alert(incident, alert->id);
+
+        if (!sent) {
+                sent = incident_alert_new();
+                sent->alert_id = g_strdup(alert->id);
+                if (!incident->alerts)
+                        incident->alerts = object_list_new(&incident_alert_type);
+                g_ptr_array_add(incident->alerts, sent);
+        }
+        return sent;
+}
+
+/* Incidents that have ended for good come first, because the same check may have a new one. */
+static int rank_of(const Due *due) {
+        static const int ranks[] = {
+                [INCIDENT_RECOVERED] = 0, [INCIDENT_CLOSED] = 0, [INCIDENT_OPEN] = 1, [INCIDENT_UP] = 2
+        };
+
+        return due->event == NOTICE_UP ? 3 : ranks[((const Incident *) due->record->object)->phase];
+}
+
+static bool has_dependencies(const Due *due) {
+        return due->check && due->check->depends_on && *due->check->depends_on;
+}
+
+/* A cause is named before its effects. */
+static int compare_due(gconstpointer a, gconstpointer b) {
+        const Due *x = a, *y = b;
+
+        if (rank_of(x) != rank_of(y))
+                return rank_of(x) - rank_of(y);
+        if (has_dependencies(x) != has_dependencies(y))
+                return has_dependencies(x) - has_dependencies(y);
+        return g_strcmp0(x->check ? x->check->name : NULL, y->check ? y->check->name : NULL);
+}
+
+/* The first UP is sent now or never. Returns NULL if it is dropped. */
+static NoticeItem *take_up(Holds *holds, const Alert *alert, const Due *due, Draft *draft) {
+        CheckStatus *status = draft_edit(draft, due->record);
+        Hold hold = holds_find(holds, due->check, alert, holds->now);
+        NoticeItem *item;
+
+        strv_remove(status->up_alerts, alert->id);
+        if (status->state != CHECK_UP || !alert_applies(alert, due->check) || hold.maintenance ||
+                        hold.behind)
+                return NULL;
+
+        item = notice_item_new();
+        item->event = NOTICE_UP;
+        item->since = status->first_up;
+        item->incident = g_strdup_printf("%s-1", status->check_id);
+        item->transition = transition_copy(&(Transition){
+                        .to = CHECK_UP,
+                        .number = status->transitions,
+                        .total = value_n_voters(holds->value),
+                        .ok = status->ok,
+                        .not_ok = status->not_ok,
+                        .detail = status->detail,
+                        .node_id = status->decided_by,
+                        .term = status->decided_term,
+                        .when = status->since,
+        });
+        item->transition->check = check_for_message(due->check);
+        return item;
+}
+
+static NoticeItem *take(
+                Holds *holds, const Alert *alert, const Due *due, const Notice *notice, Draft *draft) {
+        if (due->event == NOTICE_UP)
+                return take_up(holds, alert, due, draft);
+        return rules_send(draft_edit(draft, due->record), due->check,
+                        gather_entry(draft, due->record, alert), due->event, notice);
+}
+
+size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draft *draft, Delta *delta) {
+        _cleanup_(backlog_freep) Backlog *backlog = backlog_new(holds->value, alert->id, draft);
+        _cleanup_(notice_freep) Notice *notice = NULL;
+        uint64_t sequence = notices_last_sequence(holds->value, alert->id);
+        size_t n, n_bytes = 0;
+
+        g_array_sort(due, compare_due); /* stable */
+        for (n = 0; n < MIN(due->len, NOTICE_ITEMS_MAX) && n_bytes < ITEMS_MAX_BYTES; n++) {
+                g_autofree char *text = NULL;
+                NoticeItem *item;
+
+                if (!notice)
+                        notice = notice_begin(alert, ++sequence, term, holds->now,
+                                        g_array_index(due, Due, n).record->body);
+                item = take(holds, alert, &g_array_index(due, Due, n), notice, draft);
+                if (!item)
+                        continue;
+                if (!item->transition->node_name)
+                        item->transition->node_name =
+                                        g_strdup(value_node_name(holds->value, item->transition->node_id));
+                text = codec_encode_text(&notice_item_type, item);
+                n_bytes += strlen(text);
+                backlog_make_room(backlog, item);
+                g_ptr_array_add(notice->items, item);
+                if (alert_is_per_incident(alert))
+                        notices_put_new(holds->value, delta, alert, TAKE_PTR(notice));
+        }
+        if (notice && notice->items->len > 0)
+                notices_put_new(holds->value, delta, alert, TAKE_PTR(notice));
+        notices_limit_failed(holds->value, delta, alert->id, /* added_id= */ NULL);
+        return n;
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Internal to the notifier: turns the events that are due for one alert into notifications. */
+
+#include "alerts/holds.h"
+#include "cluster/draft.h"
+
+typedef struct Due {
+        NoticeEvent event;
+        const Record *record; /* the incident; for NOTICE_UP, the status */
+        const Check *check;   /* NULL: there is none */
+} Due;
+
+/* The alert's entry in the incident, to be changed. It is added if it is missing. */
+IncidentAlert *gather_entry(Draft *draft, const Record *incident, const Alert *alert);
+
+/* Makes one notification, or one for each event if the alert wants that. What does not fit stays due.
+ * Sorts `due`, an array of Due. Returns the number of events that it has handled. */
+size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draft *draft, Delta *delta);

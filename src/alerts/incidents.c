@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/incidents.h"
+
+#include <string.h>
+
+#include "alerts/alerts.h"
+#include "base/limits.h"
+
+Check *check_for_message(const Check *check) {
+        static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
+                "body_match", "alert_ids", "suppress_alert_ids" };
+        Check *copy = check_new();
+
+        for (size_t i = 0; i < G_N_ELEMENTS(shown); i++)
+                object_copy_field(object_field(&check_type, shown[i]), copy, check);
+        copy->target = check_target_masked(check);
+        return copy;
+}
+
+static void set_text(char **member, const char *text) {
+        g_free(*member);
+        *member = g_strdup(text);
+}
+
+static void set_phase(
+                Incident *incident, IncidentPhase phase, const Transition *transition, const Check *check) {
+        Transition next = *transition;
+        _cleanup_(transition_freep) Transition *old = incident->transition;
+
+        next.check = NULL;
+        incident->phase = phase;
+        incident->transition = transition_copy(&next);
+        incident->transition->check = check_for_message(check ?: old->check);
+}
+
+static char *make_id(const char *subject_id, const char *kind, uint64_t number) {
+        g_autofree char *hash = NULL;
+
+        if (strlen(subject_id) > NAME_MAX_BYTES / 2) /* the result must fit the ID of a record */
+                subject_id = hash = g_compute_checksum_for_string(G_CHECKSUM_SHA256, subject_id, -1);
+        return g_strdup_printf("%s%s-%" G_GUINT64_FORMAT, subject_id, kind, number);
+}
+
+static Incident *open_incident(const Value *value, IncidentKind kind, const Check *check,
+                const Transition *transition, uint64_t number) {
+        static const char *const kinds[] = { "", "-certificate", "-failing" };
+        Incident *incident = incident_new();
+
+        /* A check that was removed and restored counts its transitions from 1 again. */
+        do {
+                g_free(incident->id);
+                incident->id = make_id(check->id, kinds[kind], number++);
+        } while (value_find(value, RECORD_INCIDENT, incident->id));
+        incident->kind = kind;
+        incident->since = transition->when;
+        set_phase(incident, INCIDENT_OPEN, transition, check);
+        return incident;
+}
+
+/* ---- outages ---- */
+
+static void set_state(CheckStatus *status, const Transition *transition) {
+        if (status->state == CHECK_DOWN)
+                status->down_end = transition->when;
+        status->state = transition->to;
+        status->since = transition->when;
+        status->transitions = transition->number;
+        status->was_known = true;
+        status->ok = transition->ok;
+        status->not_ok = transition->not_ok;
+        status->decided_term = transition->term;
+        set_text(&status->detail, transition->detail);
+        set_text(&status->decided_by, transition->node_id);
+}
+
+static void went_down(const Value *value, const RuleTiming *timing, const Check *check,
+                const Transition *transition, CheckStatus *status, Delta *delta) {
+        const Incident *last = value_incident(value, check->id);
+        Incident *incident = last && last->phase == INCIDENT_UP ? incident_copy(last) : NULL;
+
+        if (incident && usec_sub(transition->when, incident->transition->when) < timing->calm) {
+                set_phase(incident, INCIDENT_OPEN, transition, check);
+                incident->reopened = true;
+                FOREACH (IncidentAlert, sent, incident->alerts) {
+                        sent->maintenance = false;
+                        set_text(&sent->behind, NULL);
+                }
+        } else {
+                if (incident) {
+                        incident->phase = INCIDENT_RECOVERED;
+                        delta_put_object(delta, RECORD_INCIDENT, incident);
+                }
+                incident = open_incident(value, INCIDENT_OUTAGE, check, transition, transition->number);
+                set_text(&status->incident, incident->id);
+        }
+        delta_put_object(delta, RECORD_INCIDENT, incident);
+}
+
+static char **alerts_for_up(const Value *value, const Check *check) {
+        g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
+        size_t n;
+        Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (alert_applies(alerts[i]->object, check) && !alert_is_per_incident(alerts[i]->object))
+                        g_strv_builder_add(ids, alerts[i]->id);
+        return g_strv_builder_end(ids);
+}
+
+static void came_up(const Value *value, const Check *check, const Transition *transition,
+                CheckStatus *status, Delta *delta) {
+        const Incident *last = value_incident(value, check->id);
+
+        if (last && last->phase == INCIDENT_OPEN) {
+                Incident *incident = incident_copy(last);
+
+                set_phase(incident, INCIDENT_UP, transition, check);
+                delta_put_object(delta, RECORD_INCIDENT, incident);
+        } else if (!status->was_known) {
+                g_strfreev(status->up_alerts);
+                status->up_alerts = alerts_for_up(value, check);
+                status->first_up = *status->up_alerts ? transition->when : 0;
+        }
+}
+
+static bool add_transition(
+                const Value *value, const RuleTiming *timing, Transition *transition, Delta *delta) {
+        const Check *check = value_object(value, RECORD_CHECK, transition->check->id);
+        const CheckStatus *old = value_object(value, RECORD_STATUS, transition->check->id);
+        CheckStatus *status;
+
+        if (!check || check_probes_differently(check, transition->check) ||
+                        transition->from == transition->to ||
+                        transition->from != (old ? old->state : CHECK_UNKNOWN))
+                return false;
+
+        status = check_status_copy(old) ?: check_status_new();
+        set_text(&status->check_id, check->id);
+        transition->number = status->transitions + 1;
+        if (transition->to == CHECK_DOWN)
+                went_down(value, timing, check, transition, status, delta);
+        else
+                came_up(value, check, transition, status, delta);
+        set_state(status, transition);
+        delta_put_object(delta, RECORD_STATUS, status);
+        return true;
+}
+
+Delta *incidents_on_transitions(const Value *value, Transition *const *transitions, size_t n,
+                const void *rule_timing, size_t *ret_n) {
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        g_autoptr(GHashTable) taken = g_hash_table_new(g_str_hash, g_str_equal);
+        size_t i;
+
+        for (i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                Transition *transition = transitions[i];
+
+                transition->number = 0;
+                if (!g_hash_table_contains(taken, transition->check->id) &&
+                                add_transition(value, rule_timing, transition, delta))
+                        (void) g_hash_table_add(taken, transition->check->id);
+        }
+        if (ret_n)
+                *ret_n = i;
+        return delta_is_empty(delta) ? NULL : TAKE_PTR(delta);
+}
+
+static void stop_watching(const Value *before, const CheckStatus *old, bool is_removed, const Transition *by,
+                Delta *delta) {
+        Incident *incident = incident_copy(value_incident(before, old->check_id));
+        Transition transition = *by;
+
+        transition.from = old->state;
+        transition.number = old->transitions + 1;
+        if (!is_removed) {
+                CheckStatus *status = check_status_copy(old);
+
+                set_state(status, &transition);
+                delta_put_object(delta, RECORD_STATUS, status);
+        }
+        if (!incident)
+                return;
+
+        transition.total = incident->transition->total;
+        transition.ok = old->ok;
+        transition.not_ok = old->not_ok;
+        transition.detail = old->detail;
+        if (incident->phase == INCIDENT_OPEN)
+                set_phase(incident, INCIDENT_CLOSED, &transition,
+                                value_object(before, RECORD_CHECK, old->check_id));
+        else if (incident->phase == INCIDENT_UP)
+                incident->phase = INCIDENT_RECOVERED;
+        delta_put_object(delta, RECORD_INCIDENT, incident);
+}
+
+void incidents_on_change(const Value *before, const Value *after, const Transition *by, Delta *delta) {
+        _cleanup_(delta_freep) Delta *changed = delta_between(before, after);
+
+        FOREACH (const DeltaOp, op, changed->ops) {
+                const CheckStatus *status;
+
+                if (op->kind != RECORD_CHECK ||
+                                (op->record && !((const Check *) op->record->object)->disabled))
+                        continue;
+                status = value_object(before, RECORD_STATUS, op->id);
+                if (status && status->state != CHECK_UNKNOWN)
+                        stop_watching(before, status, !op->record, by, delta);
+                if (!op->record && value_find(after, RECORD_STATUS, op->id))
+                        delta_delete(delta, RECORD_STATUS, op->id);
+        }
+}
+
+/* ---- certificates and alerts ---- */
+
+/* Puts a copy of the incident in another phase. */
+static void put_as(const Incident *old, IncidentPhase phase, usec_t expires, const Transition *by,
+                Delta *delta) {
+        Incident *incident = incident_copy(old);
+
+        set_phase(incident, phase, by, /* check= */ NULL);
+        incident->expires = expires;
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                sent->repeat = phase == INCIDENT_OPEN; /* the certificate now expires earlier */
+        delta_put_object(delta, RECORD_INCIDENT, incident);
+}
+
+usec_t certificate_warning(Holds *holds, usec_t expires) {
+        static const usec_t days[] = { 1, 3, 7, 14 };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(days); i++) {
+                usec_t due = usec_sub(expires, days[i] * 24 * USEC_PER_HOUR);
+
+                if (!holds_before(holds, due))
+                        return due;
+        }
+        return 0;
+}
+
+/* Takes the incidents that it handles out of `open`. */
+static void update_certificates(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_CERTIFICATE, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                usec_t expires = ((const Certificate *) records[i]->object)->expires;
+                const Incident *old = g_hash_table_lookup(open, records[i]->id);
+                const Check *check;
+
+                if (!old && certificate_warning(holds, expires) == 0)
+                        continue;
+                check = value_object(holds->value, RECORD_CHECK, records[i]->id);
+                if (!check || check->disabled)
+                        continue;
+                (void) g_hash_table_remove(open, check->id);
+                if (delta->ops->len >= TRANSITION_OPS_MAX)
+                        continue;
+                if (!old) {
+                        Incident *incident = open_incident(holds->value, INCIDENT_CERTIFICATE, check, by,
+                                        expires / USEC_PER_SEC);
+
+                        incident->expires = expires;
+                        delta_put_object(delta, RECORD_INCIDENT, incident);
+                } else if (expires != old->expires)
+                        put_as(old, expires > old->expires ? INCIDENT_RECOVERED : INCIDENT_OPEN, expires, by,
+                                        delta);
+        }
+}
+
+static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+        FOREACH (const Alert, alert, holds->alerts) {
+                const Incident *old = g_hash_table_lookup(open, alert->id);
+                AlertFailure failure;
+
+                if (alert->disabled)
+                        continue;
+                (void) g_hash_table_remove(open, alert->id);
+                if (!alert_failure(holds->value, alert, &failure)) {
+                        if (old && !failure.is_retrying)
+                                put_as(old, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
+                } else if (!old && !holds_before(holds,
+                                                   usec_add(failure.since, holds->timing->alert_failing))) {
+                        const Check subject = { .id = alert->id, .name = alert->name };
+                        Incident *incident = open_incident(holds->value, INCIDENT_ALERT, &subject, by,
+                                        failure.since / USEC_PER_SEC);
+
+                        incident->since = failure.since;
+                        set_text(&incident->transition->detail, failure.answer);
+                        delta_put_object(delta, RECORD_INCIDENT, incident);
+                }
+        }
+}
+
+void incidents_update(Holds *holds, const Transition *by, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
+
+        for (IncidentKind kind = INCIDENT_CERTIFICATE; kind <= INCIDENT_ALERT; kind++) {
+                g_autoptr(GHashTable) open = g_hash_table_new(g_str_hash, g_str_equal);
+                GHashTableIter iter;
+                Incident *incident;
+
+                for (size_t i = 0; i < n; i++) {
+                        incident = records[i]->object;
+                        if (incident->kind == kind && incident->phase == INCIDENT_OPEN &&
+                                        incident->transition->check->id)
+                                (void) g_hash_table_insert(open, incident->transition->check->id, incident);
+                }
+                (kind == INCIDENT_ALERT ? update_alerts : update_certificates)(holds, open, by, delta);
+                /* The check or alert of the others was disabled or removed. */
+                g_hash_table_iter_init(&iter, open);
+                while (delta->ops->len < TRANSITION_OPS_MAX &&
+                                g_hash_table_iter_next(&iter, NULL, (void **) &incident))
+                        put_as(incident, INCIDENT_CLOSED, incident->expires, by, delta);
+        }
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* How incidents begin and end. Nothing here makes a notification: alerts/rules.h does that later. */
+
+#include "alerts/holds.h"
+
+/* Returns the new statuses and incidents, until the delta has TRANSITION_OPS_MAX records. Fills in each
+ * transition's number. A transition gets number 0 and is skipped if its check or state has changed since.
+ *
+ * rule_timing: a RuleTiming. *ret_n (may be NULL): how many were processed. Returns NULL if all were
+ * skipped. */
+Delta *incidents_on_transitions(const Value *value, Transition *const *transitions, size_t n,
+                const void *rule_timing, size_t *ret_n);
+
+/* Ends the outages of checks that were disabled or removed. `by` names the node, the term and the time. */
+void incidents_on_change(const Value *before, const Value *after, const Transition *by, Delta *delta);
+
+/* Opens and ends the incidents of certificates and of failing alerts. */
+void incidents_update(Holds *holds, const Transition *by, Delta *delta);
+
+/* When the latest of the warnings at 14, 7, 3 and 1 days became due. 0: none has. */
+usec_t certificate_warning(Holds *holds, usec_t expires);
+
+/* A copy with only the fields that messages show. It has no secrets. */
+Check *check_for_message(const Check *check);

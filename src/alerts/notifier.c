@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/notifier.h"
+
+#include <string.h>
+
+#include "alerts/gather.h"
+#include "alerts/incidents.h"
+#include "alerts/rules.h"
+#include "base/limits.h"
+
+/* A DOWN waits at most this long for its confirming round. The confirmation then counts as long again. */
+#define CONFIRM_USEC USEC_PER_MINUTE
+/* Other events wait this long for such a DOWN, so that they leave in one message. */
+#define TOGETHER_USEC (2 * USEC_PER_SEC)
+#define AGAIN_USEC (500 * USEC_PER_MSEC) /* after a change that failed */
+#define CLOCK_CHECK_USEC USEC_PER_MINUTE /* the wall clock may be set meanwhile */
+/* With many incidents, a pause after each pass leaves most of the time to other work. */
+#define PAUSE_USEC_PER_RECORD 50
+#define PAUSE_MIN_USEC (20 * USEC_PER_MSEC)
+
+/* Its instants are CLOCK_BOOTTIME. */
+struct Notifier {
+        char *node_id;
+        const RuleTiming *timing;
+        Verdict *verdict;
+        const Outbox *outbox;
+        GHashTable *confirming; /* ID of an incident -> usec_t *, when its round was asked for */
+        GHashTable *waiting;    /* ID of an alert -> usec_t *, since when its events wait for such a round */
+
+        /* The last pass stays valid while these do not change. */
+        RecordDigest hash;
+        bool reads_rounds;
+        uint64_t progress; /* of the verdict */
+        usec_t deadline;
+
+        usec_t not_before;
+        bool is_committing;
+};
+
+/* What is due for one alert. */
+typedef struct Batch {
+        const Alert *alert;
+        GArray *due;        /* of Due */
+        bool is_incomplete; /* a DOWN waits for its confirming round */
+} Batch;
+
+/* One pass over the value. */
+typedef struct Pass {
+        Notifier *notifier;
+        Holds *holds;
+        uint64_t term;
+        usec_t now;
+        GPtrArray *batches; /* of Batch, one for each alert */
+        Draft *draft;
+        Delta *delta;
+} Pass;
+
+Notifier *notifier_new(
+                const char *node_id, const RuleTiming *timing, Verdict *verdict, const Outbox *outbox) {
+        Notifier *notifier = g_new(Notifier, 1);
+
+        *notifier = (Notifier){
+                .node_id = g_strdup(node_id),
+                .timing = timing,
+                .verdict = verdict,
+                .outbox = outbox,
+                .confirming = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+                .waiting = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+                .deadline = USEC_INFINITY,
+        };
+        return notifier;
+}
+
+Notifier *notifier_free(Notifier *notifier) {
+        if (!notifier)
+                return NULL;
+
+        g_hash_table_unref(notifier->confirming);
+        g_hash_table_unref(notifier->waiting);
+        g_free(notifier->node_id);
+        g_free(notifier);
+        return NULL;
+}
+
+static void batch_free(void *batch) {
+        g_array_unref(((Batch *) batch)->due);
+        g_free(batch);
+}
+
+/* Whether the instant is in the future. If so, there is another pass by then. */
+static bool is_before(Pass *pass, usec_t instant) {
+        if (pass->now < instant)
+                pass->notifier->deadline = MIN(pass->notifier->deadline, instant);
+        return pass->now < instant;
+}
+
+/* When the key was first asked for. */
+static usec_t first_seen(Pass *pass, GHashTable *table, const char *key) {
+        const usec_t *since = g_hash_table_lookup(table, key);
+
+        if (!since)
+                (void) g_hash_table_insert(table, g_strdup(key), g_memdup2(&pass->now, sizeof pass->now));
+        return since ? *since : pass->now;
+}
+
+/* Whether this change can take more records that send nothing. Otherwise they follow with the next. */
+static bool has_room(const Pass *pass) {
+        return draft_length(pass->draft) + pass->delta->ops->len < TRANSITION_OPS_MAX;
+}
+
+/* ---- what is due ---- */
+
+static gboolean is_outdated(gpointer id, gpointer since, gpointer now) {
+        return *(const usec_t *) now >= *(const usec_t *) since + 2 * CONFIRM_USEC;
+}
+
+/* A DOWN that was held back may be outdated. And a new master does not know whether the old one was still
+ * probing the dependencies. A round that reaches no majority leaves the state, so DOWN is sent. */
+static bool is_confirmed(
+                Pass *pass, const Incident *incident, const Check *check, const IncidentAlert *sent) {
+        Notifier *notifier = pass->notifier;
+        bool was_held = sent && (sent->maintenance || sent->behind);
+        usec_t asked;
+
+        if (!was_held && (incident->transition->term == pass->term || !check->depends_on ||
+                                         !*check->depends_on))
+                return true;
+        if (!g_hash_table_contains(notifier->confirming, incident->id))
+                verdict_confirm(notifier->verdict, check->id, pass->now);
+        asked = first_seen(pass, notifier->confirming, incident->id);
+        pass->holds->until_round = true;
+        return !verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC);
+}
+
+static void note_hold(Pass *pass, const Record *record, const Alert *alert, const IncidentAlert *sent,
+                const Hold *hold) {
+        if (hold->maintenance && !(sent && sent->maintenance) && has_room(pass))
+                gather_entry(pass->draft, record, alert)->maintenance = true;
+        if (hold->behind && !(sent && sent->behind) && has_room(pass))
+                gather_entry(pass->draft, record, alert)->behind =
+                                g_strdup(hold->behind->name ?: hold->behind->id);
+}
+
+static void collect_for_alert(Pass *pass, const Record *record, const Check *check, Batch *batch) {
+        const Incident *incident = draft_get(pass->draft, record);
+        const IncidentAlert *sent = incident_find_alert(incident, batch->alert->id);
+        RuleResult result = rules_apply(pass->holds, incident, check, batch->alert);
+
+        if (result.action == RULE_FORGET) {
+                IncidentAlert *entry =
+                                has_room(pass) ? gather_entry(pass->draft, record, batch->alert) : NULL;
+
+                if (entry)
+                        entry->knows = entry->ack_begun = false;
+                return;
+        }
+        if (sent && sent->ack_begun && !batch->alert->disabled)
+                g_array_append_val(batch->due, ((Due){ NOTICE_ACKNOWLEDGED, record, check }));
+        if (result.action == RULE_HOLD)
+                note_hold(pass, record, batch->alert, sent, &result.hold);
+        if (result.action != RULE_SEND)
+                return;
+        if (result.event == NOTICE_DOWN && !is_confirmed(pass, incident, check, sent))
+                batch->is_incomplete = true;
+        else
+                g_array_append_val(batch->due, ((Due){ result.event, record, check }));
+}
+
+static void collect_incident(Pass *pass, const Record *record) {
+        const Incident *incident = record->object;
+        const Value *value = pass->holds->value;
+        const Check *check =
+                        incident->kind == INCIDENT_ALERT
+                                        ? NULL
+                                        : value_object(value, RECORD_CHECK, incident->transition->check->id);
+
+        if (incident->ack_until > 0 && !holds_before(pass->holds, incident->ack_until) && has_room(pass))
+                incident_end_acknowledgement(draft_edit(pass->draft, record));
+        for (unsigned i = list_length(incident->alerts); i-- > 0;) {
+                const IncidentAlert *sent = g_ptr_array_index(incident->alerts, i);
+
+                if (!value_find(value, RECORD_ALERT, sent->alert_id))
+                        (void) incident_alert_free(g_ptr_array_remove_index(
+                                        ((Incident *) draft_edit(pass->draft, record))->alerts, i));
+        }
+        FOREACH (Batch, batch, pass->batches)
+                collect_for_alert(pass, record, check, batch);
+}
+
+static void collect(Pass *pass) {
+        const Value *value = pass->holds->value;
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_INCIDENT, &n);
+
+        for (size_t i = 0; i < n && draft_length(pass->draft) < 2 * TRANSITION_OPS_MAX; i++)
+                collect_incident(pass, records[i]);
+
+        records = value_slice(value, RECORD_STATUS, &n);
+        for (size_t i = 0; i < n; i++) {
+                char **ids = ((const CheckStatus *) records[i]->object)->up_alerts;
+                const Check *check = ids && *ids ? value_object(value, RECORD_CHECK, records[i]->id) : NULL;
+
+                if (!check)
+                        continue;
+                FOREACH (Batch, batch, pass->batches)
+                        if (strv_has(ids, batch->alert->id))
+                                g_array_append_val(batch->due, ((Due){ NOTICE_UP, records[i], check }));
+        }
+}
+
+/* ---- one pass ---- */
+
+static bool may_leave(Pass *pass, const Batch *batch) {
+        Notifier *notifier = pass->notifier;
+        const Alert *alert = batch->alert;
+
+        if (batch->due->len > 0 && !alert_is_per_incident(alert)) {
+                if (is_before(pass, outbox_free_at(notifier->outbox, alert)))
+                        return false;
+                if (batch->is_incomplete && is_before(pass, first_seen(pass, notifier->waiting, alert->id) +
+                                                                            TOGETHER_USEC))
+                        return false;
+        }
+        (void) g_hash_table_remove(notifier->waiting, alert->id);
+        return batch->due->len > 0;
+}
+
+static void delete_finished(Pass *pass) {
+        Holds *holds = pass->holds;
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
+
+        for (size_t i = 0; i < n && has_room(pass); i++)
+                if (rules_is_over(holds, draft_get(pass->draft, records[i]))) {
+                        draft_discard(pass->draft, records[i]);
+                        delta_delete(pass->delta, RECORD_INCIDENT, records[i]->id);
+                }
+        FOREACH (const Period, period, holds->periods)
+                if (!holds_before(holds, usec_add(period->end, holds->timing->grace)) && has_room(pass))
+                        delta_delete(pass->delta, RECORD_PERIOD, period->id);
+}
+
+static void run_pass(Pass *pass) {
+        const Transition by = {
+                .node_id = pass->notifier->node_id, .term = pass->term, .when = pass->holds->now
+        };
+        size_t n_events = 0;
+
+        incidents_update(pass->holds, &by, pass->delta);
+        if (!delta_is_empty(pass->delta))
+                return; /* the next pass sees these incidents */
+
+        FOREACH (const Alert, alert, pass->holds->alerts) {
+                const Batch batch = { .alert = alert, .due = g_array_new(FALSE, FALSE, sizeof(Due)) };
+
+                g_ptr_array_add(pass->batches, g_memdup2(&batch, sizeof batch));
+        }
+        collect(pass);
+        FOREACH (Batch, batch, pass->batches)
+                if (n_events < TRANSITION_OPS_MAX && may_leave(pass, batch))
+                        n_events += gather(pass->holds, batch->alert, batch->due, pass->term, pass->draft,
+                                        pass->delta);
+        delete_finished(pass);
+        draft_finish(pass->draft, pass->delta);
+}
+
+static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_usec) {
+        g_autoptr(GPtrArray) batches = g_ptr_array_new_with_free_func(batch_free);
+        _cleanup_(draft_freep) Draft *draft = draft_new();
+        Pass pass = { notifier, holds, term, now_usec, batches, draft, delta_new() };
+        size_t n;
+        usec_t pause;
+
+        notifier->deadline = USEC_INFINITY;
+        (void) g_hash_table_foreach_remove(notifier->confirming, is_outdated, &now_usec);
+        run_pass(&pass);
+
+        if (holds->until != USEC_INFINITY)
+                (void) is_before(&pass, now_usec + MIN(holds->until - holds->now, CLOCK_CHECK_USEC));
+        notifier->hash = *value_hash(holds->value);
+        notifier->reads_rounds = holds->until_round;
+        notifier->progress = verdict_progress(notifier->verdict);
+        notifier->is_committing = !delta_is_empty(pass.delta);
+        (void) value_slice(holds->value, RECORD_INCIDENT, &n);
+        pause = (n + pass.delta->ops->len) * PAUSE_USEC_PER_RECORD;
+        notifier->not_before = pause < PAUSE_MIN_USEC ? 0 : now_usec + pause;
+        return pass.delta;
+}
+
+Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec_t now_usec,
+                usec_t realtime_usec) {
+        _cleanup_(holds_freep) Holds *holds = NULL;
+
+        if (memcmp(&notifier->hash, value_hash(value), sizeof notifier->hash) != 0 ||
+                        (notifier->reads_rounds &&
+                                        notifier->progress != verdict_progress(notifier->verdict)))
+                notifier->deadline = now_usec;
+        if (now_usec < notifier_deadline(notifier))
+                return NULL;
+        holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
+        return plan(notifier, holds, term, now_usec);
+}
+
+void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_usec) {
+        notifier->is_committing = false;
+        notifier->deadline = now_usec;
+        if (outcome != CHANGE_DONE)
+                notifier->not_before = MAX(notifier->not_before,
+                                now_usec + (outcome == CHANGE_CONFLICT ? PAUSE_MIN_USEC : AGAIN_USEC));
+}
+
+void notifier_pause(Notifier *notifier) {
+        notifier->hash = (RecordDigest){};
+        notifier->deadline = USEC_INFINITY;
+        if (g_hash_table_size(notifier->confirming) > 0)
+                g_hash_table_remove_all(notifier->confirming);
+}
+
+usec_t notifier_deadline(const Notifier *notifier) {
+        return notifier->is_committing ? USEC_INFINITY : MAX(notifier->deadline, notifier->not_before);
+}

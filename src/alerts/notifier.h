@@ -1,0 +1,30 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Applies the rules (alerts/rules.h) to all incidents, and gathers what is due into notifications.
+ *
+ * Only the master uses it. One delta holds both the new notifications and what each alert now knows. So a
+ * new master continues where the old one stopped. */
+
+#include "alerts/holds.h"
+#include "alerts/outbox.h"
+
+typedef struct Notifier Notifier;
+
+/* The verdict is asked for confirming rounds. The outbox knows when an alert may get its next message. Both
+ * are borrowed, like the timing. */
+Notifier *notifier_new(
+                const char *node_id, const RuleTiming *timing, Verdict *verdict, const Outbox *outbox);
+Notifier *notifier_free(Notifier *notifier);
+DEFINE_CLEANUP(Notifier, notifier_free);
+
+/* Returns the records to commit, which may be none. Returns NULL at no cost if nothing can have become due
+ * since the last call. now_usec: CLOCK_BOOTTIME. */
+Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec_t now_usec,
+                usec_t realtime_usec);
+/* The result of committing a delta that was not empty. Nothing is planned until then. */
+void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_usec);
+/* This node is not master. */
+void notifier_pause(Notifier *notifier);
+
+usec_t notifier_deadline(const Notifier *notifier); /* of notifier_plan() */

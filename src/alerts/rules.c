@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/rules.h"
+
+#include "alerts/incidents.h"
+
+static const struct {
+        NoticeEvent begins, ends;
+} events[] = {
+        [INCIDENT_OUTAGE] = { NOTICE_DOWN, NOTICE_RECOVERED },
+        [INCIDENT_CERTIFICATE] = { NOTICE_EXPIRING, NOTICE_RENEWED },
+        [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING },
+};
+
+static RuleResult send_if(bool is_due, NoticeEvent event) {
+        return (RuleResult){ .action = is_due ? RULE_SEND : RULE_NOTHING, .event = event };
+}
+
+/* The first planned time after the latest DOWN or REMINDER. USEC_INFINITY: there is none. */
+static usec_t next_reminder(const Alert *alert, const IncidentAlert *sent) {
+        usec_t passed = usec_sub(sent->last_at, sent->down_at), step = 0;
+
+        for (char **p = alert->remind; p && *p; p++)
+                if (usec_from_duration(*p, &step) >= 0 && step > passed)
+                        return usec_add(sent->down_at, step);
+        return step > 0 ? usec_add(sent->down_at, (passed / step + 1) * step) : USEC_INFINITY;
+}
+
+static bool is_reminder_due(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent) {
+        return incident->ack_until == 0 &&
+               (sent->ack_ended || !holds_before(holds, next_reminder(alert, sent))) &&
+               !holds_period(holds, check, holds->timing->grace);
+}
+
+static RuleResult apply_open(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent) {
+        bool knows = sent && sent->knows && !sent->repeat;
+        RuleResult result = { .action = RULE_SEND, .event = events[incident->kind].begins };
+
+        if (incident->kind == INCIDENT_ALERT)
+                return send_if(!knows && alert->is_default &&
+                                                g_strcmp0(alert->id, incident->transition->check->id) != 0,
+                                result.event);
+        if (!check || !alert_applies(alert, check))
+                return (RuleResult){};
+        if (knows && incident->kind == INCIDENT_OUTAGE)
+                return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);
+        if (knows && sent->down_at >= certificate_warning(holds, incident->expires))
+                return (RuleResult){};
+
+        result.hold = holds_find(holds, check, alert, incident->since);
+        if (result.hold.maintenance || result.hold.behind || result.hold.is_probing)
+                result.action = RULE_HOLD;
+        return result;
+}
+
+/* How long the check must have been up before RECOVERED is sent. */
+static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check *check) {
+        if (incident->phase != INCIDENT_UP)
+                return 0;
+        if (incident->reopened)
+                return holds->timing->calm;
+        if (incident->ack_until > 0 || (check && holds_period(holds, check, /* longer= */ 0)))
+                return holds->timing->grace;
+        return 0;
+}
+
+RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
+        const IncidentAlert *sent = incident_find_alert(incident, alert->id);
+        const Notice *down;
+
+        if (incident->phase == INCIDENT_OPEN)
+                return alert->disabled ? (RuleResult){} : apply_open(holds, incident, check, alert, sent);
+        if (!sent || !sent->knows)
+                return (RuleResult){};
+
+        down = value_object(holds->value, RECORD_NOTICE, sent->notice_id);
+        if (alert->disabled || (down && !notice_may_be_known(down)))
+                return (RuleResult){ .action = RULE_FORGET };
+        return send_if(!holds_within(holds, incident->transition->when,
+                                       recovery_delay(holds, incident, check)),
+                        incident->phase == INCIDENT_CLOSED ? NOTICE_CLOSED : events[incident->kind].ends);
+}
+
+static char *make_note(const Incident *incident, const IncidentAlert *sent, NoticeEvent event) {
+        g_autoptr(GString) note = g_string_new(NULL);
+
+        if (event == NOTICE_REMINDER && sent->ack_ended)
+                return g_strdup("no longer acknowledged");
+        if (event != NOTICE_DOWN)
+                return NULL;
+        if (sent->again)
+                g_string_append(note, ", again");
+        if (sent->maintenance)
+                g_string_append(note, ", held back by maintenance");
+        if (sent->behind)
+                g_string_append_printf(note, ", held back behind %s", sent->behind);
+        if (incident->ack_until > 0)
+                g_string_append_printf(note, ", acknowledged by %s", incident->ack_by ?: "");
+        return note->len > 0 ? g_strdup(note->str + sizeof ", " - 1) : NULL;
+}
+
+static void note_sent(
+                const Incident *incident, IncidentAlert *sent, NoticeEvent event, const Notice *notice) {
+        bool is_first = !sent->knows;
+
+        /* After a second message, a failure of the first no longer shows that the alert knows nothing. */
+        g_free(sent->notice_id);
+        sent->notice_id = is_first ? g_strdup(notice->id) : NULL;
+        if (event == NOTICE_ACKNOWLEDGED) {
+                sent->ack_begun = false;
+                return;
+        }
+        sent->ack_ended = sent->repeat = false;
+        sent->last_at = notice->created;
+        sent->knows = incident->phase == INCIDENT_OPEN;
+        sent->again = sent->again || !sent->knows;
+        if (event == events[incident->kind].begins)
+                sent->down_at = notice->created;
+}
+
+NoticeItem *rules_send(const Incident *incident, const Check *check, IncidentAlert *sent, NoticeEvent event,
+                const Notice *notice) {
+        NoticeItem *item = notice_item_new();
+
+        item->event = event;
+        item->incident = g_strdup(incident->id);
+        item->since = incident->since;
+        item->until = incident->expires;
+        item->note = make_note(incident, sent, event);
+        item->transition = transition_copy(incident->transition);
+        if (check) { /* it may have been renamed */
+                (void) check_free(item->transition->check);
+                item->transition->check = check_for_message(check);
+        }
+        if (item->note || event == NOTICE_REMINDER || event == NOTICE_ACKNOWLEDGED ||
+                        event == NOTICE_EXPIRING)
+                item->transition->when = notice->created;
+        if (incident->ack_until > 0 || event == NOTICE_ACKNOWLEDGED) {
+                item->until = incident->ack_until;
+                item->by = g_strdup(incident->ack_by);
+                item->reason = g_strdup(incident->ack_reason);
+        }
+        note_sent(incident, sent, event, notice);
+        return item;
+}
+
+bool rules_is_over(Holds *holds, const Incident *incident) {
+        if (incident->phase == INCIDENT_OPEN || incident_is_known(incident))
+                return false;
+        return incident->phase != INCIDENT_UP ||
+               !holds_within(holds, incident->transition->when, holds->timing->calm);
+}

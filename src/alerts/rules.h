@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The notification rules for one incident and one alert (docs/notifications.md).
+ *
+ * Nothing is queued. What an alert is sent follows from what is true at that instant. So a hold is only a
+ * reason to ask again later, and what has stopped being true is never sent. */
+
+#include "alerts/holds.h"
+
+typedef enum RuleAction {
+        RULE_NOTHING,
+        RULE_SEND,  /* event */
+        RULE_HOLD,  /* hold: DOWN is held back */
+        RULE_FORGET /* the incident has ended, and the alert never received its DOWN */
+} RuleAction;
+
+typedef struct RuleResult {
+        RuleAction action;
+        NoticeEvent event;
+        Hold hold;
+} RuleResult;
+
+/* What is due, apart from IncidentAlert.ack_begun. check: as configured now; NULL: there is none. */
+RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert);
+
+/* Makes the item for an event, and notes in `sent` that it goes out with this notification. */
+NoticeItem *rules_send(const Incident *incident, const Check *check, IncidentAlert *sent, NoticeEvent event,
+                const Notice *notice);
+
+/* Whether nothing more can become due, so that the record can be deleted. */
+bool rules_is_over(Holds *holds, const Incident *incident);

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What the scenarios in tests/notifications/ do not cover: certificates, failing alerts, confirming rounds,
+ * wrong clocks and limits. */
+
+#include "base/limits.h"
+#include "fixture.h"
+
+#define MINUTE USEC_PER_MINUTE
+#define DAY USEC_PER_DAY
+
+static Value *value;
+
+static void start(unsigned n_checks) {
+        (void) value_unref(value);
+        value = fixture_value(1, n_checks, 30 * SEC);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
+}
+
+static void flip(unsigned i, CheckState to, usec_t when) {
+        g_autofree char *id = g_strdup_printf("check-%04u", i);
+        _cleanup_(transition_freep) Transition *transition = fixture_transition(value, id, to, when);
+
+        fixture_apply(&value, incidents_on_transitions(value, &transition, 1, &rule_timing_default, NULL));
+}
+
+/* Delivers what is due for "oncall" and compares it. */
+static void expect(usec_t when, const char *expected) {
+        g_autoptr(GString) text = g_string_new(NULL);
+        const Notice *notice;
+
+        fixture_notify_with(&value, &rule_timing_default, TERM, when);
+        while ((notice = fixture_summary(value, "oncall", NULL).oldest_owed)) {
+                FOREACH (const NoticeItem, item, notice->items)
+                        g_string_append_printf(text, "%s%s %s", text->len > 0 ? ", " : "",
+                                        notice_event_to_string(item->event), item->transition->check->name);
+                (void) fixture_outcome(&value, notice, "webhook", ATTEMPT_DELIVERED, when);
+        }
+        g_assert_cmpstr(text->str, ==, expected);
+}
+
+static void serve(usec_t expires) {
+        fixture_put(&value, RECORD_CERTIFICATE,
+                        certificate_copy(&(Certificate){ .check_id = (char *) CHECK, .expires = expires }));
+}
+
+static void maintain(usec_t start_usec, usec_t end) {
+        fixture_put(&value, RECORD_PERIOD,
+                        period_copy(&(Period){
+                                        .id = (char *) "p", .all = true, .start = start_usec, .end = end }));
+}
+
+static void test_certificate(void) {
+        static const unsigned days[] = { 14, 7, 3, 1 };
+        const usec_t end = WALL + 20 * DAY;
+
+        start(1);
+        serve(end);
+        for (size_t i = 0; i < G_N_ELEMENTS(days); i++) {
+                expect(end - days[i] * DAY - SEC, "");
+                expect(end - days[i] * DAY, "EXPIRING name-0");
+        }
+        expect(end + DAY, "");
+        serve(end + 90 * DAY);
+        expect(end + DAY, "RENEWED name-0");
+        g_assert_cmpuint(fixture_n(value, RECORD_INCIDENT), ==, 0);
+}
+
+static void test_certificate_held(void) {
+        start(1);
+        serve(WALL + 2 * DAY);
+        maintain(WALL, WALL + 10 * MINUTE);
+        expect(WALL, "");
+        expect(WALL + 12 * MINUTE, "EXPIRING name-0"); /* once, for three warnings */
+        fixture_delete(&value, RECORD_CERTIFICATE, CHECK);
+        expect(WALL + 13 * MINUTE, "UNWATCHED name-0");
+}
+
+static void test_failing_alert(void) {
+        start(1);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+        fixture_put(&value, RECORD_ALERT, fixture_discord("unrelated", false));
+        flip(0, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-0");
+        (void) fixture_outcome(
+                        &value, fixture_find(value, "pager", NOTICE_DOWN), "webhook", ATTEMPT_RETRY, WALL);
+        expect(WALL + 10 * MINUTE - SEC, "");
+        expect(WALL + 10 * MINUTE, "ALERT FAILING pager-name");
+        expect(WALL + DAY, "");
+        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1);
+        (void) fixture_outcome(&value, fixture_find(value, "pager", NOTICE_DOWN), "webhook",
+                        ATTEMPT_DELIVERED, WALL + DAY);
+        expect(WALL + DAY, "ALERT WORKING pager-name");
+}
+
+static void depend_on_second(void) {
+        Check *check = fixture_check(0, 30 * SEC);
+
+        check->depends_on = g_strsplit("name-1", ",", -1);
+        fixture_put(&value, RECORD_CHECK, check);
+}
+
+/* Answers the rounds that have opened. Returns their number. */
+static unsigned answer_rounds(Verdict *verdict, ObservationResult of_first, usec_t now) {
+        g_autoptr(GPtrArray) effects = NULL;
+
+        verdict_tick(verdict, now);
+        effects = verdict_take_effects(verdict);
+        FOREACH (const VerdictEffect, effect, effects)
+                verdict_observe(verdict, "node-0",
+                                observation_copy(&(Observation){ .check_id = effect->check_id,
+                                                .revision = 1,
+                                                .round = effect->round,
+                                                .result = g_str_equal(effect->check_id, CHECK)
+                                                                          ? of_first
+                                                                          : OBSERVATION_OK }),
+                                now);
+        return effects->len;
+}
+
+static void test_confirming_round(void) {
+        for (ObservationResult result = OBSERVATION_OK; result <= OBSERVATION_ABSTAINED; result++) {
+                _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+                _cleanup_(outbox_freep) Outbox *outbox = outbox_new(10 * SEC);
+                _cleanup_(notifier_freep) Notifier *notifier =
+                                notifier_new("node-0", &rule_timing_default, verdict, outbox);
+
+                start(2);
+                depend_on_second();
+                fixture_commit_status(&value, "check-0001", CHECK_UP, 1);
+                maintain(WALL, WALL + MINUTE);
+                flip(0, CHECK_DOWN, WALL);
+                expect(WALL, "");
+                verdict_configure(verdict, value, SEC);
+                verdict_lead(verdict, TERM, SEC);
+
+                fixture_apply(&value, notifier_plan(notifier, value, TERM, SEC, WALL + 3 * MINUTE));
+                notifier_answered(notifier, CHANGE_DONE, SEC);
+                g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 0);
+                g_assert_cmpuint(answer_rounds(verdict, result, SEC), ==, 2);
+                fixture_apply(&value, notifier_plan(notifier, value, TERM, SEC, WALL + 3 * MINUTE));
+                g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, result != OBSERVATION_OK);
+        }
+}
+
+static void test_dependency_is_probed(void) {
+        _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+
+        start(2);
+        depend_on_second();
+        verdict_configure(verdict, value, SEC);
+        verdict_lead(verdict, TERM, SEC);
+        verdict_observe(verdict, "node-0",
+                        observation_copy(&(Observation){ .check_id = (char *) CHECK,
+                                        .revision = 1,
+                                        .result = OBSERVATION_FAILED }),
+                        SEC);
+        g_assert_false(verdict_is_deciding(verdict, "check-0001"));
+        g_assert_cmpuint(answer_rounds(verdict, OBSERVATION_FAILED, 3 * SEC), ==, 1);
+        g_assert_true(verdict_is_deciding(verdict, "check-0001"));
+}
+
+/* The former master's clock was a day ahead. */
+static void test_wrong_clock(void) {
+        start(2);
+        depend_on_second();
+        flip(0, CHECK_DOWN, WALL + DAY);
+        flip(1, CHECK_DOWN, WALL + DAY);
+        expect(WALL, "DOWN name-1, DOWN name-0");
+}
+
+static void test_mass_outage(void) {
+        const unsigned n_checks = NOTICE_ITEMS_MAX + 10;
+
+        start(n_checks);
+        for (unsigned i = 0; i < n_checks; i++)
+                flip(i, CHECK_DOWN, WALL);
+        fixture_notify_with(&value, &rule_timing_default, TERM, WALL);
+        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 2);
+        g_assert_cmpuint(fixture_notice(value, 0)->items->len + fixture_notice(value, 1)->items->len, ==,
+                        n_checks);
+}
+
+static unsigned n_started(Outbox *outbox, usec_t now) {
+        g_autoptr(GPtrArray) effects = NULL;
+
+        outbox_set_value(outbox, value, now, WALL + now);
+        effects = outbox_take_effects(outbox, UINT_MAX);
+        return effects->len;
+}
+
+static void test_backlog_is_spaced(void) {
+        _cleanup_(outbox_freep) Outbox *outbox = outbox_new(10 * SEC);
+
+        start(2);
+        fixture_flip_at(&value, "check-0000", CHECK_DOWN, WALL);
+        fixture_flip_at(&value, "check-0001", CHECK_DOWN, WALL + SEC);
+        outbox_set_master(outbox, true, SEC);
+        g_assert_cmpuint(n_started(outbox, SEC), ==, 1);
+        outbox_finished(outbox, fixture_notice(value, 0)->id, "webhook", 2 * SEC);
+        (void) fixture_outcome(&value, fixture_notice(value, 0), "webhook", ATTEMPT_DELIVERED, WALL);
+        g_assert_cmpuint(n_started(outbox, 2 * SEC), ==, 0);
+        g_assert_cmpuint(outbox_next_deadline(outbox), ==, 12 * SEC);
+        g_assert_cmpuint(n_started(outbox, 12 * SEC), ==, 1);
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+
+        g_test_add_func("/alerts/notifier/certificate", test_certificate);
+        g_test_add_func("/alerts/notifier/certificate-held", test_certificate_held);
+        g_test_add_func("/alerts/notifier/failing-alert", test_failing_alert);
+        g_test_add_func("/alerts/notifier/confirming-round", test_confirming_round);
+        g_test_add_func("/alerts/notifier/dependency-is-probed", test_dependency_is_probed);
+        g_test_add_func("/alerts/notifier/wrong-clock", test_wrong_clock);
+        g_test_add_func("/alerts/notifier/mass-outage", test_mass_outage);
+        g_test_add_func("/alerts/notifier/backlog-is-spaced", test_backlog_is_spaced);
+        return g_test_run();
+}
