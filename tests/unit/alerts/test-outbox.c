@@ -570,9 +570,10 @@ static void test_a_relay_of_moods(void) {
                         if (result == ATTEMPT_DELIVERED) {
                                 n_delivered++;
                                 g_assert_cmpuint(GPOINTER_TO_UINT(g_hash_table_lookup(last, lane)), <,
-                                                notice->sequence);
+                                                notice_first(notice)->transition->number);
                                 g_hash_table_insert(last, g_strdup(lane),
-                                                GUINT_TO_POINTER((guint) notice->sequence));
+                                                GUINT_TO_POINTER((guint) notice_first(notice)
+                                                                                 ->transition->number));
                         }
                         outbox_finished(outbox, effect->notice_id, effect->recipient, BOOT + now);
                         (void) fixture_outcome(&value, notice, effect->recipient, result, WALL + now);
