@@ -48,7 +48,7 @@
     <!-- Tags: The tags of the check. -->
     <property name="Tags" type="as" access="read"/>
 
-    <!-- Disabled: Whether the check is disabled. A disabled check is not probed and keeps its state. -->
+    <!-- Disabled: Whether the check is disabled. A disabled check is not probed, and its state is unknown. -->
     <property name="Disabled" type="b" access="read"/>
 
     <!-- Nodes: The names or IDs of the nodes that probe and vote. Empty means all nodes. -->

@@ -189,7 +189,7 @@
     </method>
 
     <!--
-      DisableCheck: Disables a check. It keeps its state and its pending notifications. Requires the polkit action
+      DisableCheck: Disables a check. Its state becomes unknown, and its incident is closed. Requires the polkit action
       org.quptime1.pause.
     -->
     <method name="DisableCheck">
@@ -524,7 +524,8 @@
     <!--
       AlertDelivered: An attempt to notify one recipient succeeded or failed.
       - alert, check: the names of the alert and the check
-      - event: "DOWN", "RECOVERED", "UP", "UNWATCHED" or "TEST"
+      - event: "DOWN", "RECOVERED", "REMINDER" or another message of quptime-notifications(7). A notification about
+        several checks has one signal for each check when its result is final
       - result: "delivered", "pending" (will be retried), "refused" (failed permanently) or "expired"
       - answer: the last answer of the mail server or webhook, without secrets
     -->

@@ -35,6 +35,7 @@ foreach page, name : {
         'overview': 'quptime',
         'checks': 'quptime-checks',
         'maintenance': 'quptime-maintenance',
+        'notifications': 'quptime-notifications',
         'operations': 'quptime-operations',
         'troubleshooting': 'quptime-troubleshooting',
 }
