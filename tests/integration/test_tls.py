@@ -5,7 +5,7 @@ import json
 import signal
 
 import harness
-from harness import Cluster, Failure, wait_for
+from harness import Cluster, Failure, SmtpReceiver, wait_for
 from test_http import assert_metric
 from tls_servers import Certificate, Servers
 
@@ -115,6 +115,45 @@ def test_client_certificate():
         node.quctl("check", "edit", "strict", "--client-cert", servers.dir / "client.crt",
                    "--client-key", servers.dir / "client.key")
         expect(node, {"strict": ""})
+
+
+def test_expiring_and_renewed_once_each():
+    with Servers() as servers, Cluster(3, timing=f"{TIMING},gather=500ms") as cluster:
+        smtp = SmtpReceiver().start()
+        cluster.cleanup.callback(smtp.stop)
+        old = servers.issue("site", end=5.5)
+        # with a variable in the name, nginx reads the files for each handshake
+        servers.nginx(("site", "current/site$is_args", ""))
+        (servers.dir / "current").symlink_to(".")
+        node = cluster.up().nodes[0]
+        node.quctl("alert", "add", "smtp", "ops", "--host", smtp.address, "--port", smtp.port, "--starttls=false",
+                   "--from", "quptime@example.com", "--to", "ops@example.com")
+        node.quctl("check", "add", "http", "site", f"https://localhost:{servers.port('site')}/", "--ca", servers.ca,
+                   "--interval", "1s", "--alerts", "ops")
+
+        def fail_over_after(word):
+            wait_for(word, lambda: smtp.subjects(word), 90)
+            master = cluster.settled()
+            wait_for("it is recorded", lambda: master.status()["alerts"][0]["pending"] == 0, every=0.3)
+            master.kill()
+            cluster.settled()
+            master.start()
+
+        fail_over_after("EXPIRING")
+        expect_end(node, "site", old)
+        (servers.dir / "new").mkdir()
+        new = servers.issue("new/site")
+        (servers.dir / "next").symlink_to("new")
+        (servers.dir / "next").replace(servers.dir / "current")
+        fail_over_after("EXPIRING")  # while the nodes confirm the renewal
+        fail_over_after("RENEWED")
+        for node in cluster.nodes:
+            expect_end(node, "site", new)
+
+        n_mails = len(smtp.mails)
+        servers.stop()  # a repeat would be sent before this DOWN
+        wait_for("DOWN", lambda: any("DOWN" in subject for subject in smtp.subjects()[n_mails:]), 60)
+        assert len(smtp.subjects("EXPIRING")) == len(smtp.subjects("RENEWED")) == 1, smtp.subjects()
 
 
 if __name__ == "__main__":
