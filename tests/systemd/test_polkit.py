@@ -222,7 +222,7 @@ def test_beats_need_the_action_or_the_token():
     shared.cluster()
     node = shared.nodes[1]
     _, bob, carol = people(node)
-    node.sh("umask 077; openssl rand -hex 16 >/etc/backup.token")
+    node.sh("umask 077; openssl rand -hex 16 >/etc/backup.token; chown backup /etc/backup.token")
     node.quctl("check", "add", "beat", "backup", "--every", "1d", "--token-file", "/etc/backup.token",
                "--suppress-alerts", "ops")
     refused(bob.quctl("beat", "backup", check=False))
