@@ -48,15 +48,16 @@ def test_a_beat_counts_for_all():
         first.start()
         expect(first, state="up", beat_message="alone")
 
+        first.quctl("check", "edit", "backup", "--interval", "1s")
         before = shown(first)
         first.kill()
         third.kill()
         first.start()
         second.start()
         expect(second, state="up", ok=2, last_beat=before["last_beat"], since=before["since"])
-        assert second.status()["version"] == version
+        assert second.status()["version"] == version + 1
 
-        second.quctl("check", "edit", "backup", "--every", "1s", "--grace", "1s", "--interval", "1s")
+        second.quctl("check", "edit", "backup", "--every", "1s", "--grace", "1s")
         expect(first, state="down", detail="no beat within 2s")
 
 
