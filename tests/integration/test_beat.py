@@ -33,7 +33,7 @@ def test_a_beat_counts_for_all():
         third.quctl("beat", "backup", "--start")
         assert shown(third)["running_since"] and shown(third)["state"] == "unknown"
         assert third.quctl("beat", "backup", "--message", "12 GB").stdout == ""
-        expect(second, state="up", beat_message="12 GB", running_since=None)
+        expect(second, state="up", ok=3, beat_message="12 GB", running_since=None)
         for verb in "status", "why":
             assert " ago, took " in second.quctl(verb, "backup").stdout
         assert_metric(second, "quptime_check_last_beat_timestamp_seconds", "backup",
