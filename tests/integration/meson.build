@@ -3,6 +3,7 @@
 disk_shim = shared_library('disk-shim', 'disk-shim.c', override_options: ['b_sanitize=none'])
 # the longest first, so that none of them runs alone at the end
 foreach t : [
+        'maintenance',
         'joining',
         'liar',
         'disk',

@@ -272,5 +272,27 @@ def test_the_journal_tells_who_asked():
     assert entry["QUPTIME_MEMBER"] == "RemoveCheck", entry
 
 
+def test_on_call_needs_no_right_to_configure():
+    if WHY:
+        return WHY
+    node = bed.shared().cluster()
+    bob, ann = people(node)[1], User(node, "ann")
+    rule = re.search(r"(?s)```js\n(.*?)```", (bed.ROOT / "docs" / "maintenance.md").read_text())[1]
+    node.sh("groupadd oncall; useradd -G oncall ann; cat >/etc/polkit-1/rules.d/50-quptime-on-call.rules;"
+            "systemctl restart polkit", input=rule)
+    node.quctl("check", "add", "tcp", "closed", "127.0.0.1:1", "--interval=1s")
+    wait_for("the outage", lambda: node.check_state("closed")["state"] == "down", 40, every=0.5)
+    for command in ("ack", "unack", "maintenance start", "maintenance extend", "maintenance end"):
+        refused(bob.quctl(*command.split(), "closed", check=False))
+        ann.quctl(*command.split(), "closed")
+    # a busy machine may not look the name up in time
+    wait_for("the name", lambda: ann.quctl("ack", "closed") and "acknowledged by ann" in bob.quctl("why", "closed").stdout)
+    assert ann.busctl("Acknowledge", "a{sv}", 2, "all", "b", "true", "by", "s", "bob", check=False).returncode != 0
+    for command in ("disable", "remove"):
+        refused(ann.quctl("check", command, "closed", check=False))
+    refused(ann.busctl("ApplyDocument", "sa{sv}", "", 0, check=False))
+    node.quctl("check", "remove", "closed")
+
+
 if __name__ == "__main__":
     bed.main_of(globals())

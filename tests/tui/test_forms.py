@@ -325,6 +325,29 @@ def test_messages():
     relay.stop()
 
 
+def test_acknowledge_and_maintenance():
+    with Cluster(1, timing="confirm-delay=100ms") as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "tcp", "web", f"127.0.0.1:{harness.free_port()}", "--interval=1s")
+        with Terminal(node, 160, 24) as terminal:
+            terminal.wait("Checks (")
+            terminal.keys("2", "/").type("web").keys("Enter").wait("down (no alert attached)")
+            terminal.keys("A").wait("Acknowledge web", "12h")
+            terminal.type("on it").keys("C-s").wait("Acknowledged web.", "down (acknowledged by ")
+            assert row(node, "check", "web")["holds"][0]["reason"] == "on it"
+            terminal.keys("A").wait("End the acknowledgement of web?")
+            terminal.keys("y").gone("acknowledged by")
+
+            terminal.keys("m").wait("Start maintenance of web")
+            terminal.keys("Tab").type("2").keys("C-s").wait("not a duration")
+            terminal.type("h").keys("C-s").wait("down (maintenance until ")
+            seen(node, "maintenance", "web", duration="2h0m0s")
+            terminal.keys("m").wait("End the maintenance window web?")
+            terminal.keys("y").gone("maintenance until")
+            assert not rows(node, "maintenance")
+            terminal.quit()
+
+
 def test_small_and_large():
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]

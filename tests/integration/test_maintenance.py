@@ -1,0 +1,183 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Maintenance windows, acknowledgements, reminders and dependencies, with real daemons and a real mail server."""
+
+import contextlib
+import json
+import re
+import subprocess
+import time
+
+import harness
+from harness import Cluster, SmtpReceiver, TcpTarget, wait_for
+
+TIMING = "confirm-delay=200ms,gather=200ms,grace=3s"
+
+
+class Site:
+    """A cluster with a default alert, and a target for each check."""
+
+    def __init__(self, cluster, smtp):
+        self.cluster, self.smtp, self.node, self.targets = cluster, smtp, cluster.nodes[-1], {}
+        self.quctl("alert", "add", "smtp", "ops", "--host=127.0.0.1", f"--port={smtp.port}", "--from=q@example.com",
+                   "--to=ops@example.com", "--starttls=false", "--default")
+
+    def quctl(self, *args, **more):
+        return self.node.quctl(*args, **more).stdout
+
+    def add(self, name, *options):
+        target = self.targets[name] = TcpTarget(port=harness.free_port()).start()
+        self.quctl("check", "add", "tcp", name, f"127.0.0.1:{target.port}", "--interval=1s", *options)
+        self.shows(name, "up")
+
+    def shows(self, name, state):
+        wait_for(f"{name} is {state}", lambda: f"  {state}" in self.quctl("check", "list", name), 40, every=0.3)
+
+    def mails(self, event, name):
+        """Also those that report several checks."""
+        return [mail.raw for mail in self.smtp.mails if re.search(rf"\b{event} {name}\b".encode(), mail.raw)]
+
+    def mailed(self, event, name, seconds=30):
+        return wait_for(f"{event} {name}", lambda: self.mails(event, name), seconds)
+
+    def logged(self, text):
+        wait_for(text, lambda: all(text in node.text() for node in self.cluster.running()))
+
+    def is_held_back(self, name):
+        """A check that fails later is reported, and this one is not."""
+        self.quctl("check", "add", "tcp", "later", f"127.0.0.1:{harness.free_port()}", "--interval=1s")
+        self.mailed("DOWN", "later")
+        return not self.mails("DOWN", name)
+
+    def windows(self):
+        return {row["name"]: row for row in json.loads(self.quctl("maintenance", "list", "--json"))}
+
+
+@contextlib.contextmanager
+def running(n_nodes):
+    smtp = SmtpReceiver().start()
+    with Cluster(n_nodes, timing=TIMING) as cluster:
+        yield Site(cluster.up(), smtp)
+        for node in cluster.running():
+            node.stop()
+    smtp.stop()
+
+
+def test_a_window_holds_down_back_until_it_ends():
+    with running(1) as site:
+        site.add("web")
+        assert "started maintenance web until " in site.quctl("maintenance", "start", "web", "--reason=new kernel")
+        site.targets["web"].stop()
+        site.shows("web", "down (maintenance until ")
+        assert "(window web): new kernel" in site.quctl("why", "web")
+        site.quctl("maintenance", "extend", "web", "--for=1d")
+        site.node.stop()
+        site.node.start()
+        site.cluster.settled()
+        assert site.windows()["web"]["duration"] == "25h0m0s"
+        assert site.is_held_back("web")
+
+        site.quctl("maintenance", "end", "web")
+        assert len(site.mailed("DOWN", "web")) == 1
+        assert not site.windows() and not site.node.check_state("web")["holds"]
+        site.logged("Maintenance web has ended")
+
+
+def test_a_window_in_yaml_is_signalled_and_expires():
+    with running(1) as site:
+        site.add("web")
+        path = site.cluster.base / "signals"
+        with path.open("w") as out, subprocess.Popen(
+                ["gdbus", "monitor", "--address", f"unix:path={site.node.socket}", "--dest", "org.quptime1"],
+                stdout=out) as monitor:
+            try:
+                wait_for("the monitor", lambda: "is owned by" in path.read_text())
+                start = time.strftime("%FT%TZ", time.gmtime(time.time() + 2))
+                window = f"maintenance: [{{name: brief, checks: [web], start: '{start}', duration: 5s}}]\n"
+                text = site.quctl("config", "show").replace("\nchecks:", f"\n{window}checks:")
+                assert 'window "brief"' in site.quctl("config", "diff", "-", input=text, check=False)
+                site.quctl("config", "apply", "-", input=text)
+                wait_for("a signal for the start, and one for the end",
+                         lambda: re.search(r"(?s)'Holds': <\[{'kind': <'maintenance'>.*'Holds': <@aa{sv} \[\]>", path.read_text()))
+            finally:
+                monitor.terminate()
+        site.logged("Maintenance window brief was removed")
+        assert "maintenance" not in site.quctl("config", "show")
+
+
+def test_a_recurring_window_starts_without_a_master():
+    with running(3) as site:
+        site.add("web")
+        schedule = time.strftime("%T Asia/Tokyo", time.gmtime(time.time() + 9 * 3600 + 6))
+        added = site.node.quctl("maintenance", "add", "nightly", "--schedule", schedule, "--tags=prod")
+        assert added.stdout.count(" JST to ") == 3 and 'No check has the tag "prod"' in added.stderr, added
+        first = wait_for("the first period", lambda: site.windows()["nightly"]["from"])
+        site.quctl("check", "edit", "web", "--tags=prod")
+
+        for node in site.cluster.nodes[:2]:
+            node.kill()
+        site.logged("Maintenance nightly is active until ")
+        site.targets["web"].stop()
+        site.cluster.nodes[1].start()
+        site.shows("web", "down (maintenance until ")
+        assert site.is_held_back("web")
+
+        site.quctl("maintenance", "end", "nightly")
+        site.mailed("DOWN", "web")
+        window = site.windows()["nightly"]
+        assert not window["active"] and window["from"] > first, window
+        site.quctl("maintenance", "remove", "nightly")
+        assert not site.windows()
+
+
+def test_an_acknowledgement_survives_a_failover():
+    with running(3) as site:
+        site.add("web", "--tags=prod")
+        assert "is not down" in site.node.quctl("ack", "web", check=False).stderr
+        site.targets["web"].stop()
+        site.mailed("DOWN", "web")
+        assert site.quctl("ack", "--tag=prod", "--reason=restoring") == "acknowledged web\n"
+        assert b"restoring" in site.mailed("ACKNOWLEDGED", "web")[0]
+        site.logged("Check web is acknowledged by ")
+
+        site.cluster.nodes[0].kill()
+        wait_for("another master", lambda: site.cluster.settled() is not site.cluster.nodes[0])
+        site.shows("web", "down (acknowledged by ")
+        assert not site.mails("STILL DOWN", "web")
+        site.quctl("unack", "web")
+        site.mailed("STILL DOWN", "web")
+        site.logged("Check web is no longer acknowledged")
+
+
+def test_reminders_skip_an_acknowledged_check():
+    with running(1) as site:
+        site.quctl("alert", "edit", "ops", "--remind=1m,1h")
+        for name in ("db", "web"):
+            site.add(name)
+            failed = time.monotonic()
+            site.targets[name].stop()
+            site.mailed("DOWN", name)
+        site.quctl("ack", "db")
+        site.mailed("STILL DOWN", "web", seconds=90)
+        assert time.monotonic() - failed >= 60 and not site.mails("STILL DOWN", "db")
+        site.quctl("ack", "db", "--for=1s")
+        site.mailed("STILL DOWN", "db")
+
+
+def test_a_dependency_is_reported_instead():
+    with running(1) as site:
+        site.add("router")
+        site.add("web", "--depends-on=router")
+        for target in site.targets.values():
+            target.stop()
+        site.mailed("DOWN", "router")
+        site.shows("web", "down (behind router)")
+        assert site.is_held_back("web")
+
+        site.targets["router"].start()
+        site.mailed("DOWN", "web")
+        site.quctl("alert", "disable", "ops")
+        site.shows("web", "down (no alert attached)")
+
+
+if __name__ == "__main__":
+    harness.main(globals())
