@@ -21,6 +21,7 @@
 #define REFERENCES_MAX 64    /* alert_ids and suppress_alert_ids of one check, each */
 #define PEERS_MAX 64
 #define CHECKS_MAX 20000
+#define UNIT_NAME_MAX_BYTES 255 /* systemd.unit(5) */
 #define ALERTS_MAX 1000
 #define EXTRA_FIELDS_MAX_BYTES 65536          /* unknown fields kept for a newer version, per object */
 #define DOCUMENT_MAX_BYTES (16 * 1024 * 1024) /* cluster.yaml */

@@ -43,6 +43,25 @@
 #define POLKIT_PATH "/org/freedesktop/PolicyKit1/Authority"
 #define POLKIT_INTERFACE "org.freedesktop.PolicyKit1.Authority"
 
+/* systemd, and the targets of quptime-targets(7) */
+#define SYSTEMD_NAME "org.freedesktop.systemd1"
+#define SYSTEMD_PATH "/org/freedesktop/systemd1"
+#define SYSTEMD_PATH_UNIT SYSTEMD_PATH "/unit"
+#define SYSTEMD_INTERFACE "org.freedesktop.systemd1.Manager"
+#define UNIT_MASTER "quptime-master.target"
+#define UNIT_UP_PREFIX "quptime-up@"
+#define UNIT_DOWN_PREFIX "quptime-down@"
+#define DIR_TARGETS "targets" /* below the runtime directory */
+
+/* quptime-runner(8); each instance has a socket of its name */
+#define RUNNER_CHECKS "checks"
+#define RUNNER_ALERTS "alerts"
+#define DIR_RUNNERS "/run/quptime-runner"
+#define ENV_RUNNERS "QUPTIME_RUNNERS"
+#define ENV_PROGRAMS "QUPTIME_PROGRAMS"
+#define ENV_PROGRAMS_MAX "QUPTIME_PROGRAMS_MAX"
+#define ENV_PROGRAM_MEMORY "QUPTIME_PROGRAM_MEMORY_MIB"
+
 /* environment */
 #define ENV_DIR "QUPTIME_DIR"
 #define ENV_SOCKET "QUPTIME_SOCKET"

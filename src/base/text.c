@@ -10,9 +10,10 @@
 
 #include "base/cleanup.h"
 
-/* control characters, Unicode line separators and bidirectional overrides */
+/* control characters, noncharacters, Unicode line separators and bidirectional overrides */
 static bool is_unwanted(gunichar c) {
-        return g_unichar_iscntrl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+        return g_unichar_iscntrl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069) ||
+               is_noncharacter(c);
 }
 
 char *text_clean(const char *text, size_t max) {

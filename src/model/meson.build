@@ -16,4 +16,6 @@ room_sources = files(
         'notice.c',
         'observation.c',
         'peer.c',
+        'plugin-output.c',
+        'run.c',
 )

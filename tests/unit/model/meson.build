@@ -4,4 +4,5 @@ unit_tests += [
         ['model-document', files('test-document.c'), pure_dep],
         ['model-field', files('test-field.c'), pure_dep],
         ['model-peer', files('test-peer.c'), pure_dep],
+        ['model-plugin-output', files('test-plugin-output.c'), pure_dep],
 ]
