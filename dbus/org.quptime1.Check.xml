@@ -114,6 +114,14 @@
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
+    <!--
+      Performance: The performance data from the last run of an exec check on this node. Each item has the form
+      "LABEL=VALUE UNIT". The unit can be empty.
+    -->
+    <property name="Performance" type="as" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
+
     <!-- StaleSince: The time since which fresh votes have been too few for a majority, or empty. -->
     <property name="StaleSince" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 install_man('quctl.1', 'quptimed.8', 'quptime.service.8', 'quptime-journal.7', 'quptime-templates.7')
 
+install_man('quptime-runner.8')
+
 # the interfaces' XML is what the bus installs and what integrators read; this page is made of it
 interfaces_manual = custom_target(
         'org.quptime1.5',
@@ -37,6 +39,7 @@ foreach page, name : {
         'maintenance': 'quptime-maintenance',
         'notifications': 'quptime-notifications',
         'operations': 'quptime-operations',
+        'targets': 'quptime-targets',
         'troubleshooting': 'quptime-troubleshooting',
 }
         page_manuals += custom_target(

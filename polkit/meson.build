@@ -7,4 +7,5 @@ if polkit_actions == ''
 endif
 
 install_data('org.quptime1.policy', install_dir: polkit_actions)
+install_data('50-quptime-targets.rules', install_dir: import('fs').parent(polkit_actions) / 'rules.d')
 install_data('50-quptime-operators.rules', install_dir: get_option('datadir') / 'doc' / 'quptime' / 'examples')

@@ -19,6 +19,7 @@ endforeach
 
 unit_words = {
         'bindir': get_option('prefix') / get_option('bindir'),
+        'libexecdir': get_option('prefix') / get_option('libexecdir'),
         # since 254: a crash does not count as a stop then, and leaves the peer port open
         'restart_mode': systemd.found() and systemd.version().version_compare('>=254') ?
                 'RestartMode=direct' : '# RestartMode=direct is not known to this systemd',
@@ -32,6 +33,14 @@ configure_file(
         install_dir: systemunitdir,
 )
 install_data('quptime.socket', 'quptime-control.socket', install_dir: systemunitdir)
+configure_file(
+        input: 'quptime-runner@.service.in',
+        output: 'quptime-runner@.service',
+        configuration: unit_words,
+        install_dir: systemunitdir,
+)
+install_data('quptime-runner@.socket', install_dir: systemunitdir)
+install_data('quptime-master.target', 'quptime-up@.target', 'quptime-down@.target', install_dir: systemunitdir)
 if libsoup_server.found()
         configure_file(
                 input: 'quptime-http.service.in',

@@ -81,6 +81,7 @@ void *show_check(Bus *bus, const void *object) {
         info->certificate_expires = certificate ? certificate->expires : 0;
         info->alerts = notified_alerts(bus, check);
         info->holds = manager_check_holds(bus->manager, check);
+        info->performance = manager_check_readings(bus->manager, check->id);
         if (status) {
                 info->state = status->state;
                 info->since = status->since;

@@ -9,6 +9,7 @@
 #include "config/host.h"
 #include "config/validate.h"
 #include "model/kinds.h"
+#include "model/run.h"
 
 static int refuse(char **reterr_text, const char *format, ...) G_GNUC_PRINTF(2, 3);
 static int refuse(char **reterr_text, const char *format, ...) {
@@ -86,6 +87,28 @@ static int validate_numbers(TargetForm form, const char *target, char **reterr_t
         return 0;
 }
 
+static int validate_unit(const char *target, char **reterr_text) {
+        static const char *const types[] = { ".service", ".timer", ".socket", ".mount", ".automount",
+                ".swap", ".target", ".path", ".device", ".slice", ".scope", NULL };
+        const char *type = strrchr(target, '.');
+
+        if (!type || type == target || type[-1] == '@' || !g_strv_contains(types, type) ||
+                        strlen(target) > UNIT_NAME_MAX_BYTES ||
+                        target[strspn(target, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS ":_.-@\\")])
+                return refuse(reterr_text, "not the full name of a unit; for example nginx.service, "
+                                           "getty@tty1.service or backup.timer");
+        return 0;
+}
+
+static int validate_command(const char *target, char **reterr_text) {
+        const char *problem;
+
+        if (strstr(target, "://***@"))
+                return refuse(reterr_text,
+                                "contains ***, but there is no user and password to keep; enter them");
+        return command_split(target, NULL, &problem) < 0 ? refuse(reterr_text, "%s", problem) : 0;
+}
+
 static int validate_form(TargetForm form, const char *target, char **reterr_text) {
         switch (form) {
         case TARGET_URL:
@@ -98,6 +121,10 @@ static int validate_form(TargetForm form, const char *target, char **reterr_text
                 return 0;
         case TARGET_HOST:
                 return validate_host(target, reterr_text);
+        case TARGET_UNIT:
+                return validate_unit(target, reterr_text);
+        case TARGET_COMMAND:
+                return validate_command(target, reterr_text);
         case TARGET_NONE:
         case _TARGET_FORM_MAX:
                 break;

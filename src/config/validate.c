@@ -256,6 +256,9 @@ int check_validate(const Check *check, Diagnostic **reterr) {
                 r = validate_target(check, reterr);
         if (r >= 0)
                 r = validate_times(check, reterr);
+        if (r >= 0 && check->type == CHECK_UNIT && (!check->nodes || g_strv_length(check->nodes) != 1))
+                r = refuse(reterr, "nodes",
+                                "name the one node that runs the unit; \"quctl node list\" shows the names");
         if (r >= 0 && check->type == CHECK_BEAT)
                 r = validate_beat(check, reterr);
         if (r >= 0)

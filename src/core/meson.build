@@ -10,5 +10,6 @@ room_sources = files(
         'probing.c',
         'requests.c',
         'sent-messages.c',
+        'target-plan.c',
         'test-messages.c',
 )

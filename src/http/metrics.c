@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "model/plugin-output.h"
+
 /* ---- the format ---- */
 
 /* All samples of a metric follow its head. */
@@ -145,6 +147,19 @@ static void check_beat_duration(GString *text, const char *name, const char *lab
         append_instant(text, name, labelled, ((const CheckInfo *) object)->beat_duration);
 }
 
+static void check_performance(GString *text, const char *name, const char *labelled, const void *object) {
+        for (char **p = ((const CheckInfo *) object)->performance; p && *p; p++) {
+                g_autofree char *reading = g_strdup(*p), *more = NULL;
+                const char *value, *unit, *label = reading_split(reading, &value, &unit);
+
+                if (!label)
+                        continue;
+                more = labels("label", label, "unit", unit, NULL);
+                g_string_append_printf(text, "quptime_%s%.*s,%s %s\n", name, (int) strlen(labelled) - 1,
+                                labelled, more + 1, value);
+        }
+}
+
 static const ObjectMetric check_metrics[] = {
         { "check_up", "Whether the check is up (1) or down (0). No sample: unknown or disabled.", check_up },
         { "check_held", "Why notifications of the check are held back. No sample: they are not.",
@@ -154,6 +169,8 @@ static const ObjectMetric check_metrics[] = {
         { "check_certificate_expiry_timestamp_seconds", "When the certificate expires.", check_certificate },
         { "check_last_beat_timestamp_seconds", "When the job last reported.", check_last_beat },
         { "check_beat_duration_seconds", "How long the last run of the job took.", check_beat_duration },
+        { "check_performance", "Performance data from the last run of the plug-in on this node.",
+                        check_performance },
 };
 
 static char *label_alert(const void *object) {

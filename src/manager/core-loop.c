@@ -21,6 +21,7 @@
 #include "manager/peers.h"
 #include "manager/prober.h"
 #include "manager/random.h"
+#include "manager/targets.h"
 #include "manager/test-messages.h"
 #include "manager/timing.h"
 #include "transport/transport.h"
@@ -86,6 +87,7 @@ static void show(Manager *m, const CoreEffect *effect) {
         if (members)
                 peers_follow(m, m->value);
         joining_committed(m->joining, m->value);
+        prober_committed(m->prober, effect->before, delta);
         if (document)
                 document_texts_committed(m->texts);
         if (m->file && (document || members))
@@ -154,6 +156,7 @@ static void run_effect(Manager *m, CoreEffect *effect) {
         default:
                 break;
         }
+        targets_update(m->targets);
         manager_touch_status(m);
 }
 
@@ -201,6 +204,10 @@ void core_loop_run(Manager *m) {
         if (m->in_effects)
                 return;
         run_effects(m);
+        core_loop_defer(m);
+}
+
+void core_loop_defer(Manager *m) {
         (void) end_of_turn(m->event, &m->turn, on_turn, m);
 }
 

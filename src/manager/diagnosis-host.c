@@ -17,6 +17,7 @@
 #include "manager/identity-files.h"
 #include "manager/internal.h"
 #include "manager/prober.h"
+#include "manager/targets.h"
 
 #define DESCRIPTORS_SPARE 256 /* besides one for each check and a few for each peer */
 #define DISK_WARN_BYTES (256 * 1024 * 1024)
@@ -148,6 +149,35 @@ static void check_load(const Manager *m, GPtrArray *findings) {
                                 "this node cannot keep up with its checks, and abstains from some");
 }
 
+/* For the kinds that need a local service. */
+static void check_abstentions(const Manager *m, CheckKind kind, const char *remedy, GPtrArray *findings) {
+        const char *name = check_kind_to_string(kind);
+        const Check *example = NULL;
+        size_t n, n_abstained = 0;
+        Record *const *records = value_slice(m->value, RECORD_CHECK, &n);
+
+        for (size_t i = 0; m->prober && i < n; i++) {
+                const Check *check = records[i]->object;
+
+                if (check->type == kind && prober_abstention(m->prober, check->id) && n_abstained++ == 0)
+                        example = check;
+        }
+        if (example)
+                finding_add(findings, name, GRADE_FAIL, remedy, "this node abstains from %zu %s %s %s: %s",
+                                n_abstained, name, n_abstained == 1 ? "check," : "checks, such as",
+                                example->name, prober_abstention(m->prober, example->id));
+}
+
+static void check_targets(const Manager *m, GPtrArray *findings) {
+        if (targets_problem(m->targets))
+                finding_add(findings, "targets", GRADE_FAIL,
+                                "the targets need the system service, the system bus and polkit: see \"man "
+                                "quptime-targets\"",
+                                "%s", targets_problem(m->targets));
+        else if (m->targets)
+                finding_add(findings, "targets", GRADE_OK, NULL, "the systemd targets are enabled");
+}
+
 static void check_disk(const Manager *m, GPtrArray *findings) {
         const char *place = m->files->paths->state_dir;
         struct statvfs st;
@@ -236,6 +266,12 @@ void diagnosis_check_host(Manager *m, GPtrArray *findings) {
         check_networks(m, findings);
         check_limits(m, findings);
         check_load(m, findings);
+        check_abstentions(m, CHECK_EXEC,
+                        "set up the runner as in \"man quptime-runner\", or correct the command", findings);
+        check_abstentions(m, CHECK_UNIT,
+                        "check that systemd and the system bus are running: systemctl status dbus",
+                        findings);
+        check_targets(m, findings);
         check_disk(m, findings);
         check_journal(m, findings);
         check_watchdog(m, findings);

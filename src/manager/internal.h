@@ -15,6 +15,7 @@ typedef struct Store Store;                 /* store/store.h */
 typedef struct Prober Prober;               /* manager/prober.h */
 typedef struct MessageSender MessageSender; /* manager/message-sender.h */
 typedef struct TestMessages TestMessages;   /* manager/test-messages.h */
+typedef struct Targets Targets;             /* manager/targets.h */
 typedef struct Reach Reach;                 /* manager/reach.h */
 typedef struct Joining Joining;             /* manager/joining.h */
 typedef struct DocumentFile DocumentFile;   /* manager/document-file.h */
@@ -63,6 +64,7 @@ struct Manager {
         const ManagerObserver *observer;
         void *observer_userdata;
         Diagnosis *diagnosis; /* never NULL */
+        Targets *targets;     /* NULL: off */
         Calls *calls;
         int *peer_fds;
         GPtrArray *rejecting; /* before init: see socket-activation.h */

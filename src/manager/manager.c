@@ -24,6 +24,7 @@
 #include "manager/random.h"
 #include "manager/reach.h"
 #include "manager/socket-activation.h"
+#include "manager/targets.h"
 #include "manager/test-messages.h"
 #include "manager/window-timer.h"
 #include "senders/sender.h"
@@ -70,6 +71,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
 void manager_stop_parts(Manager *m) {
         g_ptr_array_set_size(m->inquiries, 0);
         core_loop_stop(m); /* first, so that no effect reaches a freed part */
+        targets_restart(m->targets);
         m->file = document_file_free(m->file);
         m->texts = document_texts_free(m->texts);
         m->test_messages = test_messages_free(m->test_messages);
@@ -188,6 +190,7 @@ int manager_start(Manager *m, char **reterr_text) {
         if (r < 0)
                 return r;
 
+        m->targets = targets_new(m);
         r = manager_start_parts(m, TAKE_PTR(store), durable, reterr_text);
         if (r < 0)
                 return r;
@@ -236,6 +239,7 @@ Manager *manager_free(Manager *m) {
         manager_drop_adoptions(m);
         m->diagnosis = diagnosis_free(m->diagnosis);
         manager_stop_parts(m);
+        (void) targets_free(m->targets);
         (void) transport_free(m->transport);
         (void) network_free(m->network);
         g_ptr_array_unref(m->inquiries);

@@ -89,6 +89,8 @@ int manager_peer_view(Manager *manager, const char *node_id, PeerView *ret);
 int manager_check_view(Manager *manager, const char *check_id, const CheckView **ret);
 /* Of HoldInfo, or NULL. For a field of an object, which then owns the list. */
 GPtrArray *manager_check_holds(Manager *manager, const Check *check);
+/* The performance data from the last probe of this node, or NULL. The caller frees. */
+char **manager_check_readings(Manager *manager, const char *check_id);
 /* Live nodes without the credential that this alert names; the caller frees. */
 char **manager_alert_lacking(Manager *manager, const char *alert_id);
 const TrustFile *manager_trust(Manager *manager);

@@ -33,6 +33,7 @@ room_sources = files(
         'reach.c',
         'socket-activation.c',
         'status.c',
+        'targets.c',
         'test-messages.c',
         'timer.c',
         'timing.c',

@@ -22,7 +22,7 @@ struct Prober {
         Network *network;
         ProbeContext *context;
         GHashTable *running;   /* number -> Running */
-        GHashTable *abstained; /* IDs of checks, so that only changes are logged */
+        GHashTable *abstained; /* check ID -> reason, so that only changes are logged */
         bool overloaded;       /* as last logged */
 };
 
@@ -39,6 +39,13 @@ static usec_t loop_stalled(void *userdata) {
         return loop_stalled_usec(prober->manager->loop);
 }
 
+static void on_hasten(void *userdata, const char *check_id) {
+        Manager *m = ((Prober *) userdata)->manager;
+
+        core_hasten(m->core, instant_now(), check_id);
+        core_loop_defer(m);
+}
+
 int prober_new(Manager *manager, Prober **ret) {
         _cleanup_(prober_freep) Prober *prober = NULL;
         int r;
@@ -49,7 +56,7 @@ int prober_new(Manager *manager, Prober **ret) {
         prober = g_new0(Prober, 1);
         prober->manager = manager;
         prober->running = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, running_free);
-        prober->abstained = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        prober->abstained = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
 
         r = network_new(loop_probe_event(manager->loop), /* options= */ NULL, &prober->network);
         if (r < 0)
@@ -58,6 +65,7 @@ int prober_new(Manager *manager, Prober **ret) {
         if (r < 0)
                 return r;
 
+        probe_context_set_hasten(prober->context, on_hasten);
         *ret = TAKE_PTR(prober);
         return 0;
 }
@@ -81,6 +89,27 @@ void prober_reload(Prober *prober) {
 
 /* ---- results ---- */
 
+void prober_committed(Prober *prober, const Value *before, const Delta *delta) {
+        for (unsigned i = 0; i < delta->ops->len; i++) {
+                const DeltaOp *op = g_ptr_array_index(delta->ops, i);
+                const Check *old =
+                                op->kind == RECORD_CHECK ? value_object(before, RECORD_CHECK, op->id) : NULL;
+
+                if (old && (!op->record || check_probes_differently(old, op->record->object))) {
+                        probe_context_forget(prober->context, op->id);
+                        (void) g_hash_table_remove(prober->abstained, op->id);
+                }
+        }
+}
+
+char **manager_check_readings(Manager *m, const char *check_id) {
+        return m->prober ? probe_context_readings(m->prober->context, check_id) : NULL;
+}
+
+const char *prober_abstention(const Prober *prober, const char *check_id) {
+        return g_hash_table_lookup(prober->abstained, check_id);
+}
+
 bool prober_is_overloaded(const Prober *prober) {
         usec_t last = prober ? probe_context_overloaded(prober->context) : 0;
 
@@ -102,14 +131,10 @@ static void log_abstention(Prober *prober, const Check *check, const Observation
 
         if (prober->overloaded) /* one entry is enough for thousands of checks */
                 return;
-        if (abstains == g_hash_table_contains(prober->abstained, check->id))
-                return;
-
-        if (abstains)
-                g_hash_table_add(prober->abstained, g_strdup(check->id));
-        else
-                g_hash_table_remove(prober->abstained, check->id);
-        node_journal_abstention(check, observation);
+        if (abstains ? g_hash_table_replace(
+                                       prober->abstained, g_strdup(check->id), g_strdup(observation->detail))
+                     : g_hash_table_remove(prober->abstained, check->id))
+                node_journal_abstention(check, observation);
 }
 
 static void on_probe_done(void *userdata, const Observation *observation) {

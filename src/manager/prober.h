@@ -17,5 +17,10 @@ void prober_reload(Prober *prober);
 void prober_start(Prober *prober, const CoreEffect *effect); /* CORE_PROBE */
 void prober_cancel(Prober *prober, uint64_t number);         /* ignores unknown numbers */
 
+/* Forgets the results of checks that were removed or are now probed differently. */
+void prober_committed(Prober *prober, const Value *before, const Delta *delta);
+
+/* Why this node abstains from the check, or NULL. */
+const char *prober_abstention(const Prober *prober, const char *check_id);
 /* Within the last minute, probes began late or not at all because there were too many. */
 bool prober_is_overloaded(const Prober *prober);

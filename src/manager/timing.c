@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <glib.h>
 
+#include "core/target-plan.h"
 #include "store/error.h"
 
 static Timing current;
@@ -18,6 +19,7 @@ static const struct {
         { "heartbeat", &current.cluster.heartbeat },
         { "dead-after", &current.cluster.dead_after },
         { "settle", &current.cluster.settle },
+        { "master-target", &current.master_target },
         { "confirm-delay", &current.verdict.confirm_delay },
         { "round-slack", &current.verdict.round_slack },
         { "stale-min", &current.verdict.stale_min },
@@ -32,6 +34,7 @@ static const struct {
 const Timing *timing(void) {
         if (!is_set) {
                 current = (Timing){
+                        .master_target = MASTER_TARGET_DELAY_USEC,
                         .cluster = CLUSTER_TIMING_DEFAULT,
                         .verdict = verdict_timing_default,
                         .rules = rule_timing_default,

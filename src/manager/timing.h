@@ -13,6 +13,7 @@ typedef struct Timing {
         VerdictTiming verdict;
         RuleTiming rules;
         usec_t invite; /* the timeout of "quctl node add" */
+        usec_t master_target;
 } Timing;
 
 const Timing *timing(void);

@@ -13,6 +13,8 @@
         X(CHECK_ICMP, icmp_probe)                                                                           \
         X(CHECK_TLS, tls_probe)                                                                             \
         X(CHECK_BEAT, no_probe)                                                                             \
+        X(CHECK_UNIT, unit_probe)                                                                           \
+        X(CHECK_EXEC, exec_probe)                                                                           \
         /* end */
 
 #define CHECK_KIND_VALUE(kind, probe) kind,

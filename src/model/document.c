@@ -26,6 +26,7 @@ static const Field node_config_fields[] = {
         FIELD(NodeConfig, bind_addr, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
         FIELD(NodeConfig, bind_port, FIELD_UINT),
         FIELD(NodeConfig, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
+        FIELD(NodeConfig, targets, FIELD_BOOL),
         FIELD(NodeConfig, cluster_secret, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
                         .flags = FIELD_SECRET),
         FIELD(NodeConfig, join_key, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),

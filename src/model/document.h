@@ -38,6 +38,7 @@ typedef struct NodeConfig {
         char *bind_addr;    /* "": 0.0.0.0 */
         uint64_t bind_port; /* 0: PORT_DEFAULT */
         char *advertise;    /* "": bind:port, with 127.0.0.1 for an unspecified address */
+        bool targets;       /* quptime-targets(7) */
         char *cluster_secret;
         char *join_key; /* PBKDF2(cluster_secret) and a check value: manager/identity-files.c */
         char *state_id; /* random; must match the database */

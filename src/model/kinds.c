@@ -14,6 +14,11 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
                                         "certificate is valid" } },
         [CHECK_BEAT] = { "beat", "Monitor a job that reports with \"quctl beat\"", TARGET_NONE,
                         { "backup", "", "no beat within 25h0m0s", "reported in time" } },
+        [CHECK_UNIT] = { "unit", "Monitor a systemd unit or timer", TARGET_UNIT,
+                        { "nginx", "nginx.service", "failed (exit-code)", "active" } },
+        [CHECK_EXEC] = { "exec", "Run a monitoring plug-in; quote the whole command", TARGET_COMMAND,
+                        { "ssh", "check_ssh gw.example.com", "CRITICAL - Socket timeout",
+                                        "exit status 0" } },
 };
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 
@@ -29,6 +34,8 @@ const char *target_form_value(TargetForm form) {
                 [TARGET_ADDRESS] = "HOST:PORT",
                 [TARGET_HOST] = "HOST",
                 [TARGET_NONE] = "",
+                [TARGET_UNIT] = "UNIT",
+                [TARGET_COMMAND] = "COMMAND",
         };
 
         return values[form];

@@ -14,6 +14,8 @@ typedef enum TargetForm {
         TARGET_ADDRESS,
         TARGET_HOST,
         TARGET_NONE,
+        TARGET_UNIT,
+        TARGET_COMMAND,
         _TARGET_FORM_MAX
 } TargetForm;
 const char *target_form_value(TargetForm form); /* placeholder in help: "HOST:PORT" */

@@ -13,4 +13,6 @@ room_sources = files(
         'network.c',
         'renegotiation.c',
         'resolver.c',
+        'runner-call.c',
+        'systemd.c',
 )

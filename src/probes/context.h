@@ -8,13 +8,17 @@
 #include "probes/probe.h"
 
 typedef struct IcmpSockets IcmpSockets;
+typedef struct UnitWatches UnitWatches;
 
 struct ProbeContext {
         loop_stalled_t loop_stalled;
+        probe_hasten_t hasten;
         void *userdata;
 
         Network *network; /* borrowed */
         IcmpSockets *icmp;
+        UnitWatches *units;
+        GHashTable *readings; /* check ID -> result of plugin_output_readings() */
 
         /* Probes for the master's rounds start first. The master limits their number. */
         GQueue asked;
@@ -53,6 +57,8 @@ struct Probe {
         void *work; /* private to the kind */
 };
 
+/* The target of the check has changed its state. */
+void probe_context_hasten(ProbeContext *context, const char *check_id);
 /* Ends the probe; call it only once. detail is copied and cleaned. done is called asynchronously. */
 void probe_finish(Probe *probe, ObservationResult result, const char *detail);
 /* Connects as the check says, within the probe's timeout. */

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'exec.c',
         'http-response.c',
         'http.c',
         'icmp-packet.c',
@@ -10,4 +11,6 @@ room_sources = files(
         'stream-search.c',
         'tcp.c',
         'tls.c',
+        'unit-state.c',
+        'unit.c',
 )

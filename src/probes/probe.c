@@ -13,6 +13,7 @@
 #include "net/detail.h"
 #include "probes/context.h"
 #include "probes/icmp-socket.h"
+#include "probes/unit.h"
 
 #define DECLARE_PROBE(kind, probe) extern const ProbeVTable probe;
 CHECK_KINDS(DECLARE_PROBE)
@@ -294,6 +295,10 @@ static int on_deliver(sd_event_source *source, void *userdata) {
         return 0;
 }
 
+static void readings_free(void *p) {
+        g_strfreev(p);
+}
+
 int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userdata, ProbeContext **ret) {
         _cleanup_(probe_context_freep) ProbeContext *context = NULL;
         sd_event *event;
@@ -308,6 +313,8 @@ int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userd
         context->network = network;
         context->loop_stalled = loop_stalled;
         context->userdata = userdata;
+        context->units = unit_watches_new(context);
+        context->readings = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, readings_free);
 
         r = sd_event_add_defer(event, &context->deliver, on_deliver, context);
         if (r >= 0)
@@ -335,6 +342,24 @@ usec_t probe_context_overloaded(const ProbeContext *context) {
         return context->overloaded_usec;
 }
 
+void probe_context_set_hasten(ProbeContext *context, probe_hasten_t hasten) {
+        context->hasten = hasten;
+}
+
+void probe_context_hasten(ProbeContext *context, const char *check_id) {
+        if (context->hasten)
+                context->hasten(context->userdata, check_id);
+}
+
+char **probe_context_readings(const ProbeContext *context, const char *check_id) {
+        return g_strdupv(g_hash_table_lookup(context->readings, check_id));
+}
+
+void probe_context_forget(ProbeContext *context, const char *check_id) {
+        (void) g_hash_table_remove(context->readings, check_id);
+        unit_watches_forget(context->units, check_id);
+}
+
 ProbeContext *probe_context_free(ProbeContext *context) {
         GQueue *queues[] = { &context->asked, &context->waiting, &context->young, &context->running,
                 &context->finished };
@@ -347,6 +372,8 @@ ProbeContext *probe_context_free(ProbeContext *context) {
                         (void) probe_free(queues[i]->head->data);
 
         (void) icmp_sockets_free(context->icmp);
+        (void) unit_watches_free(context->units);
+        g_hash_table_unref(context->readings);
         (void) sd_event_source_disable_unref(context->deliver);
         (void) sd_event_source_disable_unref(context->begin);
         (void) sd_event_source_disable_unref(context->again);

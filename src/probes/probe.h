@@ -26,6 +26,14 @@ DEFINE_CLEANUP(ProbeContext, probe_context_free);
 /* CLOCK_BOOTTIME of the last probe that began late, or not at all, because of the others; 0: never */
 usec_t probe_context_overloaded(const ProbeContext *context);
 
+/* A target reported a change by itself, so its next probe should not wait. Must not call into probes/. */
+typedef void (*probe_hasten_t)(void *userdata, const char *check_id);
+void probe_context_set_hasten(ProbeContext *context, probe_hasten_t hasten);
+/* The performance data from the check's last probe, or NULL. The caller frees. */
+char **probe_context_readings(const ProbeContext *context, const char *check_id);
+/* Drops what the probes of a check have left behind. */
+void probe_context_forget(ProbeContext *context, const char *check_id);
+
 /* observation: borrowed for the call; check_id, revision and round are filled. The probe is freed after it.
  */
 typedef void (*probe_done_t)(void *userdata, const Observation *observation);

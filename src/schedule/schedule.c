@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "base/limits.h"
+
 /* A probe's slot is an instant determined by check ID, rank and wall clock. The probe is due slightly later,
  * after jitter and rounding to a tick. The next slot is computed from the slot, so delays do not
  * accumulate. */
@@ -244,6 +246,20 @@ bool schedule_set_clock(Schedule *schedule, usec_t now_usec, usec_t realtime_use
         schedule->clock_offset = realtime_usec - now_usec;
         replan_all(schedule, now_usec);
         return true;
+}
+
+static int compare_id(const void *id, const void *entry) {
+        return strcmp(id, (*(Entry *const *) entry)->record->id);
+}
+
+void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec) {
+        const GPtrArray *all = schedule->entries;
+        Entry **found = all->len > 0 ? bsearch(check_id, all->pdata, all->len, sizeof(Entry *), compare_id)
+                                     : NULL;
+        usec_t when = found ? MAX(now_usec, (*found)->last + INTERVAL_MIN_USEC) : 0;
+
+        if (found && tick_up(when) < (*found)->due)
+                entry_plan_at_once(schedule, *found, when, when);
 }
 
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {

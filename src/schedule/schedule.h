@@ -44,6 +44,9 @@ void schedule_configure(Schedule *schedule, const Value *value, const char *node
  * new slots and returns true. Probes of a check stay at least a quarter of the interval apart. */
 bool schedule_set_clock(Schedule *schedule, usec_t now_usec, usec_t realtime_usec);
 
+/* Makes the check due now, or INTERVAL_MIN_USEC after its last probe. Ignores unknown checks. */
+void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec);
+
 /* Appends the due probes (DueProbe), oldest first, and plans the next ones. Returns how many were dropped
  * for being more than min(1 s, interval/4) late. */
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes);

@@ -22,6 +22,7 @@ foreach t : [
         'config',
         'silent_targets',
         'verbs',
+        'runner',
         'doctor',
         'http',
         'hand_edit',
@@ -36,7 +37,7 @@ foreach t : [
                 suite: ['integration'] + build_suites.get(t, []),
                 protocol: 'tap',
                 timeout: 900,
-                depends: [quptimed, quctl, disk_shim],
+                depends: [quptimed, quctl, quptime_runner, disk_shim],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach

@@ -14,6 +14,7 @@ import contextlib
 import json
 import os
 import pathlib
+import shlex
 import shutil
 import subprocess
 import sys
@@ -29,6 +30,7 @@ BUILD = harness.BUILD
 SANITIZED = harness.is_sanitized()
 WORLD = "192.0.2.254"
 SECRET = "a secret of more than twenty characters"
+WITHOUT_BUS = "QUPTIME_SOCKET=/run/quptime/quptime.sock DBUS_SYSTEM_BUS_ADDRESS=unix:path=/nonexistent"
 FAST = ("--interval", "1s", "--timeout", "1s")
 
 
@@ -123,6 +125,36 @@ class Node:
     def init(self):
         self.quctl("init", "--advertise", f"{self.address}:9901", "--secret", SECRET)
         self.node_id = self.status()["node_id"]
+
+    # ---- checks that only this node probes ----
+
+    @contextlib.contextmanager
+    def own_checks(self, kind, targets, *options):
+        """targets: name -> target. All commands share one entry into the node, which is slow."""
+        def each(commands):
+            self.sh(f"set -e; export {WITHOUT_BUS}\n" +
+                    "\n".join(shlex.join(("quctl", "check", *command)) for command in commands), timeout=200)
+
+        each(("add", kind, *pair, "--nodes", self.node_id, *options) for pair in targets.items())
+        try:
+            yield
+        finally:
+            each(("remove", name) for name in targets)
+
+    def expect_all(self, wanted):
+        """wanted: name -> (state, part of the detail)"""
+        def seen():
+            checks = json.loads(self.sh(f"{WITHOUT_BUS} quctl --json=short check list"))
+            now = {check["name"]: (check["state"], check["detail"] or "") for check in checks}
+            wrong = {name: now[name] for name, (state, detail) in wanted.items()
+                     if now[name][0] != state or detail not in now[name][1]}
+            if wrong:
+                raise Failure(wrong)
+            return True
+        wait_for("the expected states", seen, 45, every=1)
+
+    def expect(self, name, state, detail=""):
+        self.expect_all({name: (state, detail)})
 
     # ---- the node itself ----
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Booted systemd nodes (tools/testbed); each file speaks TAP, and "bus" runs those that share a cluster. Needs root; a
 # machine that cannot says so.
-foreach t : ['bus', 'cluster', 'loadcredential', 'service', 'install', 'user']
+foreach t : ['bus', 'cluster', 'host', 'loadcredential', 'service', 'install', 'user']
         test(
                 'systemd-' + t,
                 python,
@@ -9,7 +9,7 @@ foreach t : ['bus', 'cluster', 'loadcredential', 'service', 'install', 'user']
                 suite: ['systemd', 'plain'],
                 protocol: 'tap',
                 timeout: 600,
-                depends: [quptimed, quctl, interfaces_manual],
+                depends: [quptimed, quctl, quptime_runner, interfaces_manual],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach
@@ -21,6 +21,6 @@ test(
         args: ['-B', files('test_files.py')],
         suite: ['unit', 'plain'],
         protocol: 'tap',
-        depends: [quptimed, quctl, interfaces_manual],
+        depends: [quptimed, quctl, quptime_runner, interfaces_manual],
         env: {'QUPTIME_BUILD': meson.project_build_root()},
 )

@@ -309,6 +309,10 @@ int manager_peer_view(Manager *m, const char *node_id, PeerView *ret) {
         return 0;
 }
 
+char **manager_check_readings(Manager *m, const char *check_id) {
+        return NULL;
+}
+
 int manager_check_view(Manager *m, const char *check_id, const CheckView **ret) {
         if (!value_find(m->value, RECORD_CHECK, check_id))
                 return -ENOENT;

@@ -148,7 +148,7 @@ static void test_lists(void) {
         g_assert_true(g_pattern_match_simple(
                         "* interval 30s *timeout 10s *expect_status 200 *body_match  *alert_ids "
                         "suppress_alert_ids *disabled 0 *revision 0 *state unknown since  *ok 0 total 0 "
-                        "*detail  *stale_since  *alerts name pager default 1 *1 ",
+                        "*detail  *performance *stale_since  *alerts name pager default 1 *1 ",
                         checks));
         peers = call_text(&w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "ListPeers");
         g_assert_cmpstr(peers, ==,

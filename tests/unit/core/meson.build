@@ -4,4 +4,5 @@ unit_tests += [
         ['core-core', files('test-core.c'), pure_dep],
         ['core-nodes', files('test-nodes.c', 'cluster.c'), pure_dep],
         ['core-edit', files('test-edit.c'), pure_dep],
+        ['core-target-plan', files('test-target-plan.c'), pure_dep],
 ]

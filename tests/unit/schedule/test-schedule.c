@@ -67,6 +67,22 @@ static void test_each_once_an_interval(void) {
         }
 }
 
+static void test_hasten(void) {
+        _cleanup_(value_unrefp) Value *value = fixture_value(1, 3, USEC_PER_HOUR);
+        _cleanup_(schedule_freep) Schedule *schedule = make(value, "node-0");
+        size_t n = 0;
+
+        (void) run(schedule, BOOT + 10 * SEC, NULL, NULL);
+        schedule_hasten(schedule, "unknown", BOOT + 10 * SEC);
+        /* a storm of signals causes one probe each second */
+        for (usec_t now = BOOT + 10 * SEC; now < BOOT + 15 * SEC; now += SCHEDULE_TICK_USEC) {
+                schedule_hasten(schedule, "check-0002", now);
+                n += run(schedule, now, "check-0002", NULL);
+        }
+        g_assert_cmpuint(n, ==, 5);
+        g_assert_cmpuint(run(schedule, BOOT + 60 * SEC, NULL, NULL), ==, 1);
+}
+
 static void test_nodes_are_k_nth_apart(void) {
         _cleanup_(value_unrefp) Value *value = fixture_value(3, 1, 30 * SEC);
         GArray *times[3] = { times_new(), times_new(), times_new() };
@@ -344,6 +360,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/schedule/a-step-of-the-wall-clock", test_a_step_of_the_wall_clock);
         g_test_add_func("/schedule/another-rank-moves-the-phase", test_another_rank_moves_the_phase);
         g_test_add_func("/schedule/who-is-no-voter-probes-nothing", test_who_is_no_voter_probes_nothing);
+        g_test_add_func("/schedule/hasten", test_hasten);
         g_test_add_func("/schedule/same-seed-same-story", test_the_same_seed_tells_the_same_story);
         g_test_add_func("/schedule/ten-thousand-checks", test_ten_thousand_checks);
         return g_test_run();

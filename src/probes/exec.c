@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Has quptime-runner run a monitoring plug-in. The exit status is the result. */
+
+#include "base/names.h"
+#include "model/plugin-output.h"
+#include "net/clock.h"
+#include "net/runner-call.h"
+#include "probes/context.h"
+
+enum { PLUGIN_OK, PLUGIN_WARNING, PLUGIN_CRITICAL, PLUGIN_UNKNOWN };
+
+static void finish_exited(Probe *probe, const RunResult *result) {
+        g_autofree char *summary = plugin_output_summary(*result->output ? result->output : result->errors);
+        g_autofree char *numbered = g_strdup_printf("exit status %" G_GUINT64_FORMAT "%s%s", result->status,
+                        *summary ? ": " : "", summary);
+
+        if (result->status == PLUGIN_OK)
+                probe_finish(probe, OBSERVATION_OK, "");
+        else
+                probe_finish(probe,
+                                result->status < PLUGIN_UNKNOWN ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
+                                *summary && result->status <= PLUGIN_UNKNOWN ? summary : numbered);
+}
+
+static void on_done(void *userdata, const RunResult *result) {
+        Probe *probe = userdata;
+
+        (void) g_hash_table_replace(probe->context->readings, g_strdup(probe->check->id),
+                        plugin_output_readings(result->output));
+        if (result->end == RUN_EXITED) {
+                finish_exited(probe, result);
+                return;
+        }
+        /* A plug-in that waited for the runner did not get its time. */
+        probe->late |= probe->observation->connect > probe->timeout / 4;
+        probe_finish(probe, result->end == RUN_TIMED_OUT ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
+                        result->errors);
+}
+
+static const char *on_starting(void *userdata) {
+        Probe *probe = userdata;
+
+        probe->observation->connect = now_boottime() - probe->began_usec;
+        return NULL;
+}
+
+static int exec_start(Probe *probe) {
+        const RunnerCallSpec spec = {
+                .runner = RUNNER_CHECKS,
+                .request = { .command = probe->check->target, .timeout = probe->timeout },
+                .starting = on_starting,
+                .done = on_done,
+                .userdata = probe,
+        };
+
+        return runner_call_new(probe->context->network->event, &spec, (RunnerCall **) &probe->work);
+}
+
+static void exec_expired(Probe *probe) {
+        runner_call_expire(probe->work);
+}
+
+static void exec_cancel(Probe *probe) {
+        probe->work = runner_call_free(probe->work);
+}
+
+const ProbeVTable exec_probe = {
+        .start = exec_start,
+        .expired = exec_expired,
+        .cancel = exec_cancel,
+};

@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A real daemon and a real quptime-runner, without the sandbox: tests/systemd/test_programs.py has that."""
+
+import contextlib
+import json
+import os
+import socket
+import subprocess
+
+import harness
+import test_http
+from harness import Cluster, wait_for
+
+RUNNER = harness.BUILD / "src" / "runner" / "quptime-runner"
+
+
+class Host:
+    """One node, a directory for its programs, and the sockets of its runners."""
+
+    def __init__(self, cluster):
+        self.cluster, self.base, self.node = cluster, cluster.base, cluster.nodes[0]
+        self.programs = self.base / "programs"
+        self.programs.mkdir(mode=0o755)
+        self.node.start(QUPTIME_RUNNERS=str(self.base)).init()
+        cluster.settled()
+
+    def listen(self, name):
+        listener = self.cluster.cleanup.enter_context(socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET))
+        listener.bind(str(self.base / name))
+        listener.listen(64)
+        return listener
+
+    def start_runner(self, name, **env):
+        process = subprocess.Popen(
+            ["sh", "-c", 'exec 3<&0 </dev/null; LISTEN_PID=$$ LISTEN_FDS=1 exec "$0" --user', RUNNER],
+            stdin=self.listen(name), preexec_fn=harness.die_with_parent,
+            env={**self.node.env(), "QUPTIME_PROGRAMS": str(self.programs), "BASE": str(self.base), **env})
+        self.cluster.cleanup.callback(process.wait)
+        self.cluster.cleanup.callback(process.kill)
+
+    def program(self, name, script, mode=0o755):
+        (self.programs / name).write_text(f"#!/bin/sh\n{script}\n")
+        (self.programs / name).chmod(mode)
+
+    def add(self, name, command=None, timeout="4s"):
+        self.node.quctl("check", "add", "exec", name, command or name, "--interval", timeout, "--timeout", timeout)
+
+    def expect(self, name, state, detail=""):
+        def seen():
+            check = self.node.check_state(name)
+            if check["state"] != state or detail not in (check["detail"] or ""):
+                raise harness.Failure(f"{check['state']}: {check['detail']}")
+            return check
+        return wait_for(f"{name} is {state}: {detail}", seen, 30, every=0.2)
+
+    def lines(self, name):
+        return (self.base / name).read_text().splitlines()
+
+
+@contextlib.contextmanager
+def host():
+    with Cluster(1, timing="confirm-delay=200ms") as cluster:
+        yield Host(cluster)
+        cluster.nodes[0].stop()
+
+
+def test_results_of_plugins():
+    cases = {
+        "ok": ("echo \"OK|'a b'=1.5ms;2\"", "up", ""),
+        "slow": ("sleep 0.5", "up", ""),
+        "warning": ("echo 'WARNING: 91%|a=1'; exit 1", "down", "WARNING: 91%"),
+        "says-ok": ("echo OK; exit 2", "down", "OK"),
+        "mute": ("exit 2", "down", "exit status 2"),
+        "binary": (r"printf 'a\033[2J\377\357\277\277z\n'; seq 20000; exit 2", "down", "a [2J\ufffd   z"),
+        "unknown": ("echo usage >&2; exit 3", "unknown", "usage"),
+        "broken": ("no-such-program", "unknown", "exit status 127: "),
+        "crash": ("kill -SEGV $$", "unknown", "killed by SIGSEGV"),
+        "flood": ("exec yes", "unknown", "more than 1 MiB"),
+        "greedy": ("exec dd if=/dev/zero of=/dev/null bs=600M count=1", "down", "memory exhausted"),
+        "descriptors": ("echo $(ls /proc/self/fd) \"[$(cat)]\"; exit 2", "down", "0 1 2 3 []"),
+    }
+    with host() as h:
+        h.start_runner("checks")
+        for name, (script, _, _) in cases.items():
+            h.program(name, script)
+            h.add(name)
+        h.program("echo", "printf '<%s>' \"$@\"; exit 2")
+        h.add("quotes", f"{h.programs}/echo 'a b' $HOME * ; `id`")
+        h.expect("quotes", "down", "<a b><$HOME><*><;><`id`>")
+        for name, (_, state, detail) in cases.items():
+            h.expect(name, state, detail)
+
+        with test_http.served(h.node) as address:
+            assert 'name="ok",type="exec",label="a b",unit="ms"} 1.5\n' in test_http.get(address)[1]
+            h.node.quctl("check", "disable", "ok")
+            assert 'label="a b"' not in test_http.get(address)[1]
+
+
+def test_only_protected_programs_run():
+    with host() as h:
+        h.start_runner("checks")
+        h.program("writable", "true", 0o775)
+        h.program("text", "true", 0o644)
+        (h.base / "open").mkdir()
+        (h.base / "open").chmod(0o777)
+        (h.base / "open" / "link").symlink_to("/bin/true")
+        (h.programs / "detour").symlink_to("../open/link")
+        (h.programs / "link").symlink_to("/bin/true")
+        for i, (command, reason) in enumerate((
+                ("writable", "writable only by root"), ("detour", "open must be owned by root"),
+                ("text", "can execute"), ("..", "must be a file"), ("true", "is not a program in"),
+                ("/bin/true", "is not a program in"), (f"{h.programs}/../open/link", "is not a program in"))):
+            h.add(f"c{i}", command)
+            h.expect(f"c{i}", "unknown", reason)
+        h.add("link")
+        h.expect("link", "up")
+        for command, reason in (("../sh", "relative path"), ("link 'a", "close all quotes")):
+            assert reason in h.node.quctl("check", "add", "exec", "bad", command, check=False).stderr
+
+
+def test_no_process_is_left():
+    with host() as h:
+        h.start_runner("checks")
+        h.program("fork", "trap '' TERM; sleep 99 & a=$!; setsid sleep 99 & echo $$ $a $! >>$BASE/$1; sleep $2")
+        h.add("exits", "fork exits 0.2")
+        h.add("silent", "fork silent 99", "1s")
+        h.add("removed", "fork removed 99", "1h")
+        h.expect("exits", "up")
+        h.expect("silent", "down", "timed out")
+        wait_for("it runs", lambda: h.lines("removed"))
+        h.node.quctl("check", "remove", "removed")
+        pids = [pid for name in ("exits", "silent", "removed") for pid in h.lines(name)[0].split()]
+        wait_for("all have ended", lambda: not any(os.path.exists(f"/proc/{pid}") for pid in pids))
+
+
+def test_a_busy_runner_is_no_outage():
+    with host() as h:
+        h.start_runner("checks", QUPTIME_PROGRAMS_MAX="1")
+        h.program("hog", "echo >$BASE/hog; sleep 99")
+        h.program("ok", "true")
+        h.add("hog", timeout="1h")
+        wait_for("it runs", lambda: h.lines("hog"))
+        h.add("ok", timeout="1s")
+        h.expect("ok", "unknown", "is busy")
+        h.node.quctl("check", "remove", "hog")
+        h.expect("ok", "up")
+
+
+def test_a_missing_or_lying_runner_is_no_outage():
+    with host() as h:
+        h.add("ok", timeout="1s")
+        h.expect("ok", "unknown", "cannot connect to quptime-runner@checks.socket")
+        assert "man quptime-runner" in h.node.quctl("doctor", check=False).stdout
+        listener = h.listen("checks")
+        listener.settimeout(20 * harness.PATIENCE)
+        for i, (answer, reason) in enumerate(((b"[" * 100000, "invalid answer"), (b"", "closed the connection"))):
+            h.node.quctl("check", "edit", "ok", "--target", f"p{i}", "--interval", "24h", "--timeout", "1h")
+            while True:
+                with listener.accept()[0] as connection, contextlib.suppress(OSError, ValueError):
+                    connection.send(b"quptime-runner 1")
+                    if json.loads(connection.recv(4096))["command"] == f"p{i}":
+                        connection.send(answer)
+                        break
+            h.expect("ok", "unknown", reason)
+
+
+if __name__ == "__main__":
+    harness.main(globals())

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""test_programs.py, test_units.py and test_targets.py on one bed. The last one switches a node off."""
+
+import bed
+import test_programs
+import test_targets
+import test_units
+
+if __name__ == "__main__":
+    bed.main_of({**vars(test_programs), **vars(test_units), **vars(test_targets)})
