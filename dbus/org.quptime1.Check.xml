@@ -30,8 +30,8 @@
     <!-- Timeout: The effective timeout of one probe. -->
     <property name="Timeout" type="s" access="read"/>
 
-    <!-- ExpectStatus: The expected HTTP status, or 0 for other types of checks. -->
-    <property name="ExpectStatus" type="t" access="read"/>
+    <!-- ExpectStatus: The expected HTTP statuses, such as "200,300-399". Empty for other types of checks. -->
+    <property name="ExpectStatus" type="s" access="read"/>
 
     <!-- BodyMatch: The text that the HTTP body must contain, or empty. -->
     <property name="BodyMatch" type="s" access="read"/>
@@ -53,6 +53,33 @@
 
     <!-- Nodes: The names or IDs of the nodes that probe and vote. Empty means all nodes. -->
     <property name="Nodes" type="as" access="read"/>
+
+    <!-- BodyRegex: The regular expression that the HTTP body must match, or empty. -->
+    <property name="BodyRegex" type="s" access="read"/>
+
+    <!-- Json: The values that a JSON body must contain, each as PATH=VALUE. -->
+    <property name="Json" type="as" access="read"/>
+
+    <!-- Follow: Whether an HTTP check follows redirects: "on" or "off". -->
+    <property name="Follow" type="s" access="read"/>
+
+    <!-- Method: The HTTP method. Empty means GET, or POST if the request has a body. -->
+    <property name="Method" type="s" access="read"/>
+
+    <!-- Headers: The request headers that are not secret. -->
+    <property name="Headers" type="as" access="read"/>
+
+    <!-- User: The user for basic authentication, or empty. -->
+    <property name="User" type="s" access="read"/>
+
+    <!-- Send: The text that a TCP check sends, or empty. -->
+    <property name="Send" type="s" access="read"/>
+
+    <!-- Match: The text that a TCP check expects, or empty. -->
+    <property name="Match" type="s" access="read"/>
+
+    <!-- SlowerThan: A probe that takes longer fails. "0s" means no limit. -->
+    <property name="SlowerThan" type="s" access="read"/>
 
     <!-- Ip: The IP version that probes use: 4 or 6, or 0 for both. -->
     <property name="Ip" type="t" access="read"/>

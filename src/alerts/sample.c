@@ -160,7 +160,8 @@ static Check *to_check(SampleCheck *sample) {
         check->target = TAKE_PTR(sample->target);
         check->interval = sample->interval;
         check->timeout = sample->timeout;
-        check->expect_status = sample->expect_status;
+        if (sample->expect_status > 0)
+                check->expect_status = g_strdup_printf("%" G_GUINT64_FORMAT, sample->expect_status);
         check->body_match = TAKE_PTR(sample->body_match);
         check->alert_ids = TAKE_PTR(sample->alert_ids);
         check->suppress_alert_ids = TAKE_PTR(sample->suppress_alert_ids);

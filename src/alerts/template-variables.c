@@ -92,8 +92,7 @@ static void fill_check(MessageContext *context, const Check *check) {
                 .target = keep_line(context, target, TARGET_MAX_BYTES),
                 .interval_nsec = (int64_t) check_interval(check) * NSEC_PER_USEC,
                 .timeout_nsec = (int64_t) check_timeout(check) * NSEC_PER_USEC,
-                .expect_status = (int64_t) (check->type == CHECK_HTTP ? check_expect_status(check)
-                                                                      : check->expect_status),
+                .expect_status = (int64_t) (check->type == CHECK_HTTP ? check_expect_status(check) : 0),
                 .body_match = keep_escaped(context, check->body_match),
                 .alert_ids = keep_list(context, check->alert_ids),
                 .suppress_alert_ids = keep_list(context, check->suppress_alert_ids),

@@ -11,7 +11,7 @@
 #define TARGET_MAX_BYTES 2048   /* a check's target */
 #define ADVERTISE_MAX_BYTES 261 /* host (253) + ":" + port, with brackets */
 #define BODY_MATCH_MAX_BYTES 4096
-#define CHECK_PEM_MAX_BYTES 16384 /* CA certificates, client certificate and key of a check, each */
+#define CHECK_PEM_MAX_BYTES 16384 /* CA certificates and client certificate of a check, each */
 #define TEMPLATE_MAX_BYTES 65536
 #define SECRET_FIELD_MAX_BYTES 4096   /* a password, a webhook URL */
 #define CREDENTIAL_NAME_MAX_BYTES 255 /* systemd's own limit */
@@ -36,6 +36,19 @@
 #define TIMEOUT_DEFAULT_USEC (10 * USEC_PER_SEC) /* the smaller of this and the interval */
 #define BODY_MATCH_WINDOW_BYTES (1024 * 1024)    /* of a target's answer */
 #define REDIRECTS_MAX 10
+#define BODIES_KEPT_MAX_BYTES (64 * 1024 * 1024) /* of all probes together */
+#define REQUEST_DATA_MAX_BYTES 8192
+#define REQUEST_HEADERS_MAX 16
+#define JSON_EXPECTATIONS_MAX 16
+#define REGEX_MAX_BYTES 512
+#define REGEX_HEAP_MAX_BYTES (4 * 1024 * 1024)
+#define REGEX_MAX_USEC (50 * USEC_PER_MSEC) /* of CPU time, for one search */
+#define TCP_REPLY_MAX_BYTES 16384
+#define QUOTE_MAX_BYTES 80                      /* of a target's answer, in a detail */
+#define RESOLVERS_MAX 4                         /* of a check, and of the cluster */
+#define RESOLVER_LISTS_KEPT 64                  /* beyond this, idle ones are freed */
+#define DNS_RECORDS_MAX 256                     /* of one reply */
+#define DNS_ANSWERS_MAX 16                      /* that a check expects */
 #define ANSWER_HEAD_MAX_BYTES (256 * 1024)      /* status line and headers of a target's answer */
 #define ADDRESSES_MAX 16                        /* of one name; the rest is not tried */
 #define RESOLVER_TRY_USEC (500 * USEC_PER_MSEC) /* the first wait for one resolver; doubled in each round */

@@ -3,6 +3,7 @@ room_sources = files(
         'boolean.c',
         'calendar.c',
         'loglevel.c',
+        'pattern.c',
         'strtab.c',
         'text.c',
         'usec.c',

@@ -71,3 +71,22 @@ const char *noncharacter_find(const char *text, size_t size) {
                         return text + i;
         return NULL;
 }
+
+char *text_unescape(const char *text, size_t *ret_size) {
+        static const char letters[] = "rnt\\", meanings[] = "\r\n\t\\";
+        g_autofree char *bytes = g_malloc0(strlen(text) + 1);
+        size_t n = 0;
+
+        for (const char *p = text; *p; p++)
+                if (*p != '\\')
+                        bytes[n++] = *p;
+                else if (p[1] && strchr(letters, p[1]))
+                        bytes[n++] = meanings[strchr(letters, *++p) - letters];
+                else if (p[1] == 'x' && g_ascii_isxdigit(p[2]) && g_ascii_isxdigit(p[3])) {
+                        bytes[n++] = (char) (g_ascii_xdigit_value(p[2]) << 4 | g_ascii_xdigit_value(p[3]));
+                        p += 3;
+                } else
+                        return NULL;
+        *ret_size = n;
+        return g_steal_pointer(&bytes);
+}

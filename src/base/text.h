@@ -13,6 +13,10 @@ static inline bool text_is_set(const char *text) {
  * control characters and bidirectional overrides. The caller frees the result. */
 char *text_clean(const char *text, size_t max);
 
+/* Replaces \r, \n, \t, \\ and \xNN by their bytes, which may be NUL. NULL: another escape. The caller
+ * frees. */
+char *text_unescape(const char *text, size_t *ret_size);
+
 /* The following functions need valid UTF-8. */
 
 /* a control character (C0, DEL, C1) that is not in `allowed` */

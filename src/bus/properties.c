@@ -77,7 +77,8 @@ void *show_check(Bus *bus, const void *object) {
         info->check.target = check_target_masked(check);
         info->check.interval = check_interval(check);
         info->check.timeout = check_timeout(check);
-        info->check.expect_status = check->type == CHECK_HTTP ? check_expect_status(check) : 0;
+        g_free(info->check.expect_status);
+        info->check.expect_status = check->type == CHECK_HTTP ? g_strdup(check_statuses(check)) : NULL;
         info->certificate_expires = certificate ? certificate->expires : 0;
         info->alerts = notified_alerts(bus, check);
         info->holds = manager_check_holds(bus->manager, check);

@@ -168,10 +168,10 @@ static void import_times(Importer *importer, Check *check) {
 }
 
 static void import_expectation(Importer *importer, Check *check) {
-        if (check->expect_status != 0 && (check->expect_status < 100 || check->expect_status > 599)) {
-                warn(importer, "expect_status", "%" G_GUINT64_FORMAT " is not an HTTP status; set to 200",
+        if (check_expects(check, 0) < 0) {
+                warn(importer, "expect_status", "%s is not an HTTP status; set to 200",
                                 check->expect_status);
-                check->expect_status = 0;
+                set_text(&check->expect_status, NULL);
         }
 }
 

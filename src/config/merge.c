@@ -177,12 +177,31 @@ static int merge_alert(
                         secret_nothing_kept(object_field(list->type, "smtp_password")));
 }
 
+/* The same for the secrets of a check. */
+static int merge_check(
+                Merge *merge, const DocumentList *list, const void *base, const void *edited, void *merged) {
+        _cleanup_(check_freep) Check *current = check_copy(merged);
+        const Field *field;
+        int r;
+
+        r = merge_fields(merge, list, list->type, base, edited, merged);
+        if (r < 0)
+                return r;
+        field = secret_redirected_by_merge(current, edited, merged);
+        if (!field)
+                return 0;
+        return conflict(merge, -ENOKEY, "check \"%s\": %s: %s", document_list_label(list, edited),
+                        field->name, secret_nothing_kept(field));
+}
+
 static int merge_object(Merge *merge, const DocumentList *list, const void *base, const void *edited,
                 void *merged, uint64_t *order) {
         int r;
 
         if (base && merged && list->type == &alert_type)
                 return merge_alert(merge, list, base, edited, merged);
+        if (base && merged && list->type == &check_type)
+                return merge_check(merge, list, base, edited, merged);
         if (base && merged)
                 return merge_fields(merge, list, list->type, base, edited, merged);
         if (!base && !merged)

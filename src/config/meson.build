@@ -11,6 +11,7 @@ room_sources = files(
         'validate-address.c',
         'validate-dependencies.c',
         'validate-document.c',
+        'validate-probe.c',
         'validate-schedule.c',
         'validate.c',
         'yaml-json.c',

@@ -63,14 +63,56 @@ static bool user_information(const char *target, size_t *ret_begin, size_t *ret_
         return true;
 }
 
-/* Compares scheme, host and port. Otherwise a user who may edit a target could redirect its password. */
-static bool goes_to_same_place(
-                const char *a, size_t a_begin, size_t a_length, const char *b, size_t b_begin) {
-        const char *a_host = a + a_begin + a_length, *b_host = b + b_begin + strlen("***");
-        size_t length = strcspn(a_host, "/?#");
+/* Everything that decides which server receives the secrets of a check. */
+static char *destination_of(const Check *check) {
+        g_autofree char *target = check_target_masked(check);
+        const char *scheme = strstr(target, "://"), *host = scheme ? scheme + strlen("://") : target;
+        GString *s = g_string_new_len(target, host - target + (gssize) strcspn(host, "/?#"));
 
-        return a_begin == b_begin && memcmp(a, b, a_begin) == 0 && length == strcspn(b_host, "/?#") &&
-               memcmp(a_host, b_host, length) == 0;
+        for (char **header = check->headers; header && *header; header++)
+                if (g_ascii_strncasecmp(*header, "host:", strlen("host:")) == 0)
+                        g_string_append_printf(s, "\n%s", *header);
+        g_string_append_printf(s, "\n\n%s", check->ca ?: "");
+        return g_string_free(s, /* free_segment= */ FALSE);
+}
+
+/* Otherwise a user who may edit a check could have its secrets sent to a server of their own. */
+static bool check_is_redirected(const Check *base, const Check *edited) {
+        g_autofree char *before = destination_of(base), *after = destination_of(edited);
+
+        return strcmp(before, after) != 0 || (edited->insecure && !base->insecure);
+}
+
+const Field *secret_redirected_by_merge(const Check *current, const Check *edited, const Check *merged) {
+        size_t begin, length;
+
+        if (!check_has_secret(merged, /* or_credential= */ false) || !check_is_redirected(current, merged))
+                return NULL;
+        for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
+                        field++) {
+                bool is_secret = field->flags & FIELD_SECRET
+                                                 ? !credential_of(*FIELD_AT(char *const, field, merged))
+                                                 : field->offset == offsetof(Check, target) &&
+                                                                   user_information(merged->target, &begin,
+                                                                                   &length);
+
+                if (is_secret && !object_field_is_empty(field, merged) &&
+                                !object_field_equal(field, merged, edited))
+                        return field;
+        }
+        return NULL;
+}
+
+void secret_assume_kept(Check *check) {
+        char *mark = check->target ? strstr(check->target, "://***@") : NULL;
+
+        if (mark)
+                memcpy(mark, "://u:p@", strlen("://u:p@"));
+        for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
+                        field++)
+                if (field->flags & FIELD_SECRET && secret_is_mark(*FIELD_AT(char *, field, check)))
+                        set_text(FIELD_AT(char *, field, check),
+                                        field->flags & FIELD_CREDENTIAL ? credential_mark("kept") : NULL);
 }
 
 static int resolve_target(Check *check, const Check *base) {
@@ -80,7 +122,7 @@ static int resolve_target(Check *check, const Check *base) {
                         memcmp(check->target + begin, "***", length) != 0)
                 return 0;
         if (!base || !user_information(base->target, &base_begin, &base_length) ||
-                        !goes_to_same_place(base->target, base_begin, base_length, check->target, begin))
+                        check_is_redirected(base, check))
                 return -ENOKEY;
         set_text(&check->target, g_strdup_printf("%.*s%.*s%s", (int) begin, check->target, (int) base_length,
                                                  base->target + base_begin, check->target + begin + length));
@@ -113,6 +155,8 @@ static int resolve_field(const ObjectType *type, const Field *field, void *objec
                 return -ENOKEY;
         if (type == &alert_type && field->offset == offsetof(Alert, smtp_password) &&
                         secret_password_is_redirected(base, object))
+                return -ENOKEY;
+        if (type == &check_type && check_is_redirected(base, object))
                 return -ENOKEY;
         object_copy_field(field, object, base);
         return 0;
@@ -176,9 +220,13 @@ const char *secret_nothing_kept(const Field *field) {
         if (strcmp(field->name, "smtp_password") == 0)
                 return "there is no password to keep for this smtp_host, smtp_port and smtp_starttls; enter "
                        "the password again";
+        if (field->flags & FIELD_CREDENTIAL && field == object_field(&check_type, field->name))
+                return "there is no secret to keep for this server and these connection settings; enter the "
+                       "secret again";
         if (field->type == FIELD_EXTRA)
                 return "an unknown field is set to {kept: true}, but has no value to keep; enter its value";
         if (field->flags & FIELD_SECRET)
                 return "there is no value to keep; enter the secret";
-        return "there is no user and password to keep for this scheme, host and port; enter them again";
+        return "there is no user and password to keep for this scheme, host and port with these connection "
+               "settings; enter them again";
 }

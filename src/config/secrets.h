@@ -23,4 +23,9 @@ int document_resolve_secrets(Document *document, const Document *base, Diagnosti
 /* Whether the edit would send base's password to another host or port, or without STARTTLS. Credentials are
  * exempt. */
 bool secret_password_is_redirected(const Alert *base, const Alert *edited);
+/* A secret of `current` that the editor did not have, and that `merged` sends to another server. NULL:
+ * none. */
+const Field *secret_redirected_by_merge(const Check *current, const Check *edited, const Check *merged);
+/* Replaces placeholders by valid values, so that a client can validate the rest of the check. */
+void secret_assume_kept(Check *check);
 const char *secret_nothing_kept(const Field *field); /* the sentence for -ENOKEY; static */

@@ -173,7 +173,7 @@ static int validate_kind(const ObjectType *type, const void *object, Diagnostic 
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
-                if (!field_is_of_kind(field, kind) && !object_field_is_empty(field, object))
+                if (!object_field_is_empty(field, object) && !field_is_of_kind(field, kind))
                         return refuse(reterr, field->name, "not a field of %s %ss; remove it", kind,
                                         type->name);
         }
@@ -204,18 +204,6 @@ static int validate_times(const Check *check, Diagnostic **reterr) {
                 return refuse(reterr, "timeout",
                                 "%s is longer than the interval; use at most %s, or a longer interval",
                                 timeout, interval);
-        return 0;
-}
-
-static int validate_expectation(const Check *check, Diagnostic **reterr) {
-        if (text_is_set(check->server_name) && !text_is_host(check->server_name))
-                return refuse(reterr, "server_name", "not a host name; for example mail.example.com");
-        if (check->ip != 0 && check->ip != 4 && check->ip != 6)
-                return refuse(reterr, "ip", "not an IP version; use 4 or 6, or 0 for both");
-        if (check->expect_status != 0 && (check->expect_status < 100 || check->expect_status > 599))
-                return refuse(reterr, "expect_status",
-                                "%" G_GUINT64_FORMAT " is not an HTTP status; use 100 to 599 (default: 200)",
-                                check->expect_status);
         return 0;
 }
 
@@ -262,7 +250,7 @@ int check_validate(const Check *check, Diagnostic **reterr) {
         if (r >= 0 && check->type == CHECK_BEAT)
                 r = validate_beat(check, reterr);
         if (r >= 0)
-                r = validate_expectation(check, reterr);
+                r = probe_settings_validate(check, reterr);
         return r;
 }
 

@@ -59,14 +59,15 @@ static void add_field(GArray *flags, const Field *field, bool is_new) {
                 .alias = field->option ? dashed_name(field) : field->alias,
                 .type = type_of(field),
                 .bits = (is_new && field->flags & FIELD_NEEDED ? FLAG_REQUIRED : 0) |
-                        (is_secret ? FLAG_SECRET : 0) | (field->flags & FIELD_NODES ? FLAG_NODES : 0) |
-                        (is_file ? FLAG_FILE : 0) | (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
+                        (field->flags & FIELD_REPEATED ? FLAG_REPEATED : 0) | (is_secret ? FLAG_SECRET : 0) |
+                        (field->flags & FIELD_NODES ? FLAG_NODES : 0) | (is_file ? FLAG_FILE : 0) |
+                        (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
                 .value = field->value,
                 .names = field->names,
                 .standard = is_new ? field->standard : NULL,
                 .field = field->name,
                 /* a login needs a password */
-                .asked_with = is_new && strcmp(field->name, "smtp_password") == 0 ? "smtp-user" : NULL,
+                .asked_with = is_new && g_str_has_suffix(field->name, "password") ? "user" : NULL,
                 .max = field->type == FIELD_STRING ? field->max : 0,
                 .help = field->help,
         };

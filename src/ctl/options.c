@@ -7,6 +7,7 @@
 
 #include "base/boolean.h"
 #include "base/limits.h"
+#include "base/secret.h"
 #include "model/field.h"
 
 typedef struct Option {
@@ -159,7 +160,7 @@ static char *unknown_option(const Arguments *arguments, const char *name) {
 }
 
 static void list_extend(Option *option, const char *text) {
-        g_auto(GStrv) parts = g_strsplit(text, ",", -1);
+        g_auto(GStrv) parts = g_strsplit(text, ",", option->flag->bits & FLAG_REPEATED ? 1 : -1);
 
         if (!option->list)
                 option->list = g_ptr_array_new_with_free_func(g_free);
@@ -259,6 +260,15 @@ void arguments_replace_item(Arguments *arguments, const char *name, size_t i, co
         replace(option->list, i, text);
 }
 
+/* Sets a value from the command line. */
+static int option_add(Option *option, const char *text, char **reterr_text) {
+        _cleanup_(secret_freep) char *lines = NULL;
+
+        if (option->given && option->flag->type == FLAG_TEXT && option->flag->bits & FLAG_REPEATED)
+                lines = g_strconcat(option->text, "\n", text, NULL);
+        return option_set(option, lines ?: text, reterr_text);
+}
+
 static bool is_true_or_false(const char *text) {
         return g_strcmp0(text, "true") == 0 || g_strcmp0(text, "false") == 0;
 }
@@ -269,7 +279,7 @@ static int take_value(
         g_autofree char *choices = NULL;
 
         if (attached)
-                return option_set(option, attached, reterr_text);
+                return option_add(option, attached, reterr_text);
         /* If help shows a value, as in --smtp-starttls=BOOL, users also write it after a space. */
         if (option->flag->type == FLAG_BOOL && !(option->flag->value && is_true_or_false(argv[*i + 1])))
                 return option_set(option, "true", reterr_text);
@@ -280,7 +290,7 @@ static int take_value(
                 return 0;
         }
         if (argv[*i + 1])
-                return option_set(option, argv[++*i], reterr_text);
+                return option_add(option, argv[++*i], reterr_text);
         if (option->flag->bits & FLAG_SECRET) {
                 option->wants_value = true;
                 return 0;

@@ -30,6 +30,7 @@ typedef enum FlagBits {
         FLAG_ALERTS = 1 << 2,   /* a list of alerts, each by ID or name */
         FLAG_OPTIONAL = 1 << 3, /* the value may be omitted; the text is then "" */
         FLAG_FILE = 1 << 4,     /* names a file, whose content becomes the value; "" stays empty */
+        FLAG_REPEATED = 1 << 5, /* each use adds one entry to a list, or one line to a text */
         FLAG_NODES = 1 << 12,   /* a list of nodes, each by ID or name */
 } FlagBits;
 

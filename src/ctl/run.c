@@ -35,7 +35,7 @@ static JsonMode json_mode(const char *text) {
 static void take_output_options(Context *context, const Arguments *arguments) {
         const char *json = arguments_text(arguments, "json");
 
-        if (json)
+        if (json && !arguments_list(arguments, "json")) /* a list is the setting of an HTTP check */
                 context->json = json_mode(json);
         if (arguments_given(arguments, "quiet"))
                 context->quiet = arguments_bool(arguments, "quiet");

@@ -85,17 +85,10 @@ static char *next_id(void *userdata) {
         return g_uuid_string_random();
 }
 
-static void assume_target_kept(Check *check) {
-        char *mark = check->target ? strstr(check->target, "://***@") : NULL;
-
-        if (mark)
-                memcpy(mark, "://u:p@", strlen("://u:p@"));
-}
-
 /* Only the daemon knows the stored secrets, so substitute valid ones. */
 static void assume_kept(Document *document) {
         for (unsigned i = 0; document->checks && i < document->checks->len; i++)
-                assume_target_kept(g_ptr_array_index(document->checks, i));
+                secret_assume_kept(g_ptr_array_index(document->checks, i));
         for (unsigned i = 0; document->alerts && i < document->alerts->len; i++) {
                 Alert *alert = g_ptr_array_index(document->alerts, i);
 

@@ -34,15 +34,17 @@ typedef enum Starttls {
         _STARTTLS_MAX
 } Starttls;
 DECLARE_STRTAB(starttls, Starttls);
+typedef enum Follow { FOLLOW_ON, FOLLOW_OFF } Follow;
+DECLARE_STRTAB(follow, Follow);
 
 typedef struct Check {
         char *id; /* UUID */
         char *name;
         CheckKind type;
         char *target;
-        usec_t interval; /* 0: INTERVAL_DEFAULT_USEC */
-        usec_t timeout;  /* 0: the smaller of TIMEOUT_DEFAULT_USEC and the interval */
-        uint64_t expect_status;
+        usec_t interval;     /* 0: INTERVAL_DEFAULT_USEC */
+        usec_t timeout;      /* 0: the smaller of TIMEOUT_DEFAULT_USEC and the interval */
+        char *expect_status; /* "200,204,300-399" */
         char *body_match;
         char **nodes;              /* names or IDs of the nodes that probe and vote; none: all */
         char **alert_ids;          /* ids or names */
@@ -50,6 +52,17 @@ typedef struct Check {
         char **depends_on;         /* ids or names of checks */
         char **tags;
         bool disabled;
+
+        char *method;
+        char **headers;       /* "Name: value" */
+        char *secret_headers; /* the same, one in each line */
+        char *data, *secret_data;
+        char *user, *password, *bearer;
+        Follow follow;
+        char *body_regex;
+        char **json;        /* wire/json-path.h */
+        char *send, *match; /* with the escapes of text_unescape() */
+        usec_t slower_than;
 
         uint64_t ip; /* 4 or 6; 0: both */
         char *ca;    /* PEM; replaces the CA certificates of the node */
@@ -71,9 +84,15 @@ typedef struct Check {
 DECLARE_OBJECT(Check, check);
 
 /* questions */
-usec_t check_interval(const Check *check);        /* effective */
-usec_t check_timeout(const Check *check);         /* effective */
-uint64_t check_expect_status(const Check *check); /* effective: 200 for 0 */
+usec_t check_interval(const Check *check);              /* effective */
+usec_t check_timeout(const Check *check);               /* effective */
+const char *check_statuses(const Check *check);         /* effective expect_status */
+uint64_t check_expect_status(const Check *check);       /* the first of these */
+int check_expects(const Check *check, unsigned status); /* 1 or 0; -EINVAL: expect_status is invalid */
+const char *check_data(const Check *check);             /* data or secret_data; NULL: none */
+const char *check_method(const Check *check);           /* effective */
+/* A secret field is set, or the URL has a user. or_credential: the name of a credential counts, too. */
+bool check_has_secret(const Check *check, bool or_credential);
 /* Whether an edit changes the probe, so that earlier votes no longer count: see FIELD_NO_PROBE. */
 bool check_probes_differently(const Check *a, const Check *b);
 /* the target with any user information of a URL as "***"; caller frees */

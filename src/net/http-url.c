@@ -126,7 +126,7 @@ int http_url_new(const char *url, HttpUrl **ret) {
         return http_url_from(parsed, ret);
 }
 
-static bool same_place(const HttpUrl *a, const HttpUrl *b) {
+bool http_url_same_origin(const HttpUrl *a, const HttpUrl *b) {
         return a->tls == b->tls && a->port == b->port && g_ascii_strcasecmp(a->host, b->host) == 0;
 }
 
@@ -149,7 +149,7 @@ int http_url_follow(const HttpUrl *from, const char *location, HttpUrl **ret, co
                 *reterr_phrase = "redirect to a non-HTTP URL";
                 return -EINVAL;
         }
-        if (!url->user && !url->password && same_place(from, url)) {
+        if (!url->user && !url->password && http_url_same_origin(from, url)) {
                 url->user = g_strdup(from->user);
                 url->password = g_strdup(from->password);
         }

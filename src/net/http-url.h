@@ -23,5 +23,6 @@ int http_url_new(const char *url, HttpUrl **ret);
 /* Resolves location against `from` (RFC 9110 section 10.2.2). User and password are kept only for the same
  * scheme, host and port. Returns -EINVAL and a static message. */
 int http_url_follow(const HttpUrl *from, const char *location, HttpUrl **ret, const char **reterr_phrase);
+bool http_url_same_origin(const HttpUrl *a, const HttpUrl *b); /* scheme, host and port */
 HttpUrl *http_url_free(HttpUrl *url);
 DEFINE_CLEANUP(HttpUrl, http_url_free);

@@ -19,6 +19,7 @@ struct ProbeContext {
         IcmpSockets *icmp;
         UnitWatches *units;
         GHashTable *readings; /* check ID -> result of plugin_output_readings() */
+        size_t body_bytes;    /* that all HTTP probes keep */
 
         /* Probes for the master's rounds start first. The master limits their number. */
         GQueue asked;

@@ -5,25 +5,37 @@
 #include <glib.h>
 
 #include "base/limits.h"
+#include "base/pattern.h"
+#include "base/text.h"
+#include "net/clock.h"
 #include "net/http-head.h"
 #include "probes/stream-search.h"
+#include "wire/json-path.h"
 
 struct HttpResponse {
-        uint64_t expect_status;
+        const Check *check;
         HttpHead head;
         size_t body_bytes;
         StreamSearch *match;
         bool found;
+        GString *body; /* only for body_regex and json */
+        size_t *kept_bytes;
+        bool is_cut; /* the body is longer than the window */
+        bool lacks_memory;
 };
 
-HttpResponse *http_response_new(uint64_t expect_status, const char *body_match) {
+static bool expects_json(const Check *check) {
+        return check->json && *check->json;
+}
+
+HttpResponse *http_response_new(const Check *check, size_t *kept_bytes) {
         HttpResponse *response = g_new0(HttpResponse, 1);
 
-        assert(body_match);
-
-        response->expect_status = expect_status;
+        response->check = check;
+        response->kept_bytes = kept_bytes;
         response->head.wanted = "location";
-        response->match = *body_match ? stream_search_new(body_match) : NULL;
+        response->match = text_is_set(check->body_match) ? stream_search_new(check->body_match) : NULL;
+        response->body = text_is_set(check->body_regex) || expects_json(check) ? g_string_new(NULL) : NULL;
         return response;
 }
 
@@ -32,12 +44,20 @@ HttpResponse *http_response_free(HttpResponse *response) {
                 return NULL;
         http_head_clear(&response->head);
         (void) stream_search_free(response->match);
+        if (response->body) {
+                *response->kept_bytes -= response->body->len;
+                (void) g_string_free(response->body, /* free_segment= */ TRUE);
+        }
         g_free(response);
         return NULL;
 }
 
 static bool is_expected(const HttpResponse *response) {
-        return response->head.status == response->expect_status;
+        return check_expects(response->check, response->head.status) > 0;
+}
+
+unsigned http_response_status(const HttpResponse *response) {
+        return response->head.status;
 }
 
 bool http_response_header(HttpResponse *response, const char *line, size_t n) {
@@ -45,7 +65,7 @@ bool http_response_header(HttpResponse *response, const char *line, size_t n) {
 
         if (!http_head_line(&response->head, line, n))
                 return false;
-        return !response->head.is_complete || (response->match && is_expected(response));
+        return !response->head.is_complete || ((response->match || response->body) && is_expected(response));
 }
 
 /* ---- the body ---- */
@@ -55,18 +75,84 @@ bool http_response_body(HttpResponse *response, const char *piece, size_t n) {
 
         assert(response);
 
-        if (!response->match)
+        if (!response->match && !response->body)
                 return false;
         window = MIN(n, BODY_MATCH_WINDOW_BYTES - response->body_bytes);
         response->body_bytes += window;
-        response->found = stream_search_feed(response->match, piece, window);
-        return !response->found && response->body_bytes < BODY_MATCH_WINDOW_BYTES;
+        response->is_cut = window < n;
+        response->found = response->match && stream_search_feed(response->match, piece, window);
+        if (!response->body)
+                return !response->found && response->body_bytes < BODY_MATCH_WINDOW_BYTES;
+
+        response->lacks_memory = *response->kept_bytes + window > BODIES_KEPT_MAX_BYTES;
+        if (response->lacks_memory)
+                return false;
+        g_string_append_len(response->body, piece, (gssize) window);
+        *response->kept_bytes += window;
+        return !response->is_cut;
 }
 
 /* ---- the verdict ---- */
 
 static bool is_redirect(unsigned status) {
         return status == 301 || status == 302 || status == 303 || status == 307 || status == 308;
+}
+
+static usec_t read_clock(clockid_t clock) {
+        struct timespec now;
+
+        (void) clock_gettime(clock, &now);
+        return (usec_t) now.tv_sec * USEC_PER_SEC + (usec_t) now.tv_nsec / 1000;
+}
+
+typedef struct Budget {
+        usec_t cpu_end;
+        usec_t tick;
+} Budget;
+
+/* CPU time, so that a busy host does not change the result. Reading it is a system call, so that is done
+ * once in each tick of a cheap clock. */
+static bool is_spent(void *userdata) {
+        const usec_t tick = read_clock(CLOCK_MONOTONIC_COARSE);
+        Budget *budget = userdata;
+
+        if (tick == budget->tick)
+                return false;
+        budget->tick = tick;
+        return read_clock(CLOCK_THREAD_CPUTIME_ID) > budget->cpu_end;
+}
+
+static ResponseVerdict because(ResponseVerdict verdict, const char *detail, char **ret_detail) {
+        *ret_detail = g_strdup(detail);
+        return verdict;
+}
+
+static ResponseVerdict judge_body(const HttpResponse *response, char **ret_detail) {
+        const Check *check = response->check;
+        const GString *body = response->body;
+        int r;
+
+        if (response->match && !response->found)
+                return because(RESPONSE_FAILED, "body does not contain the expected text", ret_detail);
+        if (expects_json(check)) {
+                if (response->is_cut)
+                        return because(RESPONSE_FAILED, "JSON body is larger than 1 MiB", ret_detail);
+                /* Every local user reads details, but not every one may read what is behind a login. */
+                *ret_detail = json_mismatch(check->json, body->str, body->len,
+                                !check_has_secret(check, /* or_credential= */ true));
+                if (*ret_detail)
+                        return RESPONSE_FAILED;
+        }
+        if (!text_is_set(check->body_regex))
+                return RESPONSE_OK;
+
+        r = pattern_search(check->body_regex, body->str, body->len, is_spent,
+                        &(Budget){ read_clock(CLOCK_THREAD_CPUTIME_ID) + REGEX_MAX_USEC });
+        if (r < 0)
+                return because(RESPONSE_UNABLE,
+                                "regular expression needs too much time or memory; simplify it", ret_detail);
+        return r > 0 ? RESPONSE_OK
+                     : because(RESPONSE_FAILED, "body does not match the regular expression", ret_detail);
 }
 
 ResponseVerdict http_response_judge(const HttpResponse *response, bool whole, char **ret_detail) {
@@ -81,7 +167,8 @@ ResponseVerdict http_response_judge(const HttpResponse *response, bool whole, ch
         if (!response->head.is_complete)
                 return RESPONSE_BROKEN;
         if (!is_expected(response)) {
-                if (is_redirect(response->head.status) && response->head.value && *response->head.value) {
+                if (response->check->follow == FOLLOW_ON && is_redirect(response->head.status) &&
+                                response->head.value && *response->head.value) {
                         *ret_detail = g_strdup(response->head.value);
                         return RESPONSE_REDIRECTED;
                 }
@@ -89,10 +176,11 @@ ResponseVerdict http_response_judge(const HttpResponse *response, bool whole, ch
                 return RESPONSE_FAILED;
         }
 
-        if (!response->match || response->found)
+        if (!response->body && (!response->match || response->found))
                 return RESPONSE_OK;
+        if (response->lacks_memory)
+                return because(RESPONSE_UNABLE, "too many large responses at once on this node", ret_detail);
         if (!whole && response->body_bytes < BODY_MATCH_WINDOW_BYTES)
                 return RESPONSE_BROKEN;
-        *ret_detail = g_strdup("body does not contain the expected text");
-        return RESPONSE_FAILED;
+        return judge_body(response, ret_detail);
 }

@@ -7,12 +7,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/cleanup.h"
+#include "model/check.h"
 
 typedef struct HttpResponse HttpResponse;
 
-/* body_match: copied; "": none. expect_status: the one that makes the check ok. */
-HttpResponse *http_response_new(uint64_t expect_status, const char *body_match);
+/* Both are borrowed. *kept_bytes counts the bodies of all responses, for BODIES_KEPT_MAX_BYTES. */
+HttpResponse *http_response_new(const Check *check, size_t *kept_bytes);
 HttpResponse *http_response_free(HttpResponse *response);
 DEFINE_CLEANUP(HttpResponse, http_response_free);
 
@@ -23,9 +23,11 @@ bool http_response_body(HttpResponse *response, const char *piece, size_t n);
 typedef enum ResponseVerdict {
         RESPONSE_OK,
         RESPONSE_FAILED,     /* *ret_detail: why */
+        RESPONSE_UNABLE,     /* *ret_detail: which limit of this node prevents a verdict */
         RESPONSE_REDIRECTED, /* *ret_detail: to where, as the server wrote it */
         RESPONSE_BROKEN      /* incomplete; libcurl has the reason */
 } ResponseVerdict;
 
 /* whole: the transfer completed. The caller frees *ret_detail, which may be NULL. */
 ResponseVerdict http_response_judge(const HttpResponse *response, bool whole, char **ret_detail);
+unsigned http_response_status(const HttpResponse *response);

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Sends a GET on a new connection and checks the status and body_match. Follows redirects itself, so that
- * each host goes through net/dial.h. Without body_match the connection is closed after the headers. */
+/* Sends the request on a new connection and checks the response. Follows redirects itself, so that each host
+ * goes through net/dial.h. If the check expects nothing of the body, the connection is closed after the
+ * headers. */
 
 #include <curl/curl.h>
 
@@ -11,10 +12,12 @@
 #include "net/http-url.h"
 #include "probes/context.h"
 #include "probes/http-response.h"
+#include "probes/probe-request.h"
 
 typedef struct Http {
         Probe *probe;
         HttpUrl *url;
+        ProbeRequest *request;
         unsigned n_redirects;
         AddressScope scope; /* of the address that answered last */
 
@@ -40,14 +43,19 @@ static void http_finish(Http *http, ObservationResult result, const char *detail
 static void http_redirect(Http *http, const char *location) {
         const char *phrase;
         HttpUrl *next;
+        bool same_origin;
 
         if (++http->n_redirects > REDIRECTS_MAX)
                 return http_finish(http, OBSERVATION_FAILED, "too many redirects");
         if (http_url_follow(http->url, location, &next, &phrase) < 0)
                 return http_finish(http, OBSERVATION_FAILED, phrase);
 
+        same_origin = http_url_same_origin(http->url, next);
         (void) http_url_free(http->url);
         http->url = next;
+        if (!probe_request_redirect(http->request, http_response_status(http->response), same_origin))
+                return http_finish(http, OBSERVATION_FAILED,
+                                "redirect of secret data to another server refused");
         http_ask(http);
 }
 
@@ -58,6 +66,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         g_autofree char *detail = NULL, *text = NULL;
 
         http->transfer = NULL;
+        if (code == CURLE_SSL_CONNECT_ERROR && !http->unable)
+                http->unable = probe_request_key_problem(http->request);
         if (http->unable)
                 return http_finish(http, OBSERVATION_ABSTAINED, http->unable);
         if (http->failure)
@@ -68,6 +78,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 return http_finish(http, OBSERVATION_OK, "");
         case RESPONSE_FAILED:
                 return http_finish(http, OBSERVATION_FAILED, detail);
+        case RESPONSE_UNABLE:
+                return http_finish(http, OBSERVATION_ABSTAINED, detail);
         case RESPONSE_REDIRECTED:
                 return http_redirect(http, detail);
         case RESPONSE_BROKEN:
@@ -140,17 +152,21 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         http->scope = outcome->scope;
         http->verified = http->head_seen = false;
         (void) http_response_free(http->response);
-        http->response = http_response_new(check_expect_status(check), check->body_match ?: "");
+        http->response = http_response_new(check, &http->probe->context->body_bytes);
         http->phase_usec = now_boottime();
         r = transfer_new(http->probe->context->network->curl, outcome->address, TAKE_FD(*outcome->fd),
                         on_transferred, http, &http->transfer);
         if (r >= 0) {
                 transfer_set_url(http->transfer, http->url);
                 set_call_backs(http, transfer_easy(http->transfer));
-                r = transfer_start(http->transfer);
+                r = probe_request_apply(http->request, transfer_easy(http->transfer));
         }
-        if (r < 0)
-                http_finish(http, OBSERVATION_ABSTAINED, "out of memory");
+        if (r >= 0)
+                r = transfer_start(http->transfer);
+        if (r < 0) {
+                http->unable = dial_error_text(-r);
+                http_finish(http, OBSERVATION_ABSTAINED, http->unable);
+        }
 }
 
 /* ---- one request ---- */
@@ -172,6 +188,7 @@ static int http_start(Probe *probe) {
 
         probe->work = http;
         http->probe = probe;
+        http->request = probe_request_new(probe->check);
         if (http_url_new(probe->check->target, &http->url) < 0)
                 http_finish(http, OBSERVATION_ABSTAINED, "target is not an HTTP URL");
         else
@@ -212,6 +229,7 @@ static void http_cancel(Probe *probe) {
                 return;
         (void) dial_cancel(http->dial);
         (void) transfer_free(http->transfer);
+        (void) probe_request_free(http->request);
         (void) http_url_free(http->url);
         (void) http_response_free(http->response);
         g_free(http->unable);

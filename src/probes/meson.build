@@ -6,6 +6,7 @@ room_sources = files(
         'icmp-packet.c',
         'icmp-socket.c',
         'icmp.c',
+        'probe-request.c',
         'probe.c',
         'starttls.c',
         'stream-search.c',

@@ -6,7 +6,10 @@
 #include <sys/socket.h>
 
 #include "base/limits.h"
+#include "base/names.h"
 #include "base/text.h"
+#include "config/validate.h"
+#include "model/credential.h"
 #include "net/authorities.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
@@ -14,6 +17,7 @@
 #include "probes/context.h"
 #include "probes/icmp-socket.h"
 #include "probes/unit.h"
+#include "store/credential.h"
 
 #define DECLARE_PROBE(kind, probe) extern const ProbeVTable probe;
 CHECK_KINDS(DECLARE_PROBE)
@@ -88,15 +92,28 @@ static const char *probe_doubt(const Probe *probe) {
         return NULL;
 }
 
+static char *slowness(usec_t took_usec, usec_t limit_usec) {
+        g_autofree char *took = usec_to_duration((took_usec / USEC_PER_MSEC + 1) * USEC_PER_MSEC);
+        g_autofree char *limit = usec_to_duration(limit_usec);
+
+        return g_strdup_printf("too slow: took %s, the limit is %s", took, limit);
+}
+
 void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         ProbeContext *context = probe->context;
         Observation *observation = probe->observation;
+        const usec_t limit = probe->check->slower_than;
+        g_autofree char *slow = NULL;
         const char *doubt;
 
         assert(!probe->finished);
         assert(detail);
 
         observation->total = now_boottime() - probe->began_usec;
+        if (result == OBSERVATION_OK && limit > 0 && observation->total > limit) {
+                result = OBSERVATION_FAILED;
+                detail = slow = slowness(observation->total, limit);
+        }
         doubt = result == OBSERVATION_FAILED ? probe_doubt(probe) : NULL;
         observation->result = doubt ? OBSERVATION_ABSTAINED : result;
         g_free(observation->detail);
@@ -214,6 +231,28 @@ static int probe_begin(Probe *probe) {
         return probe->vtable->start(probe);
 }
 
+/* Replaces the names of credentials by their values. Returns why that failed, or NULL. */
+static char *read_credentials(Check *check) {
+        for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
+                        field++) {
+                _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+                g_autofree char *mark = NULL;
+                char *error = NULL;
+
+                if (!(field->flags & FIELD_CREDENTIAL) || !credential_of(*FIELD_AT(char *, field, check)))
+                        continue;
+                mark = g_steal_pointer(FIELD_AT(char *, field, check));
+                if (credential_read_lines(g_getenv(ENV_CREDENTIALS), credential_of(mark),
+                                    field_allowed_controls(field), FIELD_AT(char *, field, check),
+                                    &error) < 0)
+                        return error;
+                if (probe_settings_validate(check, &diagnostic) < 0)
+                        return g_strdup_printf(
+                                        "the credential \"%s\": %s", credential_of(mark), diagnostic->text);
+        }
+        return NULL;
+}
+
 /* A probe that has waited longer than its timeout abstains. */
 static void begin_next(ProbeContext *context) {
         Probe *probe = next_waiting(context);
@@ -225,6 +264,9 @@ static void begin_next(ProbeContext *context) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, "this node cannot keep up with its checks");
                 return;
         }
+        detail = read_credentials(probe->check);
+        if (detail)
+                return probe_finish(probe, OBSERVATION_ABSTAINED, detail);
         r = probe_begin(probe);
         if (r < 0) {
                 detail = g_strdup_printf("cannot start a probe: %s", g_strerror(-r));

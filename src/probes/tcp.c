@@ -1,36 +1,148 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Checks that the target accepts a TCP connection. Sends nothing. */
+/* Checks that the target accepts a TCP connection. If the check says so, sends a text and waits for a
+ * text. */
 
+#include <errno.h>
+#include <sys/socket.h>
+
+#include "base/limits.h"
+#include "base/text.h"
 #include "model/peer.h"
+#include "net/clock.h"
+#include "net/detail.h"
 #include "probes/context.h"
+
+typedef struct Tcp {
+        Dial *dial;
+        int fd;
+        sd_event_source *io;
+        usec_t connected_usec;
+        char *send, *match;
+        size_t send_size, match_size, n_sent;
+        GString *reply;
+} Tcp;
+
+/* A wrong reply tells more than the way in which the connection ended. */
+static void tcp_fail(Probe *probe, const char *without_reply) {
+        const GString *reply = ((Tcp *) probe->work)->reply;
+        g_autofree char *quote = NULL, *detail = NULL;
+        size_t n = MIN(reply->len, QUOTE_MAX_BYTES);
+
+        if (reply->len == 0)
+                return probe_finish(probe, OBSERVATION_FAILED, without_reply);
+        while (n > 0 && g_ascii_isspace(reply->str[n - 1]))
+                n--;
+        quote = detail_clean(reply->str, n);
+        detail = g_strdup_printf("reply does not contain the expected text: \"%s\"", quote);
+        probe_finish(probe, OBSERVATION_FAILED, detail);
+}
+
+static void tcp_error(Probe *probe, int error) {
+        g_autofree char *detail = detail_from_errno(error);
+
+        if (error != EAGAIN && error != EINTR)
+                tcp_fail(probe, detail);
+}
+
+static void tcp_write(Probe *probe) {
+        Tcp *tcp = probe->work;
+        ssize_t n = send(tcp->fd, tcp->send + tcp->n_sent, tcp->send_size - tcp->n_sent, MSG_NOSIGNAL);
+
+        if (n < 0)
+                return tcp_error(probe, errno);
+        tcp->n_sent += (size_t) n;
+        if (tcp->n_sent < tcp->send_size)
+                return;
+        if (tcp->match_size == 0)
+                return probe_finish(probe, OBSERVATION_OK, "");
+        (void) sd_event_source_set_io_events(tcp->io, EPOLLIN);
+}
+
+static void tcp_read(Probe *probe) {
+        Tcp *tcp = probe->work;
+        GString *reply = tcp->reply;
+        const size_t searched = reply->len - MIN(reply->len, tcp->match_size);
+        char buffer[TCP_REPLY_MAX_BYTES];
+        ssize_t n = recv(tcp->fd, buffer, sizeof buffer - reply->len, 0);
+
+        if (n < 0)
+                return tcp_error(probe, errno);
+        if (n > 0 && reply->len == 0)
+                probe->observation->first_byte = now_boottime() - tcp->connected_usec;
+        g_string_append_len(reply, buffer, n);
+        if (memmem(reply->str + searched, reply->len - searched, tcp->match, tcp->match_size))
+                probe_finish(probe, OBSERVATION_OK, "");
+        else if (n == 0 || reply->len == sizeof buffer)
+                tcp_fail(probe, "connection closed without a reply");
+}
+
+static int on_ready(sd_event_source *source, int fd, uint32_t events, void *userdata) {
+        Probe *probe = userdata;
+        const Tcp *tcp = probe->work;
+
+        if (tcp->n_sent < tcp->send_size)
+                tcp_write(probe);
+        else
+                tcp_read(probe);
+        return 0;
+}
 
 static void on_dialled(void *userdata, const DialOutcome *outcome) {
         Probe *probe = userdata;
+        Tcp *tcp = probe->work;
 
-        probe->work = NULL;
+        tcp->dial = NULL;
         probe_note_dial(probe, outcome);
-        probe_finish(probe, probe_result_of_dial(outcome->result), outcome->detail);
+        if (outcome->result != DIAL_CONNECTED || tcp->send_size + tcp->match_size == 0)
+                return probe_finish(probe, probe_result_of_dial(outcome->result), outcome->detail);
+
+        tcp->fd = TAKE_FD(*outcome->fd);
+        tcp->connected_usec = now_boottime();
+        if (sd_event_add_io(probe->context->network->event, &tcp->io, tcp->fd,
+                            tcp->send_size > 0 ? EPOLLOUT : EPOLLIN, on_ready, probe) < 0)
+                probe_finish(probe, OBSERVATION_ABSTAINED, "out of memory");
 }
 
 static int tcp_start(Probe *probe) {
+        Tcp *tcp = probe->work = g_new0(Tcp, 1);
         g_autofree char *host = NULL;
         uint16_t port;
 
-        if (address_split(probe->check->target, &host, &port) < 0) {
+        tcp->fd = -1;
+        tcp->reply = g_string_new(NULL);
+        tcp->send = text_unescape(probe->check->send ?: "", &tcp->send_size);
+        tcp->match = text_unescape(probe->check->match ?: "", &tcp->match_size);
+        if (!tcp->send || !tcp->match)
+                return -EINVAL;
+        if (address_split(probe->check->target, &host, &port) < 0)
                 probe_finish(probe, OBSERVATION_ABSTAINED, "target is not HOST:PORT");
-                return 0;
-        }
-        probe->work = probe_dial(probe, host, port, on_dialled, probe);
+        else
+                tcp->dial = probe_dial(probe, host, port, on_dialled, probe);
         return 0;
 }
 
 static void tcp_expired(Probe *probe) {
-        dial_expire(probe->work, on_dialled);
+        Tcp *tcp = probe->work;
+
+        if (tcp->dial)
+                dial_expire(tcp->dial, on_dialled);
+        else
+                tcp_fail(probe, "connected, but no reply");
 }
 
 static void tcp_cancel(Probe *probe) {
-        probe->work = dial_cancel(probe->work);
+        Tcp *tcp = TAKE_PTR(probe->work);
+
+        if (!tcp)
+                return;
+        (void) dial_cancel(tcp->dial);
+        (void) sd_event_source_disable_unref(tcp->io);
+        (void) close_fd(tcp->fd);
+        (void) g_string_free(tcp->reply, /* free_segment= */ TRUE);
+        g_free(tcp->send);
+        g_free(tcp->match);
+        g_free(tcp);
 }
 
 const ProbeVTable tcp_probe = {

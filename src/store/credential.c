@@ -23,6 +23,11 @@ static void strip_line_end(char *text, size_t *size) {
 }
 
 int credential_read(const char *directory, const char *name, char **ret, char **reterr_text) {
+        return credential_read_lines(directory, name, "", ret, reterr_text);
+}
+
+int credential_read_lines(const char *directory, const char *name, const char *controls, char **ret,
+                char **reterr_text) {
         _cleanup_(secret_freep) char *text = NULL;
         g_autofree char *path = NULL;
         size_t size;
@@ -54,8 +59,10 @@ int credential_read(const char *directory, const char *name, char **ret, char **
                 return refuse(-EBADMSG, name, "is empty", reterr_text);
         if (size > SECRET_FIELD_MAX_BYTES)
                 return refuse(-EFBIG, name, "is too long for a secret", reterr_text);
-        if (!g_utf8_validate(text, (gssize) size, NULL) || text_has_control(text, ""))
-                return refuse(-EBADMSG, name, "is not a single line of UTF-8 text", reterr_text);
+        if (!g_utf8_validate(text, (gssize) size, NULL) || text_has_control(text, controls))
+                return refuse(-EBADMSG, name,
+                                *controls ? "is not plain UTF-8 text" : "is not a single line of UTF-8 text",
+                                reterr_text);
 
         *ret = TAKE_PTR(text);
         return 0;

@@ -9,13 +9,14 @@
 #include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/secret.h"
+#include "config/secrets.h"
 #include "config/validate.h"
 #include "ctl/call.h"
 #include "ctl/verbs.h"
 #include "model/credential.h"
 #include "wire/codec.h"
 
-#define SUBJECT_LINES 2
+#define FEW_LINES 2
 #define BODY_LINES 6
 #define FIELDS_BYTES 16384 /* preallocated, because growing would leave copies of a secret */
 
@@ -33,7 +34,7 @@ static InputKind kind_of(const Field *field) {
                 return INPUT_SET;
         if (field->flags & FIELD_SECRET)
                 return INPUT_SECRET;
-        if (field->flags & FIELD_TEXT)
+        if (field->flags & (FIELD_TEXT | FIELD_REPEATED))
                 return INPUT_LINES;
         switch (field->type) {
         case FIELD_BOOL:
@@ -48,7 +49,7 @@ static InputKind kind_of(const Field *field) {
 static size_t max_of(const Field *field) {
         const size_t max = field->max > 0 ? field->max : DETAIL_MAX_BYTES;
 
-        return kind_of(field) == INPUT_WORDS ? max * DETAIL_MAX_BYTES : max;
+        return field->type == FIELD_STRV ? max * DETAIL_MAX_BYTES : max;
 }
 
 /* The initial text of an input; for a secret, only whether it is set. Caller frees. */
@@ -65,7 +66,8 @@ static char *text_of(const Field *field, const void *row) {
         case FIELD_ENUM:
                 return g_strdup(strtab_to_string(field->names, *FIELD_AT(const int, field, row)));
         case FIELD_STRV:
-                return g_strjoinv(", ", *FIELD_AT(char **const, field, row));
+                return g_strjoinv(field->flags & FIELD_REPEATED ? "\n" : ", ",
+                                *FIELD_AT(char **const, field, row));
         default:
                 if (field->flags & FIELD_SECRET)
                         return g_strdup(credential_of(*FIELD_AT(char *const, field, row)) ? "" : "set");
@@ -95,6 +97,9 @@ static char *hint_of(const char *text) {
 
 /* Help after a semicolon is about the command line and is omitted. */
 static char *help_of(const Field *field) {
+        if (field->type == FIELD_STRV && field->flags & FIELD_REPEATED)
+                return g_strdup_printf("%.*s, one %s in each line", (int) strcspn(field->help, ";"),
+                                field->help, field->value);
         switch (kind_of(field)) {
         case INPUT_SET:
                 return g_strdup_printf("%s (Space selects)", field->help);
@@ -127,7 +132,8 @@ static const char **choices_of(const Field *field, const GPtrArray *alerts) {
 
 static Input *make_input(const Field *field, const void *row, const GPtrArray *alerts) {
         g_autofree char *help = help_of(field), *value = text_of(field, row);
-        g_autofree char *hint = field->flags & FIELD_TEXT ? hint_of(verb_alert_edit.more) : NULL;
+        g_autofree char *hint =
+                        g_str_has_suffix(field->name, "_template") ? hint_of(verb_alert_edit.more) : NULL;
         g_autofree const char **choices = NULL;
         InputSpec spec = {
                 .name = field->name,
@@ -137,7 +143,7 @@ static Input *make_input(const Field *field, const void *row, const GPtrArray *a
                 .standard = field->standard,
                 .help = help,
                 .hint = hint,
-                .height = g_str_has_prefix(field->name, "subject") ? SUBJECT_LINES : BODY_LINES,
+                .height = g_str_has_prefix(field->name, "body") ? BODY_LINES : FEW_LINES,
         };
 
         if (spec.kind == INPUT_SET) {
@@ -210,9 +216,21 @@ static bool has_value(const Input *input) {
         return input_kind(input) == INPUT_BOOL || (input_kind(input) != INPUT_SET && *input_text(input));
 }
 
+static void append_lines(GString *json, const Field *field, const char *text) {
+        g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+        g_autofree char **filled = g_new0(char *, g_strv_length(lines) + 1);
+
+        for (size_t i = 0, n = 0; lines[i]; i++)
+                if (*g_strstrip(lines[i]))
+                        filled[n++] = lines[i];
+        append_list(json, field->name, filled);
+}
+
 static void append_input(GString *json, const Field *field, const Input *input) {
         g_auto(GStrv) words = NULL;
 
+        if (field->type == FIELD_STRV && input_kind(input) == INPUT_LINES)
+                return append_lines(json, field, input_text(input));
         switch (input_kind(input)) {
         case INPUT_WORDS:
         case INPUT_SET:
@@ -282,10 +300,9 @@ static void replace_kept(char **text, const char *kept, const char *by) {
 
 static int validate_check(const Form *form, Check *check, const void *row, Diagnostic **reterr) {
         if (row)
-                replace_kept(&check->target, "://***@", "://kept@");
-        if (g_strcmp0(check->token, SECRET_KEPT) == 0)
-                g_clear_pointer(&check->token, g_free);
-        if (form_input(form, "timeout") && !input_is_changed(form_input(form, "timeout")))
+                secret_assume_kept(check);
+        if (form_input(form, "timeout") && !input_is_changed(form_input(form, "timeout")) &&
+                        check->timeout <= TIMEOUT_DEFAULT_USEC)
                 check->timeout = 0; /* it may be the default one, which follows the interval */
         return check_validate(check, reterr);
 }

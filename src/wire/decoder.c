@@ -192,6 +192,21 @@ static int decode_integer(Decoder *decoder, const Place *place, int64_t minimum,
         return 0;
 }
 
+static int decode_numeric(Decoder *decoder, const Place *place, const Field *field, char **ret) {
+        int64_t number = 0;
+        int r;
+
+        if (g_ascii_isdigit(scan_peek(&decoder->scan))) {
+                r = decode_integer(decoder, place, 0, &number);
+                if (r >= 0)
+                        *ret = g_strdup_printf("%" G_GINT64_FORMAT, number);
+        } else
+                r = decode_text(decoder, place, decoder_limit(decoder, field), "a string", ret);
+        if (r >= 0 && strcmp(*ret, "0") == 0)
+                g_clear_pointer(ret, g_free);
+        return r;
+}
+
 static int decode_duration(Decoder *decoder, const Place *place, usec_t *ret) {
         g_autofree char *text = NULL;
         int r;
@@ -246,7 +261,7 @@ static int decode_enum(Decoder *decoder, const Place *place, const Field *field,
         if (r < 0)
                 return r;
 
-        value = strtab_from_string(field->names, text);
+        value = !*text && field->help ? 0 : strtab_from_string(field->names, text);
         if (value < 0 && !is_shown(decoder)) {
                 known = strtab_to_list(field->names);
                 return decoder_fail(decoder, place, "\"%.64s\" is not one of %s", text, known);
@@ -311,6 +326,8 @@ static bool may_be_marked(const Decoder *decoder, const Field *field) {
 int decoder_read_value(Decoder *decoder, const Field *field, const Place *place, void *object) {
         switch (field->type) {
         case FIELD_STRING:
+                if (field->flags & FIELD_NUMERIC)
+                        return decode_numeric(decoder, place, field, FIELD_AT(char *, field, object));
                 if (scan_peek(&decoder->scan) == '{' && may_be_marked(decoder, field))
                         return decode_secret(decoder, place, field, FIELD_AT(char *, field, object));
                 return decode_text(decoder, place, decoder_limit(decoder, field), "a string",

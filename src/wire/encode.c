@@ -128,6 +128,10 @@ void codec_encode_field(const Field *field, const void *object, unsigned flags, 
                 else if (flags & CODEC_PEOPLE && field->flags & FIELD_SECRET &&
                                 g_strcmp0(text, SECRET_KEPT) == 0)
                         g_string_append(s, "{\"kept\":true}");
+                else if (field->flags & FIELD_NUMERIC && (flags & CODEC_SHOWN) == CODEC_PEOPLE && text &&
+                                *text != '0' &&
+                                g_ascii_string_to_unsigned(text, 10, 1, INT32_MAX, NULL, NULL))
+                        g_string_append(s, text);
                 else
                         codec_append_text(s, text);
                 break;

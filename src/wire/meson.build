@@ -4,5 +4,6 @@ room_sources = files(
         'decoder.c',
         'encode.c',
         'frame.c',
+        'json-path.c',
         'scan.c',
 )

@@ -64,9 +64,9 @@ static ResponseVerdict judge(const HttpResponse *answer, bool whole, const char 
 }
 
 /* in one piece and in many: the same */
-static ResponseVerdict receive(
-                Input input, uint64_t expect_status, const char *match, const char *from, size_t portion) {
-        _cleanup_(http_response_freep) HttpResponse *answer = http_response_new(expect_status, match);
+static ResponseVerdict receive(Input input, const Check *check, const char *from, size_t portion) {
+        size_t kept_bytes = 0;
+        _cleanup_(http_response_freep) HttpResponse *answer = http_response_new(check, &kept_bytes);
         bool more = true;
 
         (void) judge(answer, false, from);
@@ -97,10 +97,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         size_t portion = input_byte(&input) + 1u;
         g_autofree char *expected = input_text(&input, ' '), *match = input_line(&input),
                         *from = input_line(&input);
-        uint64_t status = g_ascii_strtoull(expected, NULL, 10);
+        Check check = { .expect_status = expected, .body_match = match };
 
         follow(from, match);
-        PROMISE(receive(input, status, match, from, portion) ==
-                        receive(input, status, match, from, SIZE_MAX));
+        PROMISE(receive(input, &check, from, portion) == receive(input, &check, from, SIZE_MAX));
         return 0;
 }

@@ -10,6 +10,7 @@ fuzz_targets = [
         ['credential', files('fuzz-credential.c'), shell_dep],
         ['dictionary', files('fuzz-dictionary.c'), shell_dep],
         ['dns', files('fuzz-dns.c'), shell_dep],
+        ['expectation', files('fuzz-expectation.c'), pure_dep],
         ['frame', files('fuzz-frame.c'), pure_dep],
         ['guard', files('fuzz-guard.c'), pure_dep],
         ['handedit', files('fuzz-handedit.c'), pure_dep],

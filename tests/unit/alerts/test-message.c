@@ -33,7 +33,7 @@ static void go_down(CheckKind kind, const char *name, const char *target, const 
         check->name = g_strdup(name);
         check->target = g_strdup(target);
         if (kind == CHECK_HTTP) {
-                check->expect_status = 204;
+                check->expect_status = g_strdup("204");
                 check->body_match = g_strdup("all is well");
         }
         fixture_put(&value, RECORD_CHECK, check);

@@ -50,7 +50,7 @@ static void test_properties(void) {
                         "'https://***@example.test/'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "Interval", "'30s'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "Timeout", "'10s'");
-        assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "ExpectStatus", " 200");
+        assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "ExpectStatus", "'200'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "State", "'down'");
         assert_property(&w, client, check_path, BUS_INTERFACE_CHECK, "Since",
                         "'1970-01-01T00:00:00.000017Z'");

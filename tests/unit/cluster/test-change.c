@@ -124,7 +124,7 @@ static void test_edit(Fixture *f, gconstpointer data) {
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 2, "{\"target\":\"http://b/\"}"), ==,
                         CHANGE_DONE);
         g_assert_cmpstr(value_check(f->value, "web")->target, ==, "http://b/");
-        g_assert_cmpuint(value_check(f->value, "web")->expect_status, ==, 204);
+        g_assert_cmpstr(value_check(f->value, "web")->expect_status, ==, "204");
         g_assert_cmpuint(version(f), ==, 4);
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 2, "{\"target\":\"http://c/\"}"), ==,
                         CHANGE_CONFLICT);
@@ -158,7 +158,7 @@ static void test_edit_takes_named_fields_only(Fixture *f, gconstpointer data) {
         check = value_check(f->value, "web");
         g_assert_cmpstr(check->target, ==, "http://a/");
         g_assert_cmpuint(check->interval, ==, 40 * USEC_PER_SEC);
-        g_assert_cmpuint(check->expect_status, ==, 204);
+        g_assert_cmpstr(check->expect_status, ==, "204");
         g_assert_cmpuint(check->timeout, ==, 0);
         g_assert_cmpstr(check->body_match ?: "", ==, "");
 }

@@ -145,9 +145,11 @@ static void test_expectation(void) {
         assert_check("type: http, target: 'http://h', expect_status: 100, body_match: \"a\\n\\tb\"", NULL);
         assert_check("type: http, target: 'http://h', expect_status: 599", NULL);
         assert_check("type: http, target: 'http://h', expect_status: 99",
-                        "expect_status: 99 is not an HTTP status; use 100 to 599 (default: 200)");
+                        "expect_status: 99 is not an HTTP status; use 100 to 599, or a set such as "
+                        "200,300-399");
         assert_check("type: http, target: 'http://h', expect_status: 600",
-                        "expect_status: 600 is not an HTTP status; use 100 to 599 (default: 200)");
+                        "expect_status: 600 is not an HTTP status; use 100 to 599, or a set such as "
+                        "200,300-399");
         assert_check("type: tcp, target: 'h:1', expect_status: 200",
                         "expect_status: not a field of tcp checks; remove it");
         assert_check("type: icmp, target: h, body_match: x",

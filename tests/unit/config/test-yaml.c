@@ -290,7 +290,7 @@ static void test_lax(void) {
                         parse_leniently("updated_at: never\n"
                                         "resolvers: [a]\n"
                                         "checks:\n"
-                                        "  - {name: a, type: dns, interval: -1s, expect_status: -2}\n"
+                                        "  - {name: a, type: ftp, interval: -1s, ip: -2}\n"
                                         "  - {name: b, interval: 10ns}\n",
                                         warnings);
         Check *a = document->checks->pdata[0], *b = document->checks->pdata[1];
@@ -299,7 +299,7 @@ static void test_lax(void) {
         g_assert_cmpint((int) a->type, ==, -1);
         g_assert_cmpint((int) b->type, ==, -1);
         g_assert_cmpuint(a->interval, ==, 0);
-        g_assert_cmpuint(a->expect_status, ==, 0);
+        g_assert_cmpuint(a->ip, ==, 0);
         g_assert_cmpuint(b->interval, ==, 1);
         g_assert_cmpuint(warnings->len, ==, 4);
         g_assert_cmpstr(first, ==, "line 2:12: resolvers: no such field");

@@ -368,7 +368,7 @@ class Lists(Case):
         self.assertEqual(row["alert_ids"], ["oncall"])
         self.assertEqual(row["since"], "2026-05-12T15:01:32Z")
         self.assertIsNone(row["stale_since"])
-        self.assertEqual(row["expect_status"], 200)
+        self.assertEqual(row["expect_status"], "200")
 
     def test_alert_list(self):
         self.daemon()

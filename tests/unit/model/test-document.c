@@ -112,7 +112,7 @@ static void test_effective_values(void) {
         g_assert_cmpuint(check_timeout(&check), ==, 5 * USEC_PER_SEC);
         check.timeout = USEC_PER_SEC;
         g_assert_cmpuint(check_timeout(&check), ==, USEC_PER_SEC);
-        check.expect_status = 404;
+        check.expect_status = (char *) "404";
         g_assert_cmpuint(check_expect_status(&check), ==, 404);
 }
 
@@ -122,9 +122,9 @@ static void test_probes_differently(void) {
 
         b.name = (char *) "m";
         b.interval = 60 * USEC_PER_SEC;
-        b.expect_status = 200; /* what 0 means */
+        b.expect_status = (char *) "200"; /* what 0 means */
         g_assert_false(check_probes_differently(&a, &b));
-        b.expect_status = 204;
+        b.expect_status = (char *) "204";
         g_assert_true(check_probes_differently(&a, &b));
         b = a;
         b.type = CHECK_TCP;

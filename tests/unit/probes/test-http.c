@@ -79,7 +79,7 @@ static void test_status(void) {
         expect_path(&f, "status/204/No_Content", OBSERVATION_FAILED, "status 204 No Content");
         expect_path(&f, "early", OBSERVATION_OK, "");
         expect_path(&f, "agent", OBSERVATION_OK, "");
-        check.expect_status = 404;
+        check.expect_status = (char *) "404";
         expect(&f, &check, OBSERVATION_OK, "");
         fixture_close(&f);
 }
@@ -103,7 +103,7 @@ static void test_redirects(void) {
         expect_path(&f, "to/http://nowhere.test/", OBSERVATION_FAILED, "resolve: no such host");
         expect_path(&f, "status/301/", OBSERVATION_FAILED, "status 301 Moved Permanently");
 
-        check.expect_status = 302; /* the redirect itself is what is expected */
+        check.expect_status = (char *) "302"; /* the redirect itself is what is expected */
         expect(&f, &check, OBSERVATION_OK, "");
         fixture_close(&f);
 }

@@ -19,7 +19,7 @@ static Check *check_row(void) {
         row->target = g_strdup("https://***@example.com/");
         row->interval = 30 * USEC_PER_SEC;
         row->timeout = 10 * USEC_PER_SEC;
-        row->expect_status = 200;
+        row->expect_status = g_strdup("200");
         row->alert_ids = g_strsplit("chat", ",", -1);
         row->revision = 7;
         return row;
@@ -153,9 +153,9 @@ static void test_misread(void) {
                 { "interval", "-1s", "negative" },
                 { "interval", "", NULL },
                 { "expect_status", "404", NULL },
-                { "expect_status", "4x", "not a whole number" },
-                { "expect_status", "-1", "negative" },
-                { "expect_status", "99999999999999999999", "not a whole number" },
+                { "ip", "4x", "not a whole number" },
+                { "ip", "-1", "negative" },
+                { "ip", "99999999999999999999", "not a whole number" },
         };
 
         type_into(form, "name", "home");
@@ -317,7 +317,7 @@ static void test_hint(void) {
                 g_assert_nonnull(strstr(hint, name));
                 n++;
         }
-        g_assert_cmpuint(n, ==, 14);
+        g_assert_cmpuint(n, ==, 16);
 }
 
 static void test_preview(void) {

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Regular expressions (pcre2pattern(3)) on bytes. As in grep, ^ and $ match at each line. */
+
+#include <stdbool.h>
+#include <stddef.h>
+
+int pattern_validate(const char *pattern, char **reterr_text); /* -EINVAL */
+
+/* Returns 1 for a match, 0 for none, -EINVAL for an invalid pattern. is_late is called before each step, and
+ * a step reads the text at most once. -ETIME: is_late returned true, or the search needs more than
+ * REGEX_HEAP_MAX_BYTES. */
+int pattern_search(const char *pattern, const char *text, size_t size, bool (*is_late)(void *userdata),
+                void *userdata);

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Validates what a probe sends and expects. No diagnostic quotes a header, because it may be a secret. */
+
+#include <errno.h>
+#include <string.h>
+
+#include "base/pattern.h"
+#include "base/text.h"
+#include "config/host.h"
+#include "config/validate.h"
+#include "model/credential.h"
+#include "wire/json-path.h"
+
+/* RFC 9110 section 5.6.2 */
+#define TOKEN_CHARACTERS G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "!#$%&'*+-.^_`|~"
+
+#define REFUSE(field, ...) diagnostic_new(0, 0, field, g_strdup_printf(__VA_ARGS__))
+
+/* Only a node that has a credential can validate its value. */
+static bool is_literal(const char *secret) {
+        return text_is_set(secret) && !credential_of(secret);
+}
+
+static bool looks_secret(const char *name) {
+        static const char *const parts[] = { "authorization", "cookie", "token", "secret", "password",
+                "apikey", "-key", "_key" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(parts); i++)
+                if (strstr(name, parts[i]))
+                        return true;
+        return false;
+}
+
+static Diagnostic *validate_header(const char *line, bool is_secret) {
+        const char *field = is_secret ? "secret_headers" : "headers";
+        const size_t n = strspn(line, TOKEN_CHARACTERS);
+        g_autofree char *name = g_ascii_strdown(line, (gssize) n);
+
+        if (n == 0 || line[n] != ':')
+                return REFUSE(field, "not a header; use the form \"Name: value\"");
+        if (g_str_equal(name, "content-length") || g_str_equal(name, "transfer-encoding"))
+                return REFUSE(field, "the probe sets %s itself; remove it", name);
+        if (is_secret && g_str_equal(name, "host"))
+                return REFUSE(field, "Host cannot be secret; use headers (--header)");
+        if (!is_secret && looks_secret(name))
+                return REFUSE(field,
+                                "every local user could read the header %.*s; use secret_headers "
+                                "(--secret-header)",
+                                (int) n, line);
+        return NULL;
+}
+
+static Diagnostic *validate_headers(const Check *check) {
+        const char *line = is_literal(check->secret_headers) ? check->secret_headers : "";
+        Diagnostic *diagnostic = NULL;
+
+        for (char **header = check->headers; !diagnostic && header && *header; header++)
+                diagnostic = validate_header(*header, /* is_secret= */ false);
+        for (; !diagnostic && *(line += strspn(line, "\n")); line += strcspn(line, "\n"))
+                diagnostic = validate_header(line, /* is_secret= */ true);
+        return diagnostic;
+}
+
+static Diagnostic *validate_request(const Check *check) {
+        const char *method = check_method(check);
+
+        if (method[strspn(method, G_CSET_A_2_Z "-")])
+                return REFUSE("method", "not an HTTP method; use capital letters, such as HEAD or POST");
+        if (g_str_equal(method, "TRACE") || g_str_equal(method, "CONNECT")) /* TRACE returns the secrets */
+                return REFUSE("method", "%s is not supported; use a method such as GET", method);
+        if (g_str_equal(method, "HEAD") &&
+                        (check_data(check) || text_is_set(check->body_match) ||
+                                        text_is_set(check->body_regex) || (check->json && *check->json)))
+                return REFUSE("method", "HEAD sends and receives no body; use GET or POST");
+        if (text_is_set(check->data) && text_is_set(check->secret_data))
+                return REFUSE("secret_data", "a request has one body; remove data or secret_data");
+        return NULL;
+}
+
+static Diagnostic *validate_login(const Check *check) {
+        g_autofree char *target = check_target_masked(check);
+        const bool has_user = text_is_set(check->user), has_bearer = text_is_set(check->bearer);
+
+        if (has_user && strchr(check->user, ':'))
+                return REFUSE("user", "contains a colon; set the password in password (--password)");
+        if (!has_user && text_is_set(check->password))
+                return REFUSE("user", "missing; a password needs a user");
+        if (has_user + has_bearer + !!strstr(target, "://***@") > 1)
+                return REFUSE(has_bearer ? "bearer" : "user",
+                                "use only one of user, bearer and a user in the URL");
+        if (is_literal(check->bearer) && strchr(check->bearer, ' '))
+                return REFUSE("bearer", "contains a space; enter only the token, without \"Bearer\"");
+        return NULL;
+}
+
+static Diagnostic *validate_response(const Check *check) {
+        g_autofree char *problem = NULL;
+
+        if (check_expects(check, 0) < 0)
+                return REFUSE("expect_status",
+                                "%s is not an HTTP status; use 100 to 599, or a set such as 200,300-399",
+                                check->expect_status);
+        if (text_is_set(check->body_regex) && pattern_validate(check->body_regex, &problem) < 0)
+                return REFUSE("body_regex", "not a regular expression: %s", problem);
+        for (char **p = check->json; p && *p; p++)
+                if (!json_expectation_is_valid(*p))
+                        return REFUSE("json",
+                                        "\"%s\" is not PATH=VALUE; for example status=ok or "
+                                        "items[0].ready=true",
+                                        *p);
+        return NULL;
+}
+
+static Diagnostic *validate_certificates(const char *field, const char *pem) {
+        if (text_is_set(pem) && strstr(pem, "PRIVATE KEY"))
+                return REFUSE(field,
+                                "contains a private key, which every local user could read; remove the key");
+        if (text_is_set(pem) && !strstr(pem, "-----BEGIN CERTIFICATE-----"))
+                return REFUSE(field, "contains no certificate; use the PEM format, with a line -----BEGIN "
+                                     "CERTIFICATE-----");
+        return NULL;
+}
+
+static Diagnostic *validate_client(const Check *check) {
+        const char *key = check->client_key;
+
+        if (text_is_set(check->client_cert) != text_is_set(key))
+                return REFUSE(text_is_set(key) ? "client_cert" : "client_key",
+                                "missing; set both the client certificate and its key");
+        if (is_literal(key) && (!strstr(key, "PRIVATE KEY-----") || strstr(key, "ENCRYPTED")))
+                return REFUSE("client_key", "not a usable key; use the PEM format, without a passphrase");
+        if (text_is_set(key) && g_ascii_strncasecmp(check->target ?: "", "http://", strlen("http://")) == 0)
+                return REFUSE("client_cert", "needs TLS; use a URL that begins with https://");
+        return NULL;
+}
+
+static Diagnostic *validate_escapes(const char *field, const char *text) {
+        g_autofree char *bytes = text_unescape(text ?: "", &(size_t){ 0 });
+
+        return bytes ? NULL : REFUSE(field, "contains an unknown escape; use \\r, \\n, \\t, \\\\ or \\xNN");
+}
+
+static Diagnostic *validate_connection(const Check *check) {
+        if (text_is_set(check->server_name) && !text_is_host(check->server_name))
+                return REFUSE("server_name", "not a host name; for example mail.example.com");
+        if (check->ip != 0 && check->ip != 4 && check->ip != 6)
+                return REFUSE("ip", "not an IP version; use 4 or 6, or 0 for both");
+        if (check->slower_than >= check_timeout(check))
+                return REFUSE("slower_than",
+                                "not shorter than the timeout; use a shorter time, or a longer timeout");
+        return NULL;
+}
+
+int probe_settings_validate(const Check *check, Diagnostic **reterr) {
+        _cleanup_(diagnostic_freep) Diagnostic *d = validate_connection(check);
+
+        d = d ?: validate_request(check);
+        d = d ?: validate_headers(check);
+        d = d ?: validate_login(check);
+        d = d ?: validate_response(check);
+        d = d ?: validate_certificates("ca", check->ca);
+        d = d ?: validate_certificates("client_cert", check->client_cert);
+        d = d ?: validate_client(check);
+        d = d ?: validate_escapes("send", check->send);
+        d = d ?: validate_escapes("match", check->match);
+        if (!d)
+                return 0;
+        if (reterr)
+                *reterr = TAKE_PTR(d);
+        return -EINVAL;
+}

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The request of an HTTP check, and how redirects change it. Once a redirect has left the origin of the
+ * target, no request contains a secret, even if a later redirect returns. */
+
+#include <curl/curl.h>
+
+#include "model/check.h"
+
+typedef struct ProbeRequest ProbeRequest;
+
+ProbeRequest *probe_request_new(const Check *check);     /* borrowed; its credentials are read already */
+ProbeRequest *probe_request_free(ProbeRequest *request); /* after its transfer */
+
+/* Sets the options of a transfer. The previous transfer must be gone. Errors are local problems. */
+int probe_request_apply(ProbeRequest *request, CURL *easy);
+/* false: the redirect would send the secret body to another origin */
+bool probe_request_redirect(ProbeRequest *request, unsigned status, bool same_origin);
+/* Why the client certificate cannot be used, or NULL. The caller frees. */
+char *probe_request_key_problem(const ProbeRequest *request);
