@@ -78,6 +78,21 @@
     <!-- Match: The text that a TCP check expects, or empty. -->
     <property name="Match" type="s" access="read"/>
 
+    <!-- DnsRecord: The record type that a DNS check queries. Empty means A. -->
+    <property name="DnsRecord" type="s" access="read"/>
+
+    <!-- DnsAnswers: The records that a DNS check expects. -->
+    <property name="DnsAnswers" type="as" access="read"/>
+
+    <!-- DnsExact: Whether any other record is a failure. -->
+    <property name="DnsExact" type="b" access="read"/>
+
+    <!-- DnsRcode: The expected response code. Empty means NOERROR. -->
+    <property name="DnsRcode" type="s" access="read"/>
+
+    <!-- Resolvers: The name servers of this check. If empty, those of the cluster or the node are used. -->
+    <property name="Resolvers" type="as" access="read"/>
+
     <!-- SlowerThan: A probe that takes longer fails. "0s" means no limit. -->
     <property name="SlowerThan" type="s" access="read"/>
 

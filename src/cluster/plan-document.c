@@ -167,9 +167,13 @@ static void plan_top(Plan *plan, const Document *document) {
         const ClusterMeta *current = plan->current;
 
         if (document->election_timeout == current->election_timeout &&
+                        object_field_equal(object_field(&document_type, "resolvers"), document,
+                                        &(Document){ .resolvers = current->resolvers }) &&
                         g_strcmp0(document->extra ?: "", current->extra ?: "") == 0)
                 return;
         plan->meta->election_timeout = document->election_timeout;
+        g_strfreev(plan->meta->resolvers);
+        plan->meta->resolvers = g_strdupv(document->resolvers);
         g_free(plan->meta->extra);
         plan->meta->extra = g_strdup(document->extra);
         delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));

@@ -18,6 +18,7 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, updated_at, FIELD_USEC),
         FIELD(ClusterMeta, updated_by, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ClusterMeta, election_timeout, FIELD_DURATION),
+        FIELD(ClusterMeta, resolvers, FIELD_STRV, .max = RESOLVERS_MAX),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),
         FIELD(ClusterMeta, extra, FIELD_STRING, .max = EXTRA_FIELDS_MAX_BYTES),

@@ -37,6 +37,7 @@ typedef struct ClusterMeta {
         usec_t updated_at;
         char *updated_by;
         usec_t election_timeout;
+        char **resolvers;
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */
         char *extra;          /* unknown top-level fields of the configuration */

@@ -440,6 +440,7 @@ Document *value_document(const Value *value) {
                 document->updated_at = meta->updated_at;
                 document->updated_by = g_strdup(meta->updated_by);
                 document->election_timeout = meta->election_timeout;
+                document->resolvers = g_strdupv(meta->resolvers);
                 document->extra = g_strdup(meta->extra);
         }
         document->peers = copied_in_order(value, RECORD_PEER);

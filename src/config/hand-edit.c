@@ -109,6 +109,8 @@ static bool adopt_text(Judge *judge) {
                 keep_what_it_lacks(&document_lists[i], edited, input->current);
         if (edited->election_timeout == 0)
                 edited->election_timeout = input->current->election_timeout;
+        if (!edited->resolvers)
+                edited->resolvers = g_strdupv(input->current->resolvers);
         g_free(edited->extra);
         edited->extra = g_strdup(input->current->extra);
         return true;

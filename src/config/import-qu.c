@@ -175,6 +175,15 @@ static void import_expectation(Importer *importer, Check *check) {
         }
 }
 
+/* qu also takes host names. Returns whether it removed the list. */
+static bool drop_invalid_resolvers(char ***resolvers) {
+        _cleanup_(diagnostic_freep) Diagnostic *problem = resolvers_problem(*resolvers);
+
+        if (problem)
+                g_clear_pointer(resolvers, g_strfreev);
+        return problem;
+}
+
 /* qu could not probe such a check either. */
 static bool is_probeable(Importer *importer, const Check *check) {
         g_autofree char *problem = NULL;
@@ -199,6 +208,8 @@ static bool import_check(Importer *importer, void *object) {
         import_times(importer, check);
         clear_foreign(importer, check_kind_to_string(check->type), check);
         import_expectation(importer, check);
+        if (drop_invalid_resolvers(&check->resolvers))
+                warn(importer, "resolvers", "not IP addresses; removed");
         return true;
 }
 
@@ -407,6 +418,9 @@ static void import_document(Document *document, object_id_t next_id, void *userd
         bool *kept[DOCUMENT_N_LISTS];
 
         import_election_timeout(document, warnings);
+        if (drop_invalid_resolvers(&document->resolvers))
+                g_ptr_array_add(warnings,
+                                diagnostic_new(0, 0, "resolvers", g_strdup("not IP addresses; removed")));
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
                 import_list(&importer, &document_lists[i], &kept[i]);
         remove_skipped(&importer, &document_lists[DOCUMENT_ALERTS], kept[DOCUMENT_ALERTS]);

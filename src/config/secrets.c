@@ -72,6 +72,8 @@ static char *destination_of(const Check *check) {
         for (char **header = check->headers; header && *header; header++)
                 if (g_ascii_strncasecmp(*header, "host:", strlen("host:")) == 0)
                         g_string_append_printf(s, "\n%s", *header);
+        for (char **resolver = check->resolvers; resolver && *resolver; resolver++)
+                g_string_append_printf(s, "\n%s", *resolver);
         g_string_append_printf(s, "\n\n%s", check->ca ?: "");
         return g_string_free(s, /* free_segment= */ FALSE);
 }

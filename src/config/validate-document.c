@@ -176,12 +176,24 @@ static int validate_election_timeout(const Document *document, Diagnostic **rete
         return -EINVAL;
 }
 
+static int validate_resolvers(const Document *document, Diagnostic **reterr) {
+        _cleanup_(diagnostic_freep) Diagnostic *problem = resolvers_problem(document->resolvers);
+
+        if (!problem)
+                return 0;
+        if (reterr)
+                *reterr = TAKE_PTR(problem);
+        return -EINVAL;
+}
+
 int document_validate(const Document *document, Diagnostic **reterr) {
         int r;
 
         assert(document);
 
         r = validate_election_timeout(document, reterr);
+        if (r >= 0)
+                r = validate_resolvers(document, reterr);
         for (size_t i = 0; r >= 0 && i < DOCUMENT_N_LISTS; i++)
                 r = validate_list(&document_lists[i], document, reterr);
         if (r >= 0)

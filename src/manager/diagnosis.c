@@ -190,6 +190,8 @@ static char *host_of_check(const Check *check) {
         char *host = NULL;
         bool tls;
 
+        if (check->resolvers && *check->resolvers)
+                return NULL; /* does not need the resolver of this node */
         if (check_kinds[check->type].form == TARGET_URL)
                 (void) text_split_url(target, &tls, &host, &problem);
         else if (check_kinds[check->type].form == TARGET_ADDRESS)

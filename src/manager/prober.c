@@ -156,10 +156,10 @@ static void on_probe_done(void *userdata, const Observation *observation) {
 /* ---- effects ---- */
 
 void prober_start(Prober *prober, const CoreEffect *effect) {
+        const ClusterMeta *meta = value_meta(core_value(prober->manager->core));
         Running *running = g_new0(Running, 1);
 
-        assert(prober);
-
+        probe_context_set_resolvers(prober->context, meta ? meta->resolvers : NULL);
         running->prober = prober;
         running->number = effect->number;
         running->check = record_ref(effect->check);

@@ -12,6 +12,7 @@
         X(CHECK_TCP, tcp_probe)                                                                             \
         X(CHECK_ICMP, icmp_probe)                                                                           \
         X(CHECK_TLS, tls_probe)                                                                             \
+        X(CHECK_DNS, dns_probe)                                                                             \
         X(CHECK_BEAT, no_probe)                                                                             \
         X(CHECK_UNIT, unit_probe)                                                                           \
         X(CHECK_EXEC, exec_probe)                                                                           \
@@ -63,6 +64,10 @@ typedef struct Check {
         char **json;        /* wire/json-path.h */
         char *send, *match; /* with the escapes of text_unescape() */
         usec_t slower_than;
+        char *dns_record, *dns_rcode; /* model/dns.h */
+        char **dns_answers;
+        bool dns_exact;
+        char **resolvers; /* empty: those of the cluster, or else of the node */
 
         uint64_t ip; /* 4 or 6; 0: both */
         char *ca;    /* PEM; replaces the CA certificates of the node */

@@ -14,6 +14,7 @@ typedef struct Document {
         usec_t updated_at;       /* CLOCK_REALTIME */
         char *updated_by;        /* NodeID */
         usec_t election_timeout; /* E; 0: ELECTION_DEFAULT_USEC. Pings go out every E/10 */
+        char **resolvers;        /* for checks that name none */
         GPtrArray *peers;        /* of Peer */
         GPtrArray *checks;       /* of Check */
         GPtrArray *alerts;       /* of Alert */

@@ -12,6 +12,8 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
         [CHECK_TLS] = { "tls", "Monitor a TLS server and its certificate", TARGET_ADDRESS,
                         { "mail", "mail.example.com:993", "TLS: certificate has expired",
                                         "certificate is valid" } },
+        [CHECK_DNS] = { "dns", "Monitor a DNS record", TARGET_HOST,
+                        { "zone", "example.com", "rcode SERVFAIL", "answer as expected" } },
         [CHECK_BEAT] = { "beat", "Monitor a job that reports with \"quctl beat\"", TARGET_NONE,
                         { "backup", "", "no beat within 25h0m0s", "reported in time" } },
         [CHECK_UNIT] = { "unit", "Monitor a systemd unit or timer", TARGET_UNIT,

@@ -4,6 +4,7 @@ room_sources = files(
         'beat.c',
         'check.c',
         'credential.c',
+        'dns.c',
         'document-list.c',
         'document.c',
         'field.c',

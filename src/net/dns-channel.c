@@ -17,6 +17,10 @@
 /* While look-ups are in flight c-ares looks at its time-outs this often: one timer for all instead of
  * walking all queries after each event to find the next one. */
 #define TICK_USEC (100 * USEC_PER_MSEC)
+/* c-ares reads until a socket is empty, which a server can prevent. */
+#define READS_AT_ONCE 256
+#define EDNS_BYTES 1232 /* fits into the smallest packet of IPv6 */
+#define CLASS_IN 1
 
 struct DnsChannel {
         sd_event *event;
@@ -24,6 +28,11 @@ struct DnsChannel {
         void *userdata;
         int (*make_socket)(int family, int type, int protocol);
         int socket_error; /* of the last socket that could not be made, 0 after one that could */
+        int send_error;
+        bool has_sent;
+        unsigned n_reads; /* for the present event */
+        Address last_server;
+        int flags;
 
         ares_channel ares;
         unsigned generation;
@@ -43,7 +52,7 @@ static ares_socket_t make_socket(int family, int type, int protocol, void *userd
         DnsChannel *channel = userdata;
         int fd = channel->make_socket(family, type | SOCK_NONBLOCK | SOCK_CLOEXEC, protocol);
 
-        channel->socket_error = fd < 0 ? errno : 0;
+        channel->socket_error = channel->send_error = fd < 0 ? errno : 0;
         return fd;
 }
 
@@ -53,24 +62,47 @@ static int close_socket(ares_socket_t fd, void *userdata) {
 
 static int connect_socket(
                 ares_socket_t fd, const struct sockaddr *to, ares_socklen_t length, void *userdata) {
-        return connect(fd, to, length);
+        DnsChannel *channel = userdata;
+        int r = connect(fd, to, length);
+
+        if (r < 0)
+                channel->send_error = errno;
+        return r;
 }
 
 static ares_ssize_t receive(ares_socket_t fd, void *buffer, size_t size, int flags, struct sockaddr *from,
                 ares_socklen_t *length, void *userdata) {
         DnsChannel *channel = userdata;
-        ssize_t n = recvfrom(fd, buffer, size, flags, from, length);
+        ssize_t n;
 
+        if (channel->n_reads++ >= READS_AT_ONCE) {
+                errno = EAGAIN;
+                return -1;
+        }
+        n = recvfrom(fd, buffer, size, flags, from, length);
         /* UDP only: a reply over TCP was already seen truncated over UDP */
-        if (n > 0 && from)
+        if (n > 0 && from) {
+                channel->last_server.length = MIN(*length, sizeof channel->last_server.in6);
+                memcpy(&channel->last_server.in6, from, channel->last_server.length);
                 channel->handler->answered(channel->userdata, buffer, (size_t) n);
+        }
         return n;
 }
 
 static ares_ssize_t send_vector(ares_socket_t fd, const struct iovec *vector, int n, void *userdata) {
         struct msghdr message = { .msg_iov = (struct iovec *) vector, .msg_iovlen = (size_t) n };
+        ssize_t sent = sendmsg(fd, &message, MSG_NOSIGNAL);
+        DnsChannel *channel = userdata;
 
-        return sendmsg(fd, &message, MSG_NOSIGNAL);
+        /* That error belongs to an earlier query, which would now wait for its timeout. Provoke the error
+         * again: if c-ares reads it, all queries fail over. */
+        if (sent < 0 && errno == ECONNREFUSED)
+                sent = sendmsg(fd, &message, MSG_NOSIGNAL);
+        if (sent < 0)
+                channel->send_error = errno;
+        else
+                channel->has_sent = true;
+        return sent;
 }
 
 static const struct ares_socket_functions socket_functions = {
@@ -84,6 +116,7 @@ static const struct ares_socket_functions socket_functions = {
 static int on_socket_ready(sd_event_source *source, int fd, uint32_t events, void *userdata) {
         DnsChannel *channel = userdata;
 
+        channel->n_reads = 0;
         ares_process_fd(channel->ares, events & (EPOLLIN | EPOLLHUP | EPOLLERR) ? fd : ARES_SOCKET_BAD,
                         events & (EPOLLOUT | EPOLLERR) ? fd : ARES_SOCKET_BAD);
         return 0;
@@ -105,6 +138,8 @@ static void on_socket_state(void *userdata, ares_socket_t fd, int readable, int 
 /* ---- time-outs ---- */
 
 static void arm_tick(DnsChannel *channel) {
+        if (sd_event_source_get_enabled(channel->tick, NULL) > 0)
+                return;
         (void) sd_event_source_set_time_relative(channel->tick, TICK_USEC);
         (void) sd_event_source_set_enabled(channel->tick, SD_EVENT_ONESHOT);
 }
@@ -122,14 +157,20 @@ static int on_tick(sd_event_source *source, uint64_t usec, void *userdata) {
 void dns_channel_ask(DnsChannel *channel, const char *host, ares_addrinfo_callback done, void *userdata) {
         static const struct ares_addrinfo_hints hints = { .ai_family = AF_UNSPEC,
                 .ai_socktype = SOCK_STREAM };
-        int enabled = SD_EVENT_OFF;
 
         assert(channel);
 
         ares_getaddrinfo(channel->ares, host, NULL, &hints, done, userdata);
-        (void) sd_event_source_get_enabled(channel->tick, &enabled);
-        if (enabled == SD_EVENT_OFF)
-                arm_tick(channel);
+        arm_tick(channel);
+}
+
+void dns_channel_query(
+                DnsChannel *channel, const char *name, unsigned type, ares_callback done, void *userdata) {
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations" /* its successor is not in Debian 12's c-ares */
+        ares_query(channel->ares, name, CLASS_IN, (int) type, done, userdata);
+#pragma GCC diagnostic pop
+        arm_tick(channel);
 }
 
 /* ---- configuration ---- */
@@ -138,6 +179,8 @@ static int open_ares(DnsChannel *channel, ares_channel *ret) {
         struct ares_options options = {
                 .timeout = (int) (RESOLVER_TRY_USEC / USEC_PER_MSEC),
                 .tries = RESOLVER_ROUNDS,
+                .flags = channel->flags,
+                .ednspsz = EDNS_BYTES,
                 .sock_state_cb = on_socket_state,
                 .sock_state_cb_data = channel,
                 .resolvconf_path = channel->files[0],
@@ -145,6 +188,10 @@ static int open_ares(DnsChannel *channel, ares_channel *ret) {
         int mask = ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_SOCK_STATE_CB | ARES_OPT_RESOLVCONF;
         ares_channel ares;
 
+        if (channel->flags != 0)
+                mask |= ARES_OPT_FLAGS | ARES_OPT_EDNSPSZ;
+        if (channel->servers)
+                mask |= ARES_OPT_NOROTATE;
 #ifdef ARES_OPT_QUERY_CACHE
         mask |= ARES_OPT_QUERY_CACHE; /* qcache_max_ttl 0: each probe asks */
 #endif
@@ -261,7 +308,10 @@ int dns_channel_new(sd_event *event, const ResolverOptions *options, const DnsCh
         r = sd_event_source_set_enabled(channel->tick, SD_EVENT_OFF);
         if (r < 0)
                 return r;
-        watch_files(channel);
+        if (options->single_use)
+                channel->flags = ARES_FLAG_EDNS | (options->any_rcode ? ARES_FLAG_NOCHECKRESP : 0);
+        else
+                watch_files(channel);
         (void) files_changed(channel);
         r = open_ares(channel, &channel->ares);
         if (r < 0)
@@ -295,6 +345,14 @@ DnsChannel *dns_channel_free(DnsChannel *channel) {
 bool dns_channel_lacks_descriptors(const DnsChannel *channel) {
         assert(channel);
         return channel->socket_error == EMFILE || channel->socket_error == ENFILE;
+}
+
+int dns_channel_send_error(const DnsChannel *channel) {
+        return channel->has_sent ? 0 : channel->send_error;
+}
+
+char *dns_channel_last_server(const DnsChannel *channel) {
+        return channel->last_server.length > 0 ? address_to_string(&channel->last_server) : g_strdup("");
 }
 
 unsigned dns_channel_generation(const DnsChannel *channel) {

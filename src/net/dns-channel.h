@@ -26,6 +26,8 @@ DEFINE_CLEANUP(DnsChannel, dns_channel_free);
 
 /* done may be called from within */
 void dns_channel_ask(DnsChannel *channel, const char *host, ares_addrinfo_callback done, void *userdata);
+void dns_channel_query(
+                DnsChannel *channel, const char *name, unsigned type, ares_callback done, void *userdata);
 /* looks at the files, if inotify may have missed a change */
 void dns_channel_refresh(DnsChannel *channel);
 /* recreates the channel unconditionally */
@@ -33,4 +35,7 @@ void dns_channel_renew(DnsChannel *channel);
 
 /* whether the last socket() failed with EMFILE or ENFILE */
 bool dns_channel_lacks_descriptors(const DnsChannel *channel);
+/* If no query ever left this node, the last errno. Otherwise 0. */
+int dns_channel_send_error(const DnsChannel *channel);
+char *dns_channel_last_server(const DnsChannel *channel); /* that sent a packet, or ""; caller frees */
 unsigned dns_channel_generation(const DnsChannel *channel);

@@ -5,6 +5,12 @@
 #include <glib.h>
 #include <sys/socket.h>
 
+#include "base/limits.h"
+
+static void free_resolver(void *resolver) {
+        (void) resolver_free(resolver);
+}
+
 int network_new(sd_event *event, const NetworkOptions *options, Network **ret) {
         static const NetworkOptions defaults = {};
         _cleanup_(network_freep) Network *network = NULL;
@@ -18,6 +24,8 @@ int network_new(sd_event *event, const NetworkOptions *options, Network **ret) {
         make_socket = options->make_socket ?: socket;
         network = g_new0(Network, 1);
         network->event = sd_event_ref(event);
+        network->dns_servers = g_strdup(options->dns_servers);
+        network->other_resolvers = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_resolver);
         r = resolver_new(event,
                         &(ResolverOptions){ .servers = options->dns_servers, .make_socket = make_socket },
                         &network->resolver);
@@ -40,9 +48,36 @@ Network *network_free(Network *network) {
         (void) authorities_free(network->authorities);
         (void) curl_loop_free(network->curl);
         (void) resolver_free(network->resolver);
+        g_hash_table_unref(network->other_resolvers);
+        g_free(network->dns_servers);
         (void) sd_event_unref(network->event);
         g_free(network);
         return NULL;
+}
+
+static gboolean is_idle(void *servers, void *resolver, void *userdata) {
+        return resolver_is_idle(resolver);
+}
+
+int network_resolver(Network *network, const char *servers, Resolver **ret) {
+        Resolver *resolver =
+                        servers ? g_hash_table_lookup(network->other_resolvers, servers) : network->resolver;
+        int r;
+
+        if (!resolver) {
+                r = resolver_new(network->event,
+                                &(ResolverOptions){ .servers = servers,
+                                                .make_socket = network->dial.make_socket },
+                                &resolver);
+                if (r < 0)
+                        return r;
+                if (g_hash_table_size(network->other_resolvers) >= RESOLVER_LISTS_KEPT)
+                        (void) g_hash_table_foreach_remove(network->other_resolvers, is_idle, NULL);
+                (void) g_hash_table_insert(network->other_resolvers, g_strdup(servers), resolver);
+        }
+        resolver_hold(resolver);
+        *ret = resolver;
+        return 0;
 }
 
 void network_reload(Network *network) {

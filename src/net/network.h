@@ -4,6 +4,8 @@
 /* What all connections of one event loop share. Probes have an event loop, and so a Network, of their
  * own. */
 
+#include <glib.h>
+
 #include "net/authorities.h"
 #include "net/curl-loop.h"
 #include "net/dial.h"
@@ -19,6 +21,8 @@ typedef struct NetworkOptions {
 typedef struct Network {
         sd_event *event;
         Resolver *resolver;
+        char *dns_servers;           /* of that resolver; NULL: those of resolv.conf */
+        GHashTable *other_resolvers; /* by their servers */
         DialOptions dial;
         CurlLoop *curl;
         Authorities *authorities;
@@ -28,6 +32,10 @@ typedef struct Network {
 int network_new(sd_event *event, const NetworkOptions *options, Network **ret);
 Network *network_free(Network *network); /* after all its connections */
 DEFINE_CLEANUP(Network, network_free);
+
+/* The resolver for these servers, as in ResolverOptions. Borrowed until resolver_release(). Not from within
+ * a call-back of a resolver. */
+int network_resolver(Network *network, const char *servers, Resolver **ret);
 
 /* Reloads resolv.conf, hosts and the CA certificates. Open connections continue. */
 void network_reload(Network *network);

@@ -18,6 +18,7 @@ struct Resolver {
         GQueue again;    /* to be asked once more on a new channel */
         sd_event_source *deliver;
         bool dying;
+        unsigned n_users;
 
         struct { /* the two last names that a resolver answered for, the latest first */
                 unsigned hash;
@@ -63,7 +64,14 @@ static void resolve_finish(Resolve *resolve, ResolveResult result, const char *d
         (void) sd_event_source_set_enabled(resolver->deliver, SD_EVENT_ONESHOT);
 }
 
-static bool resolver_answered_other(const Resolver *resolver, const char *host, usec_t recent_usec) {
+void resolver_note_answer(Resolver *resolver, const char *name) {
+        if (resolver->answered[0].hash != dns_name_hash(name))
+                resolver->answered[1] = resolver->answered[0];
+        resolver->answered[0].hash = dns_name_hash(name);
+        resolver->answered[0].at = now_boottime();
+}
+
+bool resolver_answered_other(const Resolver *resolver, const char *host, usec_t recent_usec) {
         unsigned hash = dns_name_hash(host);
         usec_t at = resolver->answered[0].hash != hash ? resolver->answered[0].at : resolver->answered[1].at;
 
@@ -188,13 +196,8 @@ static void on_packet(void *userdata, const uint8_t *packet, size_t n) {
         if (dns_message_parse(packet, n, &message) < 0)
                 return;
 
-        if (message.rcode == DNS_NOERROR || message.rcode == DNS_NXDOMAIN) {
-                if (resolver->answered[0].hash != dns_name_hash(message.name))
-                        resolver->answered[1] = resolver->answered[0];
-                resolver->answered[0].hash = dns_name_hash(message.name);
-                resolver->answered[0].at = now_boottime();
-                return;
-        }
+        if (message.rcode == DNS_NOERROR || message.rcode == DNS_NXDOMAIN)
+                return resolver_note_answer(resolver, message.name);
         for (GList *l = resolver->asking.head; l; l = l->next) {
                 Resolve *resolve = l->data;
 
@@ -347,6 +350,20 @@ ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail) {
         result = classify_timeout(resolve, ret_detail);
         (void) resolve_cancel(resolve);
         return result;
+}
+
+void resolver_hold(Resolver *resolver) {
+        resolver->n_users++;
+}
+
+Resolver *resolver_release(Resolver *resolver) {
+        if (resolver)
+                resolver->n_users--;
+        return NULL;
+}
+
+bool resolver_is_idle(const Resolver *resolver) {
+        return resolver->n_users == 0;
 }
 
 unsigned resolver_generation(const Resolver *resolver) {

@@ -21,6 +21,8 @@ typedef struct ResolverOptions {
         const char *resolv_conf; /* NULL: FILE_RESOLV_CONF */
         const char *hosts;       /* what is watched, c-ares itself knows where it is; NULL: FILE_HOSTS */
         int (*make_socket)(int family, int type, int protocol); /* NULL: socket(2) */
+        bool single_use; /* a channel for one query, which need not watch the files */
+        bool any_rcode;  /* SERVFAIL and REFUSED do not cause a fail-over */
 } ResolverOptions;
 
 int resolver_new(sd_event *event, const ResolverOptions *options, Resolver **ret);
@@ -56,6 +58,15 @@ Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint
 /* Ends the lookup at the caller's deadline and frees it, without calling done. *ret_detail is static. */
 ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail);
 Resolve *resolve_cancel(Resolve *resolve); /* no call-back follows; NULL is fine; returns NULL */
+
+/* Whether a name server recently answered for a name other than host. */
+bool resolver_answered_other(const Resolver *resolver, const char *host, usec_t recent_usec);
+void resolver_note_answer(Resolver *resolver, const char *name); /* of its servers, on another channel */
+
+/* Counts the users of a resolver that a Network owns. Without users it is idle. */
+void resolver_hold(Resolver *resolver);
+Resolver *resolver_release(Resolver *resolver); /* NULL is fine; returns NULL */
+bool resolver_is_idle(const Resolver *resolver);
 
 /* How often the channel was recreated; for tests. */
 unsigned resolver_generation(const Resolver *resolver);

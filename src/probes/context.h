@@ -20,6 +20,7 @@ struct ProbeContext {
         UnitWatches *units;
         GHashTable *readings; /* check ID -> result of plugin_output_readings() */
         size_t body_bytes;    /* that all HTTP probes keep */
+        char **resolvers;     /* of the cluster */
 
         /* Probes for the master's rounds start first. The master limits their number. */
         GQueue asked;
@@ -53,6 +54,9 @@ struct Probe {
         bool late;
         bool finished;
         sd_event_source *timer;
+
+        char *dns_servers;  /* of the check or the cluster; NULL: of the node */
+        Resolver *resolver; /* for these */
 
         Observation *observation;
         void *work; /* private to the kind */

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'dns-reply.c',
+        'dns.c',
         'exec.c',
         'http-response.c',
         'http.c',

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "config/validate.h"
 #include "model/credential.h"
+#include "model/dns.h"
 #include "net/authorities.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
@@ -65,6 +66,7 @@ static void probe_move(Probe *probe, GQueue *to) {
 static void probe_release(Probe *probe) {
         probe->timer = sd_event_source_disable_unref(probe->timer);
         probe->vtable->cancel(probe);
+        probe->resolver = resolver_release(probe->resolver);
 }
 
 static Probe *probe_free(Probe *probe) {
@@ -76,6 +78,7 @@ static Probe *probe_free(Probe *probe) {
         probe_move(probe, NULL);
         (void) observation_free(probe->observation);
         (void) check_free(probe->check);
+        g_free(probe->dns_servers);
         g_free(probe);
         return NULL;
 }
@@ -129,6 +132,7 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
 DialOptions probe_dial_options(const Probe *probe) {
         DialOptions options = probe->context->network->dial;
 
+        options.resolver = probe->resolver;
         options.family = probe->check->ip == 4 ? AF_INET : probe->check->ip == 6 ? AF_INET6 : AF_UNSPEC;
         return options;
 }
@@ -186,6 +190,21 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         return 0;
 }
 
+/* Changing the resolvers of the cluster requires no secret of a check. So they must not decide where a
+ * secret goes. */
+static bool may_use_resolvers_of_cluster(const Check *check) {
+        return !check_has_secret(check, /* or_credential= */ false) ||
+               (!check->insecure && g_ascii_strncasecmp(check->target, "http:", strlen("http:")) != 0);
+}
+
+static char *dns_servers_of(const ProbeContext *context, const Check *check) {
+        if (check->resolvers && *check->resolvers)
+                return resolvers_join(check->resolvers);
+        if (context->resolvers && *context->resolvers && may_use_resolvers_of_cluster(check))
+                return resolvers_join(context->resolvers);
+        return NULL;
+}
+
 static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t round, usec_t due_usec) {
         Probe *probe = g_new0(Probe, 1);
 
@@ -196,6 +215,7 @@ static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t roun
         probe->check = check_copy(check);
         if (!probe->check->target)
                 probe->check->target = g_strdup("");
+        probe->dns_servers = dns_servers_of(context, probe->check);
         probe->interval = check_interval(check);
         probe->timeout = check_timeout(check);
         probe->due_usec = due_usec;
@@ -226,6 +246,9 @@ static int probe_begin(Probe *probe) {
         if (r < 0)
                 return r;
         r = sd_event_source_set_priority(probe->timer, TIMER_PRIORITY);
+        if (r < 0)
+                return r;
+        r = network_resolver(probe->context->network, probe->dns_servers, &probe->resolver);
         if (r < 0)
                 return r;
         return probe->vtable->start(probe);
@@ -379,6 +402,11 @@ int probe_context_new(Network *network, loop_stalled_t loop_stalled, void *userd
         return 0;
 }
 
+void probe_context_set_resolvers(ProbeContext *context, char **of_cluster) {
+        g_strfreev(context->resolvers);
+        context->resolvers = g_strdupv(of_cluster);
+}
+
 usec_t probe_context_overloaded(const ProbeContext *context) {
         assert(context);
         return context->overloaded_usec;
@@ -419,6 +447,7 @@ ProbeContext *probe_context_free(ProbeContext *context) {
         (void) sd_event_source_disable_unref(context->deliver);
         (void) sd_event_source_disable_unref(context->begin);
         (void) sd_event_source_disable_unref(context->again);
+        g_strfreev(context->resolvers);
         g_free(context);
         return NULL;
 }

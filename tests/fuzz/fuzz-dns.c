@@ -1,11 +1,29 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-/* The part of a DNS answer that is read here rather than by c-ares: its first question. */
+/* The parts of a DNS answer that are read here rather than by c-ares: its first question, and the records
+ * for a dns check. */
+#include "model/dns.h"
 #include "net/dns-message.h"
+#include "probes/dns-reply.h"
 #include "promise.h"
+
+static void read_records(const uint8_t *data, size_t size, const char *type) {
+        Check check = { .dns_record = (char *) type };
+        g_autofree char *plain = dns_reply_mismatch(&check, data, size), *any = NULL, *some = NULL;
+
+        check.dns_exact = true;
+        check.dns_answers = (char *[]){ (char *) "*", NULL };
+        any = dns_reply_mismatch(&check, data, size);
+        PROMISE(g_strcmp0(plain, any) == 0);
+        check.dns_answers[0] = (char *) "1*a*.";
+        some = dns_reply_mismatch(&check, data, size);
+        PROMISE(some || !plain);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         DnsMessage question;
 
+        for (int i = 0; size > 0 && (size_t) i < dns_record_table.n; i++)
+                read_records(data, size, strtab_to_string(&dns_record_table, i));
         memset(&question, 'x', sizeof(question));
         if (dns_message_parse(data, size, &question) < 0) {
                 PROMISE(question.name[0] == 'x'); /* all or nothing */

@@ -7,6 +7,7 @@ foreach t : [
         'joining',
         'liar',
         'disk',
+        'endpoints',
         'completion',
         'partition',
         'beginning',

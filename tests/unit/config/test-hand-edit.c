@@ -147,8 +147,8 @@ static void test_reject(void) {
                         "\"interval\"?");
         assert_verdict(5, "interval: 1m0s", "qqqqqqqqqq: 10s", HAND_EDIT_REJECT,
                         "cluster.yaml:15:17: checks[0].qqqqqqqqqq: no such field");
-        assert_verdict(5, "version: 5", "version: 5\nresolver: x", HAND_EDIT_REJECT,
-                        "cluster.yaml:2:11: resolver: no such field");
+        assert_verdict(5, "version: 5", "version: 5\nupstream: x", HAND_EDIT_REJECT,
+                        "cluster.yaml:2:11: upstream: no such field");
         assert_verdict(4, "interval: 30s", "interval: 5s", HAND_EDIT_REJECT,
                         "The edit conflicts with a newer change: check \"homepage\": interval was changed "
                         "here and in the cluster, to different values.");
@@ -273,7 +273,7 @@ static void test_unknown_fields(void) {
         node_init(&node);
         check = node.current->checks->pdata[0];
         check->extra = g_strdup("{\"muted\":true}");
-        node.current->extra = g_strdup("{\"resolvers\":[]}");
+        node.current->extra = g_strdup("{\"upstreams\":[]}");
         g_free(node.texts[5]);
         node.texts[5] = document_to(node.current);
         edited = replace(node.texts[5], "type: tcp", "type: tcp\n    muted: true");

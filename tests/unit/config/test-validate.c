@@ -358,6 +358,68 @@ static void test_counts(void) {
         g_assert_cmpstr(diagnostic->field, ==, "type");
 }
 
+#define HTTP "type: http, target: 'https://h', "
+#define DNS "type: dns, target: h, "
+#define CERT "client_cert: '-----BEGIN CERTIFICATE-----', "
+
+static void test_probe_settings(void) {
+        static const char *const cases[][2] = {
+                { HTTP "expect_status: 300-200", "expect_status" },
+                { HTTP "expect_status: '200,'", "expect_status" },
+                { HTTP "expect_status: 2xx", "expect_status" },
+                { HTTP "method: 'GET /x'", "method" },
+                { HTTP "method: TRACE", "method" },
+                { HTTP "method: HEAD, json: [a=b]", "method" },
+                { HTTP "headers: [hush]", "headers" },
+                { HTTP "headers: [\"A: b\\nC: d\"]", "headers" },
+                { HTTP "headers: ['X-API-Key: hush']", "headers" },
+                { HTTP "headers: ['Authorization: hush']", "headers" },
+                { HTTP "headers: ['Content-Length: 1']", "headers" },
+                { HTTP "secret_headers: \"A: b\\nhush\"", "secret_headers" },
+                { HTTP "secret_headers: \"A: hush\\rB: c\"", "secret_headers" },
+                { HTTP "secret_headers: 'Host: hush'", "secret_headers" },
+                { HTTP "data: a, secret_data: hush", "secret_data" },
+                { HTTP "user: 'joe:hush'", "user" },
+                { HTTP "password: hush", "user" },
+                { HTTP "user: joe, bearer: hush", "bearer" },
+                { HTTP "bearer: Bearer hush", "bearer" },
+                { HTTP "body_regex: '('", "body_regex" },
+                { HTTP "json: [status]", "json" },
+                { HTTP "json: ['a[=1']", "json" },
+                { HTTP "json: ['a..b=1']", "json" },
+                { HTTP "ca: /etc/ca.pem", "ca" },
+                { HTTP "client_cert: '-----BEGIN CERTIFICATE----- PRIVATE KEY hush'", "client_cert" },
+                { HTTP CERT "client_key: ''", "client_key" },
+                { HTTP CERT "client_key: hush", "client_key" },
+                { HTTP "slower_than: 10s", "slower_than" },
+                { HTTP "ip: 5", "ip" },
+                { HTTP "resolvers: ['ns.test:53']", "resolvers" },
+                { "type: tcp, target: 'h:1', send: '\\x1'", "send" },
+                { "type: dns, target: 192.0.2.53", "target" },
+                { DNS "dns_rcode: fine", "dns_rcode" },
+                { DNS "dns_exact: true", "dns_exact" },
+                { DNS "dns_answers: ['192.0.2.1,192.0.2.2']", "dns_answers" },
+                { DNS "dns_answers: ['::1']", "dns_answers" },
+                { DNS "dns_answers: [192.0.2.1], dns_rcode: NXDOMAIN", "dns_answers" },
+        };
+
+        assert_check(HTTP "expect_status: 0, follow: off, resolvers: ['::1', '[::1]:54']", NULL);
+        assert_check(HTTP "expect_status: '200, 300-399', method: PROPFIND", NULL);
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *text = g_strdup_printf("{name: n, %s}", cases[i][0]);
+                _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+                _cleanup_(check_freep) Check *check = NULL;
+
+                g_test_message("%s", text);
+                g_assert_cmpint(yaml_parse(&check_type, text, strlen(text), 0, (void **) &check,
+                                                &diagnostic),
+                                ==, 0);
+                g_assert_cmpint(check_validate(check, &diagnostic), ==, -EINVAL);
+                g_assert_cmpstr(diagnostic->field, ==, cases[i][1]);
+                g_assert_null(strstr(diagnostic->text, "hush"));
+        }
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/validate/times", test_times);
@@ -368,5 +430,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/validate/peers", test_peers);
         g_test_add_func("/validate/document", test_document);
         g_test_add_func("/validate/counts", test_counts);
+        g_test_add_func("/validate/probe-settings", test_probe_settings);
         return g_test_run();
 }

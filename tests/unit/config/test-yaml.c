@@ -288,7 +288,7 @@ static void test_lax(void) {
         g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         _cleanup_(document_freep) Document *document =
                         parse_leniently("updated_at: never\n"
-                                        "resolvers: [a]\n"
+                                        "upstreams: [a]\n"
                                         "checks:\n"
                                         "  - {name: a, type: ftp, interval: -1s, ip: -2}\n"
                                         "  - {name: b, interval: 10ns}\n",
@@ -302,7 +302,7 @@ static void test_lax(void) {
         g_assert_cmpuint(a->ip, ==, 0);
         g_assert_cmpuint(b->interval, ==, 1);
         g_assert_cmpuint(warnings->len, ==, 4);
-        g_assert_cmpstr(first, ==, "line 2:12: resolvers: no such field");
+        g_assert_cmpstr(first, ==, "line 2:12: upstreams: no such field");
 }
 
 static void test_unknown_kept(void) {
@@ -329,13 +329,13 @@ static void test_unknown_kept(void) {
                                    "        lines\n"
                                    "    disabled: true\n"
                                    "alerts: []\n"
-                                   "resolvers:\n"
+                                   "upstreams:\n"
                                    "  - 10.0.0.1\n";
         _cleanup_(document_freep) Document *document = parse_flags(text, YAML_KEEP_UNKNOWN), *back = NULL;
         Check *check = document->checks->pdata[0];
         g_autofree char *again = NULL;
 
-        g_assert_cmpstr(document->extra, ==, "{\"resolvers\":[\"10.0.0.1\"]}");
+        g_assert_cmpstr(document->extra, ==, "{\"upstreams\":[\"10.0.0.1\"]}");
         g_assert_nonnull(strstr(check->extra,
                         "\"expect\":[1,2.5,\"true\",true,null,[],{},{\"a\":1,\"b\":[\"x\"]},[\"nested\"]]"));
         again = yaml_emit(&document_type, document, NULL, 0);

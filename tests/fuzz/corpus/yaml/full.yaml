@@ -25,5 +25,5 @@ alerts:
 
         indented
       {{end}}
-resolvers: [1, 2.5, null, {a: {b: []}}]
+upstreams: [1, 2.5, null, {a: {b: []}}]
 ...

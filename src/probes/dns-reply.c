@@ -1,0 +1,220 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "probes/dns-reply.h"
+
+#include <arpa/inet.h>
+#include <resolv.h>
+
+#include "base/limits.h"
+#include "model/dns.h"
+
+/* After an error, all reads return nothing. */
+typedef struct Reader {
+        const uint8_t *packet, *p, *end;
+        bool broken;
+} Reader;
+
+static const uint8_t *take(Reader *reader, size_t n) {
+        reader->broken = reader->broken || n > (size_t) (reader->end - reader->p);
+        return reader->broken ? NULL : (reader->p += n) - n;
+}
+
+static uint32_t take_number(Reader *reader, size_t n) {
+        const uint8_t *bytes = take(reader, n);
+        uint32_t number = 0;
+
+        for (size_t i = 0; bytes && i < n; i++)
+                number = number << 8 | bytes[i];
+        return number;
+}
+
+static void take_name(Reader *reader, char name[static NS_MAXDNAME]) {
+        if (reader->broken || !take(reader, (size_t) dn_expand(reader->packet, reader->end, reader->p, name,
+                                                            NS_MAXDNAME)))
+                *name = 0;
+}
+
+static void take_text(Reader *reader, size_t n, GString *s) {
+        const uint8_t *bytes = take(reader, n);
+
+        for (size_t i = 0; bytes && i < n; i++)
+                if (bytes[i] == 0)
+                        g_string_append(s, "\\x00");
+                else
+                        g_string_append_c(s, (char) bytes[i]);
+}
+
+/* letter: of DnsRecordType.layout */
+static void take_part(Reader *reader, char letter, GString *s) {
+        char text[NS_MAXDNAME];
+        const uint8_t *bytes;
+
+        switch (letter) {
+        case 'a':
+        case 'A':
+                bytes = take(reader, letter == 'a' ? NS_INADDRSZ : NS_IN6ADDRSZ);
+                if (bytes)
+                        g_string_append(s, inet_ntop(letter == 'a' ? AF_INET : AF_INET6, bytes, text,
+                                                           sizeof text));
+                break;
+        case 'n':
+                take_name(reader, text);
+                g_string_append(s, *text ? text : ".");
+                break;
+        case 's':
+        case 'S':
+                do
+                        take_text(reader, take_number(reader, 1), s);
+                while (letter == 'S' && !reader->broken && reader->p < reader->end);
+                break;
+        case 't':
+                take_text(reader, (size_t) (reader->end - reader->p), s);
+                break;
+        case 'x':
+                for (; reader->p < reader->end; reader->p++) {
+                        g_string_append_c(s, "0123456789abcdef"[*reader->p >> 4]);
+                        g_string_append_c(s, "0123456789abcdef"[*reader->p & 15]);
+                }
+                break;
+        default:
+                g_string_append_printf(
+                                s, "%" G_GUINT32_FORMAT, take_number(reader, (size_t) (letter - '0')));
+        }
+}
+
+static char *take_data(Reader *reader, const char *layout) {
+        GString *s = g_string_new(NULL);
+
+        for (const char *letter = layout; *letter; letter++)
+                take_part(reader, *letter, letter == layout ? s : g_string_append_c(s, ' '));
+        reader->broken = reader->broken || reader->p != reader->end;
+        return g_string_free(s, /* free_segment= */ FALSE);
+}
+
+/* name: whose records count; a CNAME changes it */
+static void take_record(Reader *reader, const DnsRecordType *wanted, char name[static NS_MAXDNAME],
+                GPtrArray *records) {
+        Reader data = { .packet = reader->packet };
+        char owner[NS_MAXDNAME];
+        unsigned type, class;
+
+        take_name(reader, owner);
+        type = take_number(reader, 2);
+        class = take_number(reader, 2);
+        (void) take(reader, 4); /* TTL */
+        data.p = take(reader, take_number(reader, 2));
+        data.end = reader->p;
+        if (reader->broken || class != ns_c_in || g_ascii_strcasecmp(owner, name) != 0)
+                return;
+        if (type == wanted->number)
+                g_ptr_array_add(records, take_data(&data, wanted->layout));
+        else if (type == ns_t_cname)
+                take_name(&data, name);
+        reader->broken = data.broken;
+}
+
+/* ---- comparing ---- */
+
+/* One spelling for each value. It also accepts the quotes and final dots that dig prints. */
+static char *normalize(const DnsRecordType *type, const char *text) {
+        char address[INET6_ADDRSTRLEN];
+        struct in6_addr bytes;
+        GString *s;
+
+        if (type->number == ns_t_aaaa && inet_pton(AF_INET6, text, &bytes) > 0)
+                return g_strdup(inet_ntop(AF_INET6, &bytes, address, sizeof address));
+        s = g_string_new(NULL);
+        for (const char *p = text; *p; p++)
+                if (strncmp(p, "\" \"", 3) == 0)
+                        p += 2;
+                else if (*p != '"' && !(*p == '.' && strchr(" ", p[1]) && strchr(type->layout, 'n')))
+                        g_string_append_c(s, type->number == ns_t_txt ? *p : g_ascii_tolower(*p));
+        return g_string_free(s, /* free_segment= */ FALSE);
+}
+
+/* parts: the pattern, split at each "*". Never backtracks. */
+static bool matches(char *const *parts, const char *text) {
+        if (!parts[0] || !parts[1])
+                return g_str_equal(text, parts[0] ?: "");
+        if (!g_str_has_prefix(text, *parts))
+                return false;
+        for (text += strlen(*parts++); parts[1]; text += strlen(*parts++)) {
+                text = strstr(text, *parts);
+                if (!text)
+                        return false;
+        }
+        return g_str_has_suffix(text, *parts);
+}
+
+static char *missing(const DnsRecordType *type, const char *answer, const GPtrArray *records) {
+        GString *s = g_string_new(NULL);
+
+        g_string_printf(s, "no %s record \"%.*s\"; found", type->name, QUOTE_MAX_BYTES, answer);
+        for (unsigned i = 0; i < MIN(records->len, 3); i++)
+                g_string_append_printf(s, "%s \"%.*s\"", i > 0 ? "," : "", QUOTE_MAX_BYTES,
+                                (char *) records->pdata[i]);
+        if (records->len > 3)
+                g_string_append_printf(s, " and %u more", records->len - 3);
+        return g_string_free(s, /* free_segment= */ FALSE);
+}
+
+static char *compare(const Check *check, const DnsRecordType *type, const GPtrArray *records) {
+        g_autoptr(GPtrArray) values = g_ptr_array_new_with_free_func(g_free);
+        bool expected[DNS_RECORDS_MAX] = {};
+
+        if (records->len == 0)
+                return g_strdup_printf("no %s record", type->name);
+        for (unsigned i = 0; i < records->len; i++)
+                g_ptr_array_add(values, normalize(type, records->pdata[i]));
+        for (char **answer = check->dns_answers; answer && *answer; answer++) {
+                g_autofree char *pattern = normalize(type, *answer);
+                g_auto(GStrv) parts = g_strsplit(pattern, "*", -1);
+                bool found = false;
+
+                for (unsigned i = 0; i < values->len; i++)
+                        if (matches(parts, values->pdata[i]))
+                                found = expected[i] = true;
+                if (!found)
+                        return missing(type, *answer, records);
+        }
+        for (unsigned i = 0; check->dns_exact && i < records->len; i++)
+                if (!expected[i])
+                        return g_strdup_printf("unexpected %s record \"%.*s\"", type->name, QUOTE_MAX_BYTES,
+                                        (char *) records->pdata[i]);
+        return NULL;
+}
+
+char *dns_rcode_mismatch(const Check *check, unsigned rcode) {
+        const char *name = strtab_to_string(&dns_rcode_table, (int) rcode);
+        const int wanted = dns_rcode(check->dns_rcode);
+
+        if ((int) rcode == wanted)
+                return NULL;
+        if (!name)
+                return g_strdup_printf("rcode %u", rcode);
+        if (wanted > 0)
+                return g_strdup_printf(
+                                "rcode %s, expected %s", name, strtab_to_string(&dns_rcode_table, wanted));
+        return g_strdup_printf("rcode %s", name);
+}
+
+char *dns_reply_mismatch(const Check *check, const uint8_t *packet, size_t size) {
+        g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(g_free);
+        const DnsRecordType *type = dns_record_type(check->dns_record);
+        Reader reader = { packet, packet, packet + size };
+        const unsigned rcode = take_number(&reader, 4) & 15;
+        const unsigned n_questions = take_number(&reader, 2), n_answers = take_number(&reader, 2);
+        char name[NS_MAXDNAME];
+
+        (void) take(&reader, 4); /* the sizes of the other sections */
+        take_name(&reader, name);
+        (void) take(&reader, NS_QFIXEDSZ);
+        if (n_answers > DNS_RECORDS_MAX)
+                return g_strdup("reply has too many records");
+        for (unsigned i = 0; i < n_answers; i++)
+                take_record(&reader, type, name, records);
+        if (reader.broken || n_questions != 1)
+                return g_strdup("malformed reply");
+        if (rcode != 0 || dns_rcode(check->dns_rcode) != 0)
+                return dns_rcode_mismatch(check, rcode);
+        return compare(check, type, records);
+}

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Queries one record type of one name. Each probe has a channel of its own, so it starts with the first
+ * server, uses a new port, and leaves no query behind.
+ *
+ * The resolvers of the check are its target: their silence is a failure. Other resolvers are a part of this
+ * node, as in net/resolver.h. */
+
+#include "model/dns.h"
+#include "net/clock.h"
+#include "net/dns-channel.h"
+#include "net/dns-message.h"
+#include "probes/context.h"
+#include "probes/dns-reply.h"
+
+typedef struct Dns {
+        char *name;
+        DnsChannel *channel;
+        sd_event_source *end; /* a channel cannot be freed from within its call-back */
+        unsigned rcode;       /* of a server that c-ares skipped */
+        bool replied;
+        char *mismatch;
+} Dns;
+
+/* An address becomes its name for PTR records: RFC 1035 section 3.5, RFC 3596 section 2.5. */
+static char *name_to_query(const char *target) {
+        const uint8_t *bytes;
+        Address address;
+        GString *s;
+
+        if (address_from_string(target, &address) < 0)
+                return g_str_is_ascii(target) ? g_strdup(target) : g_hostname_to_ascii(target);
+        if (address.sa.sa_family == AF_INET) {
+                bytes = (const uint8_t *) &address.in.sin_addr;
+                return g_strdup_printf("%u.%u.%u.%u.in-addr.arpa", bytes[3], bytes[2], bytes[1], bytes[0]);
+        }
+        bytes = address.in6.sin6_addr.s6_addr;
+        s = g_string_new(NULL);
+        for (int i = 15; i >= 0; i--)
+                g_string_append_printf(s, "%x.%x.", bytes[i] & 15, bytes[i] >> 4);
+        return g_string_free(g_string_append(s, "ip6.arpa"), /* free_segment= */ FALSE);
+}
+
+static void dns_conclude(Probe *probe) {
+        const Check *check = probe->check;
+        Dns *dns = probe->work;
+        const int error = dns_channel_send_error(dns->channel);
+        bool failed = check->resolvers && *check->resolvers;
+        g_autofree char *detail = NULL;
+
+        g_free(probe->observation->address);
+        probe->observation->address = dns_channel_last_server(dns->channel);
+        probe->observation->resolve = now_boottime() - probe->began_usec;
+        if (dns->replied)
+                return probe_finish(probe, dns->mismatch ? OBSERVATION_FAILED : OBSERVATION_OK,
+                                dns->mismatch ?: "");
+
+        if (dial_error_is_local(error)) {
+                detail = dial_error_text(error);
+                failed = false;
+        } else if (dns->rcode != DNS_NOERROR) {
+                detail = dns_rcode_mismatch(check, dns->rcode);
+                failed = failed || dns->rcode == DNS_SERVFAIL;
+        } else
+                failed = failed || resolver_answered_other(probe->resolver, dns->name, probe->interval);
+        probe_finish(probe, failed ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
+                        detail ?: "no answer from any resolver");
+}
+
+static int on_end(sd_event_source *source, void *userdata) {
+        dns_conclude(userdata);
+        return 0;
+}
+
+static void on_packet(void *userdata, const uint8_t *packet, size_t n) {
+        Probe *probe = userdata;
+        Dns *dns = probe->work;
+        DnsMessage message;
+
+        if (dns_message_parse(packet, n, &message) < 0)
+                return;
+        if (message.rcode == DNS_NOERROR || message.rcode == DNS_NXDOMAIN)
+                resolver_note_answer(probe->resolver, message.name);
+        else if (dns->rcode != DNS_SERVFAIL)
+                dns->rcode = message.rcode;
+}
+
+static void on_reply(void *userdata, int status, int timeouts, unsigned char *packet, int size) {
+        Probe *probe = userdata;
+        Dns *dns = probe->work;
+
+        if (status == ARES_EDESTRUCTION)
+                return;
+        dns->replied = packet || status == ARES_EBADNAME;
+        if (dns->replied)
+                dns->mismatch = packet ? dns_reply_mismatch(probe->check, packet, (size_t) size)
+                                       : g_strdup("not a DNS name");
+        (void) sd_event_source_set_enabled(dns->end, SD_EVENT_ONESHOT);
+}
+
+static int dns_start(Probe *probe) {
+        static const DnsChannelHandler handler = { .answered = on_packet };
+        const Network *network = probe->context->network;
+        const DnsRecordType *type = dns_record_type(probe->check->dns_record);
+        const int rcode = dns_rcode(probe->check->dns_rcode);
+        const ResolverOptions options = {
+                .servers = probe->dns_servers ?: network->dns_servers,
+                .make_socket = network->dial.make_socket,
+                .single_use = true,
+                .any_rcode = rcode != DNS_NOERROR && rcode != DNS_NXDOMAIN,
+        };
+        Dns *dns = probe->work = g_new0(Dns, 1);
+        int r;
+
+        dns->name = name_to_query(probe->check->target);
+        if (!type || rcode < 0 || !dns->name)
+                return -EINVAL;
+        r = sd_event_add_defer(network->event, &dns->end, on_end, probe);
+        if (r >= 0)
+                r = sd_event_source_set_enabled(dns->end, SD_EVENT_OFF);
+        if (r >= 0)
+                r = dns_channel_new(network->event, &options, &handler, probe, &dns->channel);
+        if (r < 0)
+                return r;
+        dns_channel_query(dns->channel, dns->name, type->number, on_reply, probe);
+        return 0;
+}
+
+static void dns_cancel(Probe *probe) {
+        Dns *dns = TAKE_PTR(probe->work);
+
+        if (!dns)
+                return;
+        (void) dns_channel_free(dns->channel);
+        (void) sd_event_source_disable_unref(dns->end);
+        g_free(dns->mismatch);
+        g_free(dns->name);
+        g_free(dns);
+}
+
+/* c-ares allocates large tables for each channel. */
+static unsigned dns_cost(const Check *check) {
+        return PROBE_COST_TLS;
+}
+
+const ProbeVTable dns_probe = {
+        .start = dns_start,
+        .expired = dns_conclude,
+        .cancel = dns_cancel,
+        .cost = dns_cost,
+};

@@ -1,0 +1,282 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""http, tcp and dns checks against nginx, OpenSSH, Dovecot and dnsmasq: up, down, silent, lying and slow."""
+
+import contextlib
+import fnmatch
+import json
+import shlex
+import signal
+import socket
+import subprocess
+import threading
+
+import harness
+from harness import Cluster, wait_for
+from tls_servers import AS_USER, Servers
+
+UP = "ok: "
+SECRET = "hush-4711"
+
+
+class World(Servers):
+    """One node and its targets. In commands, {NAME} is the address of the port NAME."""
+
+    def __init__(self, **credentials):
+        super().__init__()
+        self.cluster = self.enter_context(Cluster(1))
+        self.node = self.cluster.nodes[0]
+        self.node.set_credentials(**credentials)
+        self.cluster.up()
+        self.n = 0
+
+    def __getitem__(self, name):
+        return self.dir if name == "dir" else f"127.0.0.1:{self.port(name)}"
+
+    def quctl(self, line, **more):
+        return self.node.quctl(*shlex.split(line.format_map(self)), **more)
+
+    def add(self, line):
+        self.n += 1
+        kind, rest = line.split(" ", 1)
+        self.quctl(f"check add {kind} c{self.n} --interval 2s {rest}")
+        return f"c{self.n}"
+
+    def votes(self, name, pattern):
+        def matches():
+            vote = json.loads(self.quctl(f"--json=short why {name}").stdout)["votes"][0]
+            said = f"{vote['result']}: {vote['detail']}"
+            if not fnmatch.fnmatchcase(said, pattern):
+                raise harness.Failure(said)
+            return True
+        wait_for(f"{name} says {pattern}", matches, every=0.3)
+
+    def expect(self, rows):
+        for name, pattern in [(self.add(line), pattern) for line, pattern in rows.items()]:
+            self.votes(name, pattern)
+            self.quctl(f"check remove {name}")
+
+    @contextlib.contextmanager
+    def stuttering(self):
+        """The servers run only for a moment in every 0.9 s."""
+        done = threading.Event()
+
+        def stutter():
+            while not done.wait(0.15):
+                self.signal(signal.SIGSTOP)
+                done.wait(0.75)
+                self.signal(signal.SIGCONT)
+        thread = threading.Thread(target=stutter)
+        thread.start()
+        try:
+            yield
+        finally:
+            done.set()
+            thread.join()
+
+    def decay(self, lines, silent, down):
+        """Each check is up. Then its server is slow, silent and gone."""
+        names = [self.add(f"{line} --slower-than 250ms") for line in lines]
+
+        def all_vote(pattern):
+            for name in names:
+                self.votes(name, pattern)
+        all_vote(UP)
+        with self.stuttering():
+            all_vote("failed: too slow: took *s, the limit is 250ms")
+        self.signal(signal.SIGSTOP)
+        all_vote(silent)
+        self.stop()
+        all_vote(down)
+        self.cluster.all_see(names[0], "down")
+
+    def site(self):
+        """/echo describes the request. The file "requests" has a line for each request to the port "other"."""
+        self.issue("server")
+        self.issue("client", "client")
+        self.write("users", f"joe:{{PLAIN}}{SECRET}\n")
+        self.write("health", '{"status": "degraded", "db": [{"up": true, "hosts": "a,b"}]}')
+        self.write("letters", "a" * 500_000 + "!")
+        self.write("huge", json.dumps({"status": "ok", "rest": "x" * 2**20}))
+        paths = "".join(f"{kind}_temp_path {self.dir};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+        said = "$request_method|$http_authorization|$http_x_key|$http_x_more|$content_type|$content_length|$ssl_client_s_dn"
+        places = f"""location /echo {{ return 200 "{said}"; }}
+            location /empty {{ return 204; }}
+            location /302 {{ return 302 $args; }}
+            location /307 {{ return 307 $args; }}
+            location /login {{ auth_basic x; auth_basic_user_file users; try_files /health =404; }}
+            location /drip {{ limit_rate 1k; try_files /letters =404; }}"""
+        self.run("web", "/usr/sbin/nginx", "-e", "stderr", "-c", self.write("nginx.conf", f"""
+            daemon off; master_process off; pid {self.dir}/nginx.pid; events {{}}
+            http {{ access_log off; {paths} root {self.dir}; log_format all "{said}";
+                ssl_certificate server.crt; ssl_certificate_key server.key;
+                ssl_client_certificate ca.crt; ssl_verify_depth 2;
+                server {{ listen {self["web"]}; {places} }}
+                server {{ listen {self["mutual"]} ssl http2; ssl_verify_client on; {places} }}
+                server {{ listen {self["other"]} ssl; ssl_verify_client optional; {places}
+                          access_log {self.dir}/requests all; }} }}"""))
+
+    def dnsmasq(self, name, *records):
+        self.run(name, "/usr/sbin/dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts",
+                 "--bind-interfaces", "--listen-address=127.0.0.1", f"--port={self.port(name)}", *records)
+
+
+CLIENT = "--insecure --client-cert {dir}/client.crt --client-key {dir}/client.key"
+
+
+def test_http():
+    with World(token=SECRET, headers="X-Key: 1\nX-More: 2") as world:
+        world.site()
+        (world.node.credentials_dir / "key").write_text((world.dir / "client.key").read_text())
+        echo, health = "http http://{web}/echo", "http http://{web}/health"
+        mutual = f"http https://localhost:{world.port('mutual')}/echo --ca {world.ca}"
+        world.expect({
+            "http http://{web}/empty --expect 200,203-205": UP,
+            "http http://{web}/empty --expect 200,300-399": "failed: status 204 No Content",
+            "http http://{web}/302?/echo --follow off": "failed: status 302 *",
+            f"{health} --method HEAD --ip 4": UP,
+            f"{health} --ip 6": "failed: resolve: no IPv6 address",
+            f"{echo} --method PUT --header 'X-More: a, b' --header Content-Type:x/y --body-match 'PUT|||a, b|x/y|0|'": UP,
+            "http http://{web}/307?/echo --data [1] --body-match POST||||application/json|3|": UP,
+            "http http://{web}/302?/echo --data a=1 --header Content-Type:x/y --body-match GET||||||": UP,
+            f"http http://{{web}}/302?/login --user joe --password {SECRET}": UP,
+            "http http://{web}/login --user joe --password wrong": "failed: status 401 Unauthorized",
+            f"{echo} --bearer-credential token --secret-header-credential headers --body-match 'Bearer {SECRET}|1|2'": UP,
+            f"{echo} --secret-header X-Key:1 --secret-header X-More:2 --secret-data abcd --body-regex '^POST..1.2.*4.$'": UP,
+            f"{echo} --bearer-credential none": 'abstained: the credential "none" is missing on this node',
+            f"{echo} --bearer-credential headers": 'abstained: the credential "headers" is not a single line*',
+            f"{echo} --secret-header-credential token": 'abstained: the credential "token": not a header*',
+            f"{health} --json db[0].up=true --json db.0.hosts=a,b": UP,
+            f"{health} --json status=ok": 'failed: JSON status is "degraded", expected ok',
+            f"{health} --json status=ok --bearer-credential token": "failed: JSON status is not ok",
+            f"{health} --body-regex 'status.: .ok'": "failed: body does not match the regular expression",
+            f"{echo} --json status=ok": "failed: body is not valid JSON: *",
+            "http http://{web}/huge --json status=ok": "failed: JSON body is larger than 1 MiB",
+            "http http://{web}/letters --body-regex '(a+)+$'": "abstained: regular expression needs too much *",
+            "http http://{web}/drip --body-regex !": "failed: timeout after 2s",
+            mutual: "failed: status 400 *",
+            mutual + " --client-cert {dir}/client.crt --client-key-credential key --body-match CN=client": UP,
+            mutual + " --client-cert {dir}/client.crt --client-key {dir}/server.key":
+                "abstained: cannot use the client certificate: *",
+        })
+        world.decay([health], "failed: timeout after 2s", "failed: connection refused")
+
+
+def test_secrets_stay_with_their_server():
+    with World() as world:
+        world.site()
+        secrets = f"{CLIENT} --bearer {SECRET} --secret-header X-Key:{SECRET}"
+        world.expect({
+            "http https://{mutual}/307?/echo --body-regex 'hush.*hush.*CN=client' " + secrets: UP,
+            "http https://{mutual}/307?https://{other}/echo " + secrets: UP,
+            "http http://{web}/302?https://{other}/302?http://{web}/login --insecure --user joe --password " + SECRET:
+                "failed: status 401 *",
+            "http http://{web}/307?https://{other}/echo --insecure --secret-data " + SECRET:
+                "failed: redirect of secret data to another server refused",
+        })
+        assert set((world.dir / "requests").read_text().split()) == {"GET|-|-|-|-|-|-"}
+
+        name = world.add("http https://{mutual}/echo " + secrets.replace("--insecure", ""))
+        for edit in ("--target https://{other}/echo", "--insecure", "--ca {dir}/ca.crt", "--resolver 127.0.0.1",
+                     "--header host:evil.test"):
+            assert "enter the secret again" in world.quctl(f"check edit {name} {edit}", check=False).stderr, edit
+        world.quctl(f"check edit {name} {secrets}")
+        world.quctl(f"check edit {name} --target https://{{mutual}}/echo2 --body-regex hush.*hush.*CN=client")
+        document = world.quctl("config show").stdout
+        world.quctl("config check -", input=document)
+        world.quctl("config apply -", input=document.replace("echo2", "echo3"))
+        world.votes(name, UP)
+        shown = [world.quctl(f"--json=short {verb}").stdout for verb in ("check list", "status", f"why {name}")]
+        for text in document, world.node.text(), *shown:
+            assert SECRET not in text and "PRIVATE KEY" not in text
+
+        # an edit of the version from before the secret
+        name = world.add("http http://{web}/echo")
+        document = world.quctl("config show").stdout.replace(world["web"], world["other"])
+        world.quctl(f"check edit {name} --bearer {SECRET}")
+        assert "enter the secret again" in world.quctl("config apply -", input=document, check=False).stderr
+
+
+def test_tcp():
+    with World() as world:
+        world.site()
+        world.dovecot("server")
+        subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", world.dir / "host"], check=True, **AS_USER)
+        penalties = subprocess.run(["/usr/sbin/sshd", "-G", "-f", "/dev/null"], capture_output=True, text=True).stdout
+        world.run("ssh", "/usr/sbin/sshd", "-De", "-h", world.dir / "host", "-f", world.write(
+            "sshd.conf", f"ListenAddress {world['ssh']}\nPidFile none\n"
+            + "PerSourcePenalties no\n" * ("persourcepenalties" in penalties)))
+        wrong = "failed: reply does not contain the expected text: "
+        world.expect({
+            r"tcp {imap} --send 'a NOOP\r\n' --match '\x0aa OK'": UP,
+            r"tcp {smtp} --send 'QUIT\r\n'": UP,
+            "tcp {ssh} --match '220 '": wrong + '"SSH-2.0-OpenSSH*"',
+            r"tcp {smtp} --send 'QUIT\r\n' --match SSH-": wrong + '"220 *"',
+            r"tcp {web} --send 'GET /letters\r\n' --match !": wrong + '"' + "a" * 80 + '"',
+        })
+        world.decay(["tcp {ssh} --match SSH-2.0-", "tcp {smtp} --match '220 '"],
+                    "failed: connected, but no reply", "failed: connection refused")
+
+
+def test_dns():
+    with World() as world:
+        world.dnsmasq(
+            "ns", "--local=/test/", "--host-record=a.test,192.0.2.10,2001:db8::1", "--host-record=a.test,192.0.2.11",
+            "--cname=www.test,a.test", "--mx-host=a.test,mail.test,10", "--txt-record=a.test,v=spf1 m,x -all",
+            "--srv-host=_ldap._tcp.test,a.test,389,1,2", "--caa-record=a.test,0,issue,ca.test",
+            "--dns-rr=a.test,52,030101abcd", "--dns-rr=a.test,6,016e00016800" + "00000007" * 5,
+            "--dns-rr=short.test,15,00", "--host-record=xn--bcher-kva.test,192.0.2.12",
+            *(f"--txt-record=large.test,{i}{'x' * 200}" for i in range(10)))
+        world.expect({f"dns {line} --resolver {{ns}}": vote for line, vote in {
+            "www.test --answer 192.0.2.11 --answer 192.0.2.10 --exact": UP,
+            "bücher.test": UP,
+            "a.test --answer 192.0.2.1": 'failed: no A record "192.0.2.1"; found "192.0.2.1?", "192.0.2.1?"',
+            "a.test --answer 192.0.2.10 --exact": 'failed: unexpected A record "192.0.2.11"',
+            "a.test. --record aaaa --answer 2001:DB8:0::1": UP,
+            "www.test --record CNAME --answer A.test.": UP,
+            "a.test --record MX --answer '10 mail.test'": UP,
+            "a.test --record TXT --answer 'v=spf1*mx*-all'": UP,
+            "a.test --record CAA --answer '0 issue \"ca.test\"'": UP,
+            "a.test --record TLSA --answer '3 1 1 ABCD'": UP,
+            "a.test --record SOA --answer 'n. h. 7 7 7 7 7'": UP,
+            "_ldap._tcp.test --record SRV --answer '1 2 389 a.test'": UP,
+            "192.0.2.10 --record PTR --answer a.test": UP,
+            "2001:db8::1 --record PTR --answer a.test": UP,
+            "large.test --record TXT --answer 0x* --answer 9x*": UP,  # needs TCP
+            "a.test --record NS": "failed: no NS record",
+            "short.test --record MX": "failed: *",
+            "none.test": "failed: rcode NXDOMAIN",
+            "none.test --rcode nxdomain": UP,
+            "a.test --rcode NXDOMAIN": "failed: rcode NOERROR, expected NXDOMAIN",
+            "example.com": "failed: rcode REFUSED",
+            "example.com --rcode REFUSED": UP,
+        }.items()})
+        world.decay(["dns a.test --resolver {ns}"], *["failed: no answer from any resolver"] * 2)
+
+
+def test_resolvers():
+    with World() as world, socket.socket(type=socket.SOCK_DGRAM) as silent:
+        silent.bind(("127.0.0.1", world.port("silent")))
+        world.site()
+        world.dnsmasq("refusing")
+        world.dnsmasq("ns", "--local=/test/", "--host-record=a.test,127.0.0.1")
+        world.dnsmasq("empty", "--local=/#/")
+        web = f"a.test:{world.port('web')}"
+        lines = "dns a.test", f"http http://{web}/302?http://{web}/echo", f"tcp {web}"
+        world.expect({line + " --resolver {dead},{silent},{refusing},{ns}": UP for line in lines})
+
+        world.quctl("config apply -", input="resolvers: ['{dead}', '{ns}']\n".format_map(world) + world.quctl("config show").stdout)
+        names = [world.add(line) for line in lines]
+        world.expect({f"tcp {web} --resolver {{empty}}": "failed: resolve: no such host"})
+        for name in names:
+            world.votes(name, UP)
+
+        file = world.node.dir / "cluster.yaml"
+        wait_for("the file is written", lambda: f"version: {world.node.status()['version']}\n" in file.read_text())
+        file.write_text(file.read_text().replace(world["ns"], world["silent"]))
+        for name in names:
+            world.votes(name, "abstained: no answer from any resolver")
+        assert world["dead"] in world.quctl("config show").stdout
+
+
+if __name__ == "__main__":
+    harness.main(globals())
