@@ -3,7 +3,8 @@
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <!--
   An alert sends notifications to a mail server or webhook. Its path is /org/quptime1/alert/ID, escaped by
-  sd_bus_path_encode(3). Use Manager.ListAlerts() to read its templates. Secrets cannot be read.
+  sd_bus_path_encode(3). Use Manager.ListAlerts() to read its templates and the fields of its preset.
+  Secrets cannot be read.
 -->
 <node>
   <interface name="org.quptime1.Alert">
@@ -16,7 +17,7 @@
     <!-- Name: The unique name of the alert. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Type: Either "smtp" or "discord". -->
+    <!-- Type: "smtp", or a name from Manager.ListAlertTypes(). -->
     <property name="Type" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>

@@ -75,10 +75,25 @@
 
     <!--
       ListAlerts: Lists the alerts in configuration order. Each row has the fields of org.quptime1.Alert, plus
-      smtp_password, discord_webhook, subject_template and body_template.
+      smtp_password, subject_template, body_template, and those fields of its preset that are set.
     -->
     <method name="ListAlerts">
       <arg type="aa{sv}" name="alerts" direction="out"/>
+    </method>
+
+    <!--
+      ListAlertTypes: Lists the presets that this node knows; see quptime-channels(7). Each row has:
+      - name, title, docs (s): the type for AddAlert(), the name of the service, and a link
+      - source (s): "built-in", the path of a file, or "cluster" if only an existing alert has the preset
+      - problem (s): why the file cannot be used, or empty
+      - per_incident, merges_repeats, has_subject (b): how the service treats messages
+      - fields (aa{sv}): name, help, pattern, default (s), and required, secret, is_number, is_url (b)
+
+      Pass these fields to AddAlert() and EditAlert() like all others. If you pass the unchanged type to
+      EditAlert(), the alert gets this node's version of the preset.
+    -->
+    <method name="ListAlertTypes">
+      <arg type="aa{sv}" name="types" direction="out"/>
     </method>
 
     <!--

@@ -54,6 +54,8 @@ def manual(version, page):
     for found in BLOCK.finditer(page):
         if found["code"]:
             lines += [".PP", ".RS 4", ".EX", escaped(found["code"]), ".EE", ".RE"]
+        elif found[0] == "<!-- @presets -->":
+            lines.append("@presets")  # for fields.c
         elif found["text"]:
             lines += block(found["text"])
     return re.sub(r"(?m)^(\.S[HS] .*)\n\.PP$", r"\1", "\n".join(lines))

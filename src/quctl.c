@@ -5,6 +5,7 @@
 #include <glib.h>
 #include <sys/resource.h>
 
+#include "ctl/presets.h"
 #include "ctl/verbs.h"
 #include "tui/dashboard.h"
 
@@ -15,6 +16,7 @@ int main(int argc, char *argv[]) {
         (void) setrlimit(RLIMIT_CORE, &(struct rlimit){ 0, 0 });
         /* hide secrets from the process list as early as possible */
         argv_blank(argv, verb_flag_is_secret);
+        argv_blank_settings(argv);
 
         return quctl_run(argc > 0 ? arguments + 1 : arguments, dashboard_run);
 }

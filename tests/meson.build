@@ -47,6 +47,14 @@ foreach cases : ['public', 'random_public']
                 timeout: 120,
         )
 endforeach
+channel_vectors = executable('channel-vectors', 'channel-vectors.c', dependencies: shell_dep)
+test(
+        'channel-vectors',
+        channel_vectors,
+        args: files('data/channels/vectors.jsonl', 'data/channels/by_hand.jsonl'),
+        suite: 'unit',
+        timeout: 120,
+)
 test(
         'template-manual',
         python,

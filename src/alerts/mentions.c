@@ -2,11 +2,18 @@
 #include "alerts/mentions.h"
 
 #include <assert.h>
+#include <stdbool.h>
 #include <string.h>
 
 #include "base/limits.h"
 
-Mentions *mentions_free(Mentions *mentions) {
+typedef struct Mentions {
+        bool everyone;    /* also @here */
+        GPtrArray *users; /* ids, at most DISCORD_MENTIONS_MAX; roles, too */
+        GPtrArray *roles;
+} Mentions;
+
+static Mentions *mentions_free(Mentions *mentions) {
         if (!mentions)
                 return NULL;
         g_ptr_array_unref(mentions->users);
@@ -38,7 +45,7 @@ static void add_id(Mentions *mentions, const char *p) {
                 g_ptr_array_add(ids, g_steal_pointer(&id));
 }
 
-Mentions *mentions_find(const char *text) {
+static Mentions *mentions_find(const char *text) {
         Mentions *mentions = g_new0(Mentions, 1);
 
         assert(text);
@@ -54,14 +61,24 @@ Mentions *mentions_find(const char *text) {
         return mentions;
 }
 
-static void keep_common(GPtrArray *ids, const GPtrArray *others) {
-        for (guint i = ids->len; i > 0; i--)
-                if (!has(others, g_ptr_array_index(ids, i - 1)))
-                        g_ptr_array_remove_index(ids, i - 1);
+static void append_common(GString *json, const char *name, const GPtrArray *ids, const GPtrArray *others) {
+        g_autoptr(GString) list = g_string_new(NULL);
+
+        for (guint i = 0; i < ids->len; i++)
+                if (has(others, ids->pdata[i]))
+                        g_string_append_printf(list, ",\"%s\"", (const char *) ids->pdata[i]);
+        if (list->len > 0)
+                g_string_append_printf(json, ",\"%s\":[%s]", name, list->str + 1);
 }
 
-void mentions_intersect(Mentions *mentions, const Mentions *others) {
-        mentions->everyone = mentions->everyone && others->everyone;
-        keep_common(mentions->users, others->users);
-        keep_common(mentions->roles, others->roles);
+void mentions_append(GString *json, const char *template, const char *result) {
+        Mentions *meant = mentions_find(template), *found = mentions_find(result);
+
+        g_string_append_printf(
+                        json, "{\"parse\":[%s]", meant->everyone && found->everyone ? "\"everyone\"" : "");
+        append_common(json, "users", found->users, meant->users);
+        append_common(json, "roles", found->roles, meant->roles);
+        g_string_append_c(json, '}');
+        (void) mentions_free(meant);
+        (void) mentions_free(found);
 }

@@ -13,6 +13,8 @@ room_sources = files(
         'notices.c',
         'notifier.c',
         'outbox.c',
+        'preset-variables.c',
+        'request.c',
         'retry.c',
         'rules.c',
         'sample.c',

@@ -3,16 +3,14 @@
 #include "base/text.h"
 
 #include <assert.h>
-#include <json-glib/json-glib.h>
 
-#include "alerts/mentions.h"
 #include "alerts/template-rules.h"
 #include "alerts/texts.h"
 #include "base/limits.h"
 
 enum {
         MESSAGE_ID_CHARS = 32, /* of the hash, before the "@" */
-        NONCE_CHARS = 25       /* Discord's limit */
+        SHORT_ID_CHARS = 25    /* Discord's limit for a nonce */
 };
 
 static char *hash_of(const char *text, int n_chars) {
@@ -31,70 +29,9 @@ static char *make_message_id(const char *cluster_id, const char *notice_id) {
         return g_strdup_printf("%s.quptime@%s", left, right);
 }
 
-/* ---- webhooks ---- */
-
-static void add_ids(JsonBuilder *builder, const char *name, const GPtrArray *ids) {
-        if (ids->len == 0)
-                return;
-        json_builder_set_member_name(builder, name);
-        json_builder_begin_array(builder);
-        for (guint i = 0; i < ids->len; i++)
-                json_builder_add_string_value(builder, g_ptr_array_index(ids, i));
-        json_builder_end_array(builder);
-}
-
-/* mentions: NULL for none */
-static void add_mentions(JsonBuilder *builder, const Mentions *mentions) {
-        json_builder_set_member_name(builder, "allowed_mentions");
-        json_builder_begin_object(builder);
-        json_builder_set_member_name(builder, "parse");
-        json_builder_begin_array(builder);
-        if (mentions && mentions->everyone)
-                json_builder_add_string_value(builder, "everyone");
-        json_builder_end_array(builder);
-        if (mentions) {
-                add_ids(builder, "users", mentions->users);
-                add_ids(builder, "roles", mentions->roles);
-        }
-        json_builder_end_object(builder);
-}
-
-static char *webhook_json(const char *content, const Mentions *mentions, const char *notice_id) {
-        g_autofree char *nonce = hash_of(notice_id, NONCE_CHARS);
-        g_autoptr(JsonBuilder) builder = json_builder_new();
-        g_autoptr(JsonNode) root = NULL;
-
-        json_builder_begin_object(builder);
-        json_builder_set_member_name(builder, "content");
-        json_builder_add_string_value(builder, content);
-        add_mentions(builder, mentions);
-        json_builder_set_member_name(builder, "nonce");
-        json_builder_add_string_value(builder, nonce);
-        json_builder_set_member_name(builder, "enforce_nonce");
-        json_builder_add_boolean_value(builder, TRUE);
-        json_builder_end_object(builder);
-        root = json_builder_get_root(builder);
-        return json_to_string(root, /* pretty= */ FALSE);
-}
-
-static void make_discord(Message *message, const TemplateContext *texts) {
-        const bool is_default = texts->sign.n > 0;
-        _cleanup_(mentions_freep) Mentions *literal =
-                        mentions_find(is_default ? "" : message->body_template);
-        _cleanup_(mentions_freep) Mentions *allowed = mentions_find(texts->message.bytes);
-        g_autofree char *whole = g_strconcat(texts->sign.bytes, texts->message.bytes,
-                        is_default ? "\n-# notice " : NULL, message->short_id, NULL);
-
-        mentions_intersect(allowed, literal);
-        message->body = text_shorten(whole, DISCORD_MAX_CHARS);
-        message->content = webhook_json(message->body, allowed, message->notice_id);
-}
-
 Message *message_make(AlertKind type, const Notice *notice, const char *cluster_id,
                 const char *subject_template, const char *body_template, unsigned *ret_flags,
                 GPtrArray *faults) {
-        char *escapes[] = { "@everyone", "@\u200beveryone", "@here", "@\u200bhere", "<@", "<@\u200b", "](",
-                "]\u200b(", NULL };
         _cleanup_(message_context_freep) MessageContext *context = NULL;
         g_autoptr(GPtrArray) found = diagnostic_list_new();
         Message *message = message_new();
@@ -105,22 +42,20 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
 
         message->notice_id = g_strdup(notice->id);
         message->message_id = make_message_id(cluster_id, notice->id);
-        message->short_id = hash_of(notice->id, NONCE_CHARS);
+        message->short_id = hash_of(notice->id, SHORT_ID_CHARS);
         message->date = notice->created;
         /* without the recipients, which change with each attempt */
         message->notice = notice_copy(&(Notice){ .alert_name = notice->alert_name, .items = notice->items });
         message->subject_template = g_strdup(subject_template);
         message->body_template = g_strdup(body_template);
 
-        context = texts_render(message, &(TextOptions){ .escapes = type == ALERT_SMTP ? NULL : escapes,
-                                                        .names_all = type == ALERT_SMTP,
-                                                        .faults = found });
+        context = texts_render(message, &(TextOptions){ .names_all = type == ALERT_SMTP, .faults = found });
         texts = message_context_get(context);
         message->subject = g_strdup(texts->title.bytes);
         if (type == ALERT_SMTP)
                 message->body = g_strconcat(texts->text.bytes, texts->sign.n > 0 ? "\n" : "", NULL);
         else
-                make_discord(message, texts);
+                message->body = g_strconcat(texts->sign.bytes, texts->message.bytes, NULL);
 
         *ret_flags = 0;
         for (unsigned i = 0; i < found->len; i++)
@@ -154,7 +89,8 @@ int message_render(const Value *value, const Notice *notice, Message **ret, unsi
         if (!alert || !notice->items || notice->items->len == 0)
                 return -ENOENT;
 
-        *ret = message_make(alert->type, notice, value_meta(value) ? value_meta(value)->cluster_id : NULL,
+        *ret = message_make(alert_kind(alert), notice,
+                        value_meta(value) ? value_meta(value)->cluster_id : NULL,
                         find_template(value, notice->subject_template_hash, alert->subject_template),
                         find_template(value, notice->body_template_hash, alert->body_template), ret_flags,
                         faults);

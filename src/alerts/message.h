@@ -12,11 +12,8 @@ typedef enum MessageFlags {
         MESSAGE_BODY_FELL_BACK = 1 << 1
 } MessageFlags;
 
-/* A mail has a subject and a body. For a webhook, Message.content is the JSON to POST:
- *
- *   content            the rendered body, at most DISCORD_MAX_CHARS code points
- *   allowed_mentions   the mentions that are both literally in the template and in the result
- *   nonce              derived from the notification ID; with enforce_nonce, it marks a repeat
+/* A mail is the subject and the body. For other kinds these two are a preview: a request needs secrets, so
+ * the sender builds it (alerts/request.h).
  *
  * If a template fails, that field gets the default text and a flag in *ret_flags. A Diagnostic is added to
  * `faults`, which may be NULL. -ENOENT: the alert was removed. */

@@ -12,7 +12,7 @@
 #define ADVERTISE_MAX_BYTES 261 /* host (253) + ":" + port, with brackets */
 #define BODY_MATCH_MAX_BYTES 4096
 #define CHECK_PEM_MAX_BYTES 16384 /* CA certificates and client certificate of a check, each */
-#define TEMPLATE_MAX_BYTES 65536
+#define TEMPLATE_MAX_BYTES 131072
 #define SECRET_FIELD_MAX_BYTES 4096   /* a password, a webhook URL */
 #define CREDENTIAL_NAME_MAX_BYTES 255 /* systemd's own limit */
 #define CERT_PEM_MAX_BYTES 8192
@@ -141,7 +141,6 @@
 #define NOTICE_ITEMS_MAX 1024 /* of one message; the rest follows in the next one */
 #define REMINDERS_MAX 16
 #define GIVE_UP_USEC (72 * USEC_PER_HOUR)
-#define DISCORD_MAX_CHARS 2000
 #define DISCORD_MENTIONS_MAX 100 /* users, and roles, that one message may ping */
 #define DISCORD_ID_MAX_CHARS 20
 #define RELAY_ANSWER_MAX_BYTES 65536                    /* reply of a mail server or webhook */
@@ -166,13 +165,24 @@
 #define SERVER_CONNECT_USEC (8 * USEC_PER_SEC)
 #define MAIL_DEADLINE_USEC (60 * USEC_PER_SEC)
 
+/* presets */
+#define PRESETS_MAX 64 /* besides the built-in ones */
+#define PRESET_MAX_BYTES 16384
+#define PRESET_NAME_MAX_BYTES 32 /* also of a field */
+#define PRESET_FIELDS_MAX 16
+#define PRESET_ESCAPES_MAX 32
+#define PRESET_ESCAPE_MAX_BYTES 16 /* a text, and its replacement */
+#define PRESET_PATTERN_STEPS_MAX 10000
+#define PRESET_STEPS_MAX 60000 /* of all templates of one request */
+#define PRESET_RECIPIENT_MAX_BYTES 256
+
 /* a run of an alert's template; past a limit the field falls back to the default text */
-#define TEMPLATE_OUTPUT_MAX_BYTES 65536 /* of the rendered text */
-#define TEMPLATE_TOKENS_MAX 10000       /* words and signs, when parsed */
-#define TEMPLATE_DEPTH_MAX 1000         /* of lists and parentheses within each other, when parsed */
-#define TEMPLATE_RUN_DEPTH_MAX 2000     /* the same, and calls of templates, when run */
-#define TEMPLATE_STEPS_MAX 20000        /* about 0.2 us each at most; template/run.h has the prices */
-#define TEMPLATE_SAMPLE_STEPS_MAX 5000  /* with the sample when it is saved: real values may be longer */
+#define TEMPLATE_OUTPUT_MAX_BYTES 131072 /* Slack takes 35,000 characters, of up to three bytes */
+#define TEMPLATE_TOKENS_MAX 10000        /* words and signs, when parsed */
+#define TEMPLATE_DEPTH_MAX 1000          /* of lists and parentheses within each other, when parsed */
+#define TEMPLATE_RUN_DEPTH_MAX 2000      /* the same, and calls of templates, when run */
+#define TEMPLATE_STEPS_MAX 20000         /* about 0.2 us each at most; template/run.h has the prices */
+#define TEMPLATE_SAMPLE_STEPS_MAX 5000   /* with the sample when it is saved: real values may be longer */
 #define TEMPLATE_VALUE_MAX_BYTES (2 * 1024 * 1024) /* of all values that live at one time */
 
 /* the bus */

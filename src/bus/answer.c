@@ -48,6 +48,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, peers, FIELD_LIST, .object = &peer_info_type),
         FIELD(Answer, alerts, FIELD_LIST, .object = &alert_info_type),
         FIELD(Answer, windows, FIELD_LIST, .object = &maintenance_info_type),
+        FIELD(Answer, types, FIELD_LIST, .object = &preset_type),
         FIELD(Answer, entries, FIELD_LIST, .object = &trust_info_type),
         FIELD(Answer, findings, FIELD_LIST, .object = &finding_type),
         FIELD(Answer, results, FIELD_LIST, .object = &test_result_type),

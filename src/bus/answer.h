@@ -5,6 +5,7 @@
 
 #include "alerts/explanation.h"
 #include "model/info.h"
+#include "model/preset.h"
 
 /* A key that this node trusts. */
 typedef struct TrustInfo {
@@ -55,6 +56,7 @@ typedef struct Answer {
         GPtrArray *peers;   /* of PeerInfo */
         GPtrArray *alerts;  /* of AlertInfo */
         GPtrArray *windows; /* of MaintenanceInfo */
+        GPtrArray *types;   /* of Preset */
         GPtrArray *entries;
         GPtrArray *findings;
         GPtrArray *results;     /* of TestResult */

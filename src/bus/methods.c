@@ -15,6 +15,7 @@
 #include "bus/json.h"
 #include "bus/objects.h"
 #include "cluster/periods.h"
+#include "config/preset.h"
 #include "model/methods.h"
 #include "wire/codec.h"
 
@@ -290,6 +291,20 @@ static int list_windows(const Request *request, sd_bus_error *reterr) {
         return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }
 
+static int list_alert_types(const Request *request, sd_bus_error *reterr) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
+        g_autoptr(GPtrArray) presets = manager_presets(request->connection->bus->manager);
+        int r;
+
+        presets_complete(presets);
+        r = new_list(request, &reply);
+        for (unsigned i = 0; r >= 0 && i < presets->len; i++)
+                r = message_append_object(reply, &preset_type, presets->pdata[i]);
+        if (r >= 0)
+                r = sd_bus_message_close_container(reply);
+        return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
+}
+
 /* ---- all methods ---- */
 
 static const Verb verbs[] = {
@@ -297,6 +312,7 @@ static const Verb verbs[] = {
         { "ListPeers", list_objects, .kind = RECORD_PEER },
         { "ListChecks", list_objects, .kind = RECORD_CHECK },
         { "ListAlerts", list_objects, .kind = RECORD_ALERT },
+        { "ListAlertTypes", list_alert_types },
         { "ListTrust", list_trust },
         { "ExplainCheck", call_with_texts, .with_text = manager_check_explain },
         { "AddCheck", change_object, .read_change = read_add, .type = &check_type },

@@ -9,6 +9,7 @@
 #include "base/names.h"
 #include "bus/internal.h"
 #include "bus/json.h"
+#include "config/secrets.h"
 #include "model/credential.h"
 
 /* ---- the configuration ---- */
@@ -101,23 +102,11 @@ void *show_check(Bus *bus, const void *object) {
 
 /* ---- alerts ---- */
 
-/* the host of a URL; its path and query are the secret */
-static char *url_host(const char *url) {
-        const char *start, *at;
-        size_t length;
-
-        start = url ? strstr(url, "://") : NULL;
-        if (!start)
-                return NULL;
-        start += strlen("://");
-        length = strcspn(start, "/?#");
-        at = memrchr(start, '@', length);
-        return at ? g_strndup(at + 1, length - (size_t) (at + 1 - start)) : g_strndup(start, length);
-}
-
 static char *endpoint_of(const Alert *alert) {
-        if (alert->type == ALERT_DISCORD)
-                return url_host(alert->discord_webhook);
+        const char *host = strstr(alert->preset_origin ?: "", "://");
+
+        if (host)
+                return g_strdup(host + strlen("://"));
         if (!alert->smtp_host || !*alert->smtp_host)
                 return NULL;
         return address_join(alert->smtp_host,
@@ -130,7 +119,8 @@ void *show_alert(Bus *bus, const void *object) {
         AlertInfo *info = alert_info_new();
 
         copy_configuration(&alert_type, info, alert);
-        if (alert->type == ALERT_SMTP && alert->smtp_port == 0)
+        secret_mask(&alert_type, info); /* the settings */
+        if (alert_kind(alert) == ALERT_SMTP && alert->smtp_port == 0)
                 info->alert.smtp_port = SMTP_PORT_DEFAULT;
         info->endpoint = endpoint_of(alert);
         info->lacking = manager_alert_lacking(bus->manager, alert->id ?: "");
@@ -198,7 +188,8 @@ void shown_done(Shown *shown) {
 }
 
 static bool is_property(const Field *field) {
-        return field->type != FIELD_EXTRA && !(field->flags & (FIELD_SECRET | FIELD_TEXT | FIELD_FILE)) &&
+        return field->type != FIELD_EXTRA &&
+               !(field->flags & (FIELD_SETTINGS | FIELD_SECRET | FIELD_TEXT | FIELD_FILE)) &&
                (field->flags & FIELD_SHOWN || !(field->flags & FIELD_INTERNAL));
 }
 

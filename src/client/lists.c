@@ -201,6 +201,7 @@ static const struct {
 } lists[] = {
         { "ListChecks", &check_info_type, check_info_free_item, offsetof(Answer, checks) },
         { "ListAlerts", &alert_info_type, alert_info_free_item, offsetof(Answer, alerts) },
+        { "ListAlertTypes", &preset_type, preset_free_item, offsetof(Answer, types) },
         { "ListPeers", &peer_info_type, peer_info_free_item, offsetof(Answer, peers) },
         { "ListWindows", &maintenance_info_type, maintenance_info_free_item, offsetof(Answer, windows) },
         { "ListTrust", &trust_info_type, trust_info_free_item, offsetof(Answer, entries) },

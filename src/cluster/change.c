@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "cluster/plan.h"
+#include "model/preset.h"
 
 DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
                 "acknowledge", "extend", "end", "beat");
@@ -30,6 +31,7 @@ static const Field change_fields[] = {
         FIELD(Change, base_version, FIELD_UINT),
         FIELD(Change, body, FIELD_STRING, .max = DOCUMENT_MAX_BYTES),
         FIELD(Change, ops, FIELD_LIST, .object = &change_op_type, .max = CHANGE_OPS_MAX),
+        FIELD(Change, presets, FIELD_LIST, .object = &preset_type, .max = PRESETS_MAX),
         FIELD(Change, origin, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Change, cause, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Change, asked_at, FIELD_USEC),
@@ -83,6 +85,8 @@ void plan_affects(Plan *plan, const char *name) {
 }
 
 bool plan_differs(const ObjectType *type, const void *a, const void *b) {
+        if (type == &alert_type && g_strcmp0(((const Alert *) a)->preset, ((const Alert *) b)->preset) != 0)
+                return true;
         for (size_t i = 0; i < type->n_fields; i++)
                 if (!(type->fields[i].flags & FIELD_INTERNAL) && !object_field_equal(&type->fields[i], a, b))
                         return true;

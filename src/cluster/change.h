@@ -45,11 +45,12 @@ typedef struct Change {
         char *target;
         uint64_t base_revision;
         uint64_t base_version;
-        char *body;      /* the object or configuration as users write it (CODEC_PEOPLE) */
-        GPtrArray *ops;  /* of ChangeOp */
-        char *origin;    /* ID of the requesting node */
-        char *cause;     /* for the journal: "quctl", "hand edit", uid … */
-        usec_t asked_at; /* CLOCK_REALTIME on the requesting node; becomes updated_at */
+        char *body;         /* the object or configuration as users write it (CODEC_PEOPLE) */
+        GPtrArray *ops;     /* of ChangeOp */
+        GPtrArray *presets; /* of Preset: those of the requesting node, besides the built-in ones */
+        char *origin;       /* ID of the requesting node */
+        char *cause;        /* for the journal: "quctl", "hand edit", uid … */
+        usec_t asked_at;    /* CLOCK_REALTIME on the requesting node; becomes updated_at */
 } Change;
 DECLARE_OBJECT(Change, change);
 

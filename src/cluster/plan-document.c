@@ -47,6 +47,8 @@ static bool complete_list(Plan *plan, const DocumentList *list, const GPtrArray 
                         *document_list_order(list, object) = plan->meta->next_order++;
                         *document_list_revision(list, object) = 0;
                 }
+                if (!plan_bind(plan, list->type, object, old, /* reloads_preset= */ false))
+                        return false;
         }
         return true;
 }

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cluster/plan.h"
 #include "config/secrets.h"
+#include "config/settings.h"
 #include "config/validate.h"
 #include "wire/codec.h"
 
@@ -124,6 +125,29 @@ static bool keep_secrets(Plan *plan, const DocumentList *list, void *object, con
         return plan_refuse(plan, CHANGE_INVALID, "%s: %s", field->name, secret_nothing_kept(field));
 }
 
+bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *base, bool reloads_preset) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        g_autofree char *text = NULL;
+        int r;
+
+        if (type != &alert_type)
+                return true;
+        r = settings_resolve(object, base, &diagnostic);
+        while (r >= 0) {
+                r = alert_bind(object, reloads_preset ? NULL : base, plan->change->presets, &diagnostic);
+                if (r >= 0)
+                        return true;
+                if (r == -ENOENT && reloads_preset && alert_setting(base, diagnostic->field)) {
+                        alert_put_setting(object, diagnostic->field,
+                                        NULL); /* the preset has lost this field */
+                        diagnostic = diagnostic_free(diagnostic);
+                        r = 0;
+                }
+        }
+        text = diagnostic_to_string(diagnostic, NULL);
+        return plan_refuse(plan, CHANGE_INVALID, "%s", text);
+}
+
 bool plan_add(Plan *plan) {
         const char *body = plan->change->body ?: "";
         g_autofree char *error = NULL;
@@ -147,6 +171,7 @@ bool plan_add(Plan *plan) {
                 (void) plan_refuse(plan, CHANGE_REFUSED, "The cluster already has the maximum of %zu %ss.",
                                 n, list->type->name);
         else if (keep_secrets(plan, list, object, /* base= */ NULL) &&
+                        plan_bind(plan, list->type, object, /* base= */ NULL, /* reloads_preset= */ false) &&
                         is_acceptable(plan, list, object, NULL)) {
                 *document_list_order(list, object) = plan->meta->next_order++;
                 *document_list_revision(list, object) = plan->meta->version;
@@ -234,7 +259,7 @@ bool plan_edit(Plan *plan) {
         const DocumentList *list;
         const void *base;
         void *object;
-        bool accepted;
+        bool named[FIELDS_MAX], accepted;
 
         if (!find_list(plan, &list) || !find_target(plan, list, &base))
                 return false;
@@ -242,13 +267,16 @@ bool plan_edit(Plan *plan) {
         object = object_copy(list->type, base);
         /* Secrets that the edit omits follow the same rules as masked secrets. */
         secret_mask(list->type, object);
-        if (codec_update(list->type, body, strlen(body), object, NULL, &error) < 0)
+        if (codec_update(list->type, body, strlen(body), object, named, &error) < 0)
                 accepted = plan_refuse(plan, CHANGE_INVALID, "%s", error);
         else if (*document_list_revision(list, object) != *document_list_revision(list, base))
                 accepted = refuse_outdated(plan, list, base); /* the edit names a revision */
         else
                 accepted = plan_keeps_fixed(plan, list, object, base) &&
-                           keep_secrets(plan, list, object, base) && apply_edit(plan, list, base, object);
+                           keep_secrets(plan, list, object, base) &&
+                           plan_bind(plan, list->type, object, base, /* reloads_preset= */
+                                           named[object_field(&alert_type, "type") - alert_type.fields]) &&
+                           apply_edit(plan, list, base, object);
         (void) object_free(list->type, object);
         return accepted;
 }

@@ -6,6 +6,7 @@
 
 #include "config/extra-fields.h"
 #include "model/credential.h"
+#include "model/setting.h"
 
 #define TEXT_MAX_CHARS 60 /* of a value in a line for people */
 
@@ -19,6 +20,8 @@ bool document_field_counts(const ObjectType *type, const Field *field) {
 }
 
 bool document_field_equal(const Field *field, const void *a, const void *b) {
+        if (field->flags & FIELD_SETTINGS)
+                return alert_same_settings(a, b);
         if (field->type == FIELD_EXTRA || field->type == FIELD_JSON)
                 return extra_equal(*FIELD_AT(char *const, field, a), *FIELD_AT(char *const, field, b));
         return object_field_equal(field, a, b);
@@ -41,6 +44,7 @@ Difference *difference_free(Difference *difference) {
                 return NULL;
         g_free(difference->id);
         g_free(difference->name);
+        g_free(difference->setting);
         g_free(difference->from);
         g_free(difference->to);
         g_free(difference);
@@ -138,6 +142,30 @@ static void add_object(
         g_ptr_array_add(differences, difference);
 }
 
+static char *setting_to_text(const Setting *setting) {
+        if (!setting)
+                return g_strdup("(none)");
+        if (setting->is_public && setting->value)
+                return quote(setting->value);
+        return value_to_text(&setting_type, setting_field(setting), setting);
+}
+
+static void add_settings(GPtrArray *differences, const DocumentList *list, const Field *field,
+                const Alert *from, const Alert *to) {
+        g_auto(GStrv) names = alert_changed_settings(from, to);
+
+        for (char **name = names; *name; name++) {
+                Difference *difference;
+
+                add_object(differences, DIFFERENCE_CHANGED, list, to);
+                difference = differences->pdata[differences->len - 1];
+                difference->field = field;
+                difference->setting = g_strdup(*name);
+                difference->from = setting_to_text(alert_setting(from, *name));
+                difference->to = setting_to_text(alert_setting(to, *name));
+        }
+}
+
 static void add_fields(GPtrArray *differences, const DocumentList *list, const ObjectType *type,
                 const void *from, const void *to) {
         for (size_t i = 0; i < type->n_fields; i++) {
@@ -146,6 +174,10 @@ static void add_fields(GPtrArray *differences, const DocumentList *list, const O
 
                 if (!document_field_counts(type, field) || document_field_equal(field, from, to))
                         continue;
+                if (field->flags & FIELD_SETTINGS) {
+                        add_settings(differences, list, field, from, to);
+                        continue;
+                }
                 difference = g_new0(Difference, 1);
                 difference->kind = DIFFERENCE_CHANGED;
                 difference->list = list ? list->name : NULL;
@@ -205,7 +237,7 @@ const char *difference_noun(const Difference *difference) {
 const char *difference_field(const Difference *difference) {
         assert(difference);
         assert(difference->field);
-        return difference->field->type == FIELD_EXTRA ? "unknown fields" : difference->field->name;
+        return difference->field->type == FIELD_EXTRA ? "unknown fields" : difference->setting ?: difference->field->name;
 }
 
 static void append_line(GString *s, const Difference *difference) {

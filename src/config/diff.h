@@ -14,6 +14,7 @@ typedef struct Difference {
         char *id;           /* of the object */
         char *name;         /* of the object, for people */
         const Field *field; /* DIFFERENCE_CHANGED only */
+        char *setting;      /* its name, if the field is FIELD_SETTINGS */
         char *from;         /* DIFFERENCE_CHANGED only: texts for people, one line, secrets as "***" */
         char *to;
 } Difference;

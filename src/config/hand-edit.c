@@ -10,6 +10,7 @@
 #include "config/extra-fields.h"
 #include "config/import-qu.h"
 #include "config/secrets.h"
+#include "config/settings.h"
 #include "config/validate.h"
 #include "config/yaml.h"
 
@@ -100,8 +101,8 @@ static bool adopt_text(Judge *judge) {
         Diagnostic *diagnostic = NULL;
         Document *edited;
 
-        if (document_adopt_text(input->text, input->size, input->next_id, input->userdata, &edited,
-                            input->warnings, &diagnostic) < 0)
+        if (document_adopt_text(input->text, input->size, input->presets, input->next_id, input->userdata,
+                            &edited, input->warnings, &diagnostic) < 0)
                 return reject_diagnostic(judge, diagnostic);
         judge->edited = edited;
         drop_peers(edited);
@@ -260,6 +261,7 @@ static bool check_unknown_fields(Judge *judge) {
 static bool resolve_secrets(Judge *judge) {
         Diagnostic *diagnostic;
 
+        (void) document_bind(judge->base, judge->input->current, judge->input->presets, /* reterr= */ NULL);
         return document_resolve_secrets(judge->edited, judge->base, &diagnostic) >= 0 ||
                reject_diagnostic(judge, diagnostic);
 }
@@ -267,7 +269,8 @@ static bool resolve_secrets(Judge *judge) {
 static bool check_rules(Judge *judge) {
         Diagnostic *diagnostic = NULL;
 
-        if (document_validate(judge->edited, &diagnostic) < 0)
+        if (document_bind(judge->edited, judge->input->current, judge->input->presets, &diagnostic) < 0 ||
+                        document_validate(judge->edited, &diagnostic) < 0)
                 return reject_diagnostic(judge, diagnostic);
         return true;
 }

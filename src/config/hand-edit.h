@@ -52,9 +52,10 @@ typedef struct HandEditInput {
         /* asked: import a file of qu. Checks and alerts are added, or replace those with the same ID. Peers
          * do not change, and nothing is removed. */
         bool adopt;
-        GPtrArray *warnings;     /* adopt: Diagnostics are added; may be NULL */
-        const char *last_text;   /* what this node wrote last; NULL: nothing yet */
-        const Document *current; /* the committed document */
+        GPtrArray *warnings;      /* adopt: Diagnostics are added; may be NULL */
+        const char *last_text;    /* what this node wrote last; NULL: nothing yet */
+        const Document *current;  /* the committed document */
+        const GPtrArray *presets; /* for new alerts, besides the built-in ones; may be NULL */
         kept_text_t kept_text;
         object_id_t next_id; /* for added objects without an id */
         void *userdata;      /* of both callbacks */

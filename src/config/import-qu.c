@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/secrets.h"
+#include "config/settings.h"
 #include "config/validate.h"
 #include "config/yaml.h"
 #include "model/credential.h"
@@ -15,6 +16,7 @@
 
 typedef struct Importer {
         Document *document;
+        const GPtrArray *presets;
         object_id_t next_id;
         void *userdata;
         GPtrArray *warnings;
@@ -237,12 +239,8 @@ static bool import_alert(Importer *importer, void *object) {
         int r;
 
         clean_texts(importer, alert);
-        if (!alert_kind_to_string(alert->type)) {
-                warn(importer, "type", "missing or unknown (smtp or discord); alert \"%s\" is skipped",
-                                alert->name ?: "");
-                return false;
-        }
-        clear_foreign(importer, alert_kind_to_string(alert->type), alert);
+        if (!is_empty(alert->type_name))
+                clear_foreign(importer, alert->type_name, alert);
         keep_valid_recipients(importer, alert);
         if (alert->smtp_port > UINT16_MAX) {
                 alert->smtp_port = 0;
@@ -252,7 +250,13 @@ static bool import_alert(Importer *importer, void *object) {
         /* the name is corrected later, so it must not fail validation here */
         name = alert->name;
         alert->name = (char *) "alert";
-        r = alert_validate(alert, &diagnostic);
+        while ((r = alert_bind(alert, /* before= */ NULL, importer->presets, &diagnostic)) == -ENOENT) {
+                warn(importer, diagnostic->field, "%s", diagnostic->text);
+                alert_put_setting(alert, diagnostic->field, NULL);
+                diagnostic = diagnostic_free(diagnostic);
+        }
+        if (r >= 0)
+                r = alert_validate(alert, &diagnostic);
         alert->name = TAKE_PTR(name);
         if (r < 0)
                 warn(importer, diagnostic->field ?: "type", "%s; alert \"%s\" is skipped", diagnostic->text,
@@ -408,12 +412,14 @@ static void import_election_timeout(Document *document, GPtrArray *warnings) {
                                         g_strdup("not between 300ms and 10s; set to the nearest limit")));
 }
 
-static void import_document(Document *document, object_id_t next_id, void *userdata, GPtrArray *warnings) {
+static void import_document(Document *document, const GPtrArray *presets, object_id_t next_id,
+                void *userdata, GPtrArray *warnings) {
         Importer importer = {
                 .document = document,
                 .next_id = next_id,
                 .userdata = userdata,
                 .warnings = warnings,
+                .presets = presets,
         };
         bool *kept[DOCUMENT_N_LISTS];
 
@@ -442,8 +448,8 @@ static int refuse_marks(Document *document, Diagnostic **reterr) {
         return -EBADMSG;
 }
 
-int document_adopt_text(const char *text, size_t size, object_id_t next_id, void *userdata, Document **ret,
-                GPtrArray *warnings, Diagnostic **reterr) {
+int document_adopt_text(const char *text, size_t size, const GPtrArray *presets, object_id_t next_id,
+                void *userdata, Document **ret, GPtrArray *warnings, Diagnostic **reterr) {
         g_autoptr(GPtrArray) ignored = warnings ? NULL : diagnostic_list_new();
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(document_freep) Document *document = NULL;
@@ -458,7 +464,7 @@ int document_adopt_text(const char *text, size_t size, object_id_t next_id, void
         if (r >= 0)
                 r = refuse_marks(document, &diagnostic);
         if (r >= 0) {
-                import_document(document, next_id, userdata, warnings);
+                import_document(document, presets, next_id, userdata, warnings);
                 yaml_locate(warnings, text, size);
                 r = document_validate(document, &diagnostic); /* fails on limits or missing IDs */
         }

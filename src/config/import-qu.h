@@ -9,6 +9,6 @@
 #include "model/document.h"
 
 /* The result passes document_validate(). Returns -EBADMSG if the text cannot be parsed or exceeds a
- * limit. */
-int document_adopt_text(const char *text, size_t size, object_id_t next_id, void *userdata, Document **ret,
-                GPtrArray *warnings, Diagnostic **reterr);
+ * limit. presets: as for alert_bind(). */
+int document_adopt_text(const char *text, size_t size, const GPtrArray *presets, object_id_t next_id,
+                void *userdata, Document **ret, GPtrArray *warnings, Diagnostic **reterr);

@@ -5,7 +5,9 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/list.h"
 #include "config/secrets.h"
+#include "config/settings.h"
 
 typedef struct Merge {
         const Document *base;
@@ -82,6 +84,35 @@ void document_fill_ids(Document *document, const Document *base, object_id_t nex
 
 /* fields */
 
+static int merge_settings(Merge *merge, const Alert *base, const Alert *edited, Alert *merged) {
+        _cleanup_(alert_freep) Alert *current = alert_copy(merged);
+        g_auto(GStrv) names = alert_changed_settings(base, edited);
+
+        for (char **name = names; *name; name++) {
+                const Setting *ours = alert_setting(edited, *name), *theirs = alert_setting(current, *name);
+
+                if (!setting_same_value(theirs, ours) &&
+                                !setting_same_value(theirs, alert_setting(base, *name)) &&
+                                conflict(merge, -ESTALE,
+                                                "alert \"%s\": %s was changed here and in the cluster, to "
+                                                "different values",
+                                                edited->name, *name) < 0)
+                        return -ESTALE;
+                alert_put_setting(merged, *name, ours);
+        }
+
+        /* A user who changes the server in an older version must not receive a secret that was set since. */
+        if (current->preset && settings_are_redirected(current, merged))
+                FOREACH (const Setting, setting, merged->settings)
+                        if (setting_is_stored_secret(setting) &&
+                                        !setting_same_value(setting, alert_setting(edited, setting->name)))
+                                return conflict(merge, -ENOKEY,
+                                                "alert \"%s\": %s: the server has changed; enter this "
+                                                "secret again",
+                                                edited->name, setting->name);
+        return 0;
+}
+
 /* edited against base, onto merged, which still holds current's value. list is NULL for the document itself.
  */
 static int merge_fields(Merge *merge, const DocumentList *list, const ObjectType *type, const void *base,
@@ -94,7 +125,9 @@ static int merge_fields(Merge *merge, const DocumentList *list, const ObjectType
                 if (!document_field_counts(type, field) || document_field_equal(field, base, edited) ||
                                 document_field_equal(field, edited, merged))
                         continue;
-                if (!document_field_equal(field, base, merged))
+                if (field->flags & FIELD_SETTINGS)
+                        r = merge_settings(merge, base, edited, merged);
+                else if (!document_field_equal(field, base, merged))
                         r = conflict(merge, -ESTALE,
                                         "%s%s%s%s: %s was changed here and in the cluster, to "
                                         "different values",
@@ -103,7 +136,8 @@ static int merge_fields(Merge *merge, const DocumentList *list, const ObjectType
                                         field->type == FIELD_EXTRA ? "an unknown field" : field->name);
                 if (r < 0)
                         return r;
-                object_copy_field(field, merged, edited);
+                if (!(field->flags & FIELD_SETTINGS))
+                        object_copy_field(field, merged, edited);
         }
         return 0;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "config/extra-fields.h"
+#include "config/settings.h"
 #include "model/check.h"
 #include "model/credential.h"
 #include "model/document-list.h"
@@ -23,6 +24,8 @@ void secret_mask(const ObjectType *type, void *object) {
         assert(type);
         assert(object);
 
+        if (type == &setting_type && ((Setting *) object)->is_public)
+                return;
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
                 char **text = FIELD_AT(char *, field, object);
@@ -203,12 +206,14 @@ int document_resolve_secrets(Document *document, const Document *base, Diagnosti
 
                 for (unsigned j = 0; objects && j < objects->len; j++) {
                         void *object = g_ptr_array_index(objects, j);
-                        const char *id = document_list_id(list, object);
+                        const void *old =
+                                        before ? g_hash_table_lookup(before, document_list_id(list, object))
+                                               : NULL;
 
-                        if (secret_resolve(list->type, object,
-                                            before ? g_hash_table_lookup(before, id) : NULL, &field) >= 0)
+                        if (secret_resolve(list->type, object, old, &field) < 0)
+                                *reterr = nothing_kept(field);
+                        else if (list->type != &alert_type || settings_resolve(object, old, reterr) >= 0)
                                 continue;
-                        *reterr = nothing_kept(field);
                         diagnostic_prefix(*reterr, list->name, j);
                         return -ENOKEY;
                 }

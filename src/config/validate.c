@@ -163,7 +163,7 @@ static int validate_reminders(char *const *remind, Diagnostic **reterr) {
 /* A field of another kind is probably a mistake, so it is not ignored. */
 static int validate_kind(const ObjectType *type, const void *object, Diagnostic **reterr) {
         const Field *kinds = object_field(type, "type");
-        const char *kind = strtab_to_string(kinds->names, *FIELD_AT(const int, kinds, object));
+        const char *kind = object_kind(type, object);
 
         if (!kind) {
                 g_autofree char *known = strtab_to_list(kinds->names);
@@ -290,21 +290,13 @@ static int validate_smtp(const Alert *alert, Diagnostic **reterr) {
         return 0;
 }
 
-static int validate_discord(const Alert *alert, Diagnostic **reterr) {
-        char *text = NULL;
-
-        if (credential_of(alert->discord_webhook)) /* only the sending node knows the value */
-                return 0;
-        if (webhook_validate(alert->discord_webhook, &text) < 0)
-                return refuse_text(reterr, "discord_webhook", text);
-        return 0;
-}
-
 int alert_validate(const Alert *alert, Diagnostic **reterr) {
         int r;
 
         assert(alert);
 
+        if (is_empty(alert->type_name))
+                return refuse(reterr, "type", "missing; \"quctl alert types\" lists the types");
         r = validate_name(alert->name, reterr);
         if (r >= 0)
                 r = validate_texts(&alert_type, alert, reterr);
@@ -316,9 +308,8 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
                 r = validate_kind(&alert_type, alert, reterr);
         for (char **p = alert->senders; r >= 0 && p && *p; p++)
                 r = validate_id("senders", *p, reterr);
-        if (r >= 0)
-                r = alert->type == ALERT_SMTP ? validate_smtp(alert, reterr)
-                                              : validate_discord(alert, reterr);
+        if (r >= 0 && alert_kind(alert) == ALERT_SMTP) /* alert_bind() validates settings */
+                r = validate_smtp(alert, reterr);
         return r;
 }
 

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "config/yaml-scalar.h"
+#include "model/alert.h"
 #include "wire/codec.h"
 #include "wire/scan.h"
 
@@ -56,6 +57,10 @@ static void append_items(GString *s, const Tree *list, const ObjectType *type, b
 }
 
 static void append_pairs(GString *s, const Tree *mapping, const ObjectType *type, bool typed) {
+        const Tree *kind = type == &alert_type ? tree_get(mapping, "type") : NULL;
+        /* settings are texts: `from: +4930123456` */
+        const bool has_settings = kind && kind->kind == TREE_SCALAR && alert_type_is_preset(kind->text);
+
         g_string_append_c(s, '{');
         for (size_t i = 0; i < tree_n_pairs(mapping); i++) {
                 const char *key = tree_key(mapping, i)->text;
@@ -66,7 +71,7 @@ static void append_pairs(GString *s, const Tree *mapping, const ObjectType *type
                 codec_append_text(s, key);
                 g_string_append_c(s, ':');
                 append_tree(s, tree_value(mapping, i), field ? field->object : NULL,
-                                typed || (type && (!field || field->type == FIELD_JSON)));
+                                typed || (type && (field ? field->type == FIELD_JSON : !has_settings)));
         }
         g_string_append_c(s, '}');
 }

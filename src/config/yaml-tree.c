@@ -363,6 +363,10 @@ static const Tree *tree_element(const Tree *tree, guint64 index) {
         return g_ptr_array_index(tree->items, index);
 }
 
+const Tree *tree_get(const Tree *tree, const char *key) {
+        return tree ? tree_member(tree, key, strlen(key)) : NULL;
+}
+
 const Tree *tree_find(const Tree *tree, const char *path) {
         const char *p = path ?: "";
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Which nodes can send an alert. A node must be live, be allowed to send, and have the alert's credential,
+/* Which nodes can send an alert. A node must be live, be allowed to send, and have the alert's credentials,
  * if any. Each node announces its credentials. */
 
 #include <assert.h>
@@ -17,6 +17,15 @@ static bool holds(const Core *core, const char *node_id, const char *name) {
         char *const *names = g_hash_table_lookup(core->holders, node_id);
 
         return names && g_strv_contains((const char *const *) names, name);
+}
+
+static bool holds_all(const Core *core, const char *node_id, const Alert *alert) {
+        g_auto(GStrv) names = alert_credentials(alert);
+
+        for (char **name = names; name && *name; name++)
+                if (!holds(core, node_id, *name))
+                        return false;
+        return true;
 }
 
 /* Copies the names (NULL: none). Returns whether they changed. */
@@ -44,10 +53,11 @@ static char **names_in(const Value *value) {
         Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
 
         for (size_t i = 0; i < n; i++) {
-                const char *name = alert_credential(alerts[i]->object);
+                g_auto(GStrv) needed = alert_credentials(alerts[i]->object);
 
-                if (name && !g_ptr_array_find_with_equal_func(names, name, g_str_equal, NULL))
-                        g_ptr_array_add(names, g_strdup(name));
+                for (char **name = needed; name && *name; name++)
+                        if (!g_ptr_array_find_with_equal_func(names, *name, g_str_equal, NULL))
+                                g_ptr_array_add(names, g_strdup(*name));
         }
         g_ptr_array_sort(names, compare_names);
         g_ptr_array_add(names, NULL);
@@ -117,10 +127,8 @@ static bool is_live(const Core *core, Instant now, const char *node_id) {
 
 /* A disconnected node is assumed to keep its credentials. */
 static bool can_send(const Core *core, Instant now, const char *node_id, const Alert *alert) {
-        const char *name = alert_credential(alert);
-
         return peer_is_among(value_peer(core->value, node_id), alert->senders) &&
-               is_live(core, now, node_id) && (!name || holds(core, node_id, name));
+               is_live(core, now, node_id) && holds_all(core, node_id, alert);
 }
 
 char **holders_able(const Core *core, Instant now, const Alert *alert, bool *ret_has_others) {
@@ -151,7 +159,6 @@ char **core_able(const Core *core, Instant now, const Alert *alert) {
 }
 
 char **core_lacking(const Core *core, Instant now, const Alert *alert, unsigned *ret_n_live) {
-        const char *name = alert_credential(alert);
         g_autoptr(GStrvBuilder) lacking = g_strv_builder_new();
         unsigned n_live = 0;
         size_t n;
@@ -163,7 +170,7 @@ char **core_lacking(const Core *core, Instant now, const Alert *alert, unsigned 
                 if (!peer_is_among(peers[i]->object, alert->senders) || !is_live(core, now, peers[i]->id))
                         continue;
                 n_live++;
-                if (name && !holds(core, peers[i]->id, name))
+                if (!holds_all(core, peers[i]->id, alert))
                         g_strv_builder_add(lacking, peers[i]->id);
         }
         if (ret_n_live)
@@ -172,7 +179,8 @@ char **core_lacking(const Core *core, Instant now, const Alert *alert, unsigned 
 }
 
 char *holders_lack(const Alert *alert) {
-        const char *name = alert_credential(alert);
+        g_auto(GStrv) names = alert_credentials(alert);
+        g_autofree char *name = names ? g_strjoinv("\" and \"", names) : NULL;
 
         return name ? g_strdup_printf("no live node has the credential \"%s\"", name)
                     : g_strdup("none of the alert's senders is live");

@@ -7,6 +7,7 @@
 #include "base/calendar.h"
 #include "base/secret.h"
 #include "ctl/call.h"
+#include "ctl/fields.h"
 #include "ctl/text.h"
 
 /* Long enough for most objects: a secret is not copied while the text grows. */
@@ -102,7 +103,10 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         ExitStatus status;
         GString *json;
 
-        if (!changes_anything(context->verb->flags, arguments))
+        if (arguments_bool(arguments, FLAG_RELOAD_PRESET) && !context->verb->kind)
+                return fail(STATUS_USAGE, "Cannot reload: this type of alert has no preset.");
+        if (!arguments_bool(arguments, FLAG_RELOAD_PRESET) &&
+                        !changes_anything(context->verb->flags, arguments))
                 return fail(STATUS_USAGE,
                                 "No option was given, so there is nothing to change. Run \"quctl %s -h\" to "
                                 "list the options.",
@@ -112,6 +116,8 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         g_string_append_c(json, '{');
         append_field(json, "id_or_name", id_or_name);
         g_string_append(json, ",\"fields\":{");
+        if (arguments_bool(arguments, FLAG_RELOAD_PRESET))
+                append_field(json, "type", context->verb->kind);
         status = change_call(context, json, arguments, &answer);
         if (status == STATUS_DONE)
                 print_done(context, answer, id_or_name);

@@ -8,12 +8,15 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/list.h"
 #include "base/names.h"
 #include "ctl/call.h"
 #include "ctl/id-prefix.h"
+#include "ctl/presets.h"
 #include "ctl/shell.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
+#include "model/kinds.h"
 
 #define TIMEOUT_SEC 2
 
@@ -100,6 +103,12 @@ static void read_letters(Completion *c, const char *letters) {
         }
 }
 
+static void add_preset_options(Completion *c, const char *argument) {
+        if (c->verb && verb_depends_on_preset(c->verb))
+                (void) verb_specialize(&c->context, &c->verb, (char *const *) c->names->pdata,
+                                c->elsewhere ? NULL : argument);
+}
+
 static void read_word(Completion *c, const char *word) {
         size_t n;
 
@@ -115,11 +124,13 @@ static void read_word(Completion *c, const char *word) {
                 read_long(c, word + 2);
         else if (!c->ended && word[0] == '-' && word[1])
                 read_letters(c, word + 1);
-        else if (c->verb)
-                c->n_arguments++;
-        else {
+        else if (c->verb) {
+                if (c->n_arguments++ == 0)
+                        add_preset_options(c, word);
+        } else {
                 g_ptr_array_insert(c->names, (int) c->names->len - 1, (void *) word);
                 c->verb = verb_find((char *const *) c->names->pdata, &n);
+                add_preset_options(c, /* argument= */ NULL);
         }
 }
 
@@ -255,8 +266,15 @@ static void offer_flags(const Completion *c, const Flag *flags) {
         }
 }
 
+static void offer_presets(Completion *c) {
+        g_autoptr(GPtrArray) presets = presets_ask(&c->context);
+
+        FOREACH (const Preset, preset, presets)
+                offer(c, preset->name, preset->title);
+}
+
 /* The next words of verbs that begin with these, each once. */
-static void offer_verbs(const Completion *c, char *const *names) {
+static void offer_verbs(Completion *c, char *const *names) {
         g_autofree char *prefix = g_strjoinv(" ", (char **) names);
         size_t n = strlen(prefix);
         g_autofree char *last = NULL;
@@ -272,7 +290,10 @@ static void offer_verbs(const Completion *c, char *const *names) {
                 word = g_strndup(rest, (size_t) (blank - rest));
                 if (g_strcmp0(word, last) == 0)
                         continue;
-                offer(c, word, *blank ? "" : (*verb)->help);
+                if (g_str_equal(word, ANY_PRESET))
+                        offer_presets(c);
+                else
+                        offer(c, word, *blank ? "" : (*verb)->help);
                 g_free(last);
                 last = g_steal_pointer(&word);
         }

@@ -91,5 +91,11 @@ const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
                                 (!kind || (field_is_of_kind(field, kind) && !(field->flags & FIELD_WORD))))
                         add_field(flags, field, /* is_new= */ kind);
         }
+        if (!kind && object_field(type, "preset"))
+                g_array_append_vals(flags,
+                                &(Flag){ .name = FLAG_RELOAD_PRESET,
+                                                .type = FLAG_BOOL,
+                                                .help = "Use the version of the preset that this node has" },
+                                1);
         return (const Flag *) g_array_free(flags, /* free_segment= */ FALSE);
 }

@@ -7,5 +7,7 @@
 #include "ctl/options.h"
 #include "model/field.h"
 
+#define FLAG_RELOAD_PRESET "reload-preset" /* of "alert edit" */
+
 /* kind: of a new object, "http"; NULL: for an edit. The flags are never freed. */
 const Flag *flags_from_fields(const ObjectType *type, const char *kind);

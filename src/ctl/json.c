@@ -53,6 +53,10 @@ void json_append_object(
                                 (field->flags & FIELD_INTERNAL && !(field->flags & FIELD_SHOWN)) ||
                                 (names && !g_strv_contains(names, field->name)))
                         continue;
+                if (field->flags & FIELD_SETTINGS) {
+                        codec_append_settings(json, *FIELD_AT(GPtrArray *const, field, object));
+                        continue;
+                }
                 g_string_append_printf(json, "%s\"%s\":", first ? "" : ",", field->name);
                 first = false;
                 value = value_of_disabled(type, field, object);

@@ -12,6 +12,7 @@ room_sources = files(
         'json.c',
         'options.c',
         'pager.c',
+        'presets.c',
         'run.c',
         'selection.c',
         'shell.c',

@@ -24,6 +24,7 @@ typedef struct Option {
 struct Arguments {
         GArray *options;
         GPtrArray *words;
+        bool skips_unknown, has_skipped;
 };
 
 static void option_clear(void *p) {
@@ -92,6 +93,14 @@ void arguments_accept(Arguments *arguments, const Flag *flags) {
 
 void arguments_refuse(Arguments *arguments, const Flag *flags) {
         arguments_extend(arguments, flags, /* refused= */ true);
+}
+
+void arguments_skip_unknown(Arguments *arguments) {
+        arguments->skips_unknown = true;
+}
+
+bool arguments_have_skipped(const Arguments *arguments) {
+        return arguments->has_skipped;
 }
 
 char *flag_choices(const Flag *flag) {
@@ -308,6 +317,14 @@ static int parse_long(Arguments *arguments, char *const *argv, size_t *i, char *
 
         name = equals ? g_strndup(argv[*i] + 2, (size_t) (equals - argv[*i] - 2)) : g_strdup(argv[*i] + 2);
         option = option_find(arguments, name);
+        if (arguments->skips_unknown &&
+                        (!option || option->refused ||
+                                        (option->flag->type != FLAG_BOOL &&
+                                                        !g_str_equal(option->flag->name, name)))) {
+                arguments->has_skipped = true;
+                *i += !equals && argv[*i + 1];
+                return 0;
+        }
         if (!option) {
                 *reterr_text = unknown_option(arguments, name);
                 return -EINVAL;

@@ -73,6 +73,10 @@ DEFINE_CLEANUP(Arguments, arguments_free);
 void arguments_accept(Arguments *arguments, const Flag *flags);
 void arguments_refuse(Arguments *arguments, const Flag *flags);
 
+/* For a first pass: skips long options with their values, unless an accepted flag has exactly that name. */
+void arguments_skip_unknown(Arguments *arguments);
+bool arguments_have_skipped(const Arguments *arguments);
+
 /* Reads argv (NULL-terminated), up to the first word with stop_at_word; ret_used: how many were read.
  * -EINVAL: wrong usage, with a sentence in reterr_text. */
 int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, size_t *ret_used,

@@ -7,9 +7,11 @@
 #include <string.h>
 
 #include "ctl/complete.h"
+#include "ctl/fields.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
+#include "ctl/presets.h"
 #include "ctl/text.h"
 #include "ctl/values.h"
 #include "ctl/verbs.h"
@@ -176,6 +178,28 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
         return status;
 }
 
+/* A first pass finds the daemon and the alert. run_verb() reports syntax errors. */
+static ExitStatus find_options(Context *context, const Verb **verb, char *const *names, char *const *argv) {
+        _cleanup_(arguments_freep) Arguments *arguments = arguments_new();
+        g_autofree char *error = NULL;
+        ExitStatus status;
+        bool needs_type;
+
+        arguments_accept(arguments, (*verb)->flags);
+        arguments_accept(arguments, output_flags);
+        arguments_refuse(arguments, connection_flags);
+        arguments_skip_unknown(arguments);
+        (void) arguments_parse(arguments, argv, /* stop_at_word= */ false, /* ret_used= */ NULL, &error);
+        take_output_options(context, arguments);
+        status = take_place(context, arguments);
+        if (status != STATUS_DONE)
+                return status;
+        context->lookup = arguments_bool(arguments, "help"); /* help starts no daemon */
+        needs_type = context->lookup || arguments_have_skipped(arguments) ||
+                     arguments_given(arguments, FLAG_RELOAD_PRESET);
+        return verb_specialize(context, verb, names, needs_type ? arguments_word(arguments, 0) : NULL);
+}
+
 /* Reads the name of a verb, and the options before and within the name, into words (NULL-terminated). If the
  * name is unknown, the arguments that follow are added for the suggestion. Advances *argv. */
 static ExitStatus parse_verb(Arguments *arguments, char *const **argv, char **words) {
@@ -220,7 +244,9 @@ static ExitStatus run(Context *context, char *const *argv) {
         verb = verb_find(words, &n);
         if (!verb || arguments_bool(arguments, "help"))
                 return verbs_help(context, words);
-        return run_verb(context, verb, argv);
+        if (verb_depends_on_preset(verb))
+                status = find_options(context, &verb, words, argv);
+        return status == STATUS_DONE ? run_verb(context, verb, argv) : status;
 }
 
 ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context)) {

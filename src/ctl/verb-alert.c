@@ -64,7 +64,7 @@ static void print_text(const Context *context, const GPtrArray *alerts) {
                 const Alert *alert = g_ptr_array_index(alerts, i);
 
                 table_add_start(table, alert->id, shown);
-                table_add(table, alert_kind_to_string(alert->type));
+                table_add(table, alert->type_name);
                 table_add(table, alert->disabled ? alert->is_default ? "true (disabled)" : "false (disabled)"
                                  : alert->is_default ? "true"
                                                      : "false");

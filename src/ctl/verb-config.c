@@ -8,9 +8,11 @@
 
 #include "alerts/template-rules.h"
 #include "base/limits.h"
+#include "base/list.h"
 #include "config/import-qu.h"
 #include "config/merge.h"
 #include "config/secrets.h"
+#include "config/settings.h"
 #include "config/validate.h"
 #include "config/yaml-json.h"
 #include "config/yaml.h"
@@ -18,6 +20,7 @@
 #include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
+#include "ctl/presets.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
 
@@ -96,10 +99,6 @@ static void assume_kept(Document *document) {
                         g_free(alert->smtp_password);
                         alert->smtp_password = g_strdup("kept");
                 }
-                if (secret_is_mark(alert->discord_webhook)) {
-                        g_free(alert->discord_webhook);
-                        alert->discord_webhook = g_strdup("https://kept.invalid/");
-                }
         }
 }
 
@@ -114,15 +113,30 @@ static int check_templates(const Document *document, Diagnostic **reterr) {
         return -EINVAL;
 }
 
-static int check_text(
-                const char *text, bool adopt, Document **ret, GPtrArray *warnings, Diagnostic **reterr) {
+/* Asks the daemon only if an alert has a type that is not built in. */
+static GPtrArray *presets_for(Context *context, const char *text) {
+        g_autoptr(GPtrArray) ignored = diagnostic_list_new();
         _cleanup_(document_freep) Document *document = NULL;
+
+        if (yaml_parse_leniently(&document_type, text, strlen(text), ignored, (void **) &document, NULL) < 0)
+                return NULL;
+        context->lookup = true;
+        FOREACH (const Alert, alert, document->alerts)
+                if (alert_kind(alert) == ALERT_PRESET && !preset_built_in(alert->type_name))
+                        return presets_ask(context);
+        return NULL;
+}
+
+static int check_text(Context *context, const char *text, bool adopt, Document **ret, GPtrArray *warnings,
+                Diagnostic **reterr) {
+        _cleanup_(document_freep) Document *document = NULL;
+        g_autoptr(GPtrArray) presets = presets_for(context, text);
         const size_t size = strlen(text);
         void *parsed = NULL;
         int r;
 
         if (adopt)
-                return document_adopt_text(text, size, next_id, NULL, ret, warnings, reterr);
+                return document_adopt_text(text, size, presets, next_id, NULL, ret, warnings, reterr);
 
         r = yaml_parse(&document_type, text, size, 0, &parsed, reterr);
         if (r < 0)
@@ -130,7 +144,9 @@ static int check_text(
         document = parsed;
         document_fill_ids(document, /* base= */ NULL, next_id, NULL);
         assume_kept(document);
-        r = document_validate(document, reterr);
+        r = document_bind(document, /* before= */ NULL, presets, reterr);
+        if (r >= 0)
+                r = document_validate(document, reterr);
         if (r >= 0)
                 r = check_templates(document, reterr);
         if (r < 0) {
@@ -165,7 +181,7 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
 
-        r = check_text(text, arguments_bool(arguments, "adopt"), &document, warnings, &diagnostic);
+        r = check_text(context, text, arguments_bool(arguments, "adopt"), &document, warnings, &diagnostic);
         for (unsigned i = 0; i < warnings->len; i++) {
                 g_autofree char *warning = diagnostic_to_string(g_ptr_array_index(warnings, i), label);
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "ctl/pager.h"
+#include "ctl/presets.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
 
@@ -50,6 +51,10 @@ void verb_print_help(const Verb *verb) {
                         has_flags ? " [OPTION…]" : "", verb->help);
         if (has_flags)
                 print_flags("Options", verb->flags);
+        if (verb_depends_on_preset(verb))
+                (void) printf("\nEach service in \"quctl alert types\" adds options. To list them, name the "
+                              "%s before -h.\n",
+                                verb->kind ? "type" : "alert");
         if (verb->more)
                 (void) printf("\n%s", verb->more);
 }
@@ -133,6 +138,10 @@ ExitStatus verbs_help(Context *context, char *const *words) {
         verb = verb_find(words, &n);
         if (!verb && words[0] && (!*words[0] || !verbs_have_prefix(prefix)))
                 return wrong_verb(words);
+        context->lookup = true; /* help starts no daemon */
+        if (verb && verb_depends_on_preset(verb) &&
+                        verb_specialize(context, &verb, words, NULL) != STATUS_DONE)
+                return STATUS_USAGE;
 
         pager_open(context);
         if (verb)

@@ -11,6 +11,7 @@
 #include "alerts/wording.h"
 #include "base/limits.h"
 #include "config/diagnostic.h"
+#include "config/preset.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/id-prefix.h"
@@ -57,7 +58,6 @@ static const Flag render_flags[] = {
         { .name = "type",
                         .type = FLAG_TEXT,
                         .value = "TYPE",
-                        .names = &alert_kind_table,
                         .standard = "smtp",
                         .help = "Render for this alert type if no alert is named" },
         { .name = "default",
@@ -80,6 +80,14 @@ static void rendering_done(Rendering *rendering) {
         g_free(rendering->body);
         g_free(rendering->node_id);
         (void) notice_free(rendering->notice);
+}
+
+/* Chats show one text. Everything else is previewed like a mail. */
+static AlertKind layout_of(const char *type) {
+        _cleanup_(preset_freep) Preset *preset = NULL;
+
+        (void) preset_of_alert(&(Alert){ .type_name = (char *) type }, &preset, NULL, NULL);
+        return preset && !preset->has_subject ? ALERT_PRESET : ALERT_SMTP;
 }
 
 static ExitStatus read_data(Context *context, const char *path, int event, Notice **ret) {
@@ -116,7 +124,7 @@ static ExitStatus ask_daemon(Context *context, const char *id_or_name, Rendering
                                 "No alert named \"%s\". Run \"quctl alert list\" to list the alerts.",
                                 id_or_name);
 
-        rendering->type = (AlertKind) alert->type;
+        rendering->type = layout_of(alert->type_name);
         if (!rendering->subject)
                 rendering->subject = g_strdup(alert->subject_template);
         if (!rendering->body)
@@ -166,19 +174,20 @@ static ExitStatus print_rendering(const Context *context, const Rendering *rende
         return status;
 }
 
-/* The default texts of one kind of check, for mail and for Discord. */
+/* The default texts of one kind of check, for mail and for chats. */
 static ExitStatus render_default(const Context *context, const char *word, int event) {
         NoticeEvent shown = event < 0 ? NOTICE_DOWN : (NoticeEvent) event;
         int kind = check_kind_from_string(word);
 
-        for (AlertKind type = ALERT_SMTP; type < _ALERT_KIND_MAX; type++) {
+        for (int i = 0; i < 2; i++) {
+                const AlertKind type = i == 0 ? ALERT_SMTP : ALERT_PRESET;
                 Rendering rendering = { .type = type };
 
                 rendering.notice = sample_event(
                                 (CheckKind) kind, shown, SAMPLE_NODE_ID, (usec_t) g_get_real_time());
                 if (context->json == JSON_OFF)
                         (void) printf("%s%s:\n\n", type == ALERT_SMTP ? "" : "\n",
-                                        type == ALERT_SMTP ? "As mail" : "On Discord");
+                                        type == ALERT_SMTP ? "As mail" : "In a chat");
                 (void) print_rendering(context, &rendering);
                 rendering_done(&rendering);
         }
@@ -187,12 +196,18 @@ static ExitStatus render_default(const Context *context, const char *word, int e
 
 static ExitStatus render(Context *context, const Arguments *arguments, int event, Rendering *rendering) {
         const char *name = arguments_word(arguments, 0), *data = arguments_text(arguments, "data");
+        const char *type = arguments_text(arguments, "type");
         NoticeEvent shown = event < 0 ? NOTICE_DOWN : (NoticeEvent) event;
         ExitStatus status = STATUS_DONE;
 
         rendering->subject = g_strdup(arguments_text(arguments, "subject"));
         rendering->body = g_strdup(arguments_text(arguments, "body"));
-        rendering->type = (AlertKind) alert_kind_from_string(arguments_text(arguments, "type") ?: "smtp");
+        rendering->type = layout_of(type);
+        if (alert_type_is_preset(type) && !preset_built_in(type))
+                return fail(STATUS_USAGE,
+                                "--type must be a built-in type, not \"%s\". Run \"quctl alert types\" to "
+                                "list them.",
+                                type);
         if (name && !(data && (rendering->subject || rendering->body)))
                 status = ask_daemon(context, name, rendering);
         if (status != STATUS_DONE)

@@ -28,6 +28,7 @@ static const Verb *const verbs[] = {
         &verb_check_remove,
         &verb_beat,
         &verb_alert_add,
+        &verb_alert_types,
         &verb_alert_list,
         &verb_alert_edit,
         &verb_alert_enable,
@@ -148,7 +149,7 @@ static size_t words_match(const char *name, char *const *words) {
         size_t i;
 
         for (i = 0; parts[i]; i++)
-                if (!words[i] || strcmp(parts[i], words[i]) != 0)
+                if (!words[i] || (strcmp(parts[i], words[i]) != 0 && strcmp(parts[i], ANY_PRESET) != 0))
                         return 0;
         return i;
 }

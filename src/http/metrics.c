@@ -176,7 +176,7 @@ static const ObjectMetric check_metrics[] = {
 static char *label_alert(const void *object) {
         const Alert *alert = object;
 
-        return labels("id", alert->id, "name", alert->name, "type", alert_kind_to_string(alert->type), NULL);
+        return labels("id", alert->id, "name", alert->name, "type", alert->type_name, NULL);
 }
 
 static void alert_pending(GString *text, const char *name, const char *labelled, const void *object) {

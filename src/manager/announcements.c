@@ -98,9 +98,8 @@ static char *differences(const DocumentList *list, const void *before, const voi
         for (unsigned i = 0; i < found->len; i++) {
                 const Difference *d = g_ptr_array_index(found, i);
 
-                g_string_append_printf(text, "%s%s: %s -> %s", i > 0 ? ", " : "",
-                                d->field->type == FIELD_EXTRA ? "unknown fields" : d->field->name, d->from,
-                                d->to);
+                g_string_append_printf(text, "%s%s: %s -> %s", i > 0 ? ", " : "", difference_field(d),
+                                d->from, d->to);
         }
         return g_string_free(g_steal_pointer(&text), /* free_segment= */ FALSE);
 }

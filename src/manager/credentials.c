@@ -3,8 +3,10 @@
 
 #include <assert.h>
 
+#include "base/list.h"
 #include "base/names.h"
 #include "base/secret.h"
+#include "config/settings.h"
 #include "config/validate.h"
 #include "model/credential.h"
 #include "store/credential.h"
@@ -26,28 +28,36 @@ char **credentials_readable(char *const *names) {
         return g_strv_builder_end(readable);
 }
 
-int credentials_resolve(const Alert *alert, Alert **ret, char **reterr_text) {
+/* text: a secret of `alert`, which is a copy of `original` */
+static int resolve(Alert *alert, const Alert *original, char **text, char **reterr_text) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        g_autofree char *name = g_strdup(credential_of(*text));
+        int r;
+
+        if (!name)
+                return 0;
+        g_clear_pointer(text, g_free);
+        r = credential_read(directory(), name, text, reterr_text);
+        if (r < 0)
+                return r;
+        /* The file can contain anything. The diagnostic does not quote the secret. */
+        r = alert_bind(alert, original, /* presets= */ NULL, &diagnostic);
+        if (r >= 0)
+                r = alert_validate(alert, &diagnostic);
+        return r < 0 ? FAIL(r, reterr_text, "the credential \"%s\": %s", name, diagnostic->text) : 0;
+}
+
+int credentials_resolve(const Alert *alert, Alert **ret, char **reterr_text) {
         _cleanup_(alert_freep) Alert *copy = alert_copy(alert);
-        const Field *field = alert_credential_field(alert);
-        char *secret;
         int r;
 
         assert(ret);
 
-        if (field) {
-                const char *name = alert_credential(alert);
-
-                r = credential_read(directory(), name, &secret, reterr_text);
-                if (r < 0)
-                        return r;
-                object_clear_field(field, copy);
-                *FIELD_AT(char *, field, copy) = secret;
-                /* The file can contain anything. The diagnostic does not quote the secret. */
-                r = alert_validate(copy, &diagnostic);
-                if (r < 0)
-                        return FAIL(r, reterr_text, "the credential \"%s\": %s", name, diagnostic->text);
-        }
+        r = resolve(copy, alert, &copy->smtp_password, reterr_text);
+        for (unsigned i = 0; r >= 0 && i < list_length(copy->settings); i++)
+                r = resolve(copy, alert, &((Setting *) copy->settings->pdata[i])->value, reterr_text);
+        if (r < 0)
+                return r;
         *ret = TAKE_PTR(copy);
         return 0;
 }

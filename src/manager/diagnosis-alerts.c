@@ -2,6 +2,9 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "base/list.h"
+#include "config/host.h"
+#include "config/preset.h"
 #include "manager/core-loop.h"
 #include "manager/diagnosis.h"
 #include "manager/internal.h"
@@ -154,11 +157,51 @@ static void check_coverage(
                                 example);
 }
 
+static bool sends_secret_unencrypted(const Alert *alert) {
+        g_autofree char *host = NULL;
+        const char *problem;
+        bool tls;
+
+        if (text_split_url(alert->preset_origin ?: "", &tls, &host, &problem) < 0 || tls ||
+                        text_is_loopback(host))
+                return false;
+        FOREACH (const Setting, setting, alert->settings)
+                if (!setting->is_public)
+                        return true;
+        return false;
+}
+
+static void check_presets(const Manager *m, const GPtrArray *alerts, GPtrArray *findings) {
+        g_autoptr(GPtrArray) presets = manager_presets(m);
+
+        FOREACH (const Preset, preset, presets)
+                if (preset->problem)
+                        finding_add(findings, "preset", GRADE_WARN,
+                                        "fix or remove the file; see quptime-channels(7)", "%s",
+                                        preset->problem);
+        FOREACH (const Alert, alert, alerts) {
+                const Preset *own = presets_find(presets, alert->type_name);
+                const char *text = own ? own->text : preset_built_in(alert->type_name);
+
+                if (text && g_strcmp0(text, alert->preset) != 0)
+                        finding_add(findings, "preset", GRADE_WARN,
+                                        "to use the version of this node, run \"quctl alert edit ALERT "
+                                        "--reload-preset\"",
+                                        "alert %s uses another version of the preset %s", alert->name,
+                                        alert->type_name);
+                if (!alert->disabled && sends_secret_unencrypted(alert))
+                        finding_add(findings, "encryption", GRADE_WARN,
+                                        "set an https:// URL with \"quctl alert edit\"",
+                                        "alert %s sends its secret without TLS", alert->name);
+        }
+}
+
 void diagnosis_check_alert_settings(const Manager *m, GPtrArray *findings) {
         g_autoptr(GPtrArray) alerts = value_in_order(m->value, RECORD_ALERT);
         g_autoptr(GHashTable) used = g_hash_table_new(NULL, NULL);
 
         check_coverage(m, alerts, used, findings);
+        check_presets(m, alerts, findings);
         for (unsigned i = 0; i < alerts->len; i++) {
                 const Alert *alert = g_ptr_array_index(alerts, i);
 

@@ -105,6 +105,7 @@ void document_file_edited(DocumentFile *file, const CoreEffect *effect) {
 }
 
 static void take_edit(DocumentFile *file, EditSource source, char *text_consumed, size_t size) {
+        g_autoptr(GPtrArray) presets = NULL;
         Manager *m = file->manager;
 
         /* One edit at a time. The exchange after the current edit finds this one again. */
@@ -113,10 +114,12 @@ static void take_edit(DocumentFile *file, EditSource source, char *text_consumed
                 file->write_again = true;
                 return;
         }
+        presets = manager_presets(m);
         file->edit = core_edit(m->core, instant_now(),
                         &(EditRequest){ .source = source,
                                         .text = text_consumed,
                                         .size = size,
+                                        .presets = presets,
                                         .last_text = file->last_text });
         g_free(file->edited);
         file->edited = text_consumed;

@@ -14,6 +14,7 @@
 #include "manager/parts.h"
 #include "store/error.h"
 #include "store/file.h"
+#include "store/presets.h"
 
 static char *next_id(void *userdata) {
         return random_id();
@@ -37,6 +38,7 @@ static void warn_of_templates(const char *text, size_t size, GPtrArray *warnings
 static int read_document(const IdentityFiles *files, Document **ret, char **reterr_text) {
         g_autofree char *path = paths_config(files->paths, FILE_CLUSTER);
         g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+        g_autoptr(GPtrArray) presets = presets_load(files->paths, /* value= */ NULL);
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         g_autofree char *text = NULL;
         size_t size;
@@ -50,7 +52,7 @@ static int read_document(const IdentityFiles *files, Document **ret, char **rete
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot read %s: %s.", path, g_strerror(-r));
 
-        r = document_adopt_text(text, size, next_id, NULL, ret, warnings, &diagnostic);
+        r = document_adopt_text(text, size, presets, next_id, NULL, ret, warnings, &diagnostic);
         if (r < 0) {
                 *reterr_text = diagnostic_to_string(diagnostic, path);
                 return r;

@@ -93,6 +93,7 @@ GPtrArray *manager_check_holds(Manager *manager, const Check *check);
 char **manager_check_readings(Manager *manager, const char *check_id);
 /* Live nodes without the credential that this alert names; the caller frees. */
 char **manager_alert_lacking(Manager *manager, const char *alert_id);
+GPtrArray *manager_presets(const Manager *manager); /* see presets_load(); the caller frees */
 const TrustFile *manager_trust(Manager *manager);
 
 /* ---- verbs: all but manager_init() and manager_diagnose() need an initialized node ---- */

@@ -123,8 +123,8 @@ static void try_alert(Reach *reach, const Alert *alert) {
         int r;
 
         r = credentials_resolve(alert, &resolved, &error);
-        if (r < 0 && alert->type != ALERT_SMTP)
-                return; /* the credential contains the URL, and "quctl status" reports it as missing */
+        if (r < 0 && alert_kind(alert) != ALERT_SMTP)
+                return; /* the credential may be the URL, and "quctl status" reports it as missing */
 
         try = g_new0(Try, 1);
         try->reach = reach;

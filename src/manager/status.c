@@ -94,7 +94,8 @@ static const char *add_alert_hints(Manager *m, const char *hint) {
 
         for (size_t i = 0; !core_is_removed(m->core) && i < n; i++) {
                 const Alert *alert = alerts[i]->object;
-                const char *name = alert_credential(alert);
+                g_auto(GStrv) names = alert_credentials(alert);
+                g_autofree char *name = names ? g_strjoinv(" + ", names) : NULL;
                 const bool has_senders = !alert->disabled && alert->senders && *alert->senders;
                 g_auto(GStrv) lacking =
                                 name || has_senders ? core_lacking(m->core, instant_now(), alert, &n_live)

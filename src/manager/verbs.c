@@ -9,8 +9,10 @@
 #include "manager/core-loop.h"
 #include "manager/diagnosis.h"
 #include "manager/document-texts.h"
+#include "manager/identity-files.h"
 #include "manager/internal.h"
 #include "manager/joining.h"
+#include "store/presets.h"
 #include "transport/identity.h"
 
 #define CHANGE_DEADLINE_USEC (10 * USEC_PER_SEC)
@@ -18,6 +20,10 @@
 void manager_forget(Manager *m, void *userdata) {
         assert(m);
         calls_forget(m->calls, userdata);
+}
+
+GPtrArray *manager_presets(const Manager *m) {
+        return presets_load(m->files->paths, m->value);
 }
 
 void manager_change(
@@ -29,6 +35,8 @@ void manager_change(
 
         if (!change->id)
                 change->id = random_id();
+        if (g_strcmp0(change->object_kind, alert_type.name) == 0)
+                change->presets = manager_presets(m);
         call_wait_for(call, change->id);
         core_submit(m->core, instant_now(), change,
                         deadline_usec > 0 ? deadline_usec : now_boottime() + CHANGE_DEADLINE_USEC);
@@ -67,6 +75,7 @@ static char *edit_name(uint64_t number) {
 static void edit(Manager *m, const DocumentRequest *request, bool check_only, manager_answer_t done,
                 void *userdata) {
         Call *call = call_new(m->calls, done, userdata);
+        g_autoptr(GPtrArray) presets = manager_presets(m);
         g_autofree char *name = NULL;
 
         if (m->n_edits >= DOCUMENTS_AT_ONCE) {
@@ -82,6 +91,7 @@ static void edit(Manager *m, const DocumentRequest *request, bool check_only, ma
                                         .size = strlen(request->text),
                                         .base_version = request->base_version,
                                         .adopt = request->adopt,
+                                        .presets = presets,
                                         .check_only = check_only,
                                         .change_peers = request->change_peers,
                                         .remove_node = value_node_id(m->value, request->remove_node),

@@ -5,7 +5,8 @@
 
 #include "model/field.h"
 
-typedef enum AlertKind { ALERT_SMTP, ALERT_DISCORD, _ALERT_KIND_MAX } AlertKind;
+/* ALERT_PRESET comes last: it is the kind of every other type. */
+typedef enum AlertKind { ALERT_SMTP, ALERT_PRESET, _ALERT_KIND_MAX } AlertKind;
 DECLARE_STRTAB(alert_kind, AlertKind);
 
 #define SMTP_PORT_TLS 465     /* implicit TLS, RFC 8314 */
@@ -16,7 +17,7 @@ DECLARE_STRTAB(alert_kind, AlertKind);
 typedef struct Alert {
         char *id; /* UUID */
         char *name;
-        AlertKind type;
+        char *type_name; /* a kind, or the name of a preset */
         bool is_default; /* "default" in YAML and JSON: applies to every check */
         bool disabled;
         char **remind;     /* durations since DOWN, ascending; the last one repeats */
@@ -28,8 +29,10 @@ typedef struct Alert {
         char *smtp_from;
         char **smtp_to;
         bool smtp_starttls;
-        char *discord_webhook;
-        char **senders; /* names or IDs of the nodes that may send it; none: all may */
+        GPtrArray *settings; /* of Setting, sorted by name */
+        char *preset;        /* its text; config/settings.h sets it */
+        char *preset_origin; /* scheme, host and port of the service, if they are known */
+        char **senders;      /* names or IDs of the nodes that may send it; none: all may */
         char *subject_template;
         char *body_template;
         uint64_t order;
@@ -38,6 +41,8 @@ typedef struct Alert {
 } Alert;
 DECLARE_OBJECT(Alert, alert);
 
+AlertKind alert_kind(const Alert *alert);
+bool alert_type_is_preset(const char *type_name);
 uint64_t alert_smtp_port(const Alert *alert); /* effective */
 bool alert_smtp_uses_tls(const Alert *alert);
 bool alert_is_per_incident(const Alert *alert); /* it gets one message for each event */

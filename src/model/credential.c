@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/list.h"
+#include "model/setting.h"
 
 #define MARK "\001credential "
 
@@ -28,20 +30,12 @@ const char *credential_of(const char *value) {
         return value && g_str_has_prefix(value, MARK) ? value + strlen(MARK) : NULL;
 }
 
-const Field *alert_credential_field(const Alert *alert) {
-        assert(alert);
+char **alert_credentials(const Alert *alert) {
+        const char *names[PRESET_FIELDS_MAX + 2] = { credential_of(alert->smtp_password) };
+        size_t n = names[0] != NULL;
 
-        for (size_t i = 0; i < alert_type.n_fields; i++) {
-                const Field *field = &alert_type.fields[i];
-
-                if (field->flags & FIELD_CREDENTIAL && credential_of(*FIELD_AT(char *const, field, alert)))
-                        return field;
-        }
-        return NULL;
-}
-
-const char *alert_credential(const Alert *alert) {
-        const Field *field = alert_credential_field(alert);
-
-        return field ? credential_of(*FIELD_AT(char *const, field, alert)) : NULL;
+        FOREACH (const Setting, setting, alert->settings)
+                if (credential_of(setting->value) && n <= PRESET_FIELDS_MAX)
+                        names[n++] = credential_of(setting->value);
+        return n > 0 ? g_strdupv((char **) names) : NULL;
 }

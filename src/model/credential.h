@@ -18,6 +18,4 @@ char *credential_mark(const char *name); /* the form used in structs; the caller
 /* the name, borrowed from value; NULL: the value is the secret itself, or unset */
 const char *credential_of(const char *value);
 
-/* The field that names a credential, NULL for none. An alert has one secret, so there is one at most. */
-const Field *alert_credential_field(const Alert *alert);
-const char *alert_credential(const Alert *alert); /* its name, borrowed; NULL: none */
+char **alert_credentials(const Alert *alert); /* their names; the caller frees; NULL: none */

@@ -174,6 +174,14 @@ const Field *object_field(const ObjectType *type, const char *name) {
         return NULL;
 }
 
+const char *object_kind(const ObjectType *type, const void *object) {
+        const Field *field = object_field(type, "type");
+
+        if (field && field->type == FIELD_ENUM)
+                return strtab_to_string(field->names, *FIELD_AT(const int, field, object));
+        return field ? *FIELD_AT(char *const, field, object) : NULL;
+}
+
 bool object_field_is_empty(const Field *field, const void *object) {
         switch (field->type) {
         case FIELD_STRING:
@@ -300,7 +308,8 @@ const char *object_nearest_field(const ObjectType *type, const char *name) {
         for (size_t i = 0; i < type->n_fields; i++) {
                 size_t d;
 
-                if (type->fields[i].type == FIELD_EXTRA || type->fields[i].flags & FIELD_INTERNAL)
+                if (type->fields[i].type == FIELD_EXTRA ||
+                                type->fields[i].flags & (FIELD_INTERNAL | FIELD_SETTINGS))
                         continue;
                 d = distance(name, type->fields[i].name);
                 if (d <= best && (!nearest || d < best)) {

@@ -25,8 +25,8 @@ const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
 DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 
 const AlertKindInfo alert_kinds[_ALERT_KIND_MAX] = {
-        [ALERT_SMTP] = { "smtp", "Send notifications by mail" },
-        [ALERT_DISCORD] = { "discord", "Send notifications to a Discord webhook" },
+        [ALERT_SMTP] = { "smtp", "Send notifications by mail", "Mail" },
+        [ALERT_PRESET] = { ANY_PRESET, "Send notifications to a service" },
 };
 DEFINE_STRTAB_OF(alert_kind, AlertKind, alert_kinds);
 

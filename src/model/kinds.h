@@ -31,9 +31,12 @@ typedef struct CheckKindInfo {
 } CheckKindInfo;
 extern const CheckKindInfo check_kinds[_CHECK_KIND_MAX];
 
+#define ANY_PRESET "TYPE" /* in place of a name, as in "quctl alert add TYPE" */
+
 typedef struct AlertKindInfo {
         const char *name;
         const char *help;
+        const char *title; /* like that of a preset */
 } AlertKindInfo;
 extern const AlertKindInfo alert_kinds[_ALERT_KIND_MAX];
 

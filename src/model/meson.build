@@ -19,4 +19,6 @@ room_sources = files(
         'peer.c',
         'plugin-output.c',
         'run.c',
+        'preset.c',
+        'setting.c',
 )

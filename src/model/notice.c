@@ -82,7 +82,6 @@ static const Field message_fields[] = {
         FIELD(Message, message_id, FIELD_STRING, .max = NAME_MAX_BYTES * 2),
         FIELD(Message, subject, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD(Message, body, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
-        FIELD(Message, content, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD(Message, date, FIELD_USEC),
         FIELD(Message, short_id, FIELD_STRING),
         FIELD(Message, notice, FIELD_OBJECT, .object = &notice_type),

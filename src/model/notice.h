@@ -113,7 +113,6 @@ typedef struct Message {
         char *message_id; /* mail: from transition and alert, without angle brackets */
         char *subject;    /* one line, UTF-8 */
         char *body;       /* UTF-8, lines end with LF */
-        char *content;    /* webhook: the JSON to POST; empty for mail */
         usec_t date;      /* CLOCK_REALTIME of the transition */
         char *short_id;   /* 25 hexadecimal digits: the template variable .ID */
         Notice *notice;   /* the source of the texts, with the two templates */

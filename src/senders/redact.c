@@ -4,9 +4,13 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/list.h"
+#include "base/secret.h"
+#include "model/setting.h"
 #include "net/detail.h"
 
-#define SHORTEST 4        /* shorter strings would match by chance */
+#define SHORTEST 4 /* shorter strings would match by chance */
+#define PART_CHARS 8
 #define SHORTEST_TOKEN 12 /* the same for any part of a URL, such as "webhooks" */
 
 static void redact(GString *text, const char *secret) {
@@ -67,7 +71,9 @@ char *redact_alert(const Alert *alert, const char *text) {
         assert(text);
 
         redact_password(out, alert->smtp_user, alert->smtp_password);
-        redact_url(out, alert->discord_webhook);
+        FOREACH (const Setting, setting, alert->settings)
+                if (!setting->is_public)
+                        redact_url(out, setting->value);
         return g_string_free(out, FALSE);
 }
 
@@ -77,4 +83,39 @@ char *redact_answer(const Alert *alert, const char *text) {
 
         /* escaping may have completed a secret */
         return redact_alert(alert, clean);
+}
+
+/* The first PART_CHARS characters, or NULL if there are fewer. */
+static char *part_at(const char *text) {
+        const char *end = text;
+
+        for (unsigned i = 0; i < PART_CHARS; i++, end = g_utf8_next_char(end))
+                if (!*end)
+                        return NULL;
+        return g_strndup(text, (size_t) (end - text));
+}
+
+char *redact_parts(const char *text, const GPtrArray *secrets) {
+        g_autoptr(GHashTable) parts = g_hash_table_new_full(g_str_hash, g_str_equal, secret_free_item, NULL);
+        g_autofree bool *hidden = g_new0(bool, strlen(text) + 1);
+        GString *out = g_string_new(NULL);
+        char *part;
+
+        FOREACH (const char, secret, secrets) {
+                for (const char *p = secret; (part = part_at(p)); p = g_utf8_next_char(p))
+                        g_hash_table_add(parts, part);
+                for (const char *p = text; *secret && (p = strstr(p, secret)); p++)
+                        memset(hidden + (p - text), true, strlen(secret));
+        }
+        for (const char *p = text; (part = part_at(p)); p = g_utf8_next_char(p)) {
+                if (g_hash_table_contains(parts, part))
+                        memset(hidden + (p - text), true, strlen(part));
+                g_free(part);
+        }
+        for (size_t i = 0; text[i]; i++)
+                if (!hidden[i])
+                        g_string_append_c(out, text[i]);
+                else if (!hidden[i + 1])
+                        g_string_append(out, "***");
+        return g_string_free(out, FALSE);
 }

@@ -9,3 +9,5 @@
 char *redact_alert(const Alert *alert, const char *text);
 /* also applies detail_clean() */
 char *redact_answer(const Alert *alert, const char *text);
+/* Hides whatever shares eight characters in a row with a secret, or is all of a shorter one. Needs UTF-8. */
+char *redact_parts(const char *text, const GPtrArray *secrets);

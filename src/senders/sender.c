@@ -9,7 +9,7 @@
 
 const SenderVTable *const sender_vtables[_ALERT_KIND_MAX] = {
         [ALERT_SMTP] = &smtp_sender,
-        [ALERT_DISCORD] = &discord_sender,
+        [ALERT_PRESET] = &webhook_sender,
 };
 
 /* ---- one sending ---- */
@@ -59,14 +59,13 @@ static int start(SenderContext *context, const Alert *alert, const char *recipie
 
         assert(context);
         assert(alert);
-        assert(alert->type < _ALERT_KIND_MAX);
         assert(done);
         assert(ret);
 
         sending = g_new0(Sending, 1);
         sending->link.data = sending;
         sending->context = context;
-        sending->vtable = sender_vtables[alert->type];
+        sending->vtable = sender_vtables[alert_kind(alert)];
         sending->alert = alert_copy(alert);
         sending->recipient = g_strdup(recipient);
         sending->message = message_copy(message);

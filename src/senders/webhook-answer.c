@@ -5,24 +5,78 @@
 #include <curl/curl.h>
 #include <json-glib/json-glib.h>
 
+#include "alerts/texts.h"
 #include "base/limits.h"
+#include "base/text.h"
+#include "senders/redact.h"
 #include "wire/codec.h"
 
-/* Discord's errors look like {"message": "…", "retry_after": 0.5}. NULL if the body is not a JSON object. */
-static JsonObject *parse_body(const char *body, size_t size, JsonParser *parser) {
-        JsonNode *root;
+enum { REASON_READ_BYTES = 4096, REASON_UNITS = 200 };
 
+/* NULL if the body is not JSON. */
+static JsonNode *parse_body(const char *body, size_t size, JsonParser *parser) {
         if (json_guard(body, size, NULL) < 0 ||
                         !json_parser_load_from_data(parser, body, (gssize) size, NULL))
                 return NULL;
-        root = json_parser_get_root(parser);
-        return root && JSON_NODE_HOLDS_OBJECT(root) ? json_node_get_object(root) : NULL;
+        return json_parser_get_root(parser);
 }
 
-static JsonNode *value_member(JsonObject *object, const char *name) {
-        JsonNode *member = object ? json_object_get_member(object, name) : NULL;
+/* These accept NULL and nodes of other types. */
 
-        return member && JSON_NODE_HOLDS_VALUE(member) ? member : NULL;
+static JsonNode *member(JsonNode *node, const char *name) {
+        return node && JSON_NODE_HOLDS_OBJECT(node)
+                               ? json_object_get_member(json_node_get_object(node), name)
+                               : NULL;
+}
+
+static JsonNode *element(JsonNode *node, unsigned i) {
+        JsonArray *array = node && JSON_NODE_HOLDS_ARRAY(node) ? json_node_get_array(node) : NULL;
+
+        return array && i < json_array_get_length(array) ? json_array_get_element(array, i) : NULL;
+}
+
+static double number(JsonNode *node) {
+        GType type = node ? json_node_get_value_type(node) : G_TYPE_INVALID;
+
+        return type == G_TYPE_INT64 || type == G_TYPE_DOUBLE ? json_node_get_double(node) : 0;
+}
+
+/* The first text under the names that services use for errors. */
+static const char *find_reason(JsonNode *node) {
+        static const char *const names[] = { "errors", "errorDescription", "error", "error-text", "message",
+                "description", "msg", "messages" };
+        const char *text = node && JSON_NODE_HOLDS_VALUE(node) ? json_node_get_string(node) : NULL;
+
+        for (unsigned i = 0; !text && element(node, i); i++)
+                text = find_reason(element(node, i));
+        for (size_t i = 0; node && !text && i < G_N_ELEMENTS(names); i++)
+                text = find_reason(member(node, names[i]));
+        return text_is_set(text) ? text : NULL;
+}
+
+static bool equals(JsonNode *node, const Tree *scalar) {
+        g_autofree char *printed = NULL;
+
+        if (!preset_is_literal(scalar))
+                return JSON_NODE_HOLDS_VALUE(node) &&
+                       g_strcmp0(json_node_get_string(node), scalar->text) == 0;
+        printed = json_to_string(node, /* pretty= */ FALSE);
+        return g_str_equal(printed, scalar->text);
+}
+
+static bool contains(JsonNode *node, const Tree *wanted) {
+        if (!node || wanted->kind == TREE_SCALAR)
+                return node && equals(node, wanted);
+        if (wanted->kind == TREE_SEQUENCE) {
+                for (unsigned i = 0; i < wanted->items->len; i++)
+                        if (!contains(element(node, i), wanted->items->pdata[i]))
+                                return false;
+                return JSON_NODE_HOLDS_ARRAY(node);
+        }
+        for (size_t i = 0; i < tree_n_pairs(wanted); i++)
+                if (!contains(member(node, tree_key(wanted, i)->text), tree_value(wanted, i)))
+                        return false;
+        return JSON_NODE_HOLDS_OBJECT(node);
 }
 
 static usec_t wait_of_seconds(double seconds) {
@@ -30,7 +84,7 @@ static usec_t wait_of_seconds(double seconds) {
                 return 0;
         if (seconds >= (double) RETRY_AFTER_MAX_USEC / (double) USEC_PER_SEC)
                 return RETRY_AFTER_MAX_USEC;
-        return (usec_t) (seconds * (double) USEC_PER_SEC);
+        return (usec_t) (seconds * (double) USEC_PER_SEC + 0.5);
 }
 
 usec_t webhook_wait(const char *value, usec_t now_realtime_usec) {
@@ -50,10 +104,10 @@ usec_t webhook_wait(const char *value, usec_t now_realtime_usec) {
         return MIN(usec_sub((usec_t) date * USEC_PER_SEC, now_realtime_usec), RETRY_AFTER_MAX_USEC);
 }
 
-static usec_t asked_to_wait(const HttpHead *head, JsonObject *object, usec_t now_realtime_usec) {
-        JsonNode *member = value_member(object, "retry_after");
+static usec_t asked_to_wait(const HttpHead *head, JsonNode *json, usec_t now_realtime_usec) {
         usec_t by_header = head->value ? webhook_wait(head->value, now_realtime_usec) : 0;
-        usec_t by_body = member ? wait_of_seconds(json_node_get_double(member)) : 0;
+        usec_t by_body = wait_of_seconds(MAX(
+                        number(member(json, "retry_after")), number(member(json, "retry_after_ms")) / 1000));
 
         return MAX(by_header, by_body);
 }
@@ -68,24 +122,31 @@ static SendResult result_of_status(unsigned status) {
         return SEND_RETRY;
 }
 
-SendResult webhook_judge(const HttpHead *head, const char *body, size_t body_size, usec_t now_realtime_usec,
-                usec_t *ret_retry_after_usec, char **ret_text) {
+static char *reason_of(const HttpRequest *request, JsonNode *json, const char *body, size_t size) {
+        g_autofree char *whole = g_strchug(g_utf8_make_valid(body, (gssize) size));
+        g_autofree char *line = text_clean(find_reason(json)
+                                                           ?: *whole == '<' ? ""
+                                                                            : whole,
+                        REASON_READ_BYTES);
+        g_autofree char *redacted = redact_parts(g_strstrip(line), request->secrets);
+
+        return text_shorten(redacted, REASON_UNITS);
+}
+
+SendResult webhook_judge(const HttpRequest *request, const HttpHead *head, const char *body,
+                size_t body_size, usec_t now_realtime_usec, usec_t *ret_retry_after_usec, char **ret_text) {
         g_autoptr(JsonParser) parser = json_parser_new();
-        g_autofree char *status = NULL;
-        JsonObject *object;
-        JsonNode *said;
-        const char *detail;
+        JsonNode *json = parse_body(body, body_size, parser);
+        const Tree *wanted = tree_get(request->preset, "answer");
+        SendResult result = result_of_status(head->status);
+        g_autofree char *reason = NULL;
 
-        assert(head);
-        assert(ret_retry_after_usec);
-        assert(ret_text);
-
-        object = parse_body(body, body_size, parser);
-        said = value_member(object, "message");
-        detail = said ? json_node_get_string(said) : NULL;
-        status = http_head_status_text(head);
-
-        *ret_retry_after_usec = asked_to_wait(head, object, now_realtime_usec);
-        *ret_text = g_strconcat(status, detail ? ": " : NULL, detail, NULL);
-        return result_of_status(head->status);
+        if (result == SEND_DELIVERED && wanted && !contains(json, wanted))
+                result = SEND_REFUSED;
+        if (result != SEND_DELIVERED)
+                reason = reason_of(request, json, body, body_size);
+        *ret_retry_after_usec = result == SEND_RETRY ? asked_to_wait(head, json, now_realtime_usec) : 0;
+        *ret_text = g_strdup_printf(
+                        "status %u%s%s", head->status, text_is_set(reason) ? ": " : "", reason ?: "");
+        return result;
 }

@@ -9,6 +9,7 @@ room_sources = files(
         'meta.c',
         'nodefile.c',
         'paths.c',
+        'presets.c',
         'schema.c',
         'store.c',
         'watch.c',

@@ -15,6 +15,7 @@ room_sources = files(
         'functions.c',
         'instant.c',
         'lexer.c',
+        'names.c',
         'number.c',
         'parser-pipeline.c',
         'parser-state.c',

@@ -272,9 +272,9 @@ static int walk_list(Run *run, const Datum *dot, const Node *list) {
 
 /* ---- the whole ---- */
 
-int template_run(const Template *template, const TemplateContext *context, size_t steps_max, GString *to,
-                TemplateError **reterr) {
-        Run run = { .template = template, .steps_max = steps_max, .to = to };
+int template_run_on(const Template *template, const DatumType *type, const void *context, size_t *steps_left,
+                GString *to, TemplateError **reterr) {
+        Run run = { .template = template, .steps_max = *steps_left, .to = to };
         Datum dot;
         int r;
 
@@ -286,10 +286,11 @@ int template_run(const Template *template, const TemplateContext *context, size_
         run.arena = arena_new();
         run.scratch = g_string_new(NULL);
         run.variables = g_array_new(FALSE, FALSE, sizeof(Variable));
-        dot = datum_struct(&type_context, context);
+        dot = datum_struct(type, context);
         variable_push(&run, (Bytes){ "$", 1 }, &dot);
         r = walk_list(&run, &dot, template_find(template, template->name)->root);
 
+        *steps_left -= run.n_steps;
         g_array_unref(run.variables);
         g_string_free(run.scratch, /* free_segment= */ TRUE);
         (void) arena_free(run.arena);
@@ -298,4 +299,9 @@ int template_run(const Template *template, const TemplateContext *context, size_
         else
                 (void) template_error_free(run.error);
         return MIN(r, 0);
+}
+
+int template_run(const Template *template, const TemplateContext *context, size_t steps_max, GString *to,
+                TemplateError **reterr) {
+        return template_run_on(template, &type_context, context, &steps_max, to, reterr);
 }

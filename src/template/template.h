@@ -14,6 +14,7 @@
 #include "template/context.h"
 
 typedef struct Template Template;
+typedef struct DatumType DatumType; /* template/datum.h */
 
 typedef enum TemplateFault {
         TEMPLATE_SYNTAX,    /* does not parse */
@@ -50,3 +51,8 @@ size_t template_size(const Template *template); /* bytes of memory */
  * node. Errors are as for template_parse(). */
 int template_run(const Template *template, const TemplateContext *context, size_t steps_max, GString *to,
                 TemplateError **reterr);
+/* The same for a struct of any type. Several runs can share *steps_left. */
+int template_run_on(const Template *template, const DatumType *type, const void *context, size_t *steps_left,
+                GString *to, TemplateError **reterr);
+/* The first name that the type lacks, also in a branch that rarely runs; or NULL. The caller frees it. */
+char *template_unknown_name(const Template *template, const DatumType *type);

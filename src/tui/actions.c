@@ -6,6 +6,7 @@
 
 #include "ctl/show.h"
 #include "model/kinds.h"
+#include "tui/alert-dialog.h"
 #include "tui/hold-dialog.h"
 #include "tui/node-dialog.h"
 #include "tui/object-dialog.h"
@@ -79,13 +80,6 @@ static void on_check_kind(unsigned i, void *userdata) {
                         object_dialog_new(context, &check_type, check_kinds[i].name, /* row= */ NULL));
 }
 
-static void on_alert_kind(unsigned i, void *userdata) {
-        ActionContext *context = userdata;
-
-        dialogs_push(context->dialogs,
-                        object_dialog_new(context, &alert_type, alert_kinds[i].name, /* row= */ NULL));
-}
-
 /* Each choice begins with the kind: that is its key. */
 static Dialog *pick_kind(
                 ActionContext *context, const ObjectType *type, const char *title, PickerPicked picked) {
@@ -104,28 +98,31 @@ static Dialog *pick_kind(
 }
 
 static void add_row(ActionContext *context, Tab tab, const void *row) {
-
-        dialogs_push(context->dialogs,
-                        tab == TAB_PEERS ? node_dialog_add(context)
-                        : tab == TAB_CHECKS
-                                        ? pick_kind(context, &check_type, "Add a check", on_check_kind)
-                                        : pick_kind(context, &alert_type, "Add an alert", on_alert_kind));
+        if (tab == TAB_ALERTS)
+                alert_dialog_add(context);
+        else
+                dialogs_push(context->dialogs,
+                                tab == TAB_PEERS ? node_dialog_add(context)
+                                                 : pick_kind(context, &check_type, "Add a check",
+                                                                   on_check_kind));
 }
 
 /* ---- editing ---- */
 
 static void edit_row(ActionContext *context, Tab tab, const void *row) {
-        const ObjectType *type = tab == TAB_CHECKS ? &check_type : &alert_type;
-        const Field *kinds = object_field(type, "type");
         const char *kind;
 
         if (tab == TAB_PEERS) {
                 dialogs_push(context->dialogs, node_dialog_edit(context, row));
                 return;
         }
-        kind = strtab_to_string(kinds->names, *FIELD_AT(const int, kinds, row));
+        if (tab == TAB_ALERTS) {
+                alert_dialog_edit(context, row);
+                return;
+        }
+        kind = object_kind(&check_type, row);
         if (kind)
-                dialogs_push(context->dialogs, object_dialog_new(context, type, kind, row));
+                dialogs_push(context->dialogs, object_dialog_new(context, &check_type, kind, row));
         else
                 context->report(context->userdata,
                                 /* is_good= */ false,

@@ -283,7 +283,7 @@ static char *alert_cell(const void *row, size_t column, usec_t now_realtime, Sty
         case ALERT_NAME:
                 return g_strdup(alert->alert.name);
         case ALERT_TYPE:
-                return g_strdup(alert_kind_to_string(alert->alert.type));
+                return g_strdup(alert->alert.type_name);
         case ALERT_DEFAULT:
                 return g_strdup(alert->alert.is_default ? "yes" : "-");
         case ALERT_ON:
@@ -308,7 +308,7 @@ static int alert_compare(const void *a, const void *b, size_t column) {
         case ALERT_NAME:
                 return compare_names(x->alert.name, y->alert.name);
         case ALERT_TYPE:
-                return compare_numbers((uint64_t) x->alert.type, (uint64_t) y->alert.type);
+                return g_strcmp0(x->alert.type_name, y->alert.type_name);
         case ALERT_DEFAULT:
                 return compare_numbers(!x->alert.is_default, !y->alert.is_default);
         case ALERT_ON:
@@ -328,7 +328,7 @@ static size_t alert_texts(const void *row, const char **ret, size_t max) {
         assert(max >= 5);
 
         ret[0] = alert->alert.name;
-        ret[1] = alert_kind_to_string(alert->alert.type);
+        ret[1] = alert->alert.type_name;
         ret[2] = alert->endpoint;
         ret[3] = alert->alert.is_default ? "default" : "";
         ret[4] = alert->alert.disabled ? "off" : "on";

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'actions.c',
+        'alert-dialog.c',
         'canvas.c',
         'columns.c',
         'dashboard.c',

@@ -25,6 +25,7 @@ static const Methods methods[] = {
 typedef struct ObjectDialog {
         FormDialog base;
         const ObjectType *type;
+        PresetTable *table; /* owns the type, or NULL */
         const Methods *methods;
         const char *kind;
         void *row; /* the original; NULL when adding */
@@ -134,12 +135,12 @@ static void refresh(FormDialog *dialog) {
         }
         if (row_revision(self, row) == row_revision(self, self->row))
                 return;
-        self->collided = object_form_rebase(dialog->form, self->type, row) || self->collided;
+        (void) object_free(self->type, self->row);
+        self->row = self->table ? object_form_row(self->table, row) : object_copy(self->type, row);
+        self->collided = object_form_rebase(dialog->form, self->type, self->row) || self->collided;
         form_set_error(dialog->form,
                         /* name= */ NULL,
                         "Another user changed this entry. Fields that you did not edit were updated.");
-        (void) object_free(self->type, self->row);
-        self->row = object_copy(self->type, row);
 }
 
 static bool other_key(FormDialog *dialog, const Key *key) {
@@ -149,7 +150,7 @@ static bool other_key(FormDialog *dialog, const Key *key) {
 
         if (key->kind != TYPED_CONTROL || key->character != 'p')
                 return false;
-        lines = object_form_preview(dialog->form, self->kind, self->row,
+        lines = object_form_preview(dialog->form, self->type, self->kind, self->row,
                         node && node->master && *node->master ? node->master : NO_NODE,
                         (usec_t) g_get_real_time());
         dialogs_push(dialog->context->dialogs, view_new("Preview", lines));
@@ -160,6 +161,7 @@ static void done(FormDialog *dialog) {
         ObjectDialog *self = (ObjectDialog *) dialog;
 
         (void) object_free(self->type, self->row);
+        (void) preset_table_free(self->table);
 }
 
 Dialog *object_dialog_new(
@@ -187,10 +189,20 @@ Dialog *object_dialog_new(
 
         form = object_form_make(type, kind, row, client_alerts(context->client));
         self = form_dialog_new(
-                        sizeof(ObjectDialog), type == &alert_type ? &with_preview : &plain, context, form);
+                        sizeof(ObjectDialog), type == &check_type ? &plain : &with_preview, context, form);
         self->type = type;
         self->methods = type == &check_type ? &methods[0] : &methods[1];
         self->kind = kind;
         self->row = object_copy(type, row);
         return &self->base.dialog;
+}
+
+Dialog *object_dialog_of_preset(ActionContext *context, const Preset *preset, const Alert *row) {
+        PresetTable *table = preset_table_new(preset);
+        void *converted = object_form_row(table, row);
+        Dialog *dialog = object_dialog_new(context, &table->type, table->preset->name, converted);
+
+        ((ObjectDialog *) dialog)->table = table;
+        (void) object_free(&table->type, converted);
+        return dialog;
 }

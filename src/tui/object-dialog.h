@@ -9,3 +9,5 @@
 
 /* kind: a static text such as "http". row: the object to edit, copied; NULL adds one. */
 Dialog *object_dialog_new(ActionContext *context, const ObjectType *type, const char *kind, const void *row);
+/* The same for an alert with a preset, which is copied. */
+Dialog *object_dialog_of_preset(ActionContext *context, const Preset *preset, const Alert *row);

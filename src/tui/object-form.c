@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "config/secrets.h"
+#include "config/settings.h"
 #include "config/validate.h"
 #include "ctl/call.h"
 #include "ctl/verbs.h"
@@ -167,9 +168,27 @@ static Input *make_credential_input(const Field *field, const void *row) {
                         credential_in(field, row));
 }
 
-/* Discord messages have no subject. The table allows one for compatibility with qu. */
-static bool is_unused(const Field *field, const char *kind) {
-        return strcmp(kind, "discord") == 0 && strcmp(field->name, FIELD_SUBJECT_TEMPLATE) == 0;
+static const Preset *preset_of(const ObjectType *type) {
+        return type != &alert_type && type->name == alert_type.name ? ((const PresetTable *) type)->preset
+                                                                    : NULL;
+}
+
+/* The fields have the same names in both types. */
+static void *convert(const ObjectType *from, const void *object, const ObjectType *to) {
+        _cleanup_(secret_freep) char *json = codec_encode_text_as(from, object, CODEC_SHOWN);
+        void *converted;
+
+        return codec_decode_as(to, json, strlen(json), CODEC_SHOWN, &converted, NULL) < 0 ? object_new(to)
+                                                                                          : converted;
+}
+
+void *object_form_row(const PresetTable *table, const Alert *alert) {
+        return alert ? convert(&alert_type, alert, &table->type) : NULL;
+}
+
+/* Chat messages have no subject. */
+static bool has_subject(const ObjectType *type) {
+        return !preset_of(type) || preset_of(type)->has_subject;
 }
 
 Form *object_form_make(const ObjectType *type, const char *kind, const void *row, const GPtrArray *alerts) {
@@ -185,7 +204,7 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
                 const Field *field = &type->fields[i];
 
                 if (!field->help || field->flags & FIELD_FILE || !field_is_of_kind(field, kind) ||
-                                is_unused(field, kind))
+                                (!has_subject(type) && g_str_equal(field->name, FIELD_SUBJECT_TEMPLATE)))
                         continue;
                 form_add(form, make_input(field, row, alerts));
                 if (field->flags & FIELD_CREDENTIAL)
@@ -265,7 +284,10 @@ static int read_object(const Form *form, const ObjectType *type, const char *kin
         _cleanup_(secret_freep) char *text = NULL;
 
         *ret = row ? object_copy(type, row) : object_new(type);
-        *FIELD_AT(int, kinds, *ret) = strtab_from_string(kinds->names, kind);
+        if (kinds->type == FIELD_ENUM)
+                *FIELD_AT(int, kinds, *ret) = strtab_from_string(kinds->names, kind);
+        else if (!row)
+                *FIELD_AT(char *, kinds, *ret) = g_strdup(kind);
         g_string_append_c(json, '{');
         object_form_append(form, type, /* is_new= */ !row, json);
         g_string_append_c(json, '}');
@@ -308,12 +330,18 @@ static int validate_check(const Form *form, Check *check, const void *row, Diagn
 }
 
 /* A template that was already invalid does not block other edits. */
-static int validate_alert(Alert *alert, const Alert *before, Diagnostic **reterr) {
+static int validate_alert(
+                const ObjectType *type, const void *object, const Alert *before, Diagnostic **reterr) {
+        _cleanup_(alert_freep) Alert *alert = convert(type, object, &alert_type);
+        g_autoptr(GPtrArray) presets = g_ptr_array_new();
         int r;
 
+        if (preset_of(type))
+                g_ptr_array_add(presets, (void *) preset_of(type));
         replace_kept(&alert->smtp_password, SECRET_KEPT, "kept");
-        replace_kept(&alert->discord_webhook, SECRET_KEPT, "https://discord.com/api/webhooks/1/kept");
         r = alert_validate(alert, reterr);
+        if (r >= 0)
+                r = alert_bind(alert, /* before= */ NULL, presets, reterr);
         return r < 0 ? r : alert_templates_validate(alert, before, reterr);
 }
 
@@ -363,7 +391,7 @@ char *object_form_validate(const Form *form, const ObjectType *type, const char 
                 text = find_input(form, field, g_strdup(g_strchug(error + n + 1)), ret_name);
         } else {
                 r = type == &check_type ? validate_check(form, object, row, &diagnostic)
-                                        : validate_alert(object, row, &diagnostic);
+                                        : validate_alert(type, object, row, &diagnostic);
                 if (r < 0 && diagnostic->line > 0)
                         text = g_strdup_printf("line %u, column %u: %s", diagnostic->line,
                                         diagnostic->column, diagnostic->text);
@@ -412,8 +440,8 @@ bool object_form_rebase(Form *form, const ObjectType *type, const void *row) {
 
 /* ---- preview ---- */
 
-char **object_form_preview(const Form *form, const char *kind, const void *row, const char *node_id,
-                usec_t now_realtime) {
+char **object_form_preview(const Form *form, const ObjectType *type, const char *kind, const void *row,
+                const char *node_id, usec_t now_realtime) {
         g_autoptr(GPtrArray) faults = diagnostic_list_new();
         g_autoptr(GString) text = g_string_new(NULL);
         _cleanup_(message_freep) Message *message = NULL;
@@ -422,11 +450,11 @@ char **object_form_preview(const Form *form, const char *kind, const void *row, 
         unsigned flags;
         Alert *alert;
 
-        (void) read_object(form, &alert_type, kind, row, (void **) &alert, &error);
+        (void) read_object(form, type, kind, row, (void **) &alert, &error);
         notice = sample_event(CHECK_HTTP, NOTICE_DOWN, node_id, now_realtime);
-        message = message_make(alert->type, notice, /* cluster_id= */ NULL, alert->subject_template,
-                        alert->body_template, &flags, faults);
-        if (alert->type == ALERT_SMTP)
+        message = message_make(has_subject(type) ? ALERT_SMTP : ALERT_PRESET, notice, /* cluster_id= */ NULL,
+                        alert->subject_template, alert->body_template, &flags, faults);
+        if (has_subject(type))
                 g_string_append_printf(text, "Subject: %s\n\n", message->subject);
         g_string_append(text, message->body);
         for (unsigned i = 0; i < faults->len; i++) {
@@ -436,6 +464,6 @@ char **object_form_preview(const Form *form, const char *kind, const void *row, 
                                 "\n%s, line %u, column %u: %s\nThe default text is sent instead.\n",
                                 fault->field, fault->line, fault->column, fault->text);
         }
-        forget_object(&alert_type, alert);
+        forget_object(type, alert);
         return g_strsplit(text->str, "\n", -1);
 }

@@ -4,8 +4,12 @@
 /* The form for a check or an alert, generated from its field table. The JSON codec parses the input, and the
  * daemon's rules validate it before it is sent. */
 
-#include "model/field.h"
+#include "model/preset.h"
 #include "tui/form.h"
+
+/* For an alert with a preset, `type` below is that of its PresetTable, and this converts its row. The caller
+ * frees the result. */
+void *object_form_row(const PresetTable *table, const Alert *alert);
 
 /* kind: for example "http". row: the object to edit; NULL adds one. alerts: structs that begin with an
  * Alert. */
@@ -19,5 +23,5 @@ char *object_form_validate(const Form *form, const ObjectType *type, const char 
 bool object_form_rebase(Form *form, const ObjectType *type, const void *row);
 /* Renders the notification for a sample outage, followed by template errors. node_id: the master. Caller
  * frees the lines. */
-char **object_form_preview(const Form *form, const char *kind, const void *row, const char *node_id,
-                usec_t now_realtime);
+char **object_form_preview(const Form *form, const ObjectType *type, const char *kind, const void *row,
+                const char *node_id, usec_t now_realtime);

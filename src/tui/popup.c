@@ -8,6 +8,7 @@
 #include "tui/wrap.h"
 
 #define POPUP_MAX_WIDTH 84
+#define SHORT_LIST_MAX 12
 #define POPUP_EDGE 4 /* columns of the frame, and of blanks beside the text */
 
 typedef struct Popup {
@@ -140,9 +141,10 @@ static void picker_draw(Dialog *dialog, Canvas *canvas) {
         Popup *popup = (Popup *) dialog;
         _cleanup_(canvas_freep) Canvas *inside =
                         box(popup, canvas, widest(popup->choices) + 2, g_strv_length(popup->choices));
+        const unsigned first = popup->at - MIN(popup->at, canvas_height(inside) - 1);
 
-        for (unsigned i = 0; popup->choices[i]; i++)
-                (void) canvas_printf(inside, (int) i, 0, canvas_width(inside),
+        for (unsigned i = first; popup->choices[i]; i++)
+                (void) canvas_printf(inside, (int) (i - first), 0, canvas_width(inside),
                                 i == popup->at ? STYLE_PLAIN | STYLE_SELECTED : STYLE_PLAIN, "%s%s",
                                 i == popup->at ? "> " : "  ", popup->choices[i]);
 }
@@ -150,6 +152,18 @@ static void picker_draw(Dialog *dialog, Canvas *canvas) {
 static DialogResult pick(Popup *popup, unsigned i) {
         popup->picked(i, popup->userdata);
         return DIALOG_DONE;
+}
+
+/* Picks the only choice with this first letter. Of several, a short list picks the first, and a long list
+ * moves to the next. */
+static DialogResult pick_by_letter(Popup *popup, gunichar letter) {
+        const unsigned n = g_strv_length(popup->choices), start = n <= SHORT_LIST_MAX ? n - 1 : popup->at;
+        unsigned n_found = 0;
+
+        for (unsigned i = 1; i <= n; i++)
+                if (g_utf8_get_char(popup->choices[(start + i) % n]) == letter && n_found++ == 0)
+                        popup->at = (start + i) % n;
+        return n_found == 1 || (n_found > 1 && n <= SHORT_LIST_MAX) ? pick(popup, popup->at) : DIALOG_STAYS;
 }
 
 static DialogResult picker_key(Dialog *dialog, const Key *key) {
@@ -170,10 +184,7 @@ static DialogResult picker_key(Dialog *dialog, const Key *key) {
         case TYPED_ESCAPE:
                 return DIALOG_DONE;
         case TYPED_CHARACTER:
-                for (unsigned i = 0; i < n && !key->pasted; i++)
-                        if (g_utf8_get_char(popup->choices[i]) == g_unichar_tolower(key->character))
-                                return pick(popup, i);
-                break;
+                return key->pasted ? DIALOG_STAYS : pick_by_letter(popup, g_unichar_tolower(key->character));
         default:
                 break;
         }

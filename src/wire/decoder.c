@@ -241,7 +241,7 @@ static int decode_time(Decoder *decoder, const Place *place, usec_t *ret) {
         if (r < 0)
                 return r;
         /* Go's zero time */
-        if (is_for_users(decoder) && (!*text || g_str_has_prefix(text, "0001-01-01T00:00:00")))
+        if (!*text || (is_for_users(decoder) && g_str_has_prefix(text, "0001-01-01T00:00:00")))
                 return 0;
         if (usec_from_rfc3339(text, ret) < 0)
                 return decoder_fail(decoder, place,

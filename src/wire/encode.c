@@ -8,7 +8,9 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/list.h"
 #include "model/credential.h"
+#include "model/setting.h"
 
 static const char replacement[] = "\xEF\xBF\xBD"; /* U+FFFD */
 
@@ -212,8 +214,17 @@ static void append_extra(GString *s, const char *text, bool *first) {
         g_string_append_len(s, begin, end - begin);
 }
 
+void codec_append_settings(GString *s, const GPtrArray *settings) {
+        FOREACH (const Setting, setting, settings) {
+                g_string_append_c(s, ',');
+                codec_append_text(s, setting->name);
+                g_string_append_c(s, ':');
+                codec_encode_field(setting_field(setting), setting, CODEC_PEOPLE, s);
+        }
+}
+
 void codec_encode_as(const ObjectType *type, const void *object, unsigned flags, GString *s) {
-        bool first = true, is_shown = (flags & CODEC_SHOWN) == CODEC_SHOWN;
+        bool first = true, is_shown = (flags & CODEC_SHOWN) == CODEC_SHOWN, hides_extra = is_shown;
 
         assert(type);
         assert(object);
@@ -223,8 +234,15 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
+                if (flags & CODEC_PEOPLE && field->flags & FIELD_SETTINGS) {
+                        codec_append_settings(s, *FIELD_AT(GPtrArray *const, field, object));
+                        /* Fields of newer versions would be read back as settings. alert_bind() keeps
+                         * them. */
+                        hides_extra = hides_extra || alert_kind(object) == ALERT_PRESET;
+                        continue;
+                }
                 if (field->type == FIELD_EXTRA) {
-                        if (!is_shown)
+                        if (!hides_extra)
                                 append_extra(s, *FIELD_AT(char *const, field, object), &first);
                         continue;
                 }

@@ -46,7 +46,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         g_autofree char *from = input_text(&input, '|'), *to = input_text(&input, '|'),
                         *subject = input_text(&input, '|'), *id = input_text(&input, '|');
         g_autofree char *body = g_strndup(input.p, input.n), *mail = NULL, *again = NULL;
-        const Alert alert = { .type = ALERT_SMTP, .smtp_from = from };
+        const Alert alert = { .type_name = "smtp", .smtp_from = from };
         const Message message = {
                 .subject = subject,
                 .message_id = id,

@@ -13,15 +13,26 @@
 #define TOKEN "t0ken-of-the-hook"
 #define LOGIN "aHVudGVyMi1zZWNyZXQ=" /* base64 of the password */
 
+static Alert *make_alert(void) {
+        Alert *alert = alert_copy(
+                        &(Alert){ .type_name = "discord", .smtp_user = "user", .smtp_password = PASSWORD });
+
+        alert_set(alert, "url", "https://example.org/api/webhooks/1/" TOKEN);
+        return alert;
+}
+
+static const HttpRequest *the_request(void) {
+        _cleanup_(alert_freep) Alert *alert = make_alert();
+        static HttpRequest *request;
+
+        PROMISE(request || http_request_new(alert, "", NULL, &request, &(Diagnostic *){ NULL }) == 0);
+        return request;
+}
+
 /* as a sender tells it: without secrets, then cleaned */
 static void check_told(const char *words) {
-        static const Alert alert = {
-                .type = ALERT_SMTP,
-                .smtp_user = (char *) "user",
-                .smtp_password = (char *) PASSWORD,
-                .discord_webhook = (char *) "https://example.org/api/webhooks/1/" TOKEN,
-        };
-        g_autofree char *clean = redact_answer(&alert, words);
+        _cleanup_(alert_freep) Alert *alert = make_alert();
+        g_autofree char *clean = redact_answer(alert, words);
 
         promise_clean(clean, DETAIL_MAX_BYTES);
         PROMISE(!strstr(clean, PASSWORD) && !strstr(clean, TOKEN) && !strstr(clean, LOGIN));
@@ -36,8 +47,8 @@ static void try_webhook(Input *input) {
                 .value = *retry_after ? retry_after : NULL,
         };
         usec_t wait = USEC_INFINITY;
-        SendResult result = webhook_judge(&head, input->p, MIN(input->n, RELAY_ANSWER_MAX_BYTES),
-                        1700000000 * USEC_PER_SEC, &wait, &words);
+        SendResult result = webhook_judge(the_request(), &head, input->p,
+                        MIN(input->n, RELAY_ANSWER_MAX_BYTES), 1700000000 * USEC_PER_SEC, &wait, &words);
 
         PROMISE(wait <= RETRY_AFTER_MAX_USEC);
         PROMISE((result == SEND_DELIVERED) == (head.status / 100 == 2));

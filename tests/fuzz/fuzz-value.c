@@ -5,6 +5,7 @@
 #include "alerts/incidents.h"
 #include "alerts/message.h"
 #include "alerts/notifier.h"
+#include "alerts/request.h"
 #include "base/limits.h"
 #include "config/validate.h"
 #include "config/yaml.h"
@@ -111,8 +112,13 @@ static void read_message(const Value *value, const Notice *notice) {
 
         if (message_render(value, notice, &message, &flags, NULL) < 0)
                 return;
-        if (alert && alert->type == ALERT_DISCORD) {
-                PROMISE(json_guard(message->content, strlen(message->content), NULL) == 0);
+        if (alert && alert_kind(alert) == ALERT_PRESET) {
+                _cleanup_(http_request_freep) HttpRequest *request = NULL;
+                _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+
+                if (http_request_new(alert, "to", message, &request, &fault) >= 0 && request &&
+                                *request->body == '{')
+                        PROMISE(json_guard(request->body, strlen(request->body), NULL) == 0);
         } else {
                 PROMISE(g_utf8_validate(message->subject, -1, NULL) && !strpbrk(message->subject, "\r\n"));
                 PROMISE(g_utf8_validate(message->body, -1, NULL));

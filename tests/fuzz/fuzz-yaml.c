@@ -51,7 +51,7 @@ static void check_adoption(const char *text, size_t size) {
         g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         unsigned n_ids = 0;
 
-        if (document_adopt_text(text, size, next_id, &n_ids, &document, warnings, &diagnostic) < 0) {
+        if (document_adopt_text(text, size, NULL, next_id, &n_ids, &document, warnings, &diagnostic) < 0) {
                 if (!diagnostic)
                         abort();
                 return;

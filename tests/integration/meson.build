@@ -18,6 +18,7 @@ foreach t : [
         'relays',
         'tls',
         'beat',
+        'channels',
         'faults',
         'credentials',
         'config',

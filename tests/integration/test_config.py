@@ -109,7 +109,7 @@ def test_show_diff_apply():
         assert "smtp_password: {kept: true}" in text and "http://***@127.0.0.1:1/" in text
         parsed = json.loads(shown(a, "--json=short"))
         assert parsed["version"] == version(a)
-        assert parsed["alerts"][1]["discord_webhook"] == {"kept": True}
+        assert parsed["alerts"][1]["url"] == {"kept": True}
         assert parsed["checks"][0]["interval"] == "10s"
 
         # what was shown is as it is
@@ -134,7 +134,7 @@ def test_show_diff_apply():
         wait_for("the third has it", lambda: check(c, "db")["interval"] == "15s")
         wait_for("its file, too", lambda: "interval: 15s" in (c.dir / "cluster.yaml").read_text())
         assert in_file(c, "smtp_password") == SECRETS[0]
-        assert SECRETS[1] in in_file(c, "discord_webhook")
+        assert SECRETS[1] in in_file(c, "url")
         assert SECRETS[2] in (c.dir / "cluster.yaml").read_text()
 
         # on the old base: others' changes stand beside ours

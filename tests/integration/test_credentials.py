@@ -69,7 +69,7 @@ def test_the_one_holder_sends_whoever_leads():
             wait_for(f"{node.name} says who lacks it",
                      lambda node=node, lacking=lacking: alert_row(node).get("lacking") == lacking)
             assert "the credential hook is missing on " + ", ".join(cluster.by_id(i).name for i in lacking) in said(node)
-            assert alert_row(node)["discord_webhook"] == {"credential": "hook"}
+            assert alert_row(node)["url"] == {"credential": "hook"}
         assert "{credential: hook}" in (asker.dir / "cluster.yaml").read_text()
 
         asker.quctl("alert", "test", "oncall")

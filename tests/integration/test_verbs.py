@@ -41,7 +41,7 @@ CHECK_SETTINGS = {name for name, rest in re.findall(r"(?s)FIELD\(Check, (\w+),(.
 ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() for name in re.findall(
     r'<property name="(\w+)"', (ROOT / "dbus/org.quptime1.Check.xml").read_text())}
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
-              "smtp_from", "smtp_to", "smtp_starttls", "discord_webhook", "senders", "subject_template", "body_template", "pending",
+              "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template", "pending",
               "lacking", "failing_since", "answer", "endpoint", "revision", "remind"]
 
 
@@ -265,7 +265,7 @@ ALERTS = [
     no(USAGE, "alert add smtp x --host h --from a@b --to a@b --webhook y", "Unknown option --webhook"),
     no(REFUSED, "alert add smtp x --host h --from nonsense --to a@b", "--smtp-from: "),
     no(REFUSED, "alert add smtp x --host h --from a@b --to a@b --body '{{nonsense}}'", "nonsense"),
-    no(USAGE, "alert add discord x", "--webhook"),
+    no(USAGE, "alert add discord x", "--url"),
     no(REFUSED, "alert add discord x --webhook http://192.0.2.1/x", "unencrypted"),
     no(REFUSED, "alert add discord x --webhook {hook} --body-file /nonexistent", "Cannot read /nonexistent"),
     no(USAGE, "alert add discord x --webhook-file - --body-file -", "Only one option can read standard input", input="x"),
@@ -288,6 +288,7 @@ ALERTS = [
     ok("alert enable ops", "enabled alert ops — " + VERSION),
     no(REFUSED, "alert disable nobody", 'no alert "nobody"'),
     no(REFUSED, "alert enable nobody", 'no alert "nobody"'),
+    ok("alert types", r"(?s)TYPE .*\nslack +Slack +--url +built-in\n.*"),
     ok("alert test oncall", r"test message for oncall sent: .*204.*\n", at="bravo"),
     no(REFUSED, "alert test ops", "refused"),
     no(REFUSED, "alert test nobody", 'No alert named "nobody"'),
@@ -298,7 +299,7 @@ ALERTS = [
     no(REFUSED, "alert render nobody", 'No alert named "nobody"'),
     no(USAGE, "alert render", "Name an alert"),
     no(USAGE, "alert render oncall --event never", "down, recovered or up"),
-    no(USAGE, "alert render --type fax --body x", "smtp or discord"),
+    no(USAGE, "alert render --type fax --body x", "built-in type"),
     no(USAGE, "alert render --default fax", "must be http, tcp"),
     no(REFUSED, "alert render oncall --body '{{.Nothing}}'", "the default text is sent instead", out=r"(?s).*"),
     ok("--json=short check list", keys=ALL_CHECK_KEYS),

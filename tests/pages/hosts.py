@@ -22,7 +22,7 @@ quctl() {
         case "$*" in
         *"--secret-file -"*) command quctl "$@" <<<"$SECRET" ;;
         *"password-file -"*) command quctl "$@" <<<"$PASSWORD" ;;
-        *"--webhook-file -"*) command quctl "$@" <<<"$WEBHOOK" ;;
+        *"--url-file -"*) command quctl "$@" <<<"$WEBHOOK" ;;
         "node add "*) command quctl "$@" <<<y ;;
         *) command quctl "$@" ;;
         esac

@@ -87,12 +87,13 @@ def expectations(node, other):
         "alert add smtp": lambda a: row_of(node, "alert", "ops")["id"] == a[0],
         "alert add discord": lambda a: row_of(node, "alert", "chat")["id"] == a[0],
         "alert list": lambda a: [row["name"] for row in a[0]] == ["ops", "chat"]
-        and a[0][1]["discord_webhook"] == {"kept": True},
+        and a[0][1]["url"] == {"kept": True},
         "check disable": lambda a: row_of(node, "check", "router")["disabled"] is True,
         "check enable": lambda a: row_of(node, "check", "router")["disabled"] is False,
         "alert disable": lambda a: row_of(node, "alert", "chat")["disabled"] is True,
         "alert enable": lambda a: row_of(node, "alert", "chat")["disabled"] is False,
         "alert edit": lambda a: "boss@example.org" in json.dumps(row_of(node, "alert", "ops")),
+        "alert types": lambda a: "slack" in [row["name"] for row in a[0]],
         "alert test": lambda a: a[0][0]["delivered"] and "250" in a[0][0]["answer"] and wait_for("the mail", was_told(node, "")),
         "why": lambda a: (a[0]["name"], a[0]["voters"], a[0]["source"]) == ("router", 2, "master")
         and {vote["node_id"] for vote in a[0]["votes"]} <= {node.node_id, other.node_id},

@@ -180,13 +180,14 @@ def test_alert_forms():
             seen(third, "alert", "oncall", smtp_password=None)
 
             # a Discord one; its webhook is a secret, too
-            terminal.keys("a", "d").wait("Add discord alert", "not set", "Body")
+            terminal.keys("a", "o").wait("Choose a service").keys("z", "z").wait("> zulip")
+            terminal.keys("d").wait("Add discord alert", "not set", "Body")
             # its messages have no subject, and so it has no field for one
             assert "Subject" not in terminal.screen(), terminal.screen()
             terminal.type("chat").keys("Tab", "Tab").type("http://example.org/x").keys("Tab").wait("https")
             terminal.keys("BTab", "C-u").type(f"https://discord.com/api/webhooks/1/{PASSWORD}")
             terminal.keys("C-s").wait("Added alert chat.", "Alerts (2)")
-            assert seen(third, "alert", "chat", type="discord")["discord_webhook"] == {"kept": True}
+            assert seen(third, "alert", "chat", type="discord")["url"] == {"kept": True}
 
             # pasted: lines and tabs stay where there may be some, and become blanks where not
             terminal.keys("End", "e").wait("Edit discord alert", "chat")
@@ -202,7 +203,7 @@ def test_alert_forms():
             # more than there may be is left out, and that is said
             terminal.keys("e").wait("Edit discord alert")
             terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("template for the message body", ".Snapshot.OKCount")
-            terminal.paste("x" * 70000).wait("cut off at the limit of 65536 bytes", seconds=60)
+            terminal.paste("x" * 135000).wait("cut off at the limit of 131072 bytes", seconds=60)
             terminal.keys("Escape", "y").gone("Edit discord alert")
 
             terminal.keys("Home", "d").wait("Remove the alert oncall? [y/N]", "detached from all checks")

@@ -8,6 +8,7 @@
 #include "alerts/notifier.h"
 
 #include "../fixture.h"
+#include "model/setting.h"
 
 #define SEC USEC_PER_SEC
 #define CHECK "check-0000"
@@ -19,8 +20,8 @@ static inline Alert *fixture_discord(const char *id, bool is_default) {
 
         alert->id = g_strdup(id);
         alert->name = g_strdup_printf("%s-name", id);
-        alert->type = ALERT_DISCORD;
-        alert->discord_webhook = g_strdup("https://discord.example/api/webhooks/1/secret");
+        alert->type_name = g_strdup("discord");
+        alert_set(alert, "url", "https://discord.example/api/webhooks/1/secret");
         alert->is_default = is_default;
         return alert;
 }
@@ -31,7 +32,7 @@ static inline Alert *fixture_smtp(const char *id, const char *to, bool is_defaul
 
         alert->id = g_strdup(id);
         alert->name = g_strdup_printf("%s-name", id);
-        alert->type = ALERT_SMTP;
+        alert->type_name = g_strdup("smtp");
         alert->smtp_host = g_strdup("mail.example");
         alert->smtp_to = g_strsplit(to, ",", -1);
         alert->is_default = is_default;

@@ -7,5 +7,6 @@ unit_tests += [
         ['alerts-notifier', files('test-notifier.c'), pure_dep],
         ['alerts-outbox', files('test-outbox.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
+        ['alerts-request', files('test-request.c'), pure_dep],
         ['alerts-retry', files('test-retry.c'), pure_dep],
 ]

@@ -4,6 +4,7 @@
 #include <json-glib/json-glib.h>
 
 #include "alerts/message.h"
+#include "alerts/request.h"
 #include "alerts/sample.h"
 #include "alerts/template-rules.h"
 #include "base/limits.h"
@@ -62,7 +63,6 @@ static void test_http(void) {
         g_assert_cmpstr(message->body, ==,
                         "status 503 Service Unavailable\nhttps://***@example.com/x\n2 of 3 nodes agree\n");
         g_assert_cmpuint(message->date, ==, WALL);
-        g_assert_null(message->content);
         g_assert_cmpuint(flags, ==, 0);
         finish();
 }
@@ -207,8 +207,19 @@ static void test_a_long_target_is_cut(void) {
 
 /* Discord */
 
+/* The body of the request to Discord; valid until the next call. */
+static const char *content_of(const Message *message) {
+        static HttpRequest *request;
+
+        request = http_request_free(request);
+        g_assert_cmpint(http_request_new(&(Alert){ .type_name = "discord" }, "", message, &request,
+                                        &(Diagnostic *){ NULL }),
+                        ==, 0);
+        return request->body;
+}
+
 static JsonObject *parse(const Message *message, JsonNode **ret_root) {
-        *ret_root = json_from_string(message->content, NULL);
+        *ret_root = json_from_string(content_of(message), NULL);
         g_assert_nonnull(*ret_root);
         return json_node_get_object(*ret_root);
 }
@@ -232,7 +243,7 @@ static void test_discord(void) {
         g_assert_cmpuint(json_array_get_length(json_object_get_array_member(mentions, "parse")), ==, 0);
         g_assert_cmpuint(strlen(json_object_get_string_member(object, "nonce")), ==, 25);
         g_assert_true(json_object_get_boolean_member(object, "enforce_nonce"));
-        g_assert_null(strstr(message->content, "secret"));
+        g_assert_null(strstr(content_of(message), "secret"));
         finish();
 }
 
@@ -243,9 +254,9 @@ static void test_discord_neutralises_data(void) {
         go_down(CHECK_HTTP, "**x** @everyone <@1> `c` [a](b) \\", "https://example.com/`@here`",
                         "`@everyone` <@&5> ```\nfence");
         message = render("oncall", NOTICE_DOWN);
-        g_assert_nonnull(strstr(message->content, "**x** @\u200beveryone <@\u200b1> `c` [a]\u200b(b)"));
-        g_assert_nonnull(strstr(message->content, "https://example.com/`@\u200bhere`"));
-        g_assert_nonnull(strstr(message->content, "`@\u200beveryone` <@\u200b&5> ``` fence"));
+        g_assert_nonnull(strstr(content_of(message), "**x** @\u200beveryone <@\u200b1> `c` [a]\u200b(b)"));
+        g_assert_nonnull(strstr(content_of(message), "https://example.com/`@\u200bhere`"));
+        g_assert_nonnull(strstr(content_of(message), "`@\u200beveryone` <@\u200b&5> ``` fence"));
         finish();
 }
 
@@ -262,7 +273,7 @@ static void test_the_test_message(void) {
         g_assert_cmpstr(message->body, ==, "only a test, nothing is down\nalert ops-name, sent by node-1\n");
         webhook = alerts_test_notice(value, value_alert(value, "oncall"), "uuid-2", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, webhook, &posted, &flags, NULL), ==, 0);
-        g_assert_nonnull(strstr(posted->content, "only a test"));
+        g_assert_nonnull(strstr(content_of(posted), "only a test"));
         g_assert_cmpstr(message->message_id, !=, posted->message_id);
         finish();
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "manager/journal.h"
+#include "model/preset.h"
 #include "wire/codec.h"
 
 unsigned n_journal_events;
@@ -197,7 +198,7 @@ Alert *fake_alert(const char *id, const char *name) {
 
         alert->id = g_strdup(id);
         alert->name = g_strdup(name);
-        alert->type = ALERT_SMTP;
+        alert->type_name = g_strdup("smtp");
         alert->smtp_host = g_strdup("mail.example.test");
         alert->smtp_password = g_strdup("hunter2");
         return alert;
@@ -268,6 +269,10 @@ void manager_set_observer(Manager *m, const ManagerObserver *observer, void *use
 
 GPtrArray *manager_check_holds(Manager *m, const Check *check) {
         return NULL;
+}
+
+GPtrArray *manager_presets(const Manager *m) {
+        return g_ptr_array_new_with_free_func(preset_free_item);
 }
 
 char **manager_alert_lacking(Manager *m, const char *alert_id) {

@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "bus/objects.h"
+#include "config/settings.h"
 #include "harness.h"
 
 static void assert_property(World *w, sd_bus *client, const char *path, const char *interface,
@@ -211,8 +212,9 @@ static void test_secrets(void) {
         client = world_client(&w, w.address);
         discord->id = g_strdup("a-2");
         discord->name = g_strdup("chat");
-        discord->type = ALERT_DISCORD;
-        discord->discord_webhook = g_strdup("https://user:hunter2@chat.example.test/api/hunter2?hunter2");
+        discord->type_name = g_strdup("discord");
+        alert_set(discord, "url", "https://user:hunter2@chat.example.test/api/hunter2?hunter2");
+        g_assert_cmpint(alert_bind(discord, NULL, NULL, &(Diagnostic *){ NULL }), ==, 0);
         fake_manager_put_alert(w.manager, fake_alert("a-1", "pager"));
         fake_manager_put_alert(w.manager, discord);
         fake_manager_put_check(w.manager, fake_check("c-1", "homepage"));
@@ -223,7 +225,7 @@ static void test_secrets(void) {
                 g_assert_null(strstr(text, "hunter2"));
                 if (i == 0) {
                         g_assert_nonnull(strstr(text, "smtp_password kept 1 "));
-                        g_assert_nonnull(strstr(text, "discord_webhook kept 1 "));
+                        g_assert_nonnull(strstr(text, "url kept 1 "));
                         g_assert_nonnull(strstr(text, "endpoint chat.example.test "));
                 }
         }
@@ -267,8 +269,12 @@ static void test_add_refused(void) {
 
         world_up(&w, BUS_NONE);
         client = world_client(&w, w.address);
-        assert_error(ADD("smtp_hots", "s", "x"), BUS_ERROR_INVALID, "did you mean \"smtp_host\"?");
-        assert_error(ADD("zzzzzzzz", "s", "x"), BUS_ERROR_INVALID, "zzzzzzzz: no such field");
+        assert_error(manager_call(&w, client, "AddAlert", "a{sv}", 2, "smtp_hots", "s", "x", "type", "s",
+                                     "smtp"),
+                        BUS_ERROR_INVALID, "did you mean \"smtp_host\"?");
+        assert_error(manager_call(&w, client, "AddAlert", "a{sv}", 2, "zzzzzzzz", "s", "x", "type", "s",
+                                     "smtp"),
+                        BUS_ERROR_INVALID, "zzzzzzzz: no such field");
         assert_error(ADD("revision", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
         assert_error(ADD("order", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
         assert_error(ADD("name", "u", 7), BUS_ERROR_INVALID, "name: ");
@@ -278,7 +284,7 @@ static void test_add_refused(void) {
         assert_error(ADD("smtp_port", "t", UINT64_MAX), BUS_ERROR_INVALID, "smtp_port: a number is larger");
         assert_error(ADD("smtp_port", "d", 2.5), BUS_ERROR_INVALID, "smtp_port: unsupported type \"d\"");
         assert_error(ADD("smtp_to", "s", "x"), BUS_ERROR_INVALID, "smtp_to: ");
-        assert_error(ADD("type", "s", "pigeon"), BUS_ERROR_INVALID, "is not one of smtp");
+        assert_error(ADD("type", "b", 1), BUS_ERROR_INVALID, "type: found a boolean");
         assert_error(ADD("smtp_password", "s", long_text), BUS_ERROR_INVALID,
                         "smtp_password: longer than 4096");
         assert_error(ADD("smtp_password", "a{sv}", 0), BUS_ERROR_INVALID, "{kept: true}");
@@ -289,7 +295,7 @@ static void test_add_refused(void) {
         assert_error(ADD("smtp_password", "a{sv}", 1, "credential", "b", 1), BUS_ERROR_INVALID,
                         "credential: ");
         assert_error(ADD("smtp_password", "u", 1), BUS_ERROR_INVALID, "smtp_password: ");
-        assert_error(ADD("name", "s", long_name), BUS_ERROR_INVALID, "type: missing; use smtp");
+        assert_error(ADD("name", "s", long_name), BUS_ERROR_INVALID, "type: missing");
         assert_error(manager_call(&w, client, "AddAlert", "a{sv}", 2, "name", "s", "x", "name", "s", "x"),
                         BUS_ERROR_INVALID, "duplicate field name");
         assert_error(manager_call(&w, client, "AddCheck", "a{sv}", 1, "interval", "s", "soon"),

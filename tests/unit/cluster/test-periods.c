@@ -135,7 +135,7 @@ static void test_backup_keeps_windows(void) {
         Diagnostic *diagnostic;
         PLANNER(p);
 
-        g_assert_cmpint(document_adopt_text(text, strlen(text), planner_id, &p, &document, warnings,
+        g_assert_cmpint(document_adopt_text(text, strlen(text), NULL, planner_id, &p, &document, warnings,
                                         &diagnostic),
                         ==, 0);
         assert_done(planner_apply(&p, document));

@@ -4,6 +4,8 @@
 #include "config/hand-edit.h"
 #include "config/yaml.h"
 #include "documents.h"
+#include "model/setting.h"
+#include "wire/codec.h"
 
 #define PEERS                                                                                               \
         "peers:\n"                                                                                          \
@@ -17,7 +19,7 @@
         "  - {id: c2, name: db, type: tcp, target: 'db:5432', alert_ids: [ops]}\n"
 #define ALERTS                                                                                              \
         "alerts:\n"                                                                                         \
-        "  - {id: a1, name: ops, type: discord, discord_webhook: 'https://d/secret'}\n"
+        "  - {id: a1, name: ops, type: discord, url: 'https://d/secret'}\n"
 
 /* A node that has written versions 1 to 5; the document changed from 4 to 5 in c1's interval. */
 typedef struct Node {
@@ -131,8 +133,7 @@ static void test_propose(void) {
                         "~ document: election_timeout: (none) -> 2s\n");
         assert_verdict(5, "version: 5\n", "election_timeout: 2s\n", HAND_EDIT_PROPOSE,
                         "~ document: election_timeout: (none) -> 2s\n");
-        assert_verdict(5, "discord_webhook: https://d/secret",
-                        "discord_webhook: {kept: true}\n    default: true", HAND_EDIT_PROPOSE,
+        assert_verdict(5, "url: https://d/secret", "url: {kept: true}\n    default: true", HAND_EDIT_PROPOSE,
                         "~ alert \"ops\": default: false -> true\n");
 }
 
@@ -158,10 +159,9 @@ static void test_reject(void) {
         assert_verdict(5, "name: ops", "name: oncall", HAND_EDIT_REJECT,
                         "cluster.yaml:20:5: checks[1].alert_ids: there is no alert \"ops\"; add it first, "
                         "or remove it from the list");
-        assert_verdict(5, "alerts:\n",
-                        "alerts:\n  - {name: d, type: discord, discord_webhook: {kept: true}}\n",
+        assert_verdict(5, "alerts:\n", "alerts:\n  - {name: d, type: discord, url: {kept: true}}\n",
                         HAND_EDIT_REJECT,
-                        "cluster.yaml:23:47: alerts[0].discord_webhook: there is no value to keep; enter "
+                        "cluster.yaml:23:35: alerts[0].url: there is no value to keep; enter "
                         "the secret");
 }
 
@@ -405,7 +405,7 @@ static void test_asked(void) {
                         "it from the list");
         g_free(changed);
         changed = replace(shown, "{kept: true}", "https://d/other");
-        assert_asked(&node, changed, 0, 0, "~ alert \"ops\": discord_webhook: *** -> ***\n");
+        assert_asked(&node, changed, 0, 0, "~ alert \"ops\": url: *** -> ***\n");
 
         /* an older one as it was is told by what it says */
         before = document_from(node.texts[4]);
@@ -432,12 +432,16 @@ static void test_asked(void) {
 
 /* A field of a newer version may be a secret. */
 static void test_unknown_fields_are_kept(void) {
+        static const char mail[] = "{\"type\":\"smtp\",\"smtp_host\":\"h\",\"smtp_from\":\"a@b\",\"smtp_"
+                                   "to\":[\"c@d\"]}";
         g_autofree char *shown = NULL, *changed = NULL, *nothing = NULL;
         Node node = {};
         Alert *alert;
 
         node_init(&node);
         alert = node.current->alerts->pdata[0];
+        alert_set(alert, "url", NULL); /* with a preset, unknown fields are not shown at all */
+        g_assert_cmpint(codec_update(&alert_type, mail, strlen(mail), alert, NULL, NULL), ==, 0);
         alert->extra = g_strdup("{\"token\":\"hunter2\"}");
         node.current->extra = g_strdup("{\"later\":[\"hunter3\"]}");
         g_free(node.texts[5]);
@@ -451,7 +455,7 @@ static void test_unknown_fields_are_kept(void) {
         changed = replace(shown, "name: homepage", "name: home");
         assert_asked(&node, changed, 0, 0, "~ check \"home\": name: \"homepage\" -> \"home\"\n");
         nothing = replace(shown, "token:", "tokens:");
-        assert_asked(&node, nothing, 0, HAND_EDIT_WRONG, "line 27:13: alerts[0].tokens: no such field");
+        assert_asked(&node, nothing, 0, HAND_EDIT_WRONG, "line 30:13: alerts[0].tokens: no such field");
         node_done(&node);
 }
 

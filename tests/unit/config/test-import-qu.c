@@ -15,7 +15,7 @@ static char *adopt(const char *text, Document **ret) {
         g_autoptr(GString) lines = g_string_new(NULL);
         unsigned n_ids = 0;
 
-        if (document_adopt_text(text, strlen(text), count_ids, &n_ids, ret, warnings, &diagnostic) < 0)
+        if (document_adopt_text(text, strlen(text), NULL, count_ids, &n_ids, ret, warnings, &diagnostic) < 0)
                 g_error("%s", diagnostic_to_string(diagnostic, NULL));
         for (unsigned i = 0; i < warnings->len; i++) {
                 g_autofree char *line = diagnostic_to_string(warnings->pdata[i], "f");
@@ -83,7 +83,7 @@ static void test_own_export(void) {
                                 "f:3:19: alerts[0].smtp_password: " },
                 { "alerts:\n"
                   "- {id: 1, name: a, type: discord, discord_webhook: {kept: true}}\n",
-                                "f:2:52: alerts[0].discord_webhook: " },
+                                "f:2:3: alerts[0].url: " },
                 { "checks:\n"
                   "- {id: 1, name: a, type: http, target: 'https://***@example.com/'}\n",
                                 "f:2:40: checks[0].target: " },
@@ -94,7 +94,7 @@ static void test_own_export(void) {
                 _cleanup_(document_freep) Document *document = NULL;
                 g_autofree char *line = NULL;
 
-                g_assert_cmpint(document_adopt_text(cases[i].text, strlen(cases[i].text), NULL, NULL,
+                g_assert_cmpint(document_adopt_text(cases[i].text, strlen(cases[i].text), NULL, NULL, NULL,
                                                 &document, NULL, &diagnostic),
                                 ==, -EBADMSG);
                 line = diagnostic_to_string(diagnostic, "f");
@@ -188,13 +188,14 @@ static void test_alerts(void) {
                        "- {id: 3, name: pager, type: pager}\n"
                        "- {id: 4, type: discord, discord_webhook: 'https://h', body_template: "
                        "\"a\\x01b\\n\"}\n",
-                        "f:3:124: alerts[0].discord_webhook: not a field of smtp alerts; removed\n"
+                        "f:3:124: alerts[0].discord_webhook: no such field\n"
                         "f:3:74: alerts[0].smtp_to: \"nobody\" is not a mail address such as "
                         "ops@example.com; this recipient is skipped\n"
                         "f:3:100: alerts[0].smtp_port: not a port; set to 587\n"
                         "f:4:3: alerts[1].smtp_host: missing; enter the name or address of the mail server; "
                         "alert \"lost\" is skipped\n"
-                        "f:5:30: alerts[2].type: missing or unknown (smtp or discord); alert \"pager\" is "
+                        "f:5:30: alerts[2].type: \"pager\" is unknown; \"quctl alert types\" lists the "
+                        "types; alert \"pager\" is "
                         "skipped\n"
                         "f:6:71: alerts[3].body_template: control characters were removed\n"
                         "f:6:3: alerts[3].name: missing; set to \"alert 4\"\n"
@@ -243,12 +244,14 @@ static void test_refused(void) {
         static const char no_ids[] = "checks: [{name: a, type: icmp, target: h}]\n";
         Document *document = NULL;
 
-        g_assert_cmpint(document_adopt_text("a: [", 4, NULL, NULL, &document, NULL, &diagnostic), ==,
+        g_assert_cmpint(document_adopt_text("a: [", 4, NULL, NULL, NULL, &document, NULL, &diagnostic), ==,
                         -EBADMSG);
         g_assert_nonnull(diagnostic);
-        g_assert_cmpint(document_adopt_text("a: [", 4, NULL, NULL, &document, NULL, NULL), ==, -EBADMSG);
+        g_assert_cmpint(document_adopt_text("a: [", 4, NULL, NULL, NULL, &document, NULL, NULL), ==,
+                        -EBADMSG);
         /* nobody gives ids */
-        g_assert_cmpint(document_adopt_text(no_ids, strlen(no_ids), NULL, NULL, &document, NULL, &second),
+        g_assert_cmpint(document_adopt_text(
+                                        no_ids, strlen(no_ids), NULL, NULL, NULL, &document, NULL, &second),
                         ==, -EBADMSG);
         g_assert_cmpstr(second->text, ==, "missing; every entry needs an ID");
         g_assert_null(document);

@@ -78,7 +78,8 @@ static void assert_fields(const char *page, const char *section, const ObjectTyp
                 g_autofree char *entry = g_strdup_printf(".TP\n\\fB%s\\fR (", field->name);
                 bool is_listed = g_strstr_len(begin, strstr(begin, "\n.SH") - begin, entry);
 
-                if (is_listed == (field->type == FIELD_EXTRA || field->flags & FIELD_INTERNAL))
+                if (is_listed == (field->type == FIELD_EXTRA ||
+                                                 field->flags & (FIELD_INTERNAL | FIELD_SETTINGS)))
                         g_error("%s.%s is %s", type->name, field->name, is_listed ? "internal" : "missing");
         }
 }

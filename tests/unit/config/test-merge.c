@@ -4,6 +4,7 @@
 
 #include "config/merge.h"
 #include "documents.h"
+#include "model/setting.h"
 
 static const char base_text[] =
                 "version: 3\n"
@@ -189,9 +190,8 @@ static void test_merge_secrets(void) {
                         "smtp_port and smtp_starttls; enter the password again");
         assert_merge("smtp_password: hush", "smtp_password: louder, smtp_host: relay", "smtp_password: hush",
                         "smtp_password: louder", 0, "~ alert \"ops\": smtp_host: (none) -> \"relay\"\n");
-        assert_merge("alerts:\n", "alerts:\n  - {name: d, type: discord, discord_webhook: {kept: true}}\n",
-                        SAME, -ENOKEY,
-                        "alerts[0].discord_webhook: there is no value to keep; enter the secret");
+        assert_merge("alerts:\n", "alerts:\n  - {name: d, type: discord, url: {kept: true}}\n", SAME,
+                        -ENOKEY, "alerts[0].url: there is no value to keep; enter the secret");
 }
 
 /* Where both changed the same, what was edited counts, and each such place is told. */
@@ -202,14 +202,14 @@ static void test_merge_mine(void) {
                         "  - {id: 2, name: b, type: tcp, target: 'b:1'}\n"
                         "  - {id: 3, name: c, type: tcp, target: 'c:1'}\n"
                         "alerts:\n"
-                        "  - {id: 4, name: d, type: discord, discord_webhook: {kept: true}}\n";
+                        "  - {id: 4, name: d, type: discord, url: {kept: true}}\n";
         static const char here[] =
                         "checks:\n"
                         "  - {id: 1, name: a, type: tcp, target: 'a:1', interval: 20s, timeout: 5s}\n"
                         "  - {id: 2, name: b, type: tcp, target: 'b:2'}\n"
                         "  - {name: new, type: icmp, target: n}\n"
                         "alerts:\n"
-                        "  - {id: 4, name: e, type: discord, discord_webhook: {kept: true}}\n";
+                        "  - {id: 4, name: e, type: discord, url: {kept: true}}\n";
         static const char there[] =
                         "version: 9\n"
                         "checks:\n"
@@ -217,7 +217,7 @@ static void test_merge_mine(void) {
                         "  - {id: 3, name: c, type: tcp, target: 'c:2'}\n"
                         "  - {id: 5, name: new, type: icmp, target: m}\n"
                         "alerts:\n"
-                        "  - {id: 4, name: d, type: discord, discord_webhook: {kept: true}}\n";
+                        "  - {id: 4, name: d, type: discord, url: {kept: true}}\n";
         static const char *const told[] = {
                 "check \"a\": interval was changed here and in the cluster, to different values",
                 "check \"b\" was changed here, but removed in the cluster",
@@ -242,7 +242,7 @@ static void test_merge_mine(void) {
         g_assert_cmpstr(document_check(merged, "new")->target, ==, "n");
         g_assert_cmpstr(document_check(merged, "new")->id, ==, "5");
         g_assert_null(document_check(merged, "c"));
-        g_assert_cmpstr(document_alert(merged, "e")->discord_webhook, ==, SECRET_KEPT);
+        g_assert_cmpstr(alert_setting(document_alert(merged, "e"), "url")->value, ==, SECRET_KEPT);
 }
 
 static void test_merge_places(void) {

@@ -5,8 +5,13 @@
 
 #include "../kinds.h"
 #include "base/limits.h"
+#include "config/settings.h"
 #include "config/validate.h"
 #include "config/yaml.h"
+
+static int validate(Document *document, Diagnostic **reterr) {
+        return document_validate(document, reterr) ?: document_bind(document, NULL, NULL, reterr);
+}
 
 /* A document with the given text is refused with that diagnostic; NULL: it is accepted. */
 static void assert_document(const char *text, const char *expected) {
@@ -18,12 +23,12 @@ static void assert_document(const char *text, const char *expected) {
         g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), 0, &parsed, &diagnostic), ==, 0);
         document = parsed;
         if (!expected) {
-                if (document_validate(document, &diagnostic) < 0)
+                if (validate(document, &diagnostic) < 0)
                         g_error("%s: %s", text, diagnostic_to_string(diagnostic, NULL));
                 return;
         }
-        g_assert_cmpint(document_validate(document, NULL), ==, -EINVAL);
-        g_assert_cmpint(document_validate(document, &diagnostic), ==, -EINVAL);
+        g_assert_cmpint(validate(document, NULL), ==, -EINVAL);
+        g_assert_cmpint(validate(document, &diagnostic), ==, -EINVAL);
         got = diagnostic_to_string(diagnostic, NULL);
         g_assert_cmpstr(got, ==, expected);
 }
@@ -227,27 +232,25 @@ static void test_alerts(void) {
                                 "smtp_to: contains an empty entry; remove it" },
                 { "type: smtp, smtp_password: {kept: true}",
                                 "smtp_password: there is no value to keep; enter the secret" },
-                { "type: smtp, discord_webhook: x",
-                                "discord_webhook: not a field of smtp alerts; remove it" },
                 { "type: discord, smtp_starttls: true",
                                 "smtp_starttls: not a field of discord alerts; remove it" },
-                { "type: discord", "discord_webhook: missing; enter the URL of the webhook" },
-                { "type: discord, discord_webhook: {credential: hook}", NULL },
+                { "type: discord", "url: missing (Channel's webhook, https://discord.com/api/webhooks/…)" },
+                { "type: discord, url: {credential: hook}", NULL },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [c@d], smtp_password: {credential: "
                   "x}",
                                 NULL },
                 { "type: smtp, smtp_password: \"\\x01credential a/b\"",
                                 "smtp_password: invalid credential name; use 1 to 255 printable ASCII "
                                 "characters without : and /" },
-                { "type: discord, discord_webhook: 'https://h/x'", NULL },
-                { "type: discord, discord_webhook: 'http://127.0.0.1:8080/x'", NULL },
-                { "type: discord, discord_webhook: 'http://[::1]/x'", NULL },
-                { "type: discord, discord_webhook: 'http://localhost/x'", NULL },
-                { "type: discord, discord_webhook: 'http://127.example.com/x'",
-                                "discord_webhook: http:// would send the secret unencrypted; use https:// "
+                { "type: discord, url: 'https://h/x'", NULL },
+                { "type: discord, url: 'http://127.0.0.1:8080/x'", NULL },
+                { "type: discord, url: 'http://[::1]/x'", NULL },
+                { "type: discord, url: 'http://localhost/x'", NULL },
+                { "type: discord, url: 'http://127.example.com/x'",
+                                "url: http:// would send the secret unencrypted; use https:// "
                                 "(http:// is allowed only for localhost)" },
-                { "type: discord, discord_webhook: 'x://secret'",
-                                "discord_webhook: the URL does not begin with http:// or https://" },
+                { "type: discord, url: 'x://secret'",
+                                "url: the URL does not begin with http:// or https://" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
@@ -308,7 +311,7 @@ static void test_document(void) {
                         "from the list");
         assert_document("checks: [{id: 1, name: a, type: icmp, target: h, alert_ids: [ops], "
                         "suppress_alert_ids: [9]}]\n"
-                        "alerts: [{id: 9, name: ops, type: discord, discord_webhook: 'https://h'}]\n",
+                        "alerts: [{id: 9, name: ops, type: discord, url: 'https://h'}]\n",
                         NULL);
 }
 
@@ -352,7 +355,7 @@ static void test_counts(void) {
         g_assert_cmpint(check_validate(&check, &diagnostic), ==, -EINVAL);
         g_assert_cmpstr(diagnostic->text, ==, "129 bytes long; at most 128 are allowed");
 
-        Alert alert = { .name = (char *) "n", .type = (AlertKind) 9 };
+        Alert alert = { .name = (char *) "n" };
         diagnostic = diagnostic_free(diagnostic);
         g_assert_cmpint(alert_validate(&alert, &diagnostic), ==, -EINVAL);
         g_assert_cmpstr(diagnostic->field, ==, "type");

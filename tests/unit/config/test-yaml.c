@@ -9,6 +9,7 @@
 #include "config/yaml.h"
 #include "model/credential.h"
 #include "model/document.h"
+#include "model/setting.h"
 #include "wire/codec.h"
 
 static Document *parsed(int r, const char *text, void *document, const Diagnostic *diagnostic) {
@@ -380,9 +381,9 @@ static void test_credentials(void) {
         const Alert *mail = back->alerts->pdata[0], *webhook = back->alerts->pdata[1];
 
         g_assert_nonnull(strstr(text, "smtp_password: {credential: smtp-ops}\n"));
-        g_assert_nonnull(strstr(text, "discord_webhook: {credential: \"{\\\"x\\\\, y\"}\n"));
-        g_assert_cmpstr(alert_credential(mail), ==, "smtp-ops");
-        g_assert_cmpstr(alert_credential(webhook), ==, "{\"x\\, y");
+        g_assert_nonnull(strstr(text, "url: {credential: \"{\\\"x\\\\, y\"}\n"));
+        g_assert_cmpstr(credential_of(mail->smtp_password), ==, "smtp-ops");
+        g_assert_cmpstr(credential_of(alert_setting(webhook, "url")->value), ==, "{\"x\\, y");
         g_assert_true(document_equal(document, back));
 
         assert_refused("alerts: [{type: smtp, smtp_password: {credential: a/b}}]\n",

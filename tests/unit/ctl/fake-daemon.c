@@ -257,7 +257,7 @@ static char *answer_explain(void) {
         "checks:\n"                                                                                         \
         "  - {id: c1, name: db, type: tcp, target: 'db:1', interval: 30s}\n"                                \
         "alerts:\n"                                                                                         \
-        "  - {id: a1, name: ops, type: discord, discord_webhook: {kept: true}} # \342\200\256\n"
+        "  - {id: a1, name: ops, type: discord, url: {kept: true}} # \342\200\256\n"
 
 static char *answer_get_document(void) {
         GString *json = g_string_new("{\"text\":");
@@ -283,7 +283,7 @@ static char *answer_check_document(sd_bus_message *call) {
                         "\"name\":\"db\\u001b[31m\",\"field\":\"interval\",\"from\":\"30s\",\"to\":\"1m0s\"}"
                         ","
                         "{\"kind\":\"changed\",\"object\":\"alert\",\"id\":\"x\",\"name\":\"ops\","
-                        "\"field\":\"discord_webhook\",\"from\":\"***\",\"to\":\"***\"}],"
+                        "\"field\":\"url\",\"from\":\"***\",\"to\":\"***\"}],"
                         "\"warnings\":[{\"line\":3,\"column\":5,\"field\":\"checks[0].timeout\","
                         "\"text\":\"cut\\u001b\"}]}");
 }

@@ -704,7 +704,7 @@ class Alert(Case):
                 {
                     "name": {"s": "oncall"},
                     "type": {"s": "discord"},
-                    "discord_webhook": {"s": "https://d/x"},
+                    "url": {"s": "https://d/x"},
                     "body_template": {"s": "two\nlines"},
                 }
             ],
@@ -716,13 +716,13 @@ class Alert(Case):
         self.assertEqual(fields["body_template"], {"s": "inline"})
         self.assertEqual(fields["subject_template"], {"s": "two\nlines"})
         self.out("alert", "add", "discord", "o", "--webhook-file=-", input="https://d/y\n")
-        self.assertEqual(self.last("AddAlert")[0]["discord_webhook"], {"s": "https://d/y"})
+        self.assertEqual(self.last("AddAlert")[0]["url"], {"s": "https://d/y"})
         self.out("alert", "add", "discord", "o", "--webhook-credential=hook")
-        self.assertEqual(self.last("AddAlert")[0]["discord_webhook"], {"a{sv}": {"credential": {"s": "hook"}}})
+        self.assertEqual(self.last("AddAlert")[0]["url"], {"a{sv}": {"credential": {"s": "hook"}}})
 
     def test_missing(self):
         self.assertIn("--smtp-host", self.error("alert", "add", "smtp", "ops", "--from=f", "--to=t", status=2))
-        self.assertIn("--webhook", self.error("alert", "add", "discord", "o", status=2))
+        self.assertIn("--url", self.error("alert", "add", "discord", "o", status=2))
         self.assertIn("Use only one", self.error(
             *"alert add discord o --webhook w --webhook-credential hook".split(), status=2))
         self.assertIn(
@@ -751,7 +751,7 @@ class Alert(Case):
         self.daemon("--fail=EditAlert=org.quptime1.Error.NotFound=no such alert \"x\"")
         self.assertIn("nothing to change", self.error("alert", "edit", "ops", status=2))
         self.assertEqual(
-            self.error("alert", "edit", "x", "--host=x", status=1), 'error: no such alert "x"\n'
+            self.error("alert", "edit", "x", "--smtp-host=x", status=1), 'error: no such alert "x"\n'
         )
 
     def test_default(self):
@@ -823,7 +823,7 @@ class Alert(Case):
         for kind in "http", "tcp", "icmp":
             text = self.render("--default", kind).stdout
             self.assertRegex(text, r"\AAs mail:\n\nSubject: DOWN \w+\n")
-            self.assertIn("\nOn Discord:\n\n", text)
+            self.assertIn("\nIn a chat:\n\n", text)
         self.assertIn("RECOVERED", self.render("--default=http", "--event=recovered").stdout)
 
     def test_render_asks_the_daemon(self):
@@ -1120,13 +1120,14 @@ class Secrets(Terminal):
             ("Init", ["init", "--secret", "hunter2", "--port", "9901"]),
             ("AddAlert", ["alert", "add", "smtp", "o", "--host=h", "--from=f", "--to=t", "--password=hunter2"]),
             ("AddAlert", ["alert", "add", "smtp", "o", "--host=h", "--from=f", "--to=t", "--smtp-password", "hunter2"]),
-            ("AddAlert", ["alert", "add", "discord", "o", "--discord-webhook=https://d/hunter2"]),
+            ("AddAlert", ["alert", "add", "discord", "o", "--url=https://d/hunter2"]),
+            ("AddAlert", ["alert", "add", "pushover", "o", "--default", "--user", "hunter2", "--token=hunter2"]),
             ("AddAlert", ["alert", "add", "discord", "o", "--webhook", "https://d/hunter2"]),
             ("AddCheck", ["check", "add", "http", "n", "https://u:hunter2@h/"]),
         ):
             n = len(self.calls())
             process = self.spawn(*args)
-            wait_for(lambda: len(self.calls()) > n, member)
+            wait_for(lambda: any(call["member"] == member for call in self.calls()[n:]), member)
             self.assertIn("hunter2", json.dumps(self.last(member)))
             try:
                 with open(f"/proc/{process.pid}/cmdline", encoding="utf-8") as file:
@@ -1143,7 +1144,7 @@ class Secrets(Terminal):
         for args, member, field in (
             (["init", "--secret"], "Init", "secret"),
             (["init", "--secret-file=-"], "Init", "secret"),
-            (["alert", "add", "discord", "o"], "AddAlert", "discord_webhook"),
+            (["alert", "add", "discord", "o"], "AddAlert", "url"),
             (["alert", "add", "smtp", "o", "--host=h", "--from=f", "--to=t", "--user=u"], "AddAlert", "smtp_password"),
             (["alert", "edit", "ops", "--password"], "EditAlert", "smtp_password"),
         ):
@@ -1535,7 +1536,7 @@ class Config(Case):
         self.assertIn("{kept: true}} # \u202e", text)  # into a pipe as it is
         shown = json.loads(self.out("config", "show", "--json=pretty"))
         self.assertEqual(list(shown), ["version", "peers", "checks", "alerts"])
-        self.assertEqual(shown["alerts"][0]["discord_webhook"], {"kept": True})
+        self.assertEqual(shown["alerts"][0]["url"], {"kept": True})
 
     def test_diff(self):
         self.daemon()
@@ -1543,12 +1544,12 @@ class Config(Case):
         self.assertEqual(
             done.stdout,
             'changed  check "db\\x1b[31m": interval: 30s -> 1m0s\n'
-            'changed  alert "ops": discord_webhook: changed (value hidden)\n',
+            'changed  alert "ops": url: changed (value hidden)\n',
         )
         self.assertEqual(done.stderr, f"warning: {self.dir}/document.yaml:3:5: checks[0].timeout: cut\\x1b\n")
         self.assertEqual(self.last("CheckDocument")[0], "version: 4\n")
         rows = json.loads(self.run_quctl("config", "diff", "-", "--json=short", "--adopt", input="x", status=5).stdout)
-        self.assertEqual([row["field"] for row in rows], ["interval", "discord_webhook"])
+        self.assertEqual([row["field"] for row in rows], ["interval", "url"])
         self.assertEqual(self.last("CheckDocument")[1]["adopt"], {"b": True})
         self.assertEqual(self.out("config", "diff", "-"), "")
         self.run_quctl("config", "diff", "-q", self.file("version: 4\n"), status=5)
@@ -1698,7 +1699,7 @@ class ExitStatus(Case):
         "config apply /dev/null": "CheckDocument",
         "edit": "GetDocument",
     }
-    WITHOUT_DAEMON = {"serve", "help", "config check", "doctor"}
+    WITHOUT_DAEMON = {"serve", "help", "config check", "doctor", "alert types"}
     ENDLESS = {"monitor"}  # has a class of its own
 
     def test_table_is_whole(self):
@@ -1719,7 +1720,9 @@ class ExitStatus(Case):
         self.assertIn("needs a terminal", self.error("tui", status=1))
 
     def test_wrong_usage(self):
-        for line in [*self.VERBS, *self.WITHOUT_DAEMON]:
+        for line in sorted([*self.VERBS, *self.WITHOUT_DAEMON], key=lambda line: line.startswith("alert edit")):
+            if line.startswith("alert edit"):
+                self.daemon()  # the options depend on the alert's type
             self.error(*line.split(), "--no-such-option", status=2)
             if not line.startswith(("help", "alert render", "status", "check list")):
                 self.error(*line.split(), "one", "too", "many", status=2)

@@ -7,11 +7,13 @@ in each of them, and nothing stands there that the table does not know.
 """
 
 import os
+import pathlib
 import re
 import subprocess
 import sys
 
 QUCTL, MANUAL = sys.argv[1:3]
+PRESETS = {path.stem for path in (pathlib.Path(__file__).resolve().parents[3] / "channels").glob("*.yaml")}
 # so that no daemon of this machine is asked
 ENV = {**os.environ, "QUPTIME_SOCKET": "/nonexistent/quptime.sock", "LC_ALL": "C.UTF-8"}
 
@@ -46,7 +48,8 @@ class Table:
     def next_words(self, words):
         """The words that may follow these in the name of a verb."""
         n = len(words)
-        return {v.split()[n] for v in self.verbs if v.split()[:n] == words and len(v.split()) > n}
+        found = {v.split()[n] for v in self.verbs if v.split()[:n] == words and len(v.split()) > n}
+        return found - {"TYPE"} | PRESETS if "TYPE" in found else found
 
 
 # ---- help ----
@@ -70,7 +73,7 @@ def same_options(flags, options, where):
 
 def test_help_is_the_table(table):
     text = quctl("help")
-    listed = re.findall(r"(?m)^  ([a-z]+(?: [a-z]+)*?)((?: \S*[^a-z \n]\S*)*)  +\S", text.partition("Commands:\n")[2])
+    listed = re.findall(r"(?m)^  ([a-z]+(?: [a-z]+)*?(?: TYPE)?)((?: \S*[^a-z \n]\S*)*)  +\S", text.partition("Commands:\n")[2])
     names = [name for name, _ in listed if name in table.verbs]
     assert names == list(table.verbs), (names, list(table.verbs))
     options = options_of_help(text)
@@ -223,7 +226,7 @@ def test_completions_are_the_table(table):
             line = " ".join(["quctl", *words[:n], ""])
             for shell in ("bash", "zsh", "fish"):
                 assert set(completed(shell, line)) == table.next_words(words[:n]), (shell, line)
-            assert words[n] in completed("bash", line + words[n][:2]), (line, words[n])
+            assert words[n] == "TYPE" or words[n] in completed("bash", line + words[n][:2]), (line, words[n])
             help_line = " ".join(["quctl", "help", *words[:n], ""])
             assert set(completed("bash", help_line)) == table.next_words(words[:n]), help_line
         known = [f"--{name}" for name in {**table.flags[verb], **table.output}]

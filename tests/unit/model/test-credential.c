@@ -36,8 +36,7 @@ static void test_json(void) {
         _cleanup_(alert_freep) Alert *alert = decoded(text);
         g_autofree char *again = codec_encode_text(&alert_type, alert);
 
-        g_assert_cmpstr(alert_credential(alert), ==, "a \"b\"");
-        g_assert_cmpstr(alert_credential_field(alert)->name, ==, "smtp_password");
+        g_assert_cmpstr(credential_of(alert->smtp_password), ==, "a \"b\"");
         g_assert_cmpstr(again, ==, text);
 }
 
@@ -45,8 +44,7 @@ static void test_none(void) {
         _cleanup_(alert_freep) Alert *alert =
                         decoded("{\"type\":\"smtp\",\"smtp_password\":\"credential smtp\"}");
 
-        g_assert_null(alert_credential(alert));
-        g_assert_null(alert_credential_field(alert));
+        g_assert_null(alert_credentials(alert));
 }
 
 static void refused(const char *json, const char *why) {

@@ -3,14 +3,14 @@ smtp_test_dep = declare_dependency(
         dependencies: shell_dep,
         compile_args: '-DSERVER="@0@"'.format(meson.current_source_dir() / 'smtp-server.py'),
 )
-discord_test_dep = declare_dependency(
+webhook_test_dep = declare_dependency(
         dependencies: shell_dep,
         compile_args: '-DSERVER="@0@"'.format(meson.current_source_dir() / 'webhook-server.py'),
 )
 
 unit_tests += [
         ['senders-smtp-session', files('test-smtp-session.c'), shell_dep],
-        ['senders-discord', files('test-discord.c'), discord_test_dep],
+        ['senders-webhook', files('test-webhook.c'), webhook_test_dep],
         ['senders-mail', files('test-mail.c'), shell_dep],
         ['senders-smtp', files('test-smtp.c'), smtp_test_dep],
 ]

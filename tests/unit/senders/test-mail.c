@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "model/setting.h"
 #include "senders/mail.h"
 #include "senders/redact.h"
 #include "senders/smtp-session.h"
@@ -108,11 +109,8 @@ static void test_mail(void) {
 }
 
 static void test_redact(void) {
-        Alert alert = {
-                .smtp_user = (char *) "u",
-                .smtp_password = (char *) "hunter22",
-                .discord_webhook = (char *) "https://host/api/webhooks/12/tokentoken",
-        };
+        _cleanup_(alert_freep) Alert *alert =
+                        alert_copy(&(Alert){ .smtp_user = "u", .smtp_password = "hunter22" });
         static const char *const texts[] = {
                 "hunter22",
                 "aHVudGVyMjI=",
@@ -124,9 +122,10 @@ static void test_redact(void) {
         Alert none = {};
         g_autofree char *same = redact_alert(&none, "text");
 
+        alert_set(alert, "url", "https://host/api/webhooks/12/tokentoken");
         g_assert_cmpstr(same, ==, "text");
         for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
-                g_autofree char *out = redact_alert(&alert, texts[i]);
+                g_autofree char *out = redact_alert(alert, texts[i]);
 
                 g_assert_cmpstr(out, ==, "***");
         }
@@ -145,8 +144,11 @@ static void test_redact_url(void) {
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
-                Alert alert = { .discord_webhook = (char *) cases[i].url };
-                g_autofree char *out = redact_alert(&alert, cases[i].text);
+                _cleanup_(alert_freep) Alert *alert = alert_new();
+                g_autofree char *out = NULL;
+
+                alert_set(alert, "url", cases[i].url);
+                out = redact_alert(alert, cases[i].text);
 
                 g_assert_cmpstr(out, ==, "***");
         }

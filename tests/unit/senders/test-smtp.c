@@ -26,7 +26,7 @@ static Alert make_alert(const char *host, const char *socket) {
         return (Alert){
                 .id = (char *) "a1",
                 .name = (char *) "ops",
-                .type = ALERT_SMTP,
+                .type_name = "smtp",
                 .smtp_host = (char *) host,
                 .smtp_port = helper_port(&server, socket),
                 .smtp_from = (char *) "monitor@four.test",

@@ -299,7 +299,7 @@ static void test_limits(void) {
                 LIMITED("{{range 1000000000}}{{end}}"),
                 LIMITED("{{range 1000000000}}{{$x := print .}}{{end}}"),
                 LIMITED("{{define \"t\"}}{{template \"t\"}}{{end}}{{template \"t\"}}"),
-                LIMITED("{{printf \"%65537d\" 1}}"),
+                LIMITED("{{printf \"%131073d\" 1}}"),
                 LIMITED("{{$s := \"0123456789\"}}{{range 30}}{{$s = print $s $s}}{{end}}{{len $s}}"),
                 LIMITED("{{printf \"%10000000d\" 1 | printf \"%.40s\"}}"),
                 LIMITED("{{printf \"%.1000000d\" 1 | len}}"),

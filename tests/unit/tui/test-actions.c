@@ -266,7 +266,6 @@ static void test_kinds(void) {
                 { TAB_CHECKS, "t", "tcp      Monitor a TCP port", "Add tcp check" },
                 { TAB_CHECKS, "i", "icmp     Monitor a host", "Add icmp check" },
                 { TAB_ALERTS, "s", "smtp     Send notifications by mail", "Add smtp alert" },
-                { TAB_ALERTS, "d", "discord  Send notifications to a Discord", "Add discord alert" },
         };
         _cleanup_(world_done) World world;
 

@@ -42,7 +42,7 @@ static void add_alert(World *world) {
 
         alert->alert.id = g_strdup("2222bbbb-0000-4000-8000-000000000000");
         alert->alert.name = g_strdup("oncall");
-        alert->alert.type = ALERT_DISCORD;
+        alert->alert.type_name = g_strdup("discord");
         alert->alert.is_default = true;
         alert->pending = 2;
         alert->alert.body_template = g_strdup("x");

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "config/preset.h"
 #include "ctl/verbs.h"
 #include "model/alert.h"
 #include "model/check.h"
@@ -30,7 +31,7 @@ static Alert *alert_row(const char *id, const char *name, const char *type) {
 
         row->id = g_strdup(id);
         row->name = g_strdup(name);
-        row->type = alert_kind_from_string(type);
+        row->type_name = g_strdup(type);
         row->revision = 9;
         return row;
 }
@@ -68,8 +69,17 @@ static Form *mail_form(const Alert *row) {
         return object_form_make(&alert_type, "smtp", row, NULL);
 }
 
+static const PresetTable *chat_table(void) {
+        static PresetTable *table;
+        _cleanup_(preset_freep) Preset *preset = NULL;
+
+        if (!table && preset_parse("discord", preset_built_in("discord"), &preset, NULL, NULL) >= 0)
+                table = preset_table_new(preset);
+        return table;
+}
+
 static Form *chat_form(const Alert *row) {
-        return object_form_make(&alert_type, "discord", row, NULL);
+        return object_form_make(&chat_table()->type, "discord", row, NULL);
 }
 
 /* ---- what would be sent ---- */
@@ -215,7 +225,7 @@ static void test_add_alert(void) {
         _cleanup_(form_freep) Form *form = mail_form(NULL);
 
         g_assert_false(form_is_changed(form));
-        g_assert_null(form_input(form, "discord_webhook"));
+        g_assert_null(form_input(form, "url"));
         type_into(form, "name", "oncall");
         assert_validated(form, &alert_type, "smtp", NULL, "smtp_host", "missing");
         type_into(form, "smtp_host", "mail.example.com");
@@ -257,29 +267,33 @@ static void test_secrets(void) {
 }
 
 static void test_credential(void) {
-        _cleanup_(alert_freep) Alert *row = alert_row("a-2", "chat", "discord");
+        _cleanup_(alert_freep) Alert *alert = alert_row("a-2", "chat", "discord");
+        g_autofree char *mark = credential_mark("chat.webhook");
         _cleanup_(form_freep) Form *form = NULL;
         Input *webhook;
+        void *row;
 
-        row->discord_webhook = credential_mark("chat.webhook");
+        alert_set(alert, "url", mark);
+        row = object_form_row(chat_table(), alert);
         form = chat_form(row);
-        webhook = form_input(form, "discord_webhook");
+        webhook = form_input(form, "url");
         g_assert_cmpint(input_secret(webhook), ==, INPUT_SECRET_NONE);
-        g_assert_cmpstr(input_text(form_input(form, "discord_webhook.credential")), ==, "chat.webhook");
-        assert_validated(form, &alert_type, "discord", row, NULL, NULL);
-        assert_sent(form, &alert_type, false, "");
+        g_assert_cmpstr(input_text(form_input(form, "url.credential")), ==, "chat.webhook");
+        assert_validated(form, &chat_table()->type, "discord", row, NULL, NULL);
+        assert_sent(form, &chat_table()->type, false, "");
 
         /* what is typed takes the place of the one that was named */
         input_type(webhook, "not a URL");
-        assert_validated(form, &alert_type, "discord", row, "discord_webhook", "URL");
+        assert_validated(form, &chat_table()->type, "discord", row, "url", "URL");
         input_type(webhook, "https://discord.com/api/webhooks/1/x");
-        assert_validated(form, &alert_type, "discord", row, NULL, NULL);
-        assert_sent(form, &alert_type, false, "discord_webhook:https://discord.com/api/webhooks/1/x");
+        assert_validated(form, &chat_table()->type, "discord", row, NULL, NULL);
+        assert_sent(form, &chat_table()->type, false, "url:https://discord.com/api/webhooks/1/x");
 
         input_type(webhook, "");
-        type_into(form, "discord_webhook.credential", "");
-        assert_validated(form, &alert_type, "discord", row, "discord_webhook", "missing");
-        assert_sent(form, &alert_type, false, "discord_webhook:");
+        type_into(form, "url.credential", "");
+        assert_validated(form, &chat_table()->type, "discord", row, "url", "missing");
+        assert_sent(form, &chat_table()->type, false, "url:");
+        (void) object_free(&chat_table()->type, row);
 }
 
 /* One that is broken already does not keep people from changing something else. */
@@ -327,7 +341,7 @@ static void test_preview(void) {
 
         type_into(form, "subject_template", "{{.Check.Name}} {{.Verb}}");
         type_into(form, "body_template", "{{.Check.Nothing}}");
-        lines = object_form_preview(form, "smtp", /* row= */ NULL, "node", USEC_PER_SEC);
+        lines = object_form_preview(form, &alert_type, "smtp", /* row= */ NULL, "node", USEC_PER_SEC);
         text = g_strjoinv("\n", lines);
         g_assert_nonnull(strstr(text, "Subject: homepage DOWN"));
         g_assert_nonnull(strstr(text, "body_template, line 1"));

@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "../net/evil.h"
+#include "alerts/sample.h"
 #include "base/limits.h"
 #include "fixture.h"
+#include "model/setting.h"
 
 #ifndef SERVER
 #error "the build names the server"
@@ -10,13 +12,13 @@
 #define TOKEN "s3cr3t-t0ken"
 #define CONTENT "{\"content\":\"h\u00e9llo\"}"
 
-static Alert make_alert(const char *webhook) {
-        return (Alert){
-                .id = (char *) "a2",
-                .name = (char *) "oncall",
-                .type = ALERT_DISCORD,
-                .discord_webhook = (char *) webhook,
-        };
+static Alert *make_alert(const char *url) {
+        Alert *alert = alert_copy(&(Alert){ .type_name = "own",
+                        .preset = "{title: t, docs: d, fields: {url: {help: h, secret: true}}, url: "
+                                  "'{{.url}}', json: {content: '{{.Text}}'}}" });
+
+        alert_set(alert, "url", url);
+        return alert;
 }
 
 static char *webhook(const char *scheme, const char *host, const char *socket, const char *verb) {
@@ -24,21 +26,19 @@ static char *webhook(const char *scheme, const char *host, const char *socket, c
                         "%s://%s:%u/hooks/%s/" TOKEN, scheme, host, helper_port(&server, socket), verb);
 }
 
-static const Message message = {
-        .notice_id = (char *) "n1",
-        .message_id = (char *) "",
-        .content = (char *) CONTENT,
-};
+static Message message = { .body_template = "héllo" };
 
 static void expect_url(Fixture *f, const char *url, SendResult result, usec_t retry_after_usec,
                 const char *answer) {
-        Alert alert = make_alert(url);
+        _cleanup_(alert_freep) Alert *alert = make_alert(url);
         Sent sent = {};
 
-        sent_start(f, &alert, "webhook", &message, &sent);
+        sent_start(f, alert, "webhook", &message, &sent);
         turn_until(f, &sent.done);
         g_test_message("%s", sent.answer);
-        if (answer)
+        if (answer && g_str_has_suffix(answer, "…"))
+                g_assert_true(g_pattern_match_simple(answer, sent.answer));
+        else if (answer)
                 g_assert_cmpstr(sent.answer, ==, answer);
         g_assert_null(strstr(sent.answer, TOKEN));
         g_assert_cmpint(sent.result, ==, result);
@@ -53,19 +53,19 @@ static void test_answers(void) {
                 usec_t retry_after_usec;
                 const char *answer;
         } cases[] = {
-                { "ok", SEND_DELIVERED, 0, "status 204 Reason" },
-                { "wait", SEND_RETRY, 7 * USEC_PER_SEC, "status 429 Reason: You are being rate limited." },
-                { "waitbody", SEND_RETRY, 2500 * USEC_PER_MSEC, "status 429 Reason" },
+                { "ok", SEND_DELIVERED, 0, "status 204" },
+                { "wait", SEND_RETRY, 7 * USEC_PER_SEC, "status 429: You are being rate limited." },
+                { "waitbody", SEND_RETRY, 2500 * USEC_PER_MSEC, "status 429: {\"retry_after\": 2.5}" },
                 { "waitforever", SEND_RETRY, RETRY_AFTER_MAX_USEC, NULL },
-                { "gone", SEND_NEEDS_EDIT, 0, "status 404 Reason: Unknown Webhook" },
-                { "echo", SEND_REFUSED, 0, "status 400 Reason: bad token *** at ***" },
+                { "gone", SEND_NEEDS_EDIT, 0, "status 404: Unknown Webhook" },
+                { "echo", SEND_REFUSED, 0, "status 400: bad token *** at ***" },
                 { "timeout", SEND_RETRY, 0, NULL },
                 { "early", SEND_RETRY, 0, NULL },
-                { "broken", SEND_UNKNOWN, 0, "status 500 Reason" },
+                { "broken", SEND_UNKNOWN, 0, "status 500" },
                 { "busy", SEND_UNKNOWN, 3 * USEC_PER_SEC, NULL },
-                { "moved", SEND_RETRY, 0, "status 302 Reason" },
-                { "deep", SEND_REFUSED, 0, "status 400 Reason" },
-                { "huge", SEND_REFUSED, 0, "status 400 Reason" },
+                { "moved", SEND_RETRY, 0, "status 302" },
+                { "deep", SEND_REFUSED, 0, "status 400: [[[[*[…" },
+                { "huge", SEND_REFUSED, 0, "status 400: xxxx*x…" },
                 { "close", SEND_UNKNOWN, 0, NULL },
         };
         Fixture f;
@@ -148,7 +148,7 @@ static void test_network(void) {
         fixture_open_with(&f, ca_file, &(SenderOptions){ .webhook_deadline_usec = 300 * USEC_PER_MSEC });
         expect_url(&f, refused, SEND_UNREACHED, 0, NULL);
         expect_url(&f, "http://nowhere.test/x", SEND_UNREACHED, 0, NULL);
-        expect_url(&f, "no url at all", SEND_REFUSED, 0, "not sent: the webhook URL is invalid");
+        expect_url(&f, "no url at all", SEND_NEEDS_EDIT, 0, "not sent: the webhook URL is invalid");
         expect_url(&f, hanging, SEND_UNREACHED, 0, "timeout after 300ms");
         expect_url(&f, mute, SEND_UNKNOWN, 0, "timeout after 300ms");
         fixture_close(&f);
@@ -157,12 +157,12 @@ static void test_network(void) {
 
 static void test_not_allowed(void) {
         g_autofree char *url = webhook("http", "127.0.0.1", "http", "ok");
-        Alert alert = make_alert(url);
+        _cleanup_(alert_freep) Alert *alert = make_alert(url);
         Sent sent = { .refused_at = 1 };
         Fixture f;
 
         fixture_open(&f);
-        sent_start(&f, &alert, "webhook", &message, &sent);
+        sent_start(&f, alert, "webhook", &message, &sent);
         turn_until(&f, &sent.done);
         g_assert_cmpint(sent.result, ==, SEND_RETRY);
         g_assert_cmpstr(sent.answer, ==,
@@ -174,14 +174,14 @@ static void test_not_allowed(void) {
 /* None waits for another. */
 static void test_together(void) {
         g_autofree char *url = webhook("http", "127.0.0.1", "http", "slow");
-        Alert alert = make_alert(url);
+        _cleanup_(alert_freep) Alert *alert = make_alert(url);
         Sent sent[DELIVERIES_AT_ONCE] = {};
         unsigned most = 0;
         Fixture f;
 
         fixture_open(&f);
         for (size_t i = 0; i < G_N_ELEMENTS(sent); i++)
-                sent_start(&f, &alert, "webhook", &message, sent + i);
+                sent_start(&f, alert, "webhook", &message, sent + i);
         for (size_t i = 0; i < G_N_ELEMENTS(sent); i++) {
                 turn_until(&f, &sent[i].done);
                 g_assert_cmpint(sent[i].result, ==, SEND_DELIVERED);
@@ -200,7 +200,7 @@ static void test_together(void) {
 
 static void test_cancel(void) {
         g_autofree char *mute = webhook("https", "four.test", "good", "mute");
-        Alert alert = make_alert(mute);
+        _cleanup_(alert_freep) Alert *alert = make_alert(mute);
 
         for (unsigned turns = 0; turns < 24; turns += 2) {
                 Sent sent[4] = {};
@@ -208,7 +208,7 @@ static void test_cancel(void) {
 
                 fixture_open(&f);
                 for (size_t i = 0; i < G_N_ELEMENTS(sent); i++)
-                        sent_start(&f, &alert, "webhook", &message, sent + i);
+                        sent_start(&f, alert, "webhook", &message, sent + i);
                 for (unsigned i = 0; i < turns; i++)
                         loop_turn(f.loop, 2000);
                 sent[0].sending = send_cancel(sent[0].sending);
@@ -225,15 +225,17 @@ int main(int argc, char **argv) {
 
         g_test_init(&argc, &argv, NULL);
         begin(SERVER);
-        g_test_add_func("/senders/discord/together", test_together);
-        g_test_add_func("/senders/discord/answers", test_answers);
-        g_test_add_func("/senders/discord/posted", test_posted);
-        g_test_add_func("/senders/discord/tls", test_tls);
-        g_test_add_func("/senders/discord/costly-tls", test_costly_tls);
-        g_test_add_func("/senders/discord/network", test_network);
-        g_test_add_func("/senders/discord/not-allowed", test_not_allowed);
-        g_test_add_func("/senders/discord/cancel", test_cancel);
+        message.notice = sample_event(CHECK_HTTP, NOTICE_DOWN, "n", 1);
+        g_test_add_func("/senders/webhook/together", test_together);
+        g_test_add_func("/senders/webhook/answers", test_answers);
+        g_test_add_func("/senders/webhook/posted", test_posted);
+        g_test_add_func("/senders/webhook/tls", test_tls);
+        g_test_add_func("/senders/webhook/costly-tls", test_costly_tls);
+        g_test_add_func("/senders/webhook/network", test_network);
+        g_test_add_func("/senders/webhook/not-allowed", test_not_allowed);
+        g_test_add_func("/senders/webhook/cancel", test_cancel);
         r = g_test_run();
         end();
+        (void) notice_free(message.notice);
         return r;
 }
