@@ -23,8 +23,8 @@ def test_everything_is_in_its_place():
             assert node.show("LoadState", unit) == "loaded", unit
             assert node.show("UnitFileState", unit) == "disabled", unit
         # sysusers.d and tmpfiles.d were obeyed at boot
-        assert node.sh("stat -c '%U:%G %a' /etc/quptime") == "quptime:quptime 700"
-        assert node.sh("getent passwd quptime").endswith(("nologin", "false"))
+        assert node.sh("stat -c '%U:%G %a' /etc/quptime") == "_quptime:_quptime 700"
+        assert node.sh("getent passwd _quptime").endswith(("nologin", "false"))
         assert node.sh("systemd-tmpfiles --cat-config | grep -c '^d /etc/quptime '") == "1"
         assert "net.ipv4.ping_group_range = 0 2147483647" in node.sh("systemd-analyze cat-config sysctl.d")
         assert "org.quptime1" in node.sh("busctl --activatable list")
@@ -37,10 +37,10 @@ def test_what_an_installation_does_on_a_running_system():
     if WHY:
         return WHY
     with one_node() as node:
-        node.sh("userdel quptime; rm -r /etc/quptime; rm /var/lib/systemd/catalog/database")
+        node.sh("userdel _quptime; rm -r /etc/quptime; rm /var/lib/systemd/catalog/database")
         out = node.run("sh", "-s", input=(bed.ROOT / "units" / "post-install").read_text()).stdout
         assert "systemctl enable --now quptime" in out, out
-        assert node.sh("stat -c %U /etc/quptime") == "quptime"
+        assert node.sh("stat -c %U /etc/quptime") == "_quptime"
         assert "The quptime daemon started" in node.sh("journalctl --list-catalog 2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a01")
         node.systemctl("start", "quptime")
         node.init()
@@ -76,7 +76,7 @@ def test_metrics_over_http():
         get = "curl --silent --show-error --noproxy '*' --max-time 60 http://127.0.0.1:9900/metrics"
         text = node.sh(get)
         assert "\nquptime_initialized 1\n" in text, text + node.sh("journalctl -q -o cat -u quptime-http")
-        assert node.sh("ps -o user= -C quptime-http") not in ("root", "quptime")
+        assert node.sh("ps -o user= -C quptime-http") not in ("root", "_quptime")
         text = node.sh("systemd-analyze --no-pager security quptime-http.service")
         exposure = float(re.search(r"exposure level for quptime-http.service: ([0-9.]+)", text).group(1))
         assert exposure <= 1.5, text
@@ -95,7 +95,7 @@ def test_the_control_socket_alone_answers_the_first_status():
         done = node.quctl("status", socket=True, check=False)
         assert "quctl init" in done.stdout + done.stderr, done
         assert node.is_active()
-        assert node.sh("stat -c '%U %a' /run/quptime/quptime.sock") == "quptime 600"
+        assert node.sh("stat -c '%U %a' /run/quptime/quptime.sock") == "_quptime 600"
 
 
 def test_the_peer_port_alone_starts_the_daemon_for_the_first_peer():
@@ -157,7 +157,7 @@ def test_start_and_the_status_line():
             f'Status: "master {node.name}, quorum yes .*, 1 checks? down"',
             node.run("systemctl", "--no-pager", "status", "quptime").stdout))
         # nobody but the daemon's user and root sees what it keeps
-        assert node.sh("find /etc/quptime /var/lib/quptime ! -user quptime") == ""
+        assert node.sh("find /etc/quptime /var/lib/quptime ! -user _quptime") == ""
         assert node.sh("find /etc/quptime /var/lib/quptime -perm /077 ! -name cert.pem ! -name public.pem") == ""
         assert node.sh("runuser -u nobody -- ls /etc/quptime /var/lib/quptime 2>&1 || :").count("Permission denied") == 2
 

@@ -91,7 +91,7 @@ def test_the_node_that_systemd_gave_it_sends():
             # as the manual page says: a file of root's, which the daemon's own user cannot read
             holder.sh("install -d -m700 /etc/credstore; umask 077; cat >/etc/credstore/smtp-ops", input=PASSWORD + "\n")
             give(holder, "LoadCredential=smtp-ops:/etc/credstore/smtp-ops")
-            assert holder.run("runuser", "-u", "quptime", "--", "cat", "/etc/credstore/smtp-ops",
+            assert holder.run("runuser", "-u", "_quptime", "--", "cat", "/etc/credstore/smtp-ops",
                               check=False).returncode != 0
             master = shared.bed.settled()
             third = next(node for node in shared.nodes if node not in (master, holder))

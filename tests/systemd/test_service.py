@@ -171,7 +171,7 @@ def test_what_needs_a_person_is_not_tried_again_and_again():
         for damage, mends, says in (
                 ("sed -i '1i nonsense: [' /etc/quptime/node.yaml", "sed -i 1d /etc/quptime/node.yaml", "node.yaml"),
                 ("mv /var/lib/quptime/register.db /root", "mv /root/register.db /var/lib/quptime", "register.db"),
-                ("chown root: /etc/quptime", "chown quptime: /etc/quptime", "/etc/quptime")):
+                ("chown root: /etc/quptime", "chown _quptime: /etc/quptime", "/etc/quptime")):
             node.sh(damage)
             assert node.systemctl("start", "quptime", check=False).returncode != 0, damage
             # not by its unit: of a process that is gone by the time that it looks, the journal does not know it

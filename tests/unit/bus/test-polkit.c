@@ -575,7 +575,7 @@ static void test_policy(void) {
         }
         for (const char *p = text; (p = strstr(p, "<action id=")); p++)
                 n++;
-        for (const char *p = text; (p = strstr(p, "policykit.owner\">unix-user:quptime<")); p++)
+        for (const char *p = text; (p = strstr(p, "policykit.owner\">unix-user:_quptime<")); p++)
                 n_owned++;
         g_assert_cmpuint(n, ==, g_hash_table_size(used));
         g_assert_cmpuint(n_owned, ==, n);
