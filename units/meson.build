@@ -50,6 +50,7 @@ if libsoup_server.found()
         )
         install_data('quptime-http.socket', install_dir: systemunitdir)
 endif
+install_data('preset', rename: '80-quptime.preset', install_dir: systemunitdir + '-preset')
 install_data('quptime.catalog', install_dir: unit_dirs['catalogdir'])
 install_data('sysusers.conf', rename: 'quptime.conf', install_dir: unit_dirs['sysusersdir'])
 install_data('tmpfiles.conf', rename: 'quptime.conf', install_dir: unit_dirs['tmpfilesdir'])

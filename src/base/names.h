@@ -63,6 +63,11 @@
 #define ENV_PROGRAM_MEMORY "QUPTIME_PROGRAM_MEMORY_MIB"
 
 /* environment */
+#define ENV_PREFIX "QUPTIME_" /* followed by a field of node.yaml */
+#define ENV_ADVERTISE "QUPTIME_ADVERTISE"
+#define ENV_NAME "QUPTIME_NAME"
+#define ENV_CLUSTER_SECRET "QUPTIME_CLUSTER_SECRET"
+#define ENV_CLUSTER_SECRET_FILE "QUPTIME_CLUSTER_SECRET_FILE"
 #define ENV_DIR "QUPTIME_DIR"
 #define ENV_SOCKET "QUPTIME_SOCKET"
 #define ENV_COMPLETE_LINE "QUPTIME_COMPLETE_LINE" /* from the shells' completion functions */
@@ -86,9 +91,10 @@
 #define FILE_CERTIFICATE DIR_KEYS "/cert.pem"
 /* below the state directory */
 #define FILE_REGISTER "register.db"
-#define FILE_MARK "register.mark" /* in the configuration directory */
+#define FILE_MARK "register.mark"
 
 /* the node's port and wire */
+#define BIND_DEFAULT "::" /* all IPv6 and IPv4 addresses */
 #define PORT_DEFAULT 9901
 #define WIRE_PROTOCOL_VERSION 1
 #define JOIN_PBKDF2_SALT "quptime-join-v1"

@@ -12,9 +12,7 @@
 #include "store/store.h"
 
 void identity_files_keep_mark(const IdentityFiles *files, Store *store) {
-        g_autofree char *mark = paths_config(files->paths, FILE_MARK);
-
-        store_keep_mark(store, mark);
+        store_keep_mark(store, files->paths->mark);
 }
 
 /* With a wrong ID, the node would not be a member of its cluster and would connect to itself. */
@@ -41,7 +39,6 @@ int identity_files_open_database(const IdentityFiles *files, sd_event *event, St
                 Durable **ret_durable, char **reterr_text) {
         _cleanup_(store_freep) Store *store = NULL;
         _cleanup_(durable_freep) Durable *durable = NULL;
-        g_autofree char *mark = NULL;
         int r;
 
         assert(files);
@@ -67,8 +64,8 @@ int identity_files_open_database(const IdentityFiles *files, sd_event *event, St
         r = check_own_id(files, durable->committed, reterr_text);
         if (r < 0)
                 return r;
-        mark = paths_config(files->paths, FILE_MARK);
-        r = mark_check(mark, files->paths->database, durable->state_id, durable->generation, reterr_text);
+        r = mark_check(files->paths->mark, files->paths->database, durable->state_id, durable->generation,
+                        reterr_text);
         if (r < 0)
                 return r;
         identity_files_keep_mark(files, store);

@@ -6,12 +6,14 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/secret.h"
 #include "manager/timer.h"
+#include "store/environment.h"
 #include "store/error.h"
 #include "store/file.h"
 #include "store/nodefile.h"
@@ -50,7 +52,7 @@ static int fail_file(int r, const char *advice, char **reterr_text) {
 /* A node.yaml without a state ID comes from qu and gets a new database. That must not happen if quptime has
  * run here, which the mark shows. */
 static int check_state_id(const IdentityFiles *files, char **reterr_text) {
-        g_autofree char *mark = paths_config(files->paths, FILE_MARK);
+        const char *mark = files->paths->mark;
 
         if ((files->config->state_id && *files->config->state_id) || access(mark, F_OK) < 0)
                 return 0;
@@ -125,6 +127,24 @@ static int lock_directory(IdentityFiles *files, char **reterr_text) {
         return r;
 }
 
+static int prepare_mark(const Paths *paths, char **reterr_text) {
+        g_autofree char *directory = g_path_get_dirname(paths->mark);
+        struct stat mark, state;
+        int r;
+
+        r = directory_make(directory, 0700);
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot create %s: %s.", directory, g_strerror(-r));
+        if (stat(directory, &mark) >= 0 && stat(paths->state_dir, &state) >= 0 &&
+                        mark.st_dev == state.st_dev && mark.st_ino == state.st_ino)
+                return FAIL(-EINVAL, reterr_text,
+                                "%s and %s are the same directory, so the daemon could not detect a "
+                                "restored "
+                                "database. Use two directories.",
+                                directory, paths->state_dir);
+        return 0;
+}
+
 int identity_files_open(IdentityFiles **ret, char **reterr_text) {
         _cleanup_(identity_files_closep) IdentityFiles *files = NULL;
         int r;
@@ -142,6 +162,8 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
                                 ", XDG_…) is not absolute.");
 
         r = lock_directory(files, reterr_text);
+        if (r >= 0)
+                r = prepare_mark(files->paths, reterr_text);
         if (r < 0)
                 return r;
 
@@ -160,6 +182,8 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
                                 "--reset\" and add the node again.",
                                 reterr_text);
         r = check_state_id(files, reterr_text);
+        if (r >= 0)
+                r = environment_apply(files->config, reterr_text);
         if (r < 0)
                 return r;
 
@@ -200,7 +224,7 @@ bool identity_files_is_initialized(const IdentityFiles *files) {
 const char *identity_files_bind_address(const IdentityFiles *files) {
         return files->config && files->config->bind_addr && *files->config->bind_addr
                                ? files->config->bind_addr
-                               : "0.0.0.0";
+                               : BIND_DEFAULT;
 }
 
 uint16_t identity_files_bind_port(const IdentityFiles *files) {
@@ -251,11 +275,14 @@ int identity_files_prepare_init(const char *advertise, const char *bind, uint16_
         new_node->config = config = node_config_new();
         new_node->made_secret = !secret || !*secret;
         config->node_id = random_id();
-        config->bind_addr = g_strdup(bind && *bind ? bind : "0.0.0.0");
+        config->bind_addr = g_strdup(bind && *bind ? bind : BIND_DEFAULT);
         config->bind_port = port ?: PORT_DEFAULT;
-        config->advertise = advertise && *advertise ? g_strdup(advertise)
-                                                    : default_advertise(config->bind_addr,
-                                                                      (uint16_t) config->bind_port);
+        config->advertise = advertise && *advertise ? g_strdup(advertise) : NULL;
+        r = environment_apply(config, reterr_text);
+        if (r < 0)
+                return r;
+        if (!config->advertise)
+                config->advertise = default_advertise(config->bind_addr, (uint16_t) config->bind_port);
         config->cluster_secret = new_node->made_secret ? random_secret() : g_strdup(secret);
         config->state_id = random_id();
 
@@ -340,7 +367,7 @@ int identity_files_adopt(IdentityFiles *files, char **reterr_text) {
 
 int identity_files_archive(const Paths *paths, char **ret_where) {
         static const char *const names[] = { FILE_NODE, FILE_CLUSTER, FILE_CLUSTER_REJECTED, FILE_TRUST,
-                FILE_MARK, DIR_KEYS };
+                DIR_KEYS };
         g_autofree char *when = usec_to_rfc3339(now_realtime(), /* without_fraction= */ false);
         g_autofree char *where = g_strdup_printf("%s/old-%s", paths->config_dir, when);
         int r;
@@ -360,6 +387,8 @@ int identity_files_archive(const Paths *paths, char **ret_where) {
         r = directory_sync(where);
         if (r >= 0)
                 r = directory_sync(paths->config_dir);
+        if (r >= 0 && unlink(paths->mark) < 0 && errno != ENOENT)
+                r = -errno;
         if (r >= 0)
                 r = store_archive(paths->database);
         if (r >= 0)

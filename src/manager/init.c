@@ -8,6 +8,7 @@
 #include <sys/utsname.h>
 
 #include "base/names.h"
+#include "base/secret.h"
 #include "manager/announcements.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
@@ -15,6 +16,7 @@
 #include "manager/loop.h"
 #include "manager/parts.h"
 #include "manager/socket-activation.h"
+#include "store/environment.h"
 #include "store/error.h"
 #include "store/file.h"
 #include "store/store.h"
@@ -137,8 +139,23 @@ static int initialize(Manager *m, const InitOptions *options, bool *ret_made_sec
                 loop_quit(m->loop, EXIT_FAILURE);
                 return r;
         }
+        journal_event(EVENT_INITIALIZED, JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }),
+                        "Initialized as node %s with fingerprint %s.", manager_node_name(m),
+                        identity_fingerprint_text(m->files->identity));
         *ret_made_secret = made_secret;
         return 0;
+}
+
+int manager_init_from_environment(Manager *m, char **reterr_text) {
+        _cleanup_(secret_freep) char *secret = NULL;
+        bool made_secret;
+        int r;
+
+        r = environment_cluster_secret(&secret, reterr_text);
+        if (r < 0)
+                return r;
+        return initialize(m, &(InitOptions){ .name = environment_get(ENV_NAME), .secret = secret },
+                        &made_secret, reterr_text);
 }
 
 void manager_init(Manager *m, const InitOptions *options, manager_answer_t done, void *userdata) {
@@ -162,9 +179,6 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
                 return;
         }
 
-        journal_event(EVENT_INITIALIZED, JOURNAL_FIELDS({ JOURNAL_NODE, manager_node_id(m) }),
-                        "Initialized as node %s with fingerprint %s.", manager_node_name(m),
-                        identity_fingerprint_text(m->files->identity));
         call_answer(call,
                         &(ManagerAnswer){
                                         .outcome = CHANGE_DONE,

@@ -28,6 +28,7 @@
 #include "manager/test-messages.h"
 #include "manager/window-timer.h"
 #include "senders/sender.h"
+#include "store/environment.h"
 #include "store/error.h"
 #include "store/nodefile.h"
 
@@ -96,6 +97,7 @@ int manager_listen(Manager *m, char **reterr_text) {
                 return r;
         r = transport_new(&(TransportOptions){ .identity = m->files->identity,
                                           .network = m->network,
+                                          .free_bind = true,
                                           .value_format = WIRE_PROTOCOL_VERSION,
                                           .incarnation = m->incarnation },
                         &peers_callbacks, m, &m->transport);
@@ -169,6 +171,8 @@ int manager_start(Manager *m, char **reterr_text) {
         assert(m);
 
         if (!identity_files_is_initialized(m->files)) {
+                if (environment_get(ENV_ADVERTISE))
+                        return manager_init_from_environment(m, reterr_text);
                 journal_event(EVENT_STARTED, NULL,
                                 "Waiting for \"quctl init\": %s contains no " FILE_NODE ".",
                                 m->files->paths->config_dir);
@@ -208,6 +212,8 @@ static void compare_node(const IdentityFiles *files) {
         int r;
 
         r = node_load(files->paths, &config, &error);
+        if (r >= 0)
+                r = environment_apply(config, &error);
         if (r < 0)
                 journal_event(EVENT_WARNING, NULL, "The next start will fail: %s",
                                 error ?: FILE_NODE " is missing.");

@@ -122,7 +122,7 @@ void manager_forget(Manager *manager, void *userdata);
 typedef struct InitOptions {
         const char *name;      /* NULL: the name of the host */
         const char *advertise; /* "" or NULL: bind:port */
-        const char *bind;      /* NULL: 0.0.0.0 */
+        const char *bind;      /* NULL: BIND_DEFAULT */
         uint16_t port;         /* 0: PORT_DEFAULT */
         const char *secret;    /* NULL: generated */
         const char *key_type;  /* NULL: "ed25519"; or "rsa3072" */

@@ -15,6 +15,8 @@ void manager_stop_parts(Manager *manager);
 void manager_drop_adoptions(Manager *manager);
 /* Creates the transport. It listens on the sockets from systemd, or on the address in node.yaml. */
 int manager_listen(Manager *manager, char **reterr_text);
+/* "quctl init" with the settings of store/environment.h. */
+int manager_init_from_environment(Manager *manager, char **reterr_text);
 /* Creates the database from a cluster.yaml of qu. */
 int manager_import_qu(Manager *manager, char **reterr_text);
 /* Checks whether manager_listen() would succeed with this address. */

@@ -36,7 +36,7 @@ bool alert_applies(const Alert *alert, const Check *check); /* it is one of thes
 /* node.yaml: this node's own identity, never replicated. */
 typedef struct NodeConfig {
         char *node_id;
-        char *bind_addr;    /* "": 0.0.0.0 */
+        char *bind_addr;    /* "": BIND_DEFAULT */
         uint64_t bind_port; /* 0: PORT_DEFAULT */
         char *advertise;    /* "": bind:port, with 127.0.0.1 for an unspecified address */
         bool targets;       /* quptime-targets(7) */

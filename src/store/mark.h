@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The mark records the generation of the database in the configuration directory. A restored database, or
+/* The mark records the generation of the database, in another directory. A restored database, or
  * one that lost its log, looks valid but would let the node vote twice. The mark reveals that it is behind.
  *
  * The mark is written after its transaction, so it is never ahead. A missing mark, or one with another state

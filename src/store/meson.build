@@ -3,6 +3,7 @@ room_sources = files(
         'credential.c',
         'database.c',
         'documents.c',
+        'environment.c',
         'file.c',
         'load.c',
         'mark.c',

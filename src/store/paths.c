@@ -64,6 +64,7 @@ int paths_new(Paths **ret) {
         if (directory && *directory) {
                 paths->config_dir = g_canonicalize_filename(directory, /* relative_to= */ NULL);
                 paths->state_dir = g_build_filename(paths->config_dir, "state", NULL);
+                paths->mark = paths_config(paths, FILE_MARK);
         }
         if (!paths->config_dir)
                 paths->config_dir = first_of_unit("CONFIGURATION_DIRECTORY", "/etc/" OUR_DIRECTORY);
@@ -86,6 +87,11 @@ int paths_new(Paths **ret) {
         if (!g_path_is_absolute(paths->config_dir) || !g_path_is_absolute(paths->state_dir) ||
                         !g_path_is_absolute(paths->runtime_dir))
                 return -EINVAL;
+        if (!paths->mark) {
+                g_autofree char *state = g_canonicalize_filename(paths->state_dir, /* relative_to= */ NULL);
+
+                paths->mark = g_strconcat(state, "-mark/" FILE_MARK, NULL);
+        }
 
         *ret = TAKE_PTR(paths);
         return 0;
@@ -100,6 +106,7 @@ Paths *paths_free(Paths *paths) {
         g_free(paths->runtime_dir);
         g_free(paths->socket);
         g_free(paths->database);
+        g_free(paths->mark);
         g_free(paths);
         return NULL;
 }

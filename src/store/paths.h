@@ -20,6 +20,7 @@ typedef struct Paths {
         char *runtime_dir;
         char *socket;
         char *database; /* state_dir + "/" + FILE_REGISTER */
+        char *mark;     /* FILE_MARK in state_dir + "-mark", or in $QUPTIME_DIR: never in state_dir */
 } Paths;
 
 /* Reads the environment, touches no file but /run/user/UID. -EINVAL: a path that should be absolute is not.

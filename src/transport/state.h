@@ -28,6 +28,7 @@ struct Transport {
         Admission admission;
         JoinKey join_key;
         bool has_join_key;
+        bool free_bind;
         GPtrArray *listeners; /* of Listener */
         GPtrArray *links;     /* of Link */
         GPtrArray *barred;    /* of Barred */

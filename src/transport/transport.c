@@ -76,6 +76,7 @@ int transport_new(const TransportOptions *options, const TransportCallbacks *cal
         transport->cluster_id = g_strdup(options->cluster_id ?: "");
         transport->value_format = options->value_format;
         transport->incarnation = options->incarnation;
+        transport->free_bind = options->free_bind;
         transport->times = options->times ? *options->times : transport_times_default;
         transport->callbacks = *callbacks;
         transport->userdata = userdata;
@@ -150,7 +151,7 @@ static int complain(char **reterr_text, const char *why, const char *address, in
         return error;
 }
 
-static int open_socket(const Address *address, int *ret) {
+static int open_socket(const Address *address, bool free_bind, int *ret) {
         _cleanup_(closep) int fd = -1;
         int on = 1, off = 0;
 
@@ -158,6 +159,8 @@ static int open_socket(const Address *address, int *ret) {
         if (fd < 0)
                 return -errno;
         (void) setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+        if (free_bind) /* also applies to IPv6 */
+                (void) setsockopt(fd, IPPROTO_IP, IP_FREEBIND, &on, sizeof on);
         if (address->sa.sa_family == AF_INET6) /* "::" covers IPv4 regardless of the sysctl */
                 (void) setsockopt(fd, IPPROTO_IPV6, IPV6_V6ONLY, &off, sizeof off);
         if (bind(fd, &address->sa, address->length) < 0)
@@ -197,7 +200,9 @@ int transport_listen(Transport *transport, const char *address, uint16_t port, c
         address_set_port(&bound, port);
 
         text = address_with_port(&bound);
-        r = open_socket(&bound, &fd);
+        r = open_socket(&bound, transport->free_bind, &fd);
+        if (r == -EAFNOSUPPORT && g_str_equal(host, "::")) /* a kernel without IPv6 */
+                return transport_listen(transport, "0.0.0.0", port, reterr_text);
         if (r < 0)
                 return complain(reterr_text, /* why= */ NULL, text, r);
         r = add_listener(transport, fd);

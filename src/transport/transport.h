@@ -34,6 +34,7 @@ typedef struct TransportOptions {
         uint64_t value_format;       /* the newest format of values this node reads; announced in hello */
         uint64_t incarnation;        /* random, of this process: consensus/sightings.h */
         const TransportTimes *times; /* copied; NULL: the defaults */
+        bool free_bind;              /* listen even if the address does not exist yet, as at boot */
 } TransportOptions;
 
 /* From the peer's hello. Borrowed for the call. */

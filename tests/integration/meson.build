@@ -29,6 +29,7 @@ foreach t : [
         'http',
         'hand_edit',
         'templates',
+        'environment',
         'strangers',
         'redirects',
 ]

@@ -62,8 +62,10 @@ def port_is_public(hosts):
 
 def deploy_in_public(hosts, page):
     hosts.run(page.take("With systemd"))
+    assert not port_is_public(hosts)
+    hosts.run(Page("README.md").take("Create a cluster"))
     wait_for("an open port", lambda: port_is_public(hosts))
-    hosts.run(page.take("On the public internet") + Page("README.md").take("Create a cluster"))
+    hosts.run(page.take("On the public internet"))
     assert not port_is_public(hosts)
     hosts.alpha.reboot()
     hosts.wait_until_healthy()

@@ -115,9 +115,9 @@ class Node:
 
     def fresh(self):
         """As after the installation: nothing runs, nothing is enabled, no state, no drop-ins of tests."""
-        self.systemctl("disable", "--now", "quptime.service", check=False)
+        self.systemctl("disable", "--now", "quptime.service", "quptime.socket", check=False)
         self.systemctl("stop", "quptime.service", "quptime.socket", "quptime-control.socket")
-        self.sh("rm -rf /etc/quptime/* /var/lib/quptime /run/quptime /etc/systemd/system/quptime*.d/test.conf;"
+        self.sh("rm -rf /etc/quptime/* /var/lib/quptime* /run/quptime /etc/systemd/system/quptime*.d/test.conf;"
                 "systemctl daemon-reload; systemctl reset-failed")
         self.node_id = None
         return self

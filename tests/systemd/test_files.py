@@ -114,7 +114,7 @@ def test_units_agree_with_the_daemon():
             for file, descriptor, listens in (
                     ("quptime.socket", name("FD_NAME_PEER"), name("PORT_DEFAULT")),
                     ("quptime-control.socket", name("FD_NAME_CONTROL"), "%t/quptime/quptime.sock")):
-                assert file in values["Sockets"].split()
+                assert (file in values["Sockets"].split()) == (file != "quptime.socket")
                 socket = dict(unit(only(place, f"**/systemd/{scope}/{file}"))["Socket"])
                 assert socket["Service"] == "quptime.service"
                 assert socket["FileDescriptorName"] == descriptor

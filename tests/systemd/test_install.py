@@ -149,7 +149,7 @@ def test_start_and_the_status_line():
         return WHY
     with one_node() as node:
         node.systemctl("start", "quptime")
-        assert node.is_active() and node.is_active("quptime.socket") and node.is_active("quptime-control.socket")
+        assert node.is_active() and node.is_active("quptime-control.socket")
         wait_for("STATUS= before init", lambda: "waiting for quctl init" in node.show("StatusText"))
         node.init()
         node.quctl("check", "add", "tcp", "closed", "127.0.0.1:1", *bed.FAST)
@@ -168,11 +168,16 @@ def test_enable_now_survives_a_reboot():
     with one_node() as node:
         node.systemctl("enable", "--now", "quptime")
         assert node.is_active()
-        for unit in ("quptime.service", "quptime.socket", "quptime-control.socket"):
+        for unit in ("quptime.service", "quptime-control.socket"):
             assert node.show("UnitFileState", unit) == "enabled", unit
+        node.systemctl("preset", "quptime.socket")  # as at the first boot of an image
+        node.reboot()
+        assert node.is_active() and node.sh("ss -Hltun") == ""
         node.init()
+        greet_as_stranger(node)
         node.reboot()
         wait_for("the daemon is there by itself", node.is_active)
+        greet_as_stranger(node)
         # started at boot and not by somebody who knocked
         assert "multi-user.target" in node.show("WantedBy")
         status = wait_for("it has quorum", lambda: (lambda s: s["quorum"] and s)(node.status()))

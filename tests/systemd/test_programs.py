@@ -42,7 +42,7 @@ def test_nothing_runs_until_root_allows_it():
     with node.own_checks("exec", {"dummy": "check_dummy 0"}):
         node.expect("dummy", "unknown", "set QUPTIME_PROGRAMS")
     program(node, "/opt/checks/foreign", "#!/bin/sh\n")
-    node.run("chown", "quptime", "/opt/checks/foreign")
+    node.run("chown", "_quptime", "/opt/checks/foreign")
     allow(node, "checks", "/opt/checks")
     with node.own_checks("exec", {"foreign": "foreign"}):
         node.expect("foreign", "unknown", "must be owned by root")

@@ -12,8 +12,10 @@ WHY = bed.available()
 
 
 @contextlib.contextmanager
-def running_node(init=True):
+def running_node(init=True, peer_socket=False):
     node = ONE.nodes[0].fresh()
+    if peer_socket:
+        node.systemctl("enable", "quptime.socket")
     node.systemctl("start", "quptime")
     if init:
         node.init()
@@ -48,7 +50,7 @@ def test_restart_then_status_by_the_private_socket():
 def test_stop_stays_a_stop_for_the_network_and_not_for_root():
     if WHY:
         return WHY
-    with running_node() as node:
+    with running_node(peer_socket=True) as node:
         begin = time.monotonic()
         node.systemctl("stop", "quptime")
         took = time.monotonic() - begin
@@ -74,6 +76,7 @@ def test_a_restart_loses_no_connection():
     if WHY:
         return WHY
     with running_node() as node:
+        node.sh("systemctl enable quptime.socket && systemctl restart quptime")  # as in quptime.service(8)
         refused, tries = [], 0
         with harness.in_namespace(ONE.world):
             end = time.monotonic() + 60 * bed.PATIENCE
@@ -103,13 +106,13 @@ def test_a_killed_daemon_is_started_again():
         wait_for("it works", node.is_active)
         assert node.show("NRestarts") == "1"
         assert node.status()["checks"][0]["state"] == "down"
-        assert node.is_active("quptime.socket") and node.is_active("quptime-control.socket")
+        assert ":9901 " in node.sh("ss -Hltn") and node.is_active("quptime-control.socket")
 
 
 def test_a_crash_keeps_the_port_open():
     if WHY:
         return WHY
-    with running_node() as node:
+    with running_node(peer_socket=True) as node:
         node.drop_in("quptime.service", "[Service]\nRestartSec=3s\n")
         node.systemctl("restart", "quptime")
         before = node.pid()
@@ -145,7 +148,7 @@ def test_a_hung_loop_is_noticed():
 def test_a_port_that_differs_is_refused_with_the_remedy():
     if WHY:
         return WHY
-    with running_node() as node:
+    with running_node(peer_socket=True) as node:
         node.systemctl("stop", "quptime")
         node.sh("sed -i 's/^bind_port: .*/bind_port: 9902/' /etc/quptime/node.yaml")
         assert node.systemctl("start", "quptime", check=False).returncode != 0
@@ -221,10 +224,51 @@ def test_warning_if_not_enabled():
                 assert (command in done.stdout) == (verb == "disable"), done
 
 
-def test_init_obeys_the_socket():
+def test_init_opens_the_port_and_reset_closes_it():
     if WHY:
         return WHY
     with running_node(init=False) as node:
+        assert node.sh("ss -Hltun") == ""
+        node.quctl("init", "--advertise", f"{node.address}:9903", "--port", "9903")
+        for _ in range(2):
+            with harness.in_namespace(ONE.world):
+                for address in (node.address, "2001:db8::1"):
+                    socket.create_connection((address, 9903), timeout=10).close()
+            node.systemctl("restart", "quptime")
+        node.quctl("node", "reset", "--yes")
+        assert node.sh("ss -Hltun") == ""
+
+
+def test_the_address_may_appear_after_the_start():
+    if WHY:
+        return WHY
+    with running_node(init=False) as node:
+        assert "Cannot listen" in node.quctl("init", "--bind", "192.0.2.77", check=False).stderr
+        node.sh("ip addr add 192.0.2.77 dev lo; quctl init --bind 192.0.2.77; ip addr del 192.0.2.77/32 dev lo")
+        node.systemctl("restart", "quptime")
+        assert "192.0.2.77:9901" in node.sh("ss -Hltn")
+
+
+def test_etc_is_quiet_and_a_restored_state_directory_is_detected():
+    if WHY:
+        return WHY
+    with running_node() as node:
+        node.sh("systemctl stop quptime; cp -a /var/lib/quptime /run/copy; systemctl start quptime")
+        node.quctl("check", "add", "tcp", "target", f"{bed.WORLD}:8099", *bed.FAST)
+        ONE.all_see("target", "down")
+        wait_for("cluster.yaml", lambda: node.sh("grep 8099 /etc/quptime/cluster.yaml"))
+        node.sh("touch /run/then")
+        harness.TcpTarget(bed.WORLD, 8099, ONE.world).start()
+        ONE.all_see("target", "up")
+        assert node.sh("systemctl stop quptime; find /etc/quptime -newer /run/then") == ""
+        node.sh("rm -r /var/lib/quptime; mv /run/copy /var/lib/quptime; ! systemctl start quptime")
+        assert "is out of date" in node.show("StatusText")
+
+
+def test_init_obeys_the_socket():
+    if WHY:
+        return WHY
+    with running_node(init=False, peer_socket=True) as node:
         done = node.quctl("init", "--advertise", f"{node.address}:9903", "--port", "9903", check=False)
         assert done.returncode == 1 and "ListenStream=9903" in done.stderr, done
         done = node.quctl("init", "--advertise", f"{node.address}:9901", "--bind", "127.0.0.1", check=False)
@@ -242,7 +286,7 @@ def test_init_obeys_the_socket():
 def test_before_init_nobody_is_kept_waiting():
     if WHY:
         return WHY
-    with running_node(init=False) as node:
+    with running_node(init=False, peer_socket=True) as node:
         for _ in range(2):
             with harness.in_namespace(ONE.world):
                 with socket.create_connection((node.address, 9901), timeout=20 * bed.PATIENCE) as visitor:

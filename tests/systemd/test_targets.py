@@ -47,7 +47,7 @@ def test_only_the_daemon_starts_targets_and_nothing_else():
     for node in shared.nodes:
         wait_for("the targets", lambda: active(node) == ({UP, MASTER} if node is master else {UP}), DELAY + 20, every=1)
         assert not has_address(node)
-    for user, *command in (("quptime", "start", "failover"), ("quptime", "restart", UP), ("nobody", "stop", UP)):
+    for user, *command in (("_quptime", "start", "failover"), ("_quptime", "restart", UP), ("nobody", "stop", UP)):
         done = master.run("runuser", "-u", user, "--", "systemctl", "--no-ask-password", *command, check=False)
         assert re.search("authentication required|denied", done.stderr), done
     assert master.systemctl("start", DOWN, check=False).returncode != 0 and not has_address(master)

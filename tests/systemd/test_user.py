@@ -44,7 +44,7 @@ def test_enable_now():
         return WHY
     with a_user() as user:
         user.run("systemctl", "--user", "enable", "--now", "quptime")
-        assert user.is_active() and user.is_active("quptime.socket") and user.is_active("quptime-control.socket")
+        assert user.is_active() and user.is_active("quptime-control.socket") and not user.sh("ss -Hltun")
         user.run("quctl", "--user", "init", "--advertise", f"{user.node.address}:9901")
         user.run("quctl", "--user", "check", "add", "icmp", "self", user.node.address, *bed.FAST)
         assert "quorum      true" in user.run("quctl", "--user", "status", "--check=quorum").stdout
@@ -55,7 +55,8 @@ def test_enable_now():
         # systemd 252 would have put the state into ~/.config
         assert user.sh("ls ~/.local/state/quptime").startswith("register.db")
         assert user.sh("stat -c %a ~/.config/quptime ~/.local/state/quptime") == "700\n700"
-        assert "register.db" not in user.sh("ls ~/.config/quptime")
+        wait_for("the mark", lambda: user.sh("ls ~/.local/state/quptime-mark") == "register.mark")
+        assert "register" not in user.sh("ls ~/.config/quptime")
         user.run("systemctl", "--user", "restart", "quptime")
         assert "self" in user.run("quctl", "status", "--check=quorum").stdout
 

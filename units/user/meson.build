@@ -8,4 +8,5 @@ configure_file(
         configuration: unit_words,
         install_dir: userunitdir,
 )
+install_data('../preset', rename: '80-quptime.preset', install_dir: userunitdir + '-preset')
 install_data('quptime.socket', 'quptime-control.socket', install_dir: userunitdir)

@@ -280,6 +280,16 @@ static void test_older_register(void) {
         fixture_directory_free(g_steal_pointer(&newer));
 }
 
+static void test_mark_beside_database(void) {
+        g_autofree char *directory = fresh(), *state = in(directory, "state");
+        WORLD(world);
+
+        g_assert_cmpint(symlink(".", state), ==, 0);
+        assert_refused(&world, directory, "state", -EINVAL, "Use two directories");
+        damage_remove(state);
+        fixture_directory_free(g_steal_pointer(&directory));
+}
+
 static void test_another_identity(void) {
         g_autofree char *one = NULL, *two = NULL;
         WORLD(world);
@@ -359,5 +369,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/manager/damage/older-register", test_older_register);
         g_test_add_func("/manager/damage/another-identity", test_another_identity);
         g_test_add_func("/manager/damage/log", test_log);
+        g_test_add_func("/manager/damage/mark-beside-database", test_mark_beside_database);
         return g_test_run();
 }

@@ -65,7 +65,7 @@ static void test_init_and_open_again(void) {
         g_assert_cmpstr(files->config->node_id, ==, node_id);
         g_assert_cmpstr(identity_fingerprint_text(files->identity), ==, fingerprint);
         g_assert_cmpuint(identity_files_bind_port(files), ==, PORT_DEFAULT);
-        g_assert_cmpstr(identity_files_bind_address(files), ==, "0.0.0.0");
+        g_assert_cmpstr(identity_files_bind_address(files), ==, "::");
         remove_all(dir);
 }
 

@@ -24,6 +24,10 @@ static void assert_paths(
                 const char *config_dir, const char *state_dir, const char *runtime_dir, const char *socket) {
         _cleanup_(paths_freep) Paths *paths = NULL;
         g_autofree char *database = g_strconcat(state_dir, "/register.db", NULL);
+        const char *directory = g_getenv("QUPTIME_DIR");
+        g_autofree char *mark = directory && *directory
+                                                ? g_strconcat(config_dir, "/register.mark", NULL)
+                                                : g_strconcat(state_dir, "-mark/register.mark", NULL);
 
         g_assert_cmpint(paths_new(&paths), ==, 0);
         g_assert_cmpstr(paths->config_dir, ==, config_dir);
@@ -33,6 +37,7 @@ static void assert_paths(
         if (socket)
                 g_assert_cmpstr(paths->socket, ==, socket);
         g_assert_cmpstr(paths->database, ==, database);
+        g_assert_cmpstr(paths->mark, ==, mark);
 }
 
 static void test_root(void) {
