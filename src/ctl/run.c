@@ -145,7 +145,31 @@ static ExitStatus complete_ids(Context *context, const Verb *verb, Arguments *ar
         return status;
 }
 
+/* HTTP checks have a setting --json=PATH=VALUE. Any other --json still selects the output. Returns the
+ * remaining arguments; the caller frees the array. */
+static char **take_json_output(Context *context, const Verb *verb, char *const *argv) {
+        const Flag *output = flag_find(output_flags, "json", /* letter= */ 0);
+        bool is_shadowed = flag_find(verb->flags, "json", /* letter= */ 0);
+        char **rest = g_new0(char *, g_strv_length((char **) argv) + 1), **end = rest;
+
+        for (; *argv; argv++) {
+                const char *next = argv[1] ?: "-";
+
+                is_shadowed = is_shadowed && !g_str_equal(*argv, "--");
+                if (is_shadowed && g_str_has_prefix(*argv, "--json=") &&
+                                flag_allows(output, *argv + strlen("--json=")))
+                        context->json = json_mode(*argv + strlen("--json="));
+                else if (is_shadowed && g_str_equal(*argv, "--json") &&
+                                (*next == '-' || flag_allows(output, next)))
+                        context->json = json_mode(*next == '-' ? "" : *++argv);
+                else
+                        *end++ = *argv;
+        }
+        return rest;
+}
+
 static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv) {
+        g_autofree char **rest = take_json_output(context, verb, argv);
         _cleanup_(arguments_freep) Arguments *arguments = arguments_new();
         g_autofree char *error = NULL;
         ExitStatus status;
@@ -154,7 +178,7 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
         arguments_accept(arguments, verb->flags);
         arguments_accept(arguments, output_flags);
         arguments_refuse(arguments, connection_flags);
-        if (arguments_parse(arguments, argv, /* stop_at_word= */ false, /* ret_used= */ NULL, &error) < 0)
+        if (arguments_parse(arguments, rest, /* stop_at_word= */ false, /* ret_used= */ NULL, &error) < 0)
                 return fail(STATUS_USAGE, "%s", error);
 
         if (arguments_bool(arguments, "help")) {

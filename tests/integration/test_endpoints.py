@@ -158,6 +158,9 @@ def test_http():
             mutual + " --client-cert {dir}/client.crt --client-key {dir}/server.key":
                 "abstained: cannot use the client certificate: *",
         })
+        for i, output in enumerate(("--json", "--json=short", "--json pretty")):
+            assert json.loads(world.quctl(f"check add http j{i} http://{{web}}/ --json a=b {output}").stdout)["id"]
+            assert json.loads(world.quctl(f"check list j{i} --json").stdout)[0]["json"] == ["a=b"]
         world.decay([health], "failed: timeout after 2s", "failed: connection refused")
 
 

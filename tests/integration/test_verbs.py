@@ -208,7 +208,7 @@ CHECKS = [
     no(REFUSED, "check add http db http://127.0.0.1/", 'already a check named "db"', at="charlie"),
     no(REFUSED, "check add icmp db 127.0.0.1", 'already a check named "db"', at="bravo"),
     ok("check add", r"(?s).*check add http.*check add tcp.*check add icmp.*"),
-    no(USAGE, "check add dns x y", "check add"),
+    no(USAGE, "check add gopher x y", "check add"),
     no(USAGE, "check add http x", "Too few arguments. Usage: quctl check add http NAME URL"),
     no(USAGE, "check add tcp x y z", 'Unexpected argument "z"'),
     no(USAGE, "check add tcp x y:1 --expect 200", "Unknown option --expect"),
