@@ -202,6 +202,7 @@ static bool is_probeable(Importer *importer, const Check *check) {
 }
 
 static bool import_check(Importer *importer, void *object) {
+        _cleanup_(diagnostic_freep) Diagnostic *problem = NULL;
         Check *check = object;
 
         clean_texts(importer, check);
@@ -212,7 +213,10 @@ static bool import_check(Importer *importer, void *object) {
         import_expectation(importer, check);
         if (drop_invalid_resolvers(&check->resolvers))
                 warn(importer, "resolvers", "not IP addresses; removed");
-        return true;
+        if (probe_settings_validate(check, &problem) < 0)
+                warn(importer, problem->field, "%s; check \"%s\" is skipped", problem->text,
+                                check->name ?: "");
+        return !problem;
 }
 
 /* alerts */

@@ -142,6 +142,16 @@ static void test_times(void) {
 }
 
 static void test_checks(void) {
+        assert_adopted("resolvers: [ns.test]\n"
+                       "checks:\n"
+                       "- {id: a, name: a, type: dns, target: h, dns_record: mx, resolvers: [ns.test]}\n"
+                       "- {id: b, name: b, type: dns, target: h, dns_exact: true}\n",
+                        "f:1:12: resolvers: not IP addresses; removed\n"
+                        "f:3:69: checks[0].resolvers: not IP addresses; removed\n"
+                        "f:4:53: checks[1].dns_exact: needs the expected records; set dns_answers "
+                        "(--answer); check \"b\" is skipped\n",
+                        "peers: []\nchecks:\n  - id: a\n    name: a\n    type: dns\n    target: h\n    "
+                        "dns_record: mx\nalerts: []\n");
         assert_adopted("checks:\n"
                        "- {id: 1, name: a, type: ftp, target: h}\n"
                        "- {id: 2, name: b, target: h}\n"
