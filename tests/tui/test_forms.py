@@ -82,7 +82,7 @@ def test_check_forms():
             terminal.keys(" ").wait("[x] oncall")
             terminal.keys("Tab").wait("Do not use these default alerts")
             terminal.keys(" ").wait("[x] night")
-            terminal.keys("Tab").wait("[ Save ]")
+            terminal.keys(*["BTab"] * 7).wait("[ Save ]")  # backwards, however many fields follow
             terminal.keys("Enter").wait("Added check データ base.", "Checks (1")
             added = seen(third, "check", "データ base", target=f"127.0.0.1:{tcp.port}", interval="1s")
             assert [alert["name"] for alert in added["alerts"]] == ["oncall"], added

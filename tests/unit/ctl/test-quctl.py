@@ -815,7 +815,7 @@ class Alert(Case):
             'error: body_template, line 2, column 3: function "upper" not defined; the default text is sent instead\n'
             "    {{upper .Verb}}\n      ^~~~~\n",
         )
-        for args in (["--default", "dns"], ["--body=x", "--event=sideways"], ["--body=x", "--type=x"], [], ["a", "b"]):
+        for args in (["--default", "gopher"], ["--body=x", "--event=sideways"], ["--body=x", "--type=x"], [], ["a", "b"]):
             self.render(*args, status=2)
         self.render("--body=x", "--data=/nonexistent/file", status=1)
 
