@@ -19,6 +19,20 @@ static bool is_expected(const Record *record, const char *expect) {
         return record && strcmp(expect, record_digest_to_string(&record->digest, hex)) == 0;
 }
 
+/* An edit of the alert updates the existing notifications, but not one that is still being proposed. */
+static bool has_recipients(const Value *value, const Notice *notice) {
+        const Alert *alert = value_object(value, RECORD_ALERT, notice->alert_id);
+        g_auto(GStrv) addresses = NULL;
+
+        if (!alert || value_find(value, RECORD_NOTICE, notice->id))
+                return alert;
+        addresses = alert_recipients(alert);
+        FOREACH (const Recipient, recipient, notice->recipients)
+                if (recipient->state == DELIVERY_OWED && !strv_has(addresses, recipient->address))
+                        return false;
+        return !alert->disabled;
+}
+
 /* The check or alert may have been removed or disabled since the change was made. */
 static bool has_owner(Plan *plan, const Record *record) {
         if (record->kind == RECORD_STATUS &&
@@ -30,7 +44,7 @@ static bool has_owner(Plan *plan, const Record *record) {
         if (record->kind == RECORD_STATUS || record->kind == RECORD_CERTIFICATE)
                 return value_find(plan->value, RECORD_CHECK, record->id);
         if (record->kind == RECORD_NOTICE)
-                return value_find(plan->value, RECORD_ALERT, ((const Notice *) record->object)->alert_id);
+                return has_recipients(plan->value, record->object);
         return true;
 }
 

@@ -380,7 +380,7 @@ static void owe(Fixture *f, char hex[static RECORD_DIGEST_TEXT_SIZE]) {
                 .body = (char *) "{\"id\":\"n1\",\"alert_id\":\"id-1\",\"term\":5,"
                                  "\"items\":[{\"event\":\"DOWN\",\"transition\":{\"check\":{\"type\":"
                                  "\"tcp\"}}}],"
-                                 "\"recipients\":[{\"address\":\"a\",\"state\":\"owed\"},"
+                                 "\"recipients\":[{\"address\":\"a@b.c\",\"state\":\"owed\"},"
                                  "{\"address\":\"b\",\"state\":\"refused\"}]}",
         };
         g_autoptr(GPtrArray) ops = g_ptr_array_new();
@@ -389,6 +389,8 @@ static void owe(Fixture *f, char hex[static RECORD_DIGEST_TEXT_SIZE]) {
         (void) ADD("alert", MAIL);
         (void) ADD("check", "{\"id\":\"c1\",\"name\":\"web\",\"type\":\"tcp\",\"target\":\"a:1\"}");
         g_ptr_array_add(ops, &op);
+        g_assert_cmpint(plan(f, &change), ==, CHANGE_CONFLICT); /* the alert has another recipient */
+        (void) ask(f, CHANGE_EDIT, "alert", "mail", 0, "{\"smtp_to\":[\"a@b.c\"]}");
         g_assert_cmpint(plan(f, &change), ==, CHANGE_DONE);
         record_digest_to_string(&value_find(f->value, RECORD_NOTICE, "n1")->digest, hex);
 }
@@ -414,11 +416,12 @@ static void test_outcomes_of_others(Fixture *f, gconstpointer data) {
                 bool fits;
         } cases[] = {
                 { "",
-                                "{\"address\":\"a\",\"state\":\"delivered\"},{\"address\":\"b\",\"state\":"
+                                "{\"address\":\"a@b.c\",\"state\":\"delivered\"},{\"address\":\"b\","
+                                "\"state\":"
                                 "\"refused\"}",
                                 "", true },
                 { "",
-                                "{\"address\":\"a\",\"state\":\"owed\",\"attempts\":3,\"answer\":"
+                                "{\"address\":\"a@b.c\",\"state\":\"owed\",\"attempts\":3,\"answer\":"
                                 "\"busy\","
                                 "\"in_doubt\":"
                                 "true},"
@@ -426,20 +429,20 @@ static void test_outcomes_of_others(Fixture *f, gconstpointer data) {
                                 "", true },
                 /* it was taken in an attempt after all */
                 { "",
-                                "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":"
+                                "{\"address\":\"a@b.c\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":"
                                 "\"delivered\"}",
                                 "", true },
                 /* to be sent once more */
-                { "", "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"owed\"}", "",
-                                false },
+                { "", "{\"address\":\"a@b.c\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"owed\"}",
+                                "", false },
                 { "", "{\"address\":\"x\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"refused\"}", "",
                                 false },
-                { "", "{\"address\":\"a\",\"state\":\"delivered\"}", "", false },
+                { "", "{\"address\":\"a@b.c\",\"state\":\"delivered\"}", "", false },
                 { ",\"detail\":\"log in here\"",
-                                "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":"
+                                "{\"address\":\"a@b.c\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":"
                                 "\"refused\"}",
                                 "", false },
-                { "", "{\"address\":\"a\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"refused\"}",
+                { "", "{\"address\":\"a@b.c\",\"state\":\"owed\"},{\"address\":\"b\",\"state\":\"refused\"}",
                                 ",\"body_template_hash\":\"h\"", false },
         };
         char hex[RECORD_DIGEST_TEXT_SIZE];
