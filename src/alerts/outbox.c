@@ -8,6 +8,8 @@
 
 /* The delay before a refused change is retried, since the cause may persist. */
 #define COMMIT_AGAIN_USEC (500 * USEC_PER_MSEC)
+/* One election after another must not delay a message forever. */
+#define ELECTIONS_DELAY_USEC USEC_PER_MINUTE
 
 typedef enum ItemPhase {
         ITEM_WAITING,
@@ -51,7 +53,8 @@ typedef struct Finished {
 
 struct Outbox {
         usec_t gather;
-        GHashTable *lanes; /* lane_key() -> Lane */
+        usec_t quiet_until; /* like Lane.next_sent, for all lanes */
+        GHashTable *lanes;  /* lane_key() -> Lane */
         bool is_master;
         GPtrArray *items;   /* of Item, by notification ID: grouped by alert, oldest first */
         GPtrArray *running; /* of Item, borrowed: few */
@@ -91,9 +94,13 @@ static Lane *lane_get(Outbox *outbox, const char *alert_id, const char *address)
 
 /* The message has arrived, or may have. */
 static void lane_pause(const Outbox *outbox, const Item *item, usec_t now_usec) {
-        item->lane->next_sent = now_usec + outbox->gather;
-        g_free(item->lane->last_id);
-        item->lane->last_id = g_strdup(item->notice->id);
+        Lane *lane = item->lane;
+        /* It still waits for the pause after another message. */
+        bool may_repeat = lane->next_sent <= now_usec || g_strcmp0(lane->last_id, item->notice->id) == 0;
+
+        lane->next_sent = now_usec + outbox->gather;
+        g_free(lane->last_id);
+        lane->last_id = may_repeat ? g_strdup(item->notice->id) : NULL;
 }
 
 static void item_destroy(gpointer data) {
@@ -178,11 +185,13 @@ static bool withdraw_start(Outbox *outbox, const Item *item) {
         return false;
 }
 
-static void stop(Outbox *outbox, Item *item) {
+static void stop(Outbox *outbox, Item *item, usec_t now_usec) {
         if (item->phase != ITEM_RUNNING)
                 return;
-        if (!withdraw_start(outbox, item))
+        if (!withdraw_start(outbox, item)) {
                 push_effect(outbox, OUTBOX_CANCEL, item);
+                lane_pause(outbox, item, now_usec);
+        }
         g_ptr_array_remove(outbox->running, item);
         item->phase = ITEM_WAITING;
 }
@@ -272,6 +281,8 @@ static Item *find_next(const Outbox *outbox, usec_t now_usec, usec_t *ret_deadli
                 due = MAX(due, others_until(outbox, item, now_usec));
                 if (item->lane->gathers && g_strcmp0(item->lane->last_id, item->notice->id) != 0)
                         due = MAX(due, item->lane->next_sent);
+                if (item->lane->gathers)
+                        due = MAX(due, outbox->quiet_until);
                 if (due > now_usec)
                         deadline = MIN(deadline, due);
                 else if (goes_before(item, found) && alert_has_slot(outbox, item->notice->alert_id))
@@ -381,7 +392,7 @@ static void drop(Outbox *outbox, GPtrArray *old, usec_t now_usec) {
 
                 if (!item)
                         continue;
-                stop(outbox, item);
+                stop(outbox, item, now_usec);
                 lane_pause(outbox, item, now_usec);
                 item->lane->n_items--;
                 item_destroy(item);
@@ -457,6 +468,16 @@ void outbox_set_value(Outbox *outbox, const Value *value, usec_t now_usec, usec_
         start_what_may(outbox, now_usec);
 }
 
+void outbox_missed_values(Outbox *outbox, usec_t now_usec) {
+        outbox->quiet_until = now_usec + outbox->gather;
+}
+
+void outbox_new_term(Outbox *outbox, usec_t now_usec) {
+        FOREACH (const Item, item, outbox->items)
+                if (!item->is_blocked && now_usec < item->due + ELECTIONS_DELAY_USEC)
+                        lane_pause(outbox, item, now_usec);
+}
+
 void outbox_set_master(Outbox *outbox, bool is_master, usec_t now_usec) {
         assert(outbox);
 
@@ -465,7 +486,7 @@ void outbox_set_master(Outbox *outbox, bool is_master, usec_t now_usec) {
 
         outbox->is_master = is_master;
         for (guint i = 0; i < outbox->items->len; i++)
-                stop(outbox, g_ptr_array_index(outbox->items, i));
+                stop(outbox, g_ptr_array_index(outbox->items, i), now_usec);
         start_what_may(outbox, now_usec);
 }
 

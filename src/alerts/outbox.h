@@ -44,6 +44,10 @@ DEFINE_CLEANUP(Outbox, outbox_free);
 /* steps; now_usec: CLOCK_BOOTTIME, realtime_usec: CLOCK_REALTIME at the same instant. Retry times may come
  * from another node's wall clock, so delays are limited to RETRY_AFTER_MAX_USEC. */
 void outbox_set_value(Outbox *outbox, const Value *value, usec_t now_usec, usec_t realtime_usec);
+/* These keep the pause between two messages if another process may just have sent one. After missed values
+ * that can be any message. In a new term it is a pending one. Call them before outbox_set_value(). */
+void outbox_missed_values(Outbox *outbox, usec_t now_usec);
+void outbox_new_term(Outbox *outbox, usec_t now_usec);
 void outbox_set_master(Outbox *outbox, bool is_master, usec_t now_usec);
 void outbox_finished(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec);
 /* Pauses the alert of this running notification, for example because the server asked for it. */

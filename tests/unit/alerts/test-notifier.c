@@ -204,6 +204,23 @@ static void test_backlog_is_spaced(void) {
         g_assert_cmpuint(n_started(outbox, 12 * SEC), ==, 1);
 }
 
+static void test_pause_after_failover(void) {
+        for (unsigned n_pending = 1; n_pending <= 2; n_pending++) {
+                _cleanup_(outbox_freep) Outbox *outbox = outbox_new(10 * SEC);
+
+                start(2);
+                fixture_flip_at(&value, "check-0000", CHECK_DOWN, WALL);
+                if (n_pending == 2)
+                        fixture_flip_at(&value, "check-0001", CHECK_DOWN, WALL + SEC);
+                g_assert_cmpuint(n_started(outbox, SEC), ==, 0);
+                outbox_new_term(outbox, 2 * SEC);
+                outbox_set_master(outbox, true, 2 * SEC);
+                /* With two, it is not known which one the former master was sending. */
+                g_assert_cmpuint(n_started(outbox, 2 * SEC), ==, n_pending == 1);
+                g_assert_cmpuint(n_started(outbox, 12 * SEC), ==, n_pending == 2);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -215,5 +232,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/wrong-clock", test_wrong_clock);
         g_test_add_func("/alerts/notifier/mass-outage", test_mass_outage);
         g_test_add_func("/alerts/notifier/backlog-is-spaced", test_backlog_is_spaced);
+        g_test_add_func("/alerts/notifier/pause-after-failover", test_pause_after_failover);
         return g_test_run();
 }
