@@ -36,14 +36,20 @@ class Recorder:
         self.directory = pathlib.Path(directory)
         self.directory.mkdir(parents=True, exist_ok=True)
         self.lock = threading.Lock()
+        self.lines = {kind: [] for kind in KINDS}
         self.files = {kind: open(self.directory / f"{kind}.jsonl", "w", encoding="utf-8") for kind in KINDS}
 
     def add(self, kind, /, **fields):
         fields.setdefault("t", now())
         line = json.dumps(fields, ensure_ascii=False) + "\n"
         with self.lock:
+            self.lines[kind].append(fields)
             if not self.files[kind].closed:
                 self.files[kind].write(line)
+
+    def so_far(self, **run):
+        with self.lock:
+            return Records(run, self.lines)
 
     def close(self):
         with self.lock:

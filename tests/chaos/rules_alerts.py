@@ -9,6 +9,8 @@ from records import DELIVERED, GAVE_UP, MASTER, MASTER_NO_MORE, REFUSED
 from rules_verdicts import spans, transitions
 
 NOTICE = re.compile(r"-# notice ([0-9a-f]{25})$")
+EVENT = re.compile(r"(DOWN|RECOVERED|UP) (\w+)")
+GATHER, CALM = 0.5, 2.0  # seconds, instead of 10 s and 10 min
 WATCHED = ("web", "port", "ping")
 # what can keep an answer, or the news of it, from being known
 TROUBLE = ("kill", "kill-all", "stop", "disk-full", "disk-refuses", "disk-sync-fails", "disk-slow", "cut-pair",
@@ -16,17 +18,14 @@ TROUBLE = ("kill", "kill-all", "stop", "disk-full", "disk-refuses", "disk-sync-f
 SLACK = 1.0
 
 
-def prefix(check):
-    return hashlib.sha256(check.encode()).hexdigest()[:16]
-
-
-CHECK_OF = {prefix(check): check for check in WATCHED}
+def short_id(notice):
+    return hashlib.sha256(notice.encode()).hexdigest()[:25]
 
 
 def notices(records):
     """Every notice id that a daemon ever named, by the Message-ID that belongs to it."""
     ids = {line["QUPTIME_NOTIFICATION"] for line in records.journal if line.get("QUPTIME_NOTIFICATION")}
-    return {hashlib.sha256(i.encode()).hexdigest()[:25]: i for i in ids}
+    return {short_id(i): i for i in ids}
 
 
 def attempts(records):
@@ -46,9 +45,11 @@ def attempts(records):
     return found
 
 
-def number_of(notice):
-    parts = notice.split("-")
-    return CHECK_OF.get(parts[0]), int(parts[1]) if len(parts) == 3 else 0
+def events(line):
+    """[(event, check)] as a reader finds them: in the title, or in one line each. Ends come first."""
+    title, *body = (line.get("content") or f"{line['subject']}\n{line['bytes']}").splitlines()
+    found = [match.groups() for match in map(EVENT.match, body) if match] or EVENT.findall(title)
+    return sorted(found, key=lambda pair: pair[0] == "DOWN")
 
 
 def channels(records):
@@ -56,67 +57,73 @@ def channels(records):
 
 
 def received(records):
-    """recipient -> check -> [(time, number)] of first arrivals."""
-    firsts = {channel: {check: [] for check in WATCHED} for channel in channels(records)}
-    for (notice, recipient), lines in attempts(records).items():
-        check, number = number_of(notice)
-        if check:
-            firsts[recipient][check].append((lines[0]["dot"], number))
-    for checks in firsts.values():
-        for arrivals in checks.values():
-            arrivals.sort()
+    """(recipient, check) -> [(time, event)] of first arrivals."""
+    firsts = {(channel, check): [] for channel in channels(records) for check in WATCHED}
+    for (_, recipient), lines in sorted(attempts(records).items(), key=lambda item: item[1][0]["dot"]):
+        for event, check in events(lines[0]):
+            firsts.setdefault((recipient, check), []).append((lines[0]["dot"], event))
     return firsts
 
 
-def refused(records):
-    """(check, number, recipient) that a relay refused for good, as the receivers' own records have it."""
-    said = set()
-    for line in records.journal:
-        if line.get("MESSAGE_ID") == REFUSED:
-            check, number = number_of(line["QUPTIME_NOTIFICATION"])
-            said.add((check, number, line["QUPTIME_RECIPIENT"]))
-    return said
+def n_refused(records, channel, check, event):
+    return len({line["QUPTIME_NOTIFICATION"] for line in records.journal if line.get("MESSAGE_ID") == REFUSED and
+                (line["QUPTIME_RECIPIENT"], line["QUPTIME_CHECK"], line["QUPTIME_EVENT"]) == (channel, check, event)})
 
 
-def event_of(line, before):
-    if line["QUPTIME_TO"] == "down":
-        return "DOWN"
-    return "RECOVERED" if before and before["QUPTIME_TO"] == "down" else "UP"
+def history(records, check):
+    """[(time, event)] of the check's transitions."""
+    return [(line["t"], "DOWN" if line["QUPTIME_TO"] == "down" else "RECOVERED" if number > 1 else "UP")
+            for (name, number), line in sorted(transitions(records).items()) if name == check]
+
+
+def had_time(records, begin, end):
+    """Whether a master could work for the last moments of a state. Otherwise the state need not be reported."""
+    since = end - 2 * GATHER - SLACK * records.run.get("patience", 1)
+    slow = spans(records.fault, lambda x: x["kind"] in ("stop", "disk-slow", "delay"))
+    return begin < since and not any(a < end and b > since for a, b, _ in slow) and \
+        not any(line.get("MESSAGE_ID") == MASTER and since < line["t"] < end for line in records.journal)
+
+
+def required(records, check):
+    """The events that must be reported. From its third outage on, a flapping check is silent."""
+    clocks_jump = any("clock" in line["kind"] for line in records.fault)
+    states, outages, up_at = history(records, check), 0, -1e12
+    for (begin, event), (end, _) in zip(states, [*states[1:], (1e12, None)]):
+        if event == "RECOVERED":
+            up_at = begin
+            continue
+        if event == "DOWN":
+            is_new = not clocks_jump and had_time(records, up_at + CALM, begin)
+            outages = 1 if is_new else outages + 1
+            if outages > 2 or (outages == 2 and not had_time(records, up_at, begin)):
+                continue
+        if had_time(records, begin, end):
+            yield begin, event
 
 
 # ---- rules ----
 
 def every_message_is_of_a_transition(records, verdict):
-    told = transitions(records)
     for (notice, recipient), lines in attempts(records).items():
-        check, number = number_of(notice)
-        line = told.get((check, number))
-        if not line:
-            yield f"{recipient} got {lines[0].get('subject') or lines[0].get('content', '')[:60]!r} ({notice}), which " \
-                  f"belongs to no transition"
-            continue
-        event = event_of(line, told.get((check, number - 1)))
-        text = lines[0].get("subject") or lines[0]["content"]
-        if f" {event} " not in f" {text}":
-            yield f"{recipient} got {text[:60]!r} for transition {number} of {check}, which is {event}"
+        if notice.startswith("unknown") or not events(lines[0]):
+            yield f"{recipient} got {lines[0].get('subject') or lines[0]['content'][:60]!r} ({notice}), which no node made"
         verdict.count("messages delivered")
+        verdict.count("messages about several checks", len(events(lines[0])) > 1)
+    for (channel, check), arrivals in received(records).items():
+        unused = iter(history(records, check))
+        for at, event in arrivals:
+            if not any(what == event and when < at + SLACK for when, what in unused):
+                yield f"{channel} got {event} of {check} at {at:.2f}, which belongs to no transition"
 
 
 def every_owed_message_is_delivered(records, verdict):
-    told, firsts, gone = transitions(records), received(records), refused(records)
-    for (check, number), line in sorted(told.items()):
-        if check not in WATCHED:
-            continue
-        event = event_of(line, told.get((check, number - 1)))
-        for channel in channels(records):
-            if any(n == number for _, n in firsts[channel][check]):
-                continue
-            if (check, number, channel) in gone:
-                verdict.count("refused for good by a relay")
-            elif event == "RECOVERED" and (check, number - 1, channel) in gone:
-                verdict.count("RECOVERED not owed, its DOWN was refused")
-            else:
-                yield f"{channel} never got {event} of {check} (transition {number})"
+    for (channel, check), arrivals in received(records).items():
+        due = list(required(records, check))
+        for i, (begin, event) in enumerate(due):
+            n = sum(what == event and at > begin - SLACK for at, what in arrivals)
+            if n + n_refused(records, channel, check, event) < sum(what == event for _, what in due[i:]):
+                yield f"{channel} lacks {event} of {check}, at {begin:.2f} or later"
+            verdict.count(f"{event} required")
 
 
 def refusals_are_the_relays(records, verdict):
@@ -127,7 +134,7 @@ def refusals_are_the_relays(records, verdict):
         if line.get("MESSAGE_ID") != REFUSED:
             continue
         if line["QUPTIME_RECIPIENT"] == "webhook":
-            said = any(h["status"] == 400 and prefix(line["QUPTIME_NOTIFICATION"]) in h["content"] and h["begin"] < line["t"]
+            said = any(h["status"] == 400 and short_id(line["QUPTIME_NOTIFICATION"]) in h["content"] and h["begin"] < line["t"]
                        for h in records.hook)
         else:
             said = any(m["how"] == "550" and m["recipient"] == line["QUPTIME_RECIPIENT"] and not m["taken"] and
@@ -137,29 +144,36 @@ def refusals_are_the_relays(records, verdict):
                   f"did not"
 
 
+def n_unpaired(arrivals):
+    """How often DOWN has no RECOVERED after it, and RECOVERED no DOWN before it."""
+    order = [event for _, event in arrivals]
+    pairs = list(zip(order, order[1:])).count(("DOWN", "RECOVERED"))
+    return order.count("DOWN") - pairs, order.count("RECOVERED") - pairs
+
+
 def messages_come_in_order(records, verdict):
-    for channel, checks in received(records).items():
-        for check, arrivals in checks.items():
-            numbers = [number for _, number in arrivals]
-            if numbers != sorted(numbers):
-                yield f"{channel} got the messages about {check} in the order {numbers}"
+    for (channel, check), arrivals in received(records).items():
+        order = [event for _, event in arrivals]
+        if "UP" in order[1:] or n_unpaired(arrivals)[1] > n_refused(records, channel, check, "DOWN"):
+            yield f"{channel} got the messages about {check} in the order {order}"
 
 
 def each_down_has_its_recovered(records, verdict):
-    told, gone = transitions(records), refused(records)
-    for channel, checks in received(records).items():
-        for check, arrivals in checks.items():
-            numbers = {number for _, number in arrivals}
-            for number in numbers:
-                line, after = told.get((check, number)), told.get((check, number + 1))
-                if not line or line["QUPTIME_TO"] != "down":
-                    continue
-                if not after:
-                    yield f"{check} never recovered from transition {number}"
-                elif number + 1 not in numbers and (check, number + 1, channel) not in gone:
-                    yield f"{channel} got DOWN of {check} (transition {number}) and no RECOVERED"
-                else:
-                    verdict.count("DOWN with its RECOVERED")
+    for (channel, check), arrivals in received(records).items():
+        alone = n_unpaired(arrivals)[0]
+        if alone > n_refused(records, channel, check, "RECOVERED"):
+            yield f"{channel} got DOWN of {check} and no RECOVERED"
+        verdict.count("DOWN with its RECOVERED", sum(event == "DOWN" for _, event in arrivals) - alone)
+
+
+def messages_keep_their_distance(records, verdict):
+    """Bytes that have left a daemon can still be held up by a fault."""
+    trouble = spans(records.fault, lambda x: x["kind"] in ("stop", "delay", "cut-from-world", "cut-from-all"))
+    for channel in channels(records):
+        times = sorted(lines[0]["dot"] for (_, to), lines in attempts(records).items() if to == channel)
+        for a, b in zip(times, times[1:]):
+            if b - a < GATHER and not any(begin < b and end + SLACK > a for begin, end, _ in trouble):
+                yield f"{channel} got two messages within {b - a:.2f} s, at {b:.2f}"
 
 
 def repeats_are_the_same_message(records, verdict):
@@ -227,4 +241,5 @@ def the_outbox_is_empty(records, verdict):
 
 RULES = (
     every_message_is_of_a_transition, every_owed_message_is_delivered, refusals_are_the_relays, messages_come_in_order,
-    each_down_has_its_recovered, repeats_are_the_same_message, repeats_are_explained, the_outbox_is_empty)
+    each_down_has_its_recovered, messages_keep_their_distance, repeats_are_the_same_message, repeats_are_explained,
+    the_outbox_is_empty)

@@ -18,6 +18,7 @@ import netns  # noqa: E402
 import plan as plans  # noqa: E402
 from nemesis import Guard, Nemesis  # noqa: E402
 from records import Recorder, Records, now  # noqa: E402
+from rules_alerts import each_down_has_its_recovered  # noqa: E402
 from users import User  # noqa: E402
 
 PEACE = 150.0  # seconds until all agree and nothing is owed: a third failed attempt at a mail waits 30 s, a fourth 60
@@ -49,7 +50,8 @@ def peace(bed, client):
             wanted = "up" if check["id"] in plans.TARGETS else "down"
             if check["state"] != wanted:
                 return f"{node.letter} shows {check['name']} {check['state']}"
-    return None
+    # The RECOVERED of a flapping check is not pending while it waits.
+    return next(each_down_has_its_recovered(bed.records.so_far(recipients=beds.RECIPIENTS), checker.Verdict()), None)
 
 
 def wait_for_peace(bed, client):

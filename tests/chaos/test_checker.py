@@ -14,7 +14,6 @@ import checker  # noqa: E402
 import harness  # noqa: E402
 import plan  # noqa: E402
 from records import DELIVERED, MASTER, MASTER_NO_MORE, REFUSED, Records  # noqa: E402
-from rules_alerts import prefix  # noqa: E402
 
 IDS = {"id-a": "A", "id-b": "B", "id-c": "C"}
 RECIPIENT = "ops@example.com"
@@ -29,7 +28,7 @@ def document(version, ledger, checks):
 
 
 def notice(number):
-    return f"{prefix('web')}-{number:010d}-{'e' * 16}"
+    return f"{'a' * 16}-{number:010d}-{'e' * 16}"
 
 
 def message_id(number):
@@ -238,8 +237,29 @@ def test_alerts():
     caught("repeats are explained", lambda s: s.mail(48, "B", 3, "RECOVERED"))
     caught("repeats are explained", lambda s: s.mail(45, "B", 2, "DOWN"))
     caught("refusals are the relays", lambda s: s.add(
-        "journal", t=50, node="B", pid=2, MESSAGE_ID=REFUSED, QUPTIME_NOTIFICATION=notice(3), QUPTIME_RECIPIENT=RECIPIENT))
+        "journal", t=50, node="B", pid=2, MESSAGE_ID=REFUSED, QUPTIME_NOTIFICATION=notice(3), QUPTIME_RECIPIENT=RECIPIENT,
+        QUPTIME_CHECK="web", QUPTIME_EVENT="RECOVERED"))
+    caught("messages keep their distance", lambda s: s.first("mail", bytes="mail 2").update(dot=45.9))
     caught("the outbox is empty", lambda s: s.lines["final"][2]["alerts"][0].update(pending=1))
+
+
+def test_each_line_of_a_gathered_message_counts():
+    caught("every message is of a transition", lambda s: s.first("mail", bytes="mail 2").update(
+        subject="DOWN web and 1 more", bytes="DOWN web: refused\r\nDOWN port: refused"))
+
+
+def test_only_a_flapping_check_may_be_silent():
+    def outages(story, gap):
+        story.verdict(4, "down", 48, 3, "id-b")
+        story.verdict(5, "up", 55, 3, "id-b")
+        story.verdict(6, "down", 55 + gap, 3, "id-b")
+        story.verdict(7, "up", 80, 3, "id-b")
+        for send in (story.mail, story.hook):
+            send(49, "B", 4, "DOWN")
+    caught("every owed message is delivered", lambda s: outages(s, 10))
+    story = Story()
+    outages(story, 1)
+    assert "every owed message is delivered" not in broken_rules(story)
 
 
 def test_a_refusal_of_the_relay_is_no_fault():
@@ -248,7 +268,8 @@ def test_a_refusal_of_the_relay_is_no_fault():
         story.drop("mail", lambda m, n=number: m["bytes"] == f"mail {n}")
     story.drop("journal", lambda j: j.get("MESSAGE_ID") == DELIVERED and j["QUPTIME_RECIPIENT"] == RECIPIENT)
     story.add("mail", t=26, node="A", recipient=RECIPIENT, taken=False, how="550", begin=25.9, end=26, answered=True)
-    story.add("journal", t=26.1, node="A", pid=1, MESSAGE_ID=REFUSED, QUPTIME_NOTIFICATION=notice(2), QUPTIME_RECIPIENT=RECIPIENT)
+    story.add("journal", t=26.1, node="A", pid=1, MESSAGE_ID=REFUSED, QUPTIME_NOTIFICATION=notice(2), QUPTIME_RECIPIENT=RECIPIENT,
+              QUPTIME_CHECK="web", QUPTIME_EVENT="DOWN")
     assert not broken_rules(story), checker.check(story.records()).broken
 
 
