@@ -138,6 +138,8 @@ static void set_wall_clock(Sim *sim) {
         int64_t most = (int64_t) (sim_chance(sim, 90) ? 30 * USEC_PER_SEC : 10 * USEC_PER_MINUTE);
 
         node->clock.wall_error = (int64_t) sim_random(sim, (uint64_t) most * 2) - most;
+        sim->skew = MAX(sim->skew, 2 * (usec_t) ABS(node->clock.wall_error));
+        oracle_begin_era(sim);
         sim_say(sim, node, "has its wall clock set %+.1f s off", (double) node->clock.wall_error / 1e6);
 }
 
@@ -226,6 +228,7 @@ static const struct {
         { set_wall_clock, 2 },
         { drift, 1 },
         { flip_target, 3 },
+        { targets_renew, 1 },
         { bad_uplink, 3 },
         { blind, 1 },
         { change_relay, 4 },

@@ -10,11 +10,14 @@ quptime_sim = executable(
                 'main.c',
                 'network.c',
                 'node.c',
+                'on-call.c',
                 'operators.c',
                 'oracle-end.c',
+                'oracle-holds.c',
                 'oracle-inboxes.c',
                 'oracle-notices.c',
                 'oracle-protocol.c',
+                'oracle-rules.c',
                 'oracle-verdicts.c',
                 'oracle-work.c',
                 'oracle.c',
@@ -53,7 +56,15 @@ test(
 # What a page is worth (docs/development/truth.md): here some weeks; the year is run by hand, tools/sim --truth.
 quptime_truth = executable(
         'quptime-truth',
-        files('truth-cluster.c', 'truth-lead.c', 'truth-rules.c', 'truth-score.c', 'truth-world.c', 'truth.c'),
+        files(
+                'truth-cluster.c',
+                'truth-inbox.c',
+                'truth-lead.c',
+                'truth-rules.c',
+                'truth-score.c',
+                'truth-world.c',
+                'truth.c',
+        ),
         dependencies: pure_dep,
 )
 test('truth', quptime_truth, suite: ['sim', 'plain'], args: ['--assert', '--checks', '10', '--days', '40'], timeout: 300)

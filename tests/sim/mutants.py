@@ -155,6 +155,64 @@ MUTANTS = {
     "a transition nobody asked about": (
         "alerts/incidents.c", "transition->from != (old ? old->state : CHECK_UNKNOWN)", "false",
         "verdict/coordinator.c", "if (coordinator->n_committing == 0) drop_overtaken(coordinator);", ""),
+    "RECOVERED dropped after a failover": (
+        "alerts/notifier.c", "if (result.action != RULE_SEND)",
+        "if (result.action != RULE_SEND || (result.event == NOTICE_RECOVERED && incident->transition->term != pass->term))"),
+    "RECOVERED to everyone": (
+        "alerts/rules.c", "if (!sent || !sent->knows)", "if (!sent) return send_if(true, NOTICE_RECOVERED); if (!sent->knows)"),
+    "RECOVERED where DOWN was refused for certain": (
+        "alerts/rules.c", "|| (down && !notice_may_be_known(down))", ""),
+    "DOWN to the default alerts alone": (
+        "alerts/rules.c", "if (!check || !alert_applies(alert, check))",
+        "if (!check || !alert_applies(alert, check) || !alert->is_default)"),
+    "a DOWN that an edit dropped is forgotten": (
+        "alerts/alerts.c", "if (!arrives)", "if (false)"),
+    "every edit repeats a pending DOWN": (
+        "alerts/alerts.c", "if (!arrives)", "if (true)"),
+    "a new notification ignores an edit of its alert": (
+        "cluster/plan-records.c", "if (!alert || value_find(value, RECORD_NOTICE, notice->id))", "if (true)"),
+    # alerts: rules
+    "a window holds nothing back": (
+        "alerts/holds.c", ".maintenance = holds_period(holds, check, grace)", ""),
+    "a window holds only until its end": (
+        "alerts/holds.c", "usec_add(last->end, longer)", "last->end"),
+    "the window of a dependency holds nothing back": (
+        "alerts/holds.c", "if (!hold.maintenance && !is_steady)", "if (false)"),
+    "a dependency holds nothing back": (
+        "alerts/holds.c", "hold.behind = other;", ";"),
+    "a dependency holds forever": (
+        "alerts/holds.c", "holds->timing->behind", "USEC_PER_DAY"),
+    "the end of a hold sets no timer": (
+        "alerts/holds.c", "holds->until = MIN(holds->until, instant);", ""),
+    "a held DOWN is not confirmed": (
+        "alerts/notifier.c", "verdict_confirm(notifier->verdict, check->id, pass->now);", ";"),
+    "an incident never reopens": (
+        "alerts/incidents.c", "< timing->calm", "< 0"),
+    "a flapping check recovers at once": (
+        "alerts/rules.c", "if (incident->reopened)", "if (false)"),
+    "RECOVERED at once during work": (
+        "alerts/rules.c", "return holds->timing->grace;", "return 0;"),
+    "no reminders": (
+        "alerts/rules.c", "|| !holds_before(holds, next_reminder(alert, sent))", ""),
+    "reminders during a window": (
+        "alerts/rules.c", "&& !holds_period(holds, check, holds->timing->grace)", ""),
+    "an acknowledgement is not sent": (
+        "cluster/plan-acknowledge.c", "sent->ack_begun = sent->knows;", ";"),
+    "an acknowledgement never ends": (
+        "alerts/notifier.c", "incident_end_acknowledgement(draft_edit(pass->draft, record));", ";"),
+    "a failing alert is reported at once": (
+        "alerts/incidents.c", "holds->timing->alert_failing", "0"),
+    "EXPIRING again and again": (
+        "alerts/rules.c", "sent->down_at >= certificate_warning(holds, incident->expires)",
+        "holds->now < sent->down_at + 20 * USEC_PER_SEC"),
+    "events are gathered for every service": (
+        "alerts/gather.c", "if (alert_is_per_incident(alert))", "if (false)"),
+    "a short backlog loses outages": (
+        "alerts/backlog.c", ">= NOTICES_OWED_MAX", ">= 4"),
+    "no pause within a backlog": (
+        "alerts/outbox.c", "due = MAX(due, item->lane->next_sent);", ";"),
+    "no pause after a restart": (
+        "alerts/outbox.c", "outbox->quiet_until = now_usec + outbox->gather;", ""),
     # alerts: deliveries
     "an owed notice leaves before its outcome is known": (
         "alerts/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
@@ -210,7 +268,7 @@ MUTANTS = {
     "a removed node keeps probing": (
         "core/core.c", "core->removed ? nothing : value", "value"),
     "a removed node probes for rounds": (
-        "core/probing.c", "check && !core->removed && core->probes->len", "check && core->probes->len"),
+        "core/probing.c", "!core->removed && core->probes->len", "core->probes->len"),
     "probes outlive what they were made for": (
         "core/probing.c", "core_emit(core, CORE_CANCEL)->number = running->number; "
         "g_ptr_array_remove_index_fast(core->probes, i - 1);", ""),

@@ -4,32 +4,26 @@
 
 #include <string.h>
 
+#include "alerts/notices.h"
 #include "oracle.h"
 
 typedef struct Inbox {
         char *alert_id, *address;
-        GHashTable *latest; /* ID of a check -> the position of its last notification, as in Oracle.made */
-        GHashTable *open;   /* ID of an incident -> ID of its check: DOWN has arrived, and its end has not */
+        usec_t last_at;      /* true time; 0: nothing has arrived */
+        GHashTable *latest;  /* ID of a check -> Made, its last notification */
+        GHashTable *open;    /* ID of an incident -> the NoticeItem that began it, until its end arrives */
+        GHashTable *doubted; /* IDs of the incidents whose beginning counts as failed, even if it arrived */
 } Inbox;
 
-static void inbox_destroy(gpointer data) {
+void inbox_free(void *data) {
         Inbox *inbox = data;
 
         g_free(inbox->alert_id);
         g_free(inbox->address);
         g_hash_table_unref(inbox->latest);
         g_hash_table_unref(inbox->open);
+        g_hash_table_unref(inbox->doubted);
         g_free(inbox);
-}
-
-void inboxes_init(Oracle *oracle) {
-        oracle->inboxes = g_ptr_array_new_with_free_func(inbox_destroy);
-        oracle->made = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-}
-
-void inboxes_done(Oracle *oracle) {
-        g_ptr_array_unref(oracle->inboxes);
-        g_hash_table_unref(oracle->made);
 }
 
 static Inbox *inbox_of(Sim *sim, const char *alert_id, const char *address) {
@@ -42,76 +36,106 @@ static Inbox *inbox_of(Sim *sim, const char *alert_id, const char *address) {
         new->alert_id = g_strdup(alert_id);
         new->address = g_strdup(address);
         new->latest = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        new->open = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        new->open = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, notice_item_free_item);
+        new->doubted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         g_ptr_array_add(sim->oracle->inboxes, new);
         return new;
 }
 
+static bool is_beginning(NoticeEvent event) {
+        return event == NOTICE_DOWN || event == NOTICE_EXPIRING || event == NOTICE_ALERT_FAILING;
+}
+
 static bool is_end(NoticeEvent event) {
-        return event == NOTICE_RECOVERED || event == NOTICE_CLOSED;
+        return event == NOTICE_RECOVERED || event == NOTICE_CLOSED || event == NOTICE_RENEWED ||
+               event == NOTICE_ALERT_WORKING;
+}
+
+static void read_item(
+                Sim *sim, Inbox *inbox, const SimAttempt *attempt, Made *made, const NoticeItem *item) {
+        const Made *latest = g_hash_table_lookup(inbox->latest, notice_item_check_id(item));
+        const NoticeItem *known = g_hash_table_lookup(inbox->open, item->incident);
+
+        if (latest && latest->position > made->position)
+                sim_fail(sim, "%s comes after a later one", attempt->name);
+        g_hash_table_replace(inbox->latest, g_strdup(notice_item_check_id(item)), made);
+        /* Chat messages are cut after 20 lines. */
+        if (!attempt->has_template && attempt->notice->items->len <= 20 &&
+                        !strstr(attempt->bytes, item->transition->check->name))
+                sim_fail(sim, "%s does not name every check", attempt->name);
+        if (is_end(item->event))
+                g_hash_table_remove(inbox->open, item->incident);
+        if (!is_beginning(item->event))
+                return;
+        /* No run is long enough for a second warning about one certificate. */
+        if (!g_hash_table_remove(inbox->doubted, item->incident) && known &&
+                        (item->event != NOTICE_EXPIRING || item->until == known->until))
+                sim_fail(sim, "%s repeats what an earlier message said", attempt->name);
+        g_hash_table_replace(inbox->open, g_strdup(item->incident), notice_item_copy(item));
 }
 
 void inboxes_accept(Sim *sim, const SimAttempt *attempt) {
-        void *position = g_hash_table_lookup(sim->oracle->made, attempt->notice_id);
+        Made *made = g_hash_table_lookup(sim->oracle->made, attempt->notice_id);
+        const Notice *notice = value_object(sim->oracle->newest, RECORD_NOTICE, attempt->notice_id);
         Inbox *inbox;
 
-        if (!position) /* a test */
+        /* Tests follow no rule. And an attempt cannot be recalled if its recipient is removed meanwhile. */
+        if (!notice || !notice_recipient(notice, attempt->recipient))
                 return;
-        inbox = inbox_of(sim, attempt->notice->alert_id, attempt->recipient);
-        FOREACH (const NoticeItem, item, attempt->notice->items) {
-                const char *check_id = notice_item_check_id(item);
-
-                if (GPOINTER_TO_UINT(g_hash_table_lookup(inbox->latest, check_id)) >
-                                GPOINTER_TO_UINT(position))
-                        sim_fail(sim, "%s comes after a later one", attempt->name);
-                g_hash_table_replace(inbox->latest, g_strdup(check_id), position);
-                if (item->event == NOTICE_DOWN)
-                        g_hash_table_replace(inbox->open, g_strdup(item->incident), g_strdup(check_id));
-                else if (is_end(item->event))
-                        g_hash_table_remove(inbox->open, item->incident);
-        }
-}
-
-void inboxes_refuse(Sim *sim, const SimAttempt *attempt) {
+        made->is_answered = true;
+        inbox = inbox_of(sim, notice->alert_id, attempt->recipient);
+        if (attempt->is_per_incident && notice->items->len > 1)
+                sim_fail(sim, "%s is gathered for a service that keeps incidents", attempt->name);
+        /* The master's clock may be 5 % fast. */
+        if (!attempt->is_per_incident && inbox->last_at > 0 &&
+                        sim->now < inbox->last_at + sim->rules.gather * 95 / 100)
+                sim_fail(sim, "%s comes %.3f s after another message", attempt->name,
+                                (double) (sim->now - inbox->last_at) / 1e6);
+        inbox->last_at = sim->now;
         FOREACH (const NoticeItem, item, attempt->notice->items)
-                if (is_end(item->event))
-                        g_hash_table_remove(
-                                        inbox_of(sim, attempt->notice->alert_id, attempt->recipient)->open,
-                                        item->incident);
+                read_item(sim, inbox, attempt, made, item);
 }
 
-void inboxes_follow(Sim *sim, const Value *after) {
-        GHashTable *made = sim->oracle->made;
-        size_t n;
-        Record *const *notices = value_slice(after, RECORD_NOTICE, &n);
+void inboxes_fail(Sim *sim, const Notice *notice, const char *address) {
+        Inbox *inbox = inbox_of(sim, notice->alert_id, address);
 
-        for (size_t i = 0; i < n; i++)
-                if (!g_hash_table_contains(made, notices[i]->id))
-                        g_hash_table_insert(made, g_strdup(notices[i]->id),
-                                        GUINT_TO_POINTER(g_hash_table_size(made) + 1));
-        FOREACH (Inbox, inbox, sim->oracle->inboxes) {
-                const Alert *alert = value_object(after, RECORD_ALERT, inbox->alert_id);
+        FOREACH (const NoticeItem, item, notice->items)
+                if (is_end(item->event))
+                        g_hash_table_remove(inbox->open, item->incident);
+                else if (is_beginning(item->event))
+                        g_hash_table_add(inbox->doubted, g_strdup(item->incident));
+}
 
-                if (!alert || !alert_has_recipient(alert, inbox->address))
+void inboxes_follow(Sim *sim, const Value *before, const Value *after) {
+        FOREACH (Inbox, inbox, sim->oracle->inboxes)
+                if (oracle_may_have_left(before, after, inbox->alert_id, inbox->address))
                         g_hash_table_remove_all(inbox->open);
-        }
+}
+
+static bool is_still_true(const Value *value, const NoticeItem *item) {
+        const char *id = notice_item_check_id(item);
+        const CheckStatus *status = value_object(value, RECORD_STATUS, id);
+        const Certificate *certificate = value_object(value, RECORD_CERTIFICATE, id);
+        const Alert *alert = value_object(value, RECORD_ALERT, id);
+
+        if (item->event == NOTICE_EXPIRING)
+                return certificate && certificate->expires <= item->until;
+        if (item->event == NOTICE_ALERT_FAILING)
+                return alert && alert_failure(value, alert, &(AlertFailure){});
+        return status && status->state == CHECK_DOWN && strcmp(status->incident, item->incident) == 0;
 }
 
 char *inboxes_why_not_complete(Sim *sim) {
         FOREACH (const Inbox, inbox, sim->oracle->inboxes) {
                 GHashTableIter iter;
-                char *incident, *check_id;
+                NoticeItem *item;
 
                 g_hash_table_iter_init(&iter, inbox->open);
-                while (g_hash_table_iter_next(&iter, (void **) &incident, (void **) &check_id)) {
-                        const CheckStatus *status =
-                                        value_object(sim->oracle->newest, RECORD_STATUS, check_id);
-
-                        if (!status || status->state != CHECK_DOWN ||
-                                        strcmp(status->incident, incident) != 0)
-                                return g_strdup_printf("%s of %s has DOWN of %s, and no end", inbox->address,
-                                                inbox->alert_id, incident);
-                }
+                while (g_hash_table_iter_next(&iter, NULL, (void **) &item))
+                        if (!is_still_true(sim->oracle->newest, item))
+                                return g_strdup_printf("%s of %s has %s of %s, and no end", inbox->address,
+                                                inbox->alert_id, notice_event_to_string(item->event),
+                                                item->incident);
         }
         return NULL;
 }

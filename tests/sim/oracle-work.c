@@ -81,7 +81,7 @@ void work_counts_no_absent_voter(Sim *sim) {
         const Check *check = master ? first_check(master) : NULL;
         _cleanup_(check_view_freep) CheckView *view = NULL;
 
-        if (!check)
+        if (!check || (check->nodes && *check->nodes))
                 return;
         view = verdict_view(core_verdict(master->core), check->id, /* with_votes= */ false,
                         sim_clock(sim, master));

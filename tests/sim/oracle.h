@@ -5,17 +5,46 @@
 
 #include "sim.h"
 
+/* A notification that was committed. */
+typedef struct Made {
+        char *id;
+        unsigned position; /* among all, from 1 */
+        usec_t created;    /* by the master's wall clock */
+        uint64_t revision; /* of its alert */
+        bool is_pending;
+        bool is_answered; /* a service has accepted or refused it */
+        bool is_refused;  /* permanently, for all recipients */
+} Made;
+
+/* A stretch of true time with one committed value, in which no wall clock was set. */
+typedef struct Era {
+        usec_t start;
+        Value *value;
+        int64_t wall_errors[NODES_MAX];
+} Era;
+
+/* The cluster at one instant of a master's wall clock. */
+typedef struct Moment {
+        const Value *value;
+        const RuleTiming *rules;
+        usec_t now;
+        usec_t slack;           /* a span may end this much earlier, because clocks differ */
+        const Verdict *verdict; /* NULL: rounds hold nothing back */
+} Moment;
+
 struct Oracle {
         /* oracle.c */
-        GHashTable *leaders;  /* term -> NodeID */
-        GHashTable *contents; /* "term/seq" -> hash */
-        GHashTable *holders;  /* "term/seq" -> set of NodeIDs that had it on disk */
-        GHashTable *numbers;  /* number of a remembered change -> id */
-        GHashTable *places;   /* id of a change -> its number */
-        Value *newest;        /* committed, that any node has shown */
+        GHashTable *leaders;      /* term -> NodeID */
+        GHashTable *contents;     /* "term/seq" -> hash */
+        GHashTable *holders;      /* "term/seq" -> set of NodeIDs that had it on disk */
+        GHashTable *numbers;      /* number of a remembered change -> id */
+        GHashTable *places;       /* id of a change -> its number */
+        GArray *acknowledgements; /* the numbers of those changes */
+        Value *newest;            /* committed, that any node has shown */
         uint64_t newest_term, newest_seq;
 
         /* oracle-verdicts.c */
+        bool had_few_voters; /* so that one of them could decide */
         GHashTable *rounds;  /* check id -> GPtrArray of Round, in order */
         GHashTable *decided; /* "check/number/state/node/term" -> Value that it was decided on */
 
@@ -25,9 +54,15 @@ struct Oracle {
 
         /* oracle-notices.c */
         GHashTable *taken; /* "notice recipient" -> Taken */
+        GHashTable *made;  /* ID -> Made */
+        GPtrArray *eras;   /* of Era, oldest first */
+
+        /* oracle-rules.c */
+        GPtrArray *outages; /* of Outage */
+        usec_t watched_at;
+        uint64_t watched_term;
 
         /* oracle-inboxes.c */
-        GHashTable *made;   /* ID of a notification -> its position among all that were committed, from 1 */
         GPtrArray *inboxes; /* of Inbox */
 };
 
@@ -37,11 +72,33 @@ void verdicts_init(Oracle *oracle);
 void verdicts_done(Oracle *oracle);
 void notices_init(Oracle *oracle);
 void notices_done(Oracle *oracle);
-void inboxes_init(Oracle *oracle);
-void inboxes_done(Oracle *oracle);
-void inboxes_accept(Sim *sim, const SimAttempt *attempt); /* for the first time */
-void inboxes_refuse(Sim *sim, const SimAttempt *attempt);
-void inboxes_follow(Sim *sim, const Value *after);
-char *inboxes_why_not_complete(Sim *sim);
+size_t oracle_n_voters(const Value *value, const Check *check);
+usec_t oracle_last_round(const Sim *sim, const char *check_id); /* when it opened, in true time */
+bool oracle_is_refused(const Notice *notice, bool for_certain); /* for all recipients */
+/* Whether the recipient was removed or its alert disabled, if only within this commit. */
+bool oracle_may_have_left(
+                const Value *before, const Value *after, const char *alert_id, const char *address);
 /* the value that the transition was decided on; NULL: nobody decided it */
 const Value *oracle_base_of(const Oracle *oracle, const CheckStatus *status);
+
+/* oracle-holds.c */
+bool moment_is_within(const Moment *at, usec_t since, usec_t span);
+bool moment_in_window(const Moment *at, const Check *check, usec_t longer);
+/* Why no DOWN may be sent about an incident that began at `since`, or NULL. */
+const char *moment_hold(const Moment *at, const Check *check, const Alert *alert, usec_t since);
+
+/* oracle-rules.c */
+void outage_free(void *outage);
+/* Why the rules forbid this item, or NULL. */
+const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item);
+void outages_note(Sim *sim, const Made *made, const char *alert_id, const NoticeItem *item);
+void outages_follow(Sim *sim, const Value *after);
+void outages_watch(Sim *sim, const SimNode *master);
+char *outages_why_not_reported(Sim *sim);
+
+/* oracle-inboxes.c */
+void inbox_free(void *inbox);
+void inboxes_accept(Sim *sim, const SimAttempt *attempt);               /* for the first time */
+void inboxes_fail(Sim *sim, const Notice *notice, const char *address); /* permanently */
+void inboxes_follow(Sim *sim, const Value *before, const Value *after);
+char *inboxes_why_not_complete(Sim *sim);

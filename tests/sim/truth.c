@@ -22,10 +22,12 @@ typedef struct Ledger {
         bool broken;
         uint64_t n_restarts, n_outages; /* of the targets */
         GPtrArray *incidents;           /* of char *, quptime's */
+        GPtrArray *pages;               /* quptime's: a GArray of Page for each check */
 } Ledger;
 
 static void ledger_init(Ledger *ledger) {
         *ledger = (Ledger){ .incidents = g_ptr_array_new_with_free_func(g_free) };
+        ledger->pages = g_ptr_array_new_with_free_func((GDestroyNotify) g_array_unref);
         for (size_t i = 0; i < _RULE_MAX; i++)
                 score_init(&ledger->scores[i]);
 }
@@ -34,6 +36,7 @@ static void ledger_done(Ledger *ledger) {
         for (size_t i = 0; i < _RULE_MAX; i++)
                 score_done(&ledger->scores[i]);
         g_ptr_array_unref(ledger->incidents);
+        g_ptr_array_unref(ledger->pages);
 }
 
 /* ---- running ---- */
@@ -105,6 +108,7 @@ static void run_check(const Settings *settings, World *world, unsigned number, c
         if (settings->asserts && number == 0 && !skips_nothing_that_matters(world, &target, options, tales))
                 ledger->broken = true;
         count_troubles(ledger, &target);
+        g_ptr_array_add(ledger->pages, g_array_ref(tales[RULE_QUPTIME].pages));
         for (size_t i = 0; i < _RULE_MAX; i++) {
                 g_autoptr(GArray) told = g_array_new(FALSE, FALSE, sizeof(Trouble));
 
@@ -230,8 +234,10 @@ static bool run(const Settings *settings) {
                         continue;
                 ledger_init(&ledger);
                 run_all(settings, &world, sizes[i], &ledger);
-                if (settings->only_check < 0)
+                if (settings->only_check < 0) {
                         print_ledger(&ledger);
+                        ledger.broken |= !inbox_print(&world, ledger.pages);
+                }
                 if (settings->asserts)
                         good = holds(&ledger, sizes[i]) && good;
                 ledger_done(&ledger);

@@ -11,6 +11,7 @@
  *   truth-rules.c    the other rules
  *   truth-cluster.c  a check's year: quptime's schedule and verdict rooms, and the other rules beside them
  *   truth-score.c    what each page was worth
+ *   truth-inbox.c    what one person receives
  *   truth.c          arguments and tables */
 
 #include <glib.h>
@@ -230,3 +231,8 @@ usec_t truth_bound(const WorldTarget *target, unsigned n_nodes, OutageKind kind)
 void score_add(Score *score, World *world, WorldTarget *target, const Tale *tale, const YearOptions *options,
                 GArray *told);
 usec_t score_delay(const Score *score, OutageKind kind, double quantile); /* USEC_INFINITY: none */
+
+/* ---- what one person receives ---- */
+
+/* pages: a GArray of Page for each check. Returns false if the messages break a promise. */
+bool inbox_print(const World *world, const GPtrArray *pages);

@@ -1,0 +1,76 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What holds a DOWN back. It shares no code with alerts/holds.c. */
+
+#include "oracle.h"
+
+bool moment_is_within(const Moment *at, usec_t since, usec_t span) {
+        return at->now + at->slack < since + span;
+}
+
+bool moment_in_window(const Moment *at, const Check *check, usec_t longer) {
+        size_t n;
+        Record *const *records = value_slice(at->value, RECORD_PERIOD, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Period *period = records[i]->object;
+
+                if (period->start <= at->now && at->now < period->end + longer &&
+                                (period->all || strv_has(period->checks, check->id) ||
+                                                strv_overlap(period->tags, check->tags)))
+                        return true;
+        }
+        /* A window counts even if its period is missing. */
+        records = value_slice(at->value, RECORD_WINDOW, &n);
+        for (size_t i = 0; i < n; i++) {
+                const Maintenance *window = records[i]->object;
+
+                if (window->start <= at->now &&
+                                moment_is_within(at, window->start, window->duration + longer) &&
+                                (window->all || strv_has(window->checks, check->id) ||
+                                                strv_overlap(window->tags, check->tags)))
+                        return true;
+        }
+        return false;
+}
+
+static bool is_in_the_way(const Moment *at, const CheckStatus *status) {
+        if (status->state == CHECK_DOWN)
+                return moment_is_within(at, status->since, at->rules->behind);
+        return status->state == CHECK_UP &&
+               (moment_is_within(at, status->down_end, at->rules->grace) ||
+                               (at->verdict && verdict_is_deciding(at->verdict, status->check_id)));
+}
+
+/* Validation rejects cycles. */
+static const char *hold_of_dependencies(
+                const Moment *at, const Check *check, const Alert *alert, usec_t since) {
+        const char *hold = NULL;
+
+        for (char **p = check->depends_on; p && *p && !hold; p++) {
+                const Check *other = value_check(at->value, *p);
+                const CheckStatus *status = other ? value_object(at->value, RECORD_STATUS, other->id) : NULL;
+
+                if (!other)
+                        continue;
+                if (moment_in_window(at, other, at->rules->grace) &&
+                                (!status || status->state != CHECK_UP ||
+                                                moment_is_within(at, status->since, at->rules->grace)))
+                        return "a window covers a dependency";
+                if (status && alert_applies(alert, other) &&
+                                moment_is_within(at, since, at->rules->behind) && is_in_the_way(at, status))
+                        return "a dependency holds it back";
+                hold = hold_of_dependencies(at, other, alert, since);
+        }
+        return hold;
+}
+
+const char *moment_hold(const Moment *at, const Check *check, const Alert *alert, usec_t since) {
+        if (!check || !alert_applies(alert, check))
+                return "the alert does not apply to the check";
+        if (moment_in_window(at, check, at->rules->grace))
+                return "a window covers the check";
+        if (at->verdict && verdict_is_deciding(at->verdict, check->id))
+                return "a round may be confirming it";
+        return hold_of_dependencies(at, check, alert, since);
+}

@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The notification rules (docs/notifications.md), written a second time: which notifications the master may
+ * make, and which it must make. This file follows outages and what each alert knows by itself. From an
+ * Incident record it reads only the end of the acknowledgement. */
+
+#include <string.h>
+
+#include "oracle.h"
+
+/* A timer of a minute on a slow clock, and the wait for other events of the same message. */
+#define PROMPT_USEC (6 * USEC_PER_SEC)
+#define CLOCK_SET_USEC (65 * USEC_PER_SEC) /* until the master notices that its wall clock was set */
+
+/* What one alert was sent about one outage. */
+typedef struct Pair {
+        char *alert_id;
+        bool knows;
+        bool may_forget; /* the alert was disabled, or its DOWN has failed */
+        const Made *down;
+        bool is_down_alone; /* no other message can have told the alert of the outage */
+        usec_t reminded_at; /* or sent DOWN */
+        usec_t ack_told;    /* the end of the acknowledgement that it knows of */
+        bool ack_ended;
+        usec_t held, overdue; /* for how long, while a master had nothing else to do */
+} Pair;
+
+typedef struct Outage {
+        char *id, *check_id;
+        enum { OUTAGE_DOWN, OUTAGE_UP, OUTAGE_OVER } phase;
+        usec_t since, up_at, ack_until;
+        usec_t committed_at; /* true time */
+        bool reopened;
+        GPtrArray *pairs;
+} Outage;
+
+static void pair_free(void *pair) {
+        g_free(((Pair *) pair)->alert_id);
+        g_free(pair);
+}
+
+void outage_free(void *data) {
+        Outage *outage = data;
+
+        g_free(outage->id);
+        g_free(outage->check_id);
+        g_ptr_array_unref(outage->pairs);
+        g_free(outage);
+}
+
+static Pair *pair_of(Outage *outage, const char *alert_id) {
+        FOREACH (Pair, pair, outage->pairs)
+                if (strcmp(pair->alert_id, alert_id) == 0)
+                        return pair;
+        g_ptr_array_add(outage->pairs, g_memdup2(&(Pair){ .alert_id = g_strdup(alert_id) }, sizeof(Pair)));
+        return pair_of(outage, alert_id);
+}
+
+/* A check that was removed and restored uses its IDs again, so the latest counts. */
+static Outage *find_outage(const Sim *sim, const char *id) {
+        Outage *found = NULL;
+
+        FOREACH (Outage, outage, sim->oracle->outages)
+                if (g_strcmp0(outage->id, id) == 0)
+                        found = outage;
+        return found;
+}
+
+static bool has_recovered(const Moment *at, const Outage *outage, const Check *check) {
+        if (outage->phase != OUTAGE_UP)
+                return outage->phase == OUTAGE_OVER;
+        if (outage->reopened)
+                return !moment_is_within(at, outage->up_at, at->rules->calm);
+        return (at->now >= outage->ack_until && !moment_in_window(at, check, 0)) ||
+               !moment_is_within(at, outage->up_at, at->rules->grace);
+}
+
+/* The operators use only lists whose times are all multiples of the first. */
+static bool needs_reminder(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
+                const Alert *alert) {
+        usec_t every, first = pair->down->created;
+
+        if (outage->phase != OUTAGE_DOWN || at->now < outage->ack_until ||
+                        moment_in_window(at, check, at->rules->grace))
+                return false;
+        return pair->ack_ended || outage->ack_until > 0 ||
+               (alert->remind && *alert->remind && usec_from_duration(*alert->remind, &every) >= 0 &&
+                               usec_sub(at->now, first) / every >
+                                               usec_sub(pair->reminded_at, first) / every);
+}
+
+/* ---- what may be sent; NULL: no objection ---- */
+
+static const char *against_down(Sim *sim, const Moment *at, const Outage *outage, const Pair *pair,
+                const Check *check, const Alert *alert) {
+        if (outage->phase != OUTAGE_DOWN)
+                return "the check is not down";
+        if (pair->knows && !pair->may_forget &&
+                        (pair->down->is_pending || alert->revision == pair->down->revision))
+                return "the alert knows already";
+        if (pair->held > USEC_PER_SEC && !outage->reopened &&
+                        oracle_last_round(sim, check->id) < outage->committed_at)
+                return "it was held back, and no round has confirmed it";
+        return moment_hold(at, check, alert, outage->since);
+}
+
+static const char *against_end(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
+                NoticeEvent event) {
+        const Notice *down = value_object(at->value, RECORD_NOTICE, pair->down->id);
+
+        if (down && pair->is_down_alone && oracle_is_refused(down, /* for_certain= */ true))
+                return "its DOWN was refused";
+        if (event == NOTICE_CLOSED && outage->phase != OUTAGE_OVER)
+                return "the check is still watched";
+        return has_recovered(at, outage, check) ? NULL : "the check has not been up for long enough";
+}
+
+const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item) {
+        const Check *check = value_object(at->value, RECORD_CHECK, notice_item_check_id(item));
+        Outage *outage = find_outage(sim, item->incident);
+        const Pair *pair;
+
+        if (!alert || alert->disabled)
+                return "the alert is disabled";
+        if (item->event == NOTICE_UP)
+                return alert->per_incident ? "the service keeps incidents itself"
+                                           : moment_hold(at, check, alert, at->now);
+        if (item->event == NOTICE_EXPIRING)
+                return item->until > at->now + at->slack + 14 * USEC_PER_DAY
+                                       ? "it is too early"
+                                       : moment_hold(at, check, alert, item->since);
+        if (item->event == NOTICE_ALERT_FAILING)
+                return !alert->is_default || strcmp(alert->id, notice_item_check_id(item)) == 0
+                                       ? "it is only for the other default alerts"
+                       : moment_is_within(at, item->since, at->rules->alert_failing) ? "it is too early"
+                                                                                     : NULL;
+        if (!outage)
+                return strstr(item->incident, "-certificate-") || strstr(item->incident, "-failing-")
+                                       ? NULL
+                                       : "there is no such outage";
+
+        pair = pair_of(outage, alert->id);
+        if (item->event == NOTICE_DOWN)
+                return against_down(sim, at, outage, pair, check, alert);
+        if (!pair->knows)
+                return "the alert does not know of the outage";
+        if (item->event == NOTICE_REMINDER)
+                return needs_reminder(at, outage, pair, check, alert) ? NULL : "none is due";
+        if (item->event == NOTICE_ACKNOWLEDGED)
+                return item->until > 0 && item->until == pair->ack_told ? "the alert knows already" : NULL;
+        return against_end(at, outage, pair, check, item->event);
+}
+
+/* ---- commits ---- */
+
+static void set_acknowledgement(Outage *outage, usec_t until) {
+        FOREACH (Pair, pair, outage->pairs)
+                pair->ack_ended |= pair->knows && outage->ack_until > 0 && until == 0;
+        outage->ack_until = until;
+}
+
+void outages_note(Sim *sim, const Made *made, const char *alert_id, const NoticeItem *item) {
+        Outage *outage = item->event == NOTICE_UP ? NULL : find_outage(sim, item->incident);
+        Pair *pair = outage ? pair_of(outage, alert_id) : NULL;
+
+        if (!pair)
+                return;
+        if (outage->ack_until <= made->created)
+                set_acknowledgement(outage, 0);
+        pair->is_down_alone = !pair->knows;
+        pair->held = pair->overdue = 0;
+        pair->ack_told = item->until;
+        if (item->event == NOTICE_ACKNOWLEDGED)
+                return;
+        pair->knows = outage->phase == OUTAGE_DOWN;
+        pair->ack_ended = false;
+        pair->reminded_at = made->created;
+        if (item->event == NOTICE_DOWN) {
+                pair->down = made;
+                pair->may_forget = false;
+        }
+}
+
+static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
+        const CheckStatus *status = value_object(after, RECORD_STATUS, outage->check_id);
+        const Incident *incident = value_object(after, RECORD_INCIDENT, outage->id);
+
+        set_acknowledgement(outage, incident ? incident->ack_until : 0);
+        if (outage->phase == OUTAGE_OVER || !status || status->state == CHECK_UNKNOWN)
+                outage->phase = OUTAGE_OVER;
+        else if (outage->phase == OUTAGE_DOWN && status->state == CHECK_UP) {
+                outage->phase = OUTAGE_UP;
+                outage->up_at = status->since;
+        } else if (outage->phase == OUTAGE_UP && status->state == CHECK_DOWN) {
+                usec_t calm_at = outage->up_at + sim->rules.calm;
+
+                outage->reopened = g_strcmp0(status->incident, outage->id) == 0;
+                outage->phase = outage->reopened ? OUTAGE_DOWN : OUTAGE_OVER;
+                if (outage->reopened ? status->since >= calm_at
+                                     : WALL_USEC + sim->now + sim->skew < calm_at &&
+                                                                sim->skew < USEC_PER_MINUTE)
+                        sim_fail(sim, "%s %s", outage->id,
+                                        outage->reopened ? "reopens too late" : "does not reopen");
+        }
+        FOREACH (Pair, pair, outage->pairs) {
+                const Alert *alert = value_object(after, RECORD_ALERT, pair->alert_id);
+
+                if (pair->knows && (!alert || (outage->phase != OUTAGE_DOWN &&
+                                                              (alert->disabled || pair->down->is_refused))))
+                        pair->may_forget = true;
+        }
+}
+
+void outages_follow(Sim *sim, const Value *after) {
+        size_t n;
+        Record *const *states = value_slice(after, RECORD_STATUS, &n);
+
+        FOREACH (Outage, outage, sim->oracle->outages)
+                follow_outage(sim, outage, after);
+        for (size_t i = 0; i < n; i++) {
+                const CheckStatus *status = states[i]->object;
+                Outage *outage = find_outage(sim, status->incident);
+
+                if (status->state != CHECK_DOWN || (outage && outage->phase == OUTAGE_DOWN))
+                        continue;
+                outage = g_new(Outage, 1);
+                *outage = (Outage){ .id = g_strdup(status->incident),
+                        .check_id = g_strdup(status->check_id),
+                        .since = status->since,
+                        .committed_at = sim->now,
+                        .pairs = g_ptr_array_new_with_free_func(pair_free) };
+                g_ptr_array_add(sim->oracle->outages, outage);
+                follow_outage(sim, outage, after);
+        }
+}
+
+/* ---- what must be sent ---- */
+
+/* An edit of the alert may have dropped the DOWN before any service saw it. */
+static bool lacks_down(const Pair *pair) {
+        return !pair->knows || (!pair->down->is_pending && !pair->down->is_answered);
+}
+
+static const char *find_due(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
+                const Alert *alert) {
+        if (alert->disabled || (pair->knows && pair->may_forget))
+                return NULL;
+        if (pair->knows && outage->ack_until > 0 && outage->ack_until != pair->ack_told)
+                return "ACKNOWLEDGED";
+        if (outage->phase != OUTAGE_DOWN)
+                return pair->knows && has_recovered(at, outage, check) ? "the end" : NULL;
+        if (!alert_applies(alert, check))
+                return NULL;
+        if (lacks_down(pair))
+                return moment_hold(at, check, alert, outage->since) ? NULL : "DOWN";
+        return pair->down->is_answered && !pair->down->is_refused &&
+                                               needs_reminder(at, outage, pair, check, alert)
+                               ? "REMINDER"
+                               : NULL;
+}
+
+static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t passed) {
+        const Moment at = { sim->oracle->newest, &sim->rules, sim_wall(sim, master),
+                .verdict = core_verdict(master->core) };
+        const Moment surely = { at.value, at.rules, at.now, .slack = sim->skew };
+        const Check *check = value_object(at.value, RECORD_CHECK, outage->check_id);
+        size_t n;
+        Record *const *alerts = value_slice(at.value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = alerts[i]->object;
+                Pair *pair = pair_of(outage, alert->id);
+                const char *due = find_due(&at, outage, pair, check, alert);
+                /* The pause counts from the previous notification, and again from its delivery. */
+                usec_t limit = PROMPT_USEC + (alert->per_incident ? 0 : sim->rules.gather * 22 / 10) +
+                               (sim->skew > 0 ? CLOCK_SET_USEC : 0);
+
+                if (outage->phase == OUTAGE_DOWN && !pair->knows && sim->skew == 0 &&
+                                alert_applies(alert, check) &&
+                                moment_hold(&surely, check, alert, outage->since))
+                        pair->held += passed;
+                pair->overdue = due && passed > 0 ? pair->overdue + passed : 0;
+                if (pair->overdue > limit)
+                        sim_fail(sim, "%s of %s is overdue for %s", due, outage->id, alert->id);
+        }
+}
+
+/* Time counts only while the same master runs and has no commit under way. */
+void outages_watch(Sim *sim, const SimNode *master) {
+        Oracle *oracle = sim->oracle;
+        usec_t passed = sim->now - oracle->watched_at;
+
+        if (passed < USEC_PER_SEC / 2 || master->has_backlog || master->disk.pending ||
+                        master->disk.accepted_seq != oracle->newest_seq)
+                return;
+        FOREACH (Outage, outage, oracle->outages)
+                watch_outage(sim, master, outage,
+                                oracle->watched_term == oracle->newest_term ? MIN(passed, USEC_PER_SEC / 2)
+                                                                            : 0);
+        oracle->watched_at = sim->now;
+        oracle->watched_term = oracle->newest_term;
+}
+
+char *outages_why_not_reported(Sim *sim) {
+        const Value *value = sim->oracle->newest;
+        g_autoptr(GPtrArray) alerts = value_in_order(value, RECORD_ALERT);
+
+        FOREACH (Outage, outage, sim->oracle->outages)
+                FOREACH (const Alert, alert, alerts)
+                        if (outage->phase == OUTAGE_DOWN && lacks_down(pair_of(outage, alert->id)) &&
+                                        alert_applies(alert,
+                                                        value_object(value, RECORD_CHECK, outage->check_id)))
+                                return g_strdup_printf("%s is never reported to %s", outage->id, alert->id);
+        return NULL;
+}
