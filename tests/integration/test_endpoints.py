@@ -27,6 +27,7 @@ class World(Servers):
         self.node = self.cluster.nodes[0]
         self.node.set_credentials(**credentials)
         self.cluster.up()
+        self.callback(self.node.stop)  # a killed daemon reports no leaks
         self.n = 0
 
     def __getitem__(self, name):
