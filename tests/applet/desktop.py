@@ -167,7 +167,7 @@ class Desktop:
         return [line.split("\t") for line in lines[begin[0] + 1:]] if begin else []
 
     def names(self, state=None):
-        return [row[1] for row in self.rows() if state is None or row[0] == state]
+        return [row[1] for row in self.rows() if state is None or row[0].partition(" (")[0] == state]
 
     # ---- its window ----
 

@@ -91,6 +91,7 @@ def test_the_smallest_node_id_restarted_is_no_second_master():
         first = cluster.settled()
         add_mail(first, smtp)
         first.quctl("check", "add", "tcp", "healthy", f"127.0.0.1:{tcp.port}", *FAST)
+        wait_for("UP, in a mail of its own", lambda: smtp.mails)
         first.quctl("check", "add", "tcp", "broken", "127.0.0.1:1", *FAST)
         cluster.all_see("healthy", "up")
         cluster.all_see("broken", "down")

@@ -65,7 +65,7 @@ def test_a_link_cut_between_two_has_one_master_and_no_alert():
         master = wait_for("one master, shown by all three", one_master)
         steady("one master", one_master, 6)
         text = wait_for("one of them shows it via the third", lambda: next(
-            (n.quctl("status", check=False).stdout for n in (a, b) if f"{cluster.by_id(master).name} via {c.name}" in n.quctl("status", check=False).stdout), None))
+            (n.quctl("status", check=False).stdout for n in (a, b) if f"{bed.cluster.by_id(master).name} via {c.name}" in n.quctl("status", check=False).stdout), None))
         assert text
         # its user can change things all the same
         far = b if master == a.node_id else a
