@@ -276,7 +276,7 @@ ALERTS = [
     ok("alert edit oncall --body '{{.Verb}}'", "updated alert oncall — " + VERSION, at="charlie"),
     ok("alert edit oncall --body ''", "updated alert oncall — " + VERSION),
     no(USAGE, "alert edit oncall", "nothing to change"),
-    no(REFUSED, "alert edit oncall --host h", "--smtp-host: not a field of discord alerts; remove it"),
+    no(REFUSED, "alert edit oncall --smtp-host h", "--smtp-host: not a field of discord alerts; remove it"),
     no(REFUSED, "alert edit nobody --name x", 'no alert "nobody"'),
     no(REFUSED, "alert edit oncall --name ops", 'already an alert named "ops"'),
     ok("alert default ops on", "alert ops default=on — " + VERSION),
@@ -290,16 +290,21 @@ ALERTS = [
     no(REFUSED, "alert disable nobody", 'no alert "nobody"'),
     no(REFUSED, "alert enable nobody", 'no alert "nobody"'),
     ok("alert types", r"(?s)TYPE .*\nslack +Slack +--url +built-in\n.*"),
+    ok("--json=short alert types", keys=["name", "title", "docs", "source", "problem", "per_incident", "merges_repeats",
+                                         "has_subject", "fields"]),
+    no(USAGE, "alert types all", "Unexpected argument"),
+    no(USAGE, "alert add slak x", 'Did you mean "slack"'),
+    no(USAGE, "alert edit ops --reload-preset", "has no preset"),
     ok("alert test oncall", r"test message for oncall sent: .*204.*\n", at="bravo"),
     no(REFUSED, "alert test ops", "refused"),
     no(REFUSED, "alert test nobody", 'No alert named "nobody"'),
     ok("alert render oncall", r"(?s).*homepage.*"),
-    ok("alert render --default http", r"(?s)As mail:.*On Discord:.*"),
+    ok("alert render --default http", r"(?s)As mail:.*In a chat:.*"),
     ok("alert render oncall --event recovered --body '{{.VerbLower}}'", "recovered\n"),
     ok("--json=short alert render ops", keys=["subject", "body"]),
     no(REFUSED, "alert render nobody", 'No alert named "nobody"'),
     no(USAGE, "alert render", "Name an alert"),
-    no(USAGE, "alert render oncall --event never", "down, recovered or up"),
+    no(USAGE, "alert render oncall --event never", "must be down, reminder"),
     no(USAGE, "alert render --type fax --body x", "built-in type"),
     no(USAGE, "alert render --default fax", "must be http, tcp"),
     no(REFUSED, "alert render oncall --body '{{.Nothing}}'", "the default text is sent instead", out=r"(?s).*"),
@@ -456,7 +461,8 @@ class Play:
         objects = value if isinstance(value, list) else [value]
         assert objects, "an empty list"
         for one in objects:
-            assert set(row.keys) <= set(one) if row.words.endswith(("why database", "ops")) else set(one) == set(row.keys), list(one)
+            of_preset = {"url"} if one.get("type") == "discord" else set()
+            assert set(row.keys) <= set(one) if row.words.endswith(("why database", "ops")) else set(one) - of_preset == set(row.keys), list(one)
         for name, keys in (("peers", ["node_id", "name", "advertise", "live", "last_seen", "problem"]), ("checks", CHECK_KEYS)):
             for one in value.get(name, []) if isinstance(value, dict) and "quorum" in value and "peers" in value else []:
                 assert set(one) == set(keys), list(one)
@@ -472,7 +478,7 @@ def table():
 def verb_of(words):
     while words and words[0].startswith("-"):
         words = words[2 if words[0] in ("-H", "-M", "--address") else 1:]
-    return next((verb for verb in table() if words[: len(verb.split())] == verb.split()), None)
+    return next((verb for verb in table() if words[: len(verb.split())] == verb.replace("TYPE", "discord").split()), None)
 
 
 def in_terminal(node):

@@ -150,7 +150,7 @@ def test_alert_forms():
             terminal.type("oncall").keys("Tab", "Tab").type("mail.example.org").keys("Tab", "Tab")
             terminal.type("quptime").keys("Tab").type(PASSWORD).wait("•" * len(PASSWORD))
             terminal.keys("Tab", "Tab").type("q@example.org").keys("Tab").type("ops@example.org, boss@example")
-            terminal.keys("Tab", "Tab", "Tab").wait(".Snapshot.OKCount", ".VerbLower", ".When")
+            terminal.keys("Tab", "Tab", "Tab", "Tab").wait(".Snapshot.OKCount", ".VerbLower", ".When")
             terminal.type("{{.Check.Name}}: {{.Verb}}").keys("Tab").wait(".Snapshot.OKCount")
             terminal.type("{{if eq .To \"down\"}}").keys("Enter").type("it is down").keys("Enter")
             terminal.keys("C-s").wait("line 3, column 1: unexpected EOF")
@@ -180,7 +180,8 @@ def test_alert_forms():
             seen(third, "alert", "oncall", smtp_password=None)
 
             # a Discord one; its webhook is a secret, too
-            terminal.keys("a", "o").wait("Choose a service").keys("z", "z").wait("> zulip")
+            terminal.keys("a", "o").wait("Choose a service")
+            terminal.keys("z", "z").wait("> zulip")
             terminal.keys("d").wait("Add discord alert", "not set", "Body")
             # its messages have no subject, and so it has no field for one
             assert "Subject" not in terminal.screen(), terminal.screen()
@@ -193,7 +194,7 @@ def test_alert_forms():
             terminal.keys("End", "e").wait("Edit discord alert", "chat")
             terminal.paste(" two\nlines")
             terminal.wait("chat two lines")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("template for the message body", ".Snapshot.OKCount")
+            terminal.keys(*["Tab"] * 6).wait("template for the message body", ".Snapshot.OKCount")
             terminal.paste("{{if .Check}}\n\tyes\n{{end}}").wait("→ yes")
             # a terminal that does not mark what is pasted
             terminal.paste("\nas\ntyped", bracketed=False).wait("typed")
@@ -202,7 +203,7 @@ def test_alert_forms():
 
             # more than there may be is left out, and that is said
             terminal.keys("e").wait("Edit discord alert")
-            terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").wait("template for the message body", ".Snapshot.OKCount")
+            terminal.keys(*["Tab"] * 6).wait("template for the message body", ".Snapshot.OKCount")
             terminal.paste("x" * 135000).wait("cut off at the limit of 131072 bytes", seconds=60)
             terminal.keys("Escape", "y").gone("Edit discord alert")
 
@@ -371,7 +372,7 @@ def test_small_and_large():
         # a terminal with neither colour nor anything but ASCII
         with Terminal(node, env={"LC_ALL": "C", "TERM": "vt100"}) as terminal:
             terminal.wait("Alerts (12)")
-            terminal.keys("3", "Home", "e").wait("Edit smtp alert", "+- Edit", "|v  ")
+            terminal.keys("3", "Home", "e").wait("Edit smtp alert", "+- Edit", "|v ")
             terminal.keys("Tab", "Tab", "Tab", "Tab", "Tab").type("secret").wait("******")
             terminal.keys("Escape", "y").gone("Edit smtp alert")
             terminal.quit()

@@ -78,8 +78,12 @@ static const PresetTable *chat_table(void) {
         return table;
 }
 
-static Form *chat_form(const Alert *row) {
-        return object_form_make(&chat_table()->type, "discord", row, NULL);
+static Form *chat_form(const Alert *alert) {
+        void *row = object_form_row(chat_table(), alert);
+        Form *form = object_form_make(&chat_table()->type, "discord", row, NULL);
+
+        (void) object_free(&chat_table()->type, row);
+        return form;
 }
 
 /* ---- what would be sent ---- */
@@ -275,7 +279,7 @@ static void test_credential(void) {
 
         alert_set(alert, "url", mark);
         row = object_form_row(chat_table(), alert);
-        form = chat_form(row);
+        form = chat_form(alert);
         webhook = form_input(form, "url");
         g_assert_cmpint(input_secret(webhook), ==, INPUT_SECRET_NONE);
         g_assert_cmpstr(input_text(form_input(form, "url.credential")), ==, "chat.webhook");
