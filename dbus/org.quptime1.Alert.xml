@@ -17,7 +17,7 @@
     <!-- Name: The unique name of the alert. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Type: "smtp", or a name from Manager.ListAlertTypes(). -->
+    <!-- Type: "smtp", "command", or a name from Manager.ListAlertTypes(). -->
     <property name="Type" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
@@ -46,6 +46,9 @@
     <!-- SmtpStarttls: Whether the connection is encrypted with STARTTLS. -->
     <property name="SmtpStarttls" type="b" access="read"/>
 
+    <!-- Command: The program and arguments of a command alert, or empty. -->
+    <property name="Command" type="s" access="read"/>
+
     <!-- Remind: The times after DOWN at which reminders are sent, such as "1h". The last one repeats. -->
     <property name="Remind" type="as" access="read"/>
 
@@ -55,7 +58,7 @@
     <!-- Revision: The configuration version that last changed this alert. -->
     <property name="Revision" type="t" access="read"/>
 
-    <!-- Endpoint: The host and port of the mail server, or the host of the webhook. -->
+    <!-- Endpoint: The host and port of the mail server, the host of the webhook, or the command. -->
     <property name="Endpoint" type="s" access="read"/>
 
     <!-- Pending: The number of pending notifications. -->

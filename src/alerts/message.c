@@ -49,10 +49,11 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
         message->subject_template = g_strdup(subject_template);
         message->body_template = g_strdup(body_template);
 
-        context = texts_render(message, &(TextOptions){ .names_all = type == ALERT_SMTP, .faults = found });
+        context = texts_render(
+                        message, &(TextOptions){ .names_all = type != ALERT_PRESET, .faults = found });
         texts = message_context_get(context);
         message->subject = g_strdup(texts->title.bytes);
-        if (type == ALERT_SMTP)
+        if (type != ALERT_PRESET)
                 message->body = g_strconcat(texts->text.bytes, texts->sign.n > 0 ? "\n" : "", NULL);
         else
                 message->body = g_strconcat(texts->sign.bytes, texts->message.bytes, NULL);

@@ -108,7 +108,7 @@ static char *endpoint_of(const Alert *alert) {
         if (host)
                 return g_strdup(host + strlen("://"));
         if (!alert->smtp_host || !*alert->smtp_host)
-                return NULL;
+                return g_strdup(alert->command);
         return address_join(alert->smtp_host,
                         (uint16_t) (alert->smtp_port > 0 ? alert->smtp_port : SMTP_PORT_DEFAULT));
 }

@@ -12,6 +12,7 @@
 #include "config/secrets.h"
 #include "model/credential.h"
 #include "model/fingerprint.h"
+#include "model/run.h"
 
 static int refuse(Diagnostic **reterr, const char *field, const char *format, ...) G_GNUC_PRINTF(3, 4);
 static int refuse(Diagnostic **reterr, const char *field, const char *format, ...) {
@@ -290,6 +291,12 @@ static int validate_smtp(const Alert *alert, Diagnostic **reterr) {
         return 0;
 }
 
+static int validate_command(const char *command, Diagnostic **reterr) {
+        const char *problem;
+
+        return command_split(command, NULL, &problem) < 0 ? refuse(reterr, "command", "%s", problem) : 0;
+}
+
 int alert_validate(const Alert *alert, Diagnostic **reterr) {
         int r;
 
@@ -310,6 +317,8 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
                 r = validate_id("senders", *p, reterr);
         if (r >= 0 && alert_kind(alert) == ALERT_SMTP) /* alert_bind() validates settings */
                 r = validate_smtp(alert, reterr);
+        if (r >= 0 && alert_kind(alert) == ALERT_COMMAND)
+                r = validate_command(alert->command, reterr);
         return r;
 }
 

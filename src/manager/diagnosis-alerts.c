@@ -85,9 +85,13 @@ static void check_alert(const Manager *m, const Alert *alert, const GArray *repo
         g_autofree char *name = g_strdup_printf("alert %s", alert->name), *since = NULL, *remedy = NULL;
         g_auto(GStrv) able = core_able(m->core, instant_now(), alert);
         AlertFailure failure;
+        bool is_command = alert_kind(alert) == ALERT_COMMAND;
         bool fails = alert_failure(m->value, alert, &failure);
 
-        if (fails || reached == 0)
+        if (is_command && *problems)
+                remedy = g_strdup(
+                                "install and allow the program on these nodes: see \"man quptime-runner\"");
+        else if (fails || reached == 0)
                 remedy = g_strdup_printf("fix the alert with \"quctl alert edit %s\", then run \"quctl "
                                          "alert test %s\"",
                                 alert->name, alert->name);
@@ -106,7 +110,8 @@ static void check_alert(const Manager *m, const Alert *alert, const GArray *repo
                                                    "the other nodes send",
                                 "cannot send from %s", problems);
         else if (reached > 0)
-                finding_add(findings, name, GRADE_OK, NULL, "server reachable from %u node%s", reached,
+                finding_add(findings, name, GRADE_OK, NULL, "%s %u node%s",
+                                is_command ? "program found on" : "server reachable from", reached,
                                 reached == 1 ? "" : "s");
 }
 

@@ -6,13 +6,15 @@
 #include "model/field.h"
 
 /* ALERT_PRESET comes last: it is the kind of every other type. */
-typedef enum AlertKind { ALERT_SMTP, ALERT_PRESET, _ALERT_KIND_MAX } AlertKind;
+typedef enum AlertKind { ALERT_SMTP, ALERT_COMMAND, ALERT_PRESET, _ALERT_KIND_MAX } AlertKind;
 DECLARE_STRTAB(alert_kind, AlertKind);
 
 #define SMTP_PORT_TLS 465     /* implicit TLS, RFC 8314 */
 #define SMTP_PORT_DEFAULT 587 /* submission, RFC 6409 */
 
-#define RECIPIENT_WEBHOOK "webhook" /* the only recipient of an alert without addresses */
+/* the only recipient of an alert without addresses */
+#define RECIPIENT_WEBHOOK "webhook"
+#define RECIPIENT_COMMAND "command"
 
 typedef struct Alert {
         char *id; /* UUID */
@@ -29,6 +31,7 @@ typedef struct Alert {
         char *smtp_from;
         char **smtp_to;
         bool smtp_starttls;
+        char *command;       /* see command_split() */
         GPtrArray *settings; /* of Setting, sorted by name */
         char *preset;        /* its text; config/settings.h sets it */
         char *preset_origin; /* scheme, host and port of the service, if they are known */

@@ -26,6 +26,7 @@ DEFINE_STRTAB_OF(check_kind, CheckKind, check_kinds);
 
 const AlertKindInfo alert_kinds[_ALERT_KIND_MAX] = {
         [ALERT_SMTP] = { "smtp", "Send notifications by mail", "Mail" },
+        [ALERT_COMMAND] = { "command", "Send notifications to a program", "Your own program" },
         [ALERT_PRESET] = { ANY_PRESET, "Send notifications to a service" },
 };
 DEFINE_STRTAB_OF(alert_kind, AlertKind, alert_kinds);

@@ -12,6 +12,7 @@ static const Field run_request_fields[] = {
         FIELD(RunRequest, command, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(RunRequest, timeout, FIELD_USEC),
         FIELD(RunRequest, dry, FIELD_BOOL),
+        FIELD(RunRequest, log, FIELD_BOOL),
 };
 const ObjectType run_request_type = OBJECT_TYPE(RunRequest, "request", run_request_fields);
 

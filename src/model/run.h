@@ -19,6 +19,7 @@ typedef struct RunRequest {
         char *command;
         usec_t timeout;
         bool dry; /* only look the program up; RUN_EXITED with status 0 if it may run */
+        bool log; /* if the exit status is not 0, copy the output to the runner's journal */
 } RunRequest;
 DECLARE_OBJECT(RunRequest, run_request);
 

@@ -2,6 +2,7 @@
 #include "runner/worker.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 
@@ -100,6 +101,10 @@ void worker_serve(const WorkerSettings *settings, int fd) {
 
         clean(&result->output);
         clean(&result->errors);
+        if (request && request->log && result->status != 0)
+                (void) fprintf(stderr, "%.*s failed with exit status %" G_GUINT64_FORMAT ".\n%s\n%s\n",
+                                (int) strcspn(request->command, " "), request->command, result->status,
+                                result->output, result->errors);
         answer = codec_encode_text(&run_result_type, result);
         (void) send(fd, answer, strlen(answer), MSG_NOSIGNAL | MSG_DONTWAIT);
 }

@@ -43,4 +43,5 @@ bool sending_is_allowed(Sending *sending);
 #define ANSWER_NOT_ALLOWED "not sent: this node is no longer responsible for the notification"
 
 extern const SenderVTable smtp_sender;
+extern const SenderVTable command_sender;
 extern const SenderVTable webhook_sender;

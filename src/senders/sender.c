@@ -9,6 +9,7 @@
 
 const SenderVTable *const sender_vtables[_ALERT_KIND_MAX] = {
         [ALERT_SMTP] = &smtp_sender,
+        [ALERT_COMMAND] = &command_sender,
         [ALERT_PRESET] = &webhook_sender,
 };
 

@@ -4,6 +4,8 @@
 import contextlib
 import json
 import os
+import pathlib
+import re
 import socket
 import subprocess
 
@@ -58,8 +60,8 @@ class Host:
 
 
 @contextlib.contextmanager
-def host():
-    with Cluster(1, timing="confirm-delay=200ms") as cluster:
+def host(timing=""):
+    with Cluster(1, timing="confirm-delay=200ms" + timing) as cluster:
         yield Host(cluster)
         cluster.nodes[0].stop()
 
@@ -162,6 +164,46 @@ def test_a_missing_or_lying_runner_is_no_outage():
                         connection.send(answer)
                         break
             h.expect("ok", "unknown", reason)
+
+
+def test_outcomes_of_a_command_alert():
+    with host() as h:
+        h.program("run", 'echo hunter2; eval "$1"')
+        h.node.quctl("alert", "add", "command", "pager", "--command", "run true")
+        report = h.node.quctl("doctor", check=False).stdout
+        assert "quptime-runner@alerts.socket" in report and "man quptime-runner" in report, report
+        h.start_runner("alerts")
+        h.node.quctl("alert", "test", "pager")
+        cases = [("run 'exit 65'", "exit status 65"), ("run 'kill $$'", "SIGTERM"), ("other", "not a program")]
+        if os.environ.get("QUPTIME_LONG"):
+            cases.append(("run 'sleep 99'", "timed out"))
+        for command, reason in cases:
+            h.node.quctl("alert", "edit", "pager", "--command", command)
+            done = h.node.quctl("alert", "test", "pager", check=False)
+            assert done.returncode == 1 and reason in done.stderr and "hunter2" not in done.stderr + h.node.text(), done
+
+
+def test_a_command_gets_all_items_and_the_same_input_again():
+    page = (pathlib.Path(__file__).resolve().parents[2] / "docs" / "channels.md").read_text()
+    example = json.loads(re.search("## Run a program.*?```json(.*?)```", page, re.S)[1])
+    with host(",gather=3s") as h:
+        h.start_runner("alerts")
+        h.program("pager", "cat >>$BASE/input; test $(wc -l <$BASE/input) != 1")
+        h.node.quctl("alert", "add", "command", "pager", "--command", "pager", "--default")
+        names = ["a", "b", 'c "ä"']
+        for name in names:
+            h.node.quctl("check", "add", "tcp", name, "127.0.0.1:9")
+        wait_for("the retry", lambda: h.lines("input").count(h.lines("input")[0]) == 2 if h.lines("input") else False)
+
+        def items():
+            return [item for line in h.lines("input")[1:] for item in json.loads(line)["items"]]
+        wait_for("all checks", lambda: sorted(item["check"]["name"] for item in items()) == names)
+        assert len(h.lines("input")) <= 3, "nothing was gathered"
+        first = json.loads(h.lines("input")[0])
+        assert first.keys() == example.keys() and first["title"].startswith("DOWN "), first
+        for item in items():
+            assert item.keys() == example["items"][0].keys(), item
+            assert (item["event"], item["test"], item["votes"]) == ("down", False, {"ok": 0, "failing": 1}), item
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
 import contextlib
 import json
 import os
+import re
 import socket
 import threading
 import time
@@ -96,6 +97,27 @@ def test_a_hostile_plugin():
         echo "$(id -un) can $worked."; exit 2""")
     with node.own_checks("exec", {"hostile": "hostile"}):
         node.expect("hostile", "down", "quptime-checks can <touch /tmp/x>.")
+
+
+def test_apprise_as_the_page_says():
+    """Only one node has the program, and it is not the master."""
+    shared = bed.shared()
+    master = shared.cluster()
+    node = next(node for node in shared.nodes if node is not master)
+    hook = harness.Webhook(WORLD, 8081, shared.bed.world).start()
+    hook.script = [(500, {}), (200, {})]
+    node.sh("install -D -m 600 /dev/stdin /etc/credstore/apprise.conf; mkdir -p /opt/alerts;"
+            "cp $(dirname $(command -v quctl))/../share/doc/quptime/examples/apprise-alert /opt/alerts",
+            input=f"json://{WORLD}:8081/token\n")
+    node.drop_in("quptime-runner@alerts.service", re.search(
+        "## Run a program.*?```ini(.*?)```", (bed.ROOT / "docs" / "channels.md").read_text(), re.S)[1])
+    master.quctl("alert", "add", "command", "apprise", "--command", "apprise-alert")
+    assert master.quctl("alert", "test", "apprise", check=False).returncode == 1
+    assert "error=500" in node.log(20, "-u", "quptime-runner@alerts")
+    with master.own_checks("tcp", {"db": f"{WORLD}:9"}, "--alerts", "apprise"):
+        wait_for("the notification", lambda: len(hook.requests) == 2, 40)
+        assert hook.requests[1][2]["title"] == "DOWN db" and "refused" in hook.requests[1][2]["message"], hook.requests
+        master.quctl("alert", "remove", "apprise")
 
 
 def load():

@@ -1675,6 +1675,7 @@ class ExitStatus(Case):
         "alert disable x": "DisableAlert",
         "check remove x": "RemoveCheck",
         "alert add smtp n --host=h --from=f --to=t": "AddAlert",
+        "alert add command n --command=c": "AddAlert",
         "alert add discord n --webhook=u": "AddAlert",
         "alert list": "ListAlerts",
         "alert edit ops --host=h": "EditAlert",
