@@ -32,7 +32,7 @@ NOW = r"\(cluster version now \d+\)\n"
 # what prints an object or a list: each has a row with JSON
 LISTS = {"status", "why", "node list", "check list", "alert list", "trust list", "config show", "alert render", "monitor",
          "doctor"}
-CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail"]
+CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail", "holds"]
 STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "peers", "alerts", "checks"]
 ROOT = MANUAL.parents[1]
 # the settings from their table, and the properties on the bus
