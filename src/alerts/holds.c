@@ -9,6 +9,7 @@ const RuleTiming rule_timing_default = {
         .grace = 2 * USEC_PER_MINUTE,
         .calm = 10 * USEC_PER_MINUTE,
         .behind = USEC_PER_HOUR,
+        .node_silent = USEC_PER_MINUTE,
         .alert_failing = 10 * USEC_PER_MINUTE,
 };
 

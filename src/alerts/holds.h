@@ -13,6 +13,7 @@ typedef struct RuleTiming {
         usec_t calm;          /* 10 min: an incident reopens if its check goes down again earlier */
         usec_t behind;        /* 1 h: the longest hold by a dependency */
         usec_t alert_failing; /* 10 min: then an alert that fails is reported */
+        usec_t node_silent;   /* 1 min: then the other nodes vote that a node is down */
 } RuleTiming;
 extern const RuleTiming rule_timing_default;
 

@@ -7,6 +7,7 @@
 #include "base/cleanup.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/node-check.h"
 
 struct Board {
         const BoardObserver *observer;
@@ -120,6 +121,8 @@ void board_set_checks(Board *board, const GPtrArray *checks, bool after_gap) {
                 const char *id = check->check.id ?: "";
                 Row *row = board_find(board, id);
 
+                if (node_check_is_hidden(check))
+                        continue;
                 if (row)
                         reordered |= update_row(board, row, check, after_gap);
                 else if (*id) {

@@ -183,7 +183,7 @@ int client_read_checks(Client *client, client_page_t take, void *userdata, Clien
                         r = answer_read(method_find("ListChecks"), reply, &answer, reterr);
                 if (r < 0)
                         break;
-                total = MIN(answer->total, CHECKS_MAX);
+                total = MIN(answer->total, CHECKS_MAX + PEERS_MAX);
                 take(answer_take(&answer->checks, check_info_free_item), userdata);
                 if (offset >= total)
                         break;

@@ -274,7 +274,7 @@ static void take_checks(Live *live, GPtrArray *page, uint64_t total) {
                         (void) g_hash_table_insert(fresh->by_id, g_strdup(check->check.id), check);
         }
         g_ptr_array_extend_and_steal(fresh->list, page);
-        if (n > 0 && fresh->list->len < MIN(total, CHECKS_MAX)) {
+        if (n > 0 && fresh->list->len < MIN(total, CHECKS_MAX + PEERS_MAX)) {
                 ask(live);
                 return;
         }

@@ -113,8 +113,8 @@ static void remember(Plan *plan) {
 /* A change of the configuration increments the version and is remembered. CHANGE_RECORDS needs neither: its
  * expected digests make a repeat harmless. So do the number and time of a beat. */
 static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
-        plan_follow_nodes(plan);
         plan_update_references(plan);
+        plan_follow_nodes(plan);
         plan_update_periods(plan);
         plan_collect_templates(plan);
         plan_follow_checks(plan);

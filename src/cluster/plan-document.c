@@ -109,6 +109,8 @@ static void remove_missing(Plan *plan, const DocumentList *list, const GPtrArray
         for (unsigned i = 0; i < missing->len; i++) {
                 const Record *record = g_ptr_array_index(missing, i);
 
+                if (record->kind == RECORD_CHECK && ((const Check *) record->object)->type == CHECK_NODE)
+                        continue;
                 delta_delete(plan->delta, record->kind, record->id);
                 if (record->kind == RECORD_CHECK) {
                         delta_delete(plan->delta, RECORD_STATUS, record->id);
@@ -131,7 +133,7 @@ static bool remove_missing_peer(Plan *plan, const GPtrArray *objects) {
         return plan_remove_peer(plan, ((const Record *) g_ptr_array_index(missing, 0))->object);
 }
 
-static bool plan_lists(Plan *plan, const Document *document) {
+static bool plan_lists(Plan *plan, Document *document) {
         const DocumentList *peers = &document_lists[DOCUMENT_PEERS],
                            *alerts = &document_lists[DOCUMENT_ALERTS],
                            *checks = &document_lists[DOCUMENT_CHECKS],
@@ -150,6 +152,7 @@ static bool plan_lists(Plan *plan, const Document *document) {
 
         if (!remove_missing_peer(plan, document->peers))
                 return false;
+        plan_node_entries(plan, document);
         remove_missing(plan, alerts, document->alerts);
         remove_missing(plan, checks, document->checks);
         remove_missing(plan, windows, document->maintenance);

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What a change means for the objects that refer to nodes. References follow a renamed node. They outlive a
- * removed node, so that a replacement of the same name takes over. */
+/* What a change means for the checks of nodes, and for the objects that refer to nodes. References follow a
+ * renamed node. They outlive a removed node, so that a replacement of the same name takes over. */
 
 #include <string.h>
 
+#include "base/text.h"
 #include "cluster/plan.h"
+#include "model/node-check.h"
 
 /* The new name, if the reference was the name of a node and no longer is. Otherwise NULL. */
 static const char *renamed_to(const Plan *plan, const Value *after, const char *reference) {
@@ -47,7 +49,7 @@ static bool changes(const Plan *plan, RecordKind kind) {
         return false;
 }
 
-void plan_follow_nodes(Plan *plan) {
+static void follow_references(Plan *plan) {
         _cleanup_(value_unrefp) Value *after = NULL;
 
         if (!changes(plan, RECORD_PEER))
@@ -57,4 +59,105 @@ void plan_follow_nodes(Plan *plan) {
                 for (size_t i = 0; i < list->type->n_fields; i++)
                         if (list->type->fields[i].flags & FIELD_NODES)
                                 follow_renames(plan, after, list, &list->type->fields[i]);
+}
+
+/* ---- the checks of nodes ---- */
+
+bool plan_respects_node_check(Plan *plan, const Check *base, const Check *check) {
+        const Field *field;
+
+        if ((base ?: check)->type != CHECK_NODE)
+                return true;
+        if (!base)
+                return plan_refuse(plan, CHANGE_INVALID,
+                                "Checks of type node are built in. To list them, run \"quctl check list "
+                                "--all\".");
+        if (!check)
+                return plan_refuse(plan, CHANGE_REFUSED,
+                                "The check of a node cannot be removed. To turn it off, run \"quctl check "
+                                "disable %s\".",
+                                base->name ?: "");
+        field = node_check_fixed_difference(base, check);
+        return !field || plan_refuse(plan, CHANGE_INVALID, "%s: " NODE_CHECK_FIXED_TEXT, field->name);
+}
+
+/* A reference to the name would silently mean the other check. */
+bool plan_yields_name(const Plan *plan, const Check *check, const char *name) {
+        g_autoptr(GPtrArray) checks = NULL, windows = NULL;
+
+        if (check->type != CHECK_NODE || !node_name_is_valid(name) || strcmp(name, check->id) == 0)
+                return false;
+        checks = value_in_order(plan->value, RECORD_CHECK);
+        windows = value_in_order(plan->value, RECORD_WINDOW);
+        FOREACH (const Check, other, checks)
+                if (strv_has(other->depends_on, name))
+                        return false;
+        FOREACH (const Maintenance, window, windows)
+                if (strv_has(window->checks, name))
+                        return false;
+        return true;
+}
+
+/* A node is live when it becomes a voter, so its check begins as up, and without a notification. */
+static void put_check(Plan *plan, const Check *old, Check *check_consumed) {
+        _cleanup_(check_freep) Check *check = check_consumed;
+        const CheckStatus status = { .check_id = check->id,
+                .state = CHECK_UP,
+                .since = MIN(plan->change->asked_at, RFC3339_LAST_USEC),
+                .was_known = true };
+
+        if (old && !plan_differs(&check_type, old, check))
+                return;
+        if (!old)
+                delta_put_object(plan->delta, RECORD_STATUS, check_status_copy(&status));
+        check->revision = plan->meta->version;
+        delta_put_object(plan->delta, RECORD_CHECK, TAKE_PTR(check));
+}
+
+void plan_node_entries(Plan *plan, Document *document) {
+        FOREACH (const Peer, peer, document->peers) {
+                const Check *old = value_object(plan->value, RECORD_CHECK, peer->node_id);
+                Check *entry = document_check(document, peer->node_id);
+
+                if (!(entry || old) || (entry ?: old)->type != CHECK_NODE)
+                        continue;
+                put_check(plan, old, node_check_new(peer, document->checks, entry));
+                if (entry && g_ptr_array_remove(document->checks, entry))
+                        (void) check_free(entry);
+        }
+}
+
+/* A node that is alone gets no check, because no other node could report it. */
+static void follow_checks(Plan *plan) {
+        _cleanup_(value_unrefp) Value *after = value_apply(plan->value, plan->delta);
+        g_autoptr(GPtrArray) checks = g_ptr_array_new();
+        size_t n;
+        Record *const *records = value_slice(after, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                Check *check = records[i]->object;
+
+                g_ptr_array_add(checks, check);
+                if (check->type != CHECK_NODE || value_peer(after, check->id))
+                        continue;
+                delta_delete(plan->delta, RECORD_CHECK, check->id);
+                delta_delete(plan->delta, RECORD_STATUS, check->id);
+        }
+        for (size_t i = 0; i < value_n_voters(after); i++) {
+                const Peer *peer = value_peer(after, value_voter(after, i));
+                const Check *old = value_object(after, RECORD_CHECK, peer->node_id);
+
+                if (old ? old->type == CHECK_NODE : text_is_set(peer->name) && value_n_voters(after) > 1)
+                        put_check(plan, old, node_check_new(peer, checks, old));
+        }
+}
+
+void plan_follow_nodes(Plan *plan) {
+        unsigned n_ops = plan->delta->ops->len;
+
+        follow_references(plan);
+        if (changes(plan, RECORD_PEER) || changes(plan, RECORD_CHECK))
+                follow_checks(plan);
+        if (plan->delta->ops->len > n_ops)
+                plan_update_references(plan);
 }

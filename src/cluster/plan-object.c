@@ -24,6 +24,8 @@ bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object,
         for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
                 const void *other = plan_find(plan, list, texts[i]);
 
+                if (other && list->type == &check_type && plan_yields_name(plan, other, texts[i]))
+                        continue;
                 if (other && g_strcmp0(document_list_id(list, other), own_id) != 0)
                         return plan_refuse(plan, CHANGE_EXISTS, "There is already %s %s named \"%s\" (%s).",
                                         list->type == &alert_type ? "an" : "a", list->type->name,
@@ -68,6 +70,9 @@ static bool nodes_exist(Plan *plan, const DocumentList *list, const void *object
 }
 
 static bool is_acceptable(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
+        if (list->type == &check_type &&
+                        !plan_respects_node_check(plan, plan_find(plan, list, own_id), object))
+                return false;
         if (!plan_is_valid(plan, list->type, object) || !nodes_exist(plan, list, object, own_id))
                 return false;
         if (list->type == &maintenance_type && !plan_accepts_window(plan, object))
@@ -303,6 +308,8 @@ bool plan_remove(Plan *plan) {
                 return false;
         if (list->type == &peer_type)
                 return plan_remove_peer(plan, object);
+        if (list->type == &check_type && !plan_respects_node_check(plan, object, /* check= */ NULL))
+                return false;
 
         plan_name_object(plan, list, object);
         delta_delete(plan->delta, record_kind_of(list->type), document_list_id(list, object));

@@ -57,8 +57,16 @@ void plan_update_periods(Plan *plan);
 void plan_complete_window(Plan *plan, Maintenance *window); /* a new one: fills in name and start */
 bool plan_accepts_window(Plan *plan, const Maintenance *window);
 bool plan_add_peer(Plan *plan, Peer *peer_consumed);
-/* Adds what follows from the planned change for the objects that refer to nodes. */
+/* Adds what follows from the planned change for the objects that refer to nodes, and for the checks of
+ * nodes. */
 void plan_follow_nodes(Plan *plan);
+/* Plans the entries for the checks of nodes and removes them from the document. A missing entry is an
+ * unedited one. */
+void plan_node_entries(Plan *plan, Document *document);
+/* Refuses what users cannot do to the check of a node. base is NULL for adding, check for removing. */
+bool plan_respects_node_check(Plan *plan, const Check *base, const Check *check);
+/* Whether this is the check of a node, and can leave its name to another check. */
+bool plan_yields_name(const Plan *plan, const Check *check, const char *name);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
 void plan_drop_notices(Plan *plan, const char *alert_id);
 void plan_collect_templates(Plan *plan);

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "model/node-check.h"
 
 typedef struct Slice {
         unsigned n_ref;
@@ -431,6 +432,19 @@ static GPtrArray *copied_in_order(const Value *value, RecordKind kind) {
         return list;
 }
 
+static GPtrArray *listed_checks(const Value *value) {
+        g_autoptr(GPtrArray) all = value_in_order(value, RECORD_CHECK);
+        GPtrArray *list = object_list_new(&check_type);
+
+        FOREACH (const Check, check, all) {
+                Check *entry = check->type == CHECK_NODE ? node_check_entry(check) : check_copy(check);
+
+                if (entry)
+                        g_ptr_array_add(list, entry);
+        }
+        return list;
+}
+
 Document *value_document(const Value *value) {
         Document *document = document_new();
         const ClusterMeta *meta = value_meta(value);
@@ -444,7 +458,7 @@ Document *value_document(const Value *value) {
                 document->extra = g_strdup(meta->extra);
         }
         document->peers = copied_in_order(value, RECORD_PEER);
-        document->checks = copied_in_order(value, RECORD_CHECK);
+        document->checks = listed_checks(value);
         document->alerts = copied_in_order(value, RECORD_ALERT);
         document->maintenance = copied_in_order(value, RECORD_WINDOW);
         return document;

@@ -5,10 +5,12 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/list.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "config/extra-fields.h"
 #include "config/import-qu.h"
+#include "config/node-entries.h"
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
@@ -105,6 +107,7 @@ static bool adopt_text(Judge *judge) {
                             &edited, input->warnings, &diagnostic) < 0)
                 return reject_diagnostic(judge, diagnostic);
         judge->edited = edited;
+        node_entries_adopt(edited, input->current->peers, input->warnings);
         drop_peers(edited);
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
                 keep_what_it_lacks(&document_lists[i], edited, input->current);
@@ -279,6 +282,12 @@ static bool check_rules(Judge *judge) {
 static bool check_removals(Judge *judge) {
         if (judge->base_is_known)
                 return true;
+
+        FOREACH (const Check, check, judge->base->checks)
+                if (check->type == CHECK_NODE && !document_check(judge->edited, check->id)) {
+                        judge->edited->checks = judge->edited->checks ?: object_list_new(&check_type);
+                        g_ptr_array_add(judge->edited->checks, check_copy(check));
+                }
 
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++) {
                 const DocumentList *list = &document_lists[i];

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/list.h"
+#include "config/node-entries.h"
 #include "config/secrets.h"
 #include "config/settings.h"
 
@@ -70,6 +71,7 @@ static void fill_id(const DocumentList *list, void *object, const Document *base
 void document_fill_ids(Document *document, const Document *base, object_id_t next_id, void *userdata) {
         assert(document);
 
+        node_entries_identify(document);
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++) {
                 const DocumentList *list = &document_lists[i];
                 const GPtrArray *objects = document_list_get(list, document);

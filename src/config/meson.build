@@ -7,6 +7,7 @@ room_sources = files(
         'host.c',
         'import-qu.c',
         'merge.c',
+        'node-entries.c',
         'preset.c',
         'secrets.c',
         'settings.c',

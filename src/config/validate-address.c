@@ -138,6 +138,8 @@ int target_validate(CheckKind type, const char *target, char **reterr_text) {
 
         if ((unsigned) type >= _CHECK_KIND_MAX)
                 return refuse(reterr_text, "the type is unknown");
+        if (type == CHECK_NODE) /* its target is derived */
+                return 0;
         form = check_kinds[type].form;
         if (form == TARGET_NONE)
                 return 0;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "config/node-entries.h"
 #include "config/validate.h"
 #include "model/document-list.h"
 
@@ -62,6 +63,17 @@ static int check_names(
         return 0;
 }
 
+static int validate_count(const DocumentList *list, const Document *document, Diagnostic **reterr) {
+        unsigned n = list_length(document_list_get(list, document));
+
+        if (n <= list->max)
+                return 0;
+        if (reterr)
+                *reterr = diagnostic_new(0, 0, list->name,
+                                g_strdup_printf("%u entries; at most %zu are allowed", n, list->max));
+        return -EINVAL;
+}
+
 static int validate_list(const DocumentList *list, const Document *document, Diagnostic **reterr) {
         g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
         const GPtrArray *objects = document_list_get(list, document);
@@ -69,13 +81,7 @@ static int validate_list(const DocumentList *list, const Document *document, Dia
 
         if (!objects)
                 return 0;
-        if (objects->len > list->max) {
-                if (reterr)
-                        *reterr = diagnostic_new(0, 0, list->name,
-                                        g_strdup_printf("%u entries; at most %zu are allowed", objects->len,
-                                                        list->max));
-                return -EINVAL;
-        }
+
         for (unsigned i = 0; i < objects->len; i++) {
                 r = object_validate(list->type, g_ptr_array_index(objects, i), reterr);
                 if (r < 0) {
@@ -186,10 +192,8 @@ static int validate_resolvers(const Document *document, Diagnostic **reterr) {
         return -EINVAL;
 }
 
-int document_validate(const Document *document, Diagnostic **reterr) {
+static int validate_expanded(const Document *document, Diagnostic **reterr) {
         int r;
-
-        assert(document);
 
         r = validate_election_timeout(document, reterr);
         if (r >= 0)
@@ -205,4 +209,19 @@ int document_validate(const Document *document, Diagnostic **reterr) {
         if (r >= 0 && list_length(document->maintenance) > 0)
                 r = validate_covered_checks(document, reterr);
         return r;
+}
+
+int document_validate(const Document *document, Diagnostic **reterr) {
+        g_autoptr(GPtrArray) derived = g_ptr_array_new_with_free_func(check_free_item), checks = NULL;
+        Document expanded = *document;
+        int r = 0;
+
+        for (size_t i = 0; r >= 0 && i < DOCUMENT_N_LISTS; i++)
+                r = validate_count(&document_lists[i], document, reterr);
+        if (r >= 0)
+                r = node_entries_validate(document, reterr);
+        if (r < 0)
+                return r;
+        expanded.checks = checks = node_entries_expand(document, derived);
+        return validate_expanded(&expanded, reterr);
 }

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "ctl/check-list.h"
+#include "base/list.h"
 #include "ctl/call.h"
 #include "ctl/id-prefix.h"
 #include "ctl/pager.h"
 #include "ctl/show.h"
 #include "ctl/text.h"
+#include "model/node-check.h"
 
 typedef struct JsonList {
         CheckList *list;
@@ -60,7 +62,8 @@ static void count_and_filter(CheckList *list, GPtrArray *checks) {
                 const char *state = check->check.disabled ? "disabled" : check_state_to_string(check->state);
 
                 list->n_down += check_is(check, CHECK_DOWN);
-                if (list->states && !g_strv_contains((const char *const *) list->states, state))
+                if ((list->states && !strv_has(list->states, state)) ||
+                                (!list->all && !list->named && node_check_is_hidden(check)))
                         g_ptr_array_remove_index(checks, i - 1);
         }
 }

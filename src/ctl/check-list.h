@@ -17,6 +17,7 @@
 typedef struct CheckList {
         GPtrArray *named;    /* of CheckInfo; NULL: all checks */
         char *const *states; /* borrowed from the arguments; NULL: all states */
+        bool all;            /* also the checks of nodes that are hidden otherwise */
         unsigned n_down;     /* counted while reading; includes the checks that --state hides */
 } CheckList;
 

@@ -26,6 +26,7 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
 
+        list.all = arguments_bool(arguments, "all");
         if (context->json != JSON_OFF) {
                 JsonOutput output = { .mode = context->json };
 
@@ -44,7 +45,8 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         return STATUS_DONE;
 }
 
-static const Flag list_flags[] = { CHECK_STATE_FLAG, {} };
+static const Flag list_flags[] = { CHECK_STATE_FLAG,
+        { .name = "all", .type = FLAG_BOOL, .help = "Also show the checks of nodes that are up" }, {} };
 
 const Verb verb_check_list = {
         .name = "check list",

@@ -71,7 +71,7 @@ static void add_verbs_of_kinds(GPtrArray *all, const Verb *verb) {
         const bool is_check = verb->type == &check_type;
         const StrTab *kinds = object_field(verb->type, "type")->names;
 
-        for (int i = 0; (size_t) i < kinds->n; i++) {
+        for (int i = 0; (size_t) i < kinds->n && kind_help(verb->type, i); i++) {
                 Verb *of_kind = verb_with_fields(verb, strtab_to_string(kinds, i));
 
                 of_kind->name = g_strdup_printf("%s %s", verb->name, of_kind->kind);

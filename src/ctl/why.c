@@ -89,6 +89,8 @@ static void add_state(Page *page) {
                 return;
         }
         line_printf(line, COLOR_NONE, " since %s (%s ago)", since, age);
+        if (e->transitions == 0)
+                return;
         line = add_label(page, "changed");
         line_printf(line, COLOR_NONE,
                         "%" G_GUINT64_FORMAT " time%s, last decided by master %s in term %" G_GUINT64_FORMAT
@@ -160,6 +162,9 @@ static void add_rule(Page *page) {
         g_autofree char *fresh = usec_to_duration(e->fresh_for), *delay = usec_to_duration(e->confirm_delay);
 
         add_section(page, "RULE");
+        if (g_strcmp0(e->type, "node") == 0)
+                line_add(lines_add(page->lines), COLOR_NONE,
+                                "A node fails this built-in check if it has been silent for a minute.");
         if (e->grace > 0)
                 line_printf(lines_add(page->lines), COLOR_NONE,
                                 "Each node votes after a beat, and every %s. A vote counts for %s.",

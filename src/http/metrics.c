@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "model/node-check.h"
 #include "model/plugin-output.h"
 
 /* ---- the format ---- */
@@ -217,6 +218,8 @@ static void append_counts(GString *text, const GPtrArray *checks) {
         for (unsigned i = 0; checks && i < checks->len; i++) {
                 const CheckInfo *check = g_ptr_array_index(checks, i);
 
+                if (node_check_is_hidden(check))
+                        continue;
                 if (check->check.disabled)
                         n_disabled++;
                 else

@@ -31,6 +31,10 @@ static bool is_object(RecordKind kind) {
         return kind == RECORD_CHECK || kind == RECORD_ALERT || kind == RECORD_PEER || kind == RECORD_WINDOW;
 }
 
+static bool is_node_check(const Check *check) {
+        return check && check->type == CHECK_NODE;
+}
+
 /* ---- configuration changes ---- */
 
 /* Returns the node that received the change, or NULL if that is no longer recorded. */
@@ -123,6 +127,8 @@ static void log_change(const DeltaOp *op, const void *before, const void *after,
         g_autofree char *detail = NULL;
         const char *name;
 
+        if (op->kind == RECORD_CHECK && is_node_check(object) && (!before || !after))
+                return; /* the entry about the node is enough */
         if (op->kind == RECORD_PEER) {
                 log_member(op->id, before, after, version_text, origin, by);
                 return;
@@ -145,7 +151,7 @@ static void log_change(const DeltaOp *op, const void *before, const void *after,
 static const Check *find_changed(const Value *after, const CheckStatus *old, const CheckStatus *new) {
         const Check *check = value_object(after, RECORD_CHECK, new->check_id);
 
-        if ((old && old->transitions == new->transitions) ||
+        if (new->transitions == 0 || (old && old->transitions == new->transitions) ||
                         (old ? old->state : CHECK_UNKNOWN) == new->state)
                 return NULL;
         return check;
@@ -247,6 +253,8 @@ static void log_missed(const Value *before, const Value *after) {
                 if (status)
                         missed += transitions_between(
                                         value_object(before, RECORD_STATUS, checks[i]->id), status);
+                if (is_node_check(checks[i]->object) && status && status->state == CHECK_UP)
+                        continue;
                 if (!((const Check *) checks[i]->object)->disabled)
                         n_in[status ? status->state : CHECK_UNKNOWN]++;
         }

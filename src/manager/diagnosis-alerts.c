@@ -152,7 +152,7 @@ static void check_coverage(
                 check_probers(m, check, findings);
                 for (unsigned j = 0; j < applying->len; j++)
                         g_hash_table_add(used, g_ptr_array_index(applying, j));
-                if (applying->len == 0 && !check->disabled && n++ == 0)
+                if (applying->len == 0 && !check->disabled && check->type != CHECK_NODE && n++ == 0)
                         example = check->name;
         }
         if (n > 0)

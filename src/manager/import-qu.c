@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "config/import-qu.h"
+#include "config/node-entries.h"
 #include "config/yaml.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
@@ -57,6 +58,7 @@ static int read_document(const IdentityFiles *files, Document **ret, char **rete
                 *reterr_text = diagnostic_to_string(diagnostic, path);
                 return r;
         }
+        node_entries_adopt(*ret, /* peers= */ NULL, warnings);
         warn_of_templates(text, size, warnings);
         for (unsigned i = 0; i < warnings->len; i++) {
                 g_autofree char *warning = diagnostic_to_string(g_ptr_array_index(warnings, i), path);

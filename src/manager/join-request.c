@@ -20,10 +20,19 @@ typedef struct Adoption {
         TransportCall *call;
 } Adoption;
 
+/* without the checks of nodes */
+static size_t n_own_checks(const Manager *m) {
+        size_t n = manager_count(m, RECORD_CHECK);
+
+        for (size_t i = 0; i < value_n_voters(m->value); i++)
+                n -= value_find(m->value, RECORD_CHECK, value_voter(m->value, i)) != NULL;
+        return n;
+}
+
 /* Joining discards this node's state, so the node must be alone and empty. */
 static bool is_free(const Manager *m) {
         return manager_count(m, RECORD_PEER) == 1 && value_voter_rank(m->value, manager_node_id(m)) == 0 &&
-               manager_count(m, RECORD_CHECK) == 0 && manager_count(m, RECORD_ALERT) == 0;
+               n_own_checks(m) == 0 && manager_count(m, RECORD_ALERT) == 0;
 }
 
 static void adoption_free(void *p) {
@@ -115,7 +124,7 @@ void manager_drop_adoptions(Manager *m) {
 void join_request_state(const Manager *m, JoinState *state) {
         state->advertise = g_strdup(m->files->config->advertise);
         state->n_peers = manager_count(m, RECORD_PEER);
-        state->n_checks = manager_count(m, RECORD_CHECK);
+        state->n_checks = n_own_checks(m);
         state->n_alerts = manager_count(m, RECORD_ALERT);
         state->is_free = is_free(m);
 }

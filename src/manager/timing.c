@@ -28,6 +28,7 @@ static const struct {
         { "calm", &current.rules.calm },
         { "behind", &current.rules.behind },
         { "alert-failing", &current.rules.alert_failing },
+        { "node-silent", &current.rules.node_silent },
         { "invite", &current.invite },
 };
 

@@ -19,7 +19,8 @@
         /* end */
 
 #define CHECK_KIND_VALUE(kind, probe) kind,
-typedef enum CheckKind { CHECK_KINDS(CHECK_KIND_VALUE) _CHECK_KIND_MAX } CheckKind;
+/* Users cannot add a CHECK_NODE: see model/node-check.h. */
+typedef enum CheckKind { CHECK_KINDS(CHECK_KIND_VALUE) CHECK_NODE, _CHECK_KIND_MAX } CheckKind;
 DECLARE_STRTAB(check_kind, CheckKind);
 
 typedef enum CheckState { CHECK_UNKNOWN, CHECK_UP, CHECK_DOWN } CheckState;

@@ -2,6 +2,8 @@
 #include "model/kinds.h"
 
 const CheckKindInfo check_kinds[_CHECK_KIND_MAX] = {
+        [CHECK_NODE] = { "node", NULL, TARGET_ADDRESS,
+                        { "alpha", "alpha.example.com:9901", "node does not respond", "node responds" } },
         [CHECK_HTTP] = { "http", "Monitor a URL", TARGET_URL,
                         { "homepage", "https://example.com/", "status 503 Service Unavailable",
                                         "status as expected" } },

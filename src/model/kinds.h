@@ -22,7 +22,7 @@ const char *target_form_value(TargetForm form); /* placeholder in help: "HOST:PO
 
 typedef struct CheckKindInfo {
         const char *name; /* in the configuration and on the bus */
-        const char *help; /* what a new one does */
+        const char *help; /* what a new one does; NULL: users cannot add one */
         TargetForm form;  /* of the target */
         struct {
                 const char *name, *target;

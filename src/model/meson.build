@@ -14,6 +14,7 @@ room_sources = files(
         'kinds.c',
         'maintenance.c',
         'methods.c',
+        'node-check.c',
         'notice.c',
         'observation.c',
         'peer.c',

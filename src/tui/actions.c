@@ -87,7 +87,7 @@ static Dialog *pick_kind(
         g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
         g_auto(GStrv) choices = NULL;
 
-        for (int i = 0; (size_t) i < kinds->n; i++) {
+        for (int i = 0; (size_t) i < kinds->n && kind_help(type, i); i++) {
                 g_autofree char *choice =
                                 g_strdup_printf("%-7s  %s", strtab_to_string(kinds, i), kind_help(type, i));
 

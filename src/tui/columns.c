@@ -6,6 +6,7 @@
 
 #include "ctl/show.h"
 #include "ctl/text.h"
+#include "model/node-check.h"
 
 #define ID_LEAST (SHORT_ID_CHARS + 1) /* with "…" */
 
@@ -216,6 +217,10 @@ static size_t check_texts(const void *row, const char **ret, size_t max) {
         return n;
 }
 
+static bool check_is_hidden(const void *row) {
+        return node_check_is_hidden(row);
+}
+
 static const ListModel check_model = {
         .columns = check_columns,
         .n_columns = N_CHECK_COLUMNS,
@@ -223,6 +228,7 @@ static const ListModel check_model = {
         .cell = check_cell,
         .compare = check_compare,
         .texts = check_texts,
+        .is_hidden = check_is_hidden,
 };
 
 /* ---- alerts ---- */

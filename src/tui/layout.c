@@ -7,6 +7,7 @@
 
 #include "ctl/show.h"
 #include "ctl/text.h"
+#include "model/node-check.h"
 #include "tui/help.h"
 
 /* Smaller terminals show only the header and the rows. */
@@ -51,6 +52,7 @@ void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *check
         for (unsigned i = 0; i < checks->len; i++) {
                 const CheckInfo *check = g_ptr_array_index(checks, i);
 
+                layout->totals[TAB_CHECKS] -= node_check_is_hidden(check);
                 layout->n_down += check_is(check, CHECK_DOWN);
                 layout->n_unknown += check_is(check, CHECK_UNKNOWN);
         }

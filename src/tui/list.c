@@ -13,6 +13,7 @@
 
 struct List {
         const ListModel *model;
+        GPtrArray *all;                /* keeps the rows alive */
         GPtrArray *rows;               /* NULL: none yet */
         GArray *shown;                 /* of unsigned: positions in rows, in the order of the screen */
         unsigned natural[COLUMNS_MAX]; /* widths without shortening */
@@ -47,6 +48,7 @@ List *list_free(List *list) {
                 return NULL;
         g_array_unref(list->shown);
         g_clear_pointer(&list->rows, g_ptr_array_unref);
+        g_clear_pointer(&list->all, g_ptr_array_unref);
         g_free(list->filter);
         g_free(list->cursor_id);
         g_free(list);
@@ -232,13 +234,19 @@ static void measure_visible(List *list, usec_t now_realtime) {
 
 /* ---- steps ---- */
 
-void list_set_rows(List *list, GPtrArray *rows, usec_t now_realtime) {
+void list_set_rows(List *list, GPtrArray *all, usec_t now_realtime) {
+        GPtrArray *rows = g_ptr_array_sized_new(all->len);
+
         assert(list);
 
-        if (list->rows != rows) {
-                g_clear_pointer(&list->rows, g_ptr_array_unref);
-                list->rows = g_ptr_array_ref(rows);
-        }
+        for (unsigned i = 0; i < all->len; i++)
+                if (!list->model->is_hidden || !list->model->is_hidden(all->pdata[i]))
+                        g_ptr_array_add(rows, all->pdata[i]);
+        (void) g_ptr_array_ref(all);
+        g_clear_pointer(&list->all, g_ptr_array_unref);
+        g_clear_pointer(&list->rows, g_ptr_array_unref);
+        list->all = all;
+        list->rows = rows;
         if (rows->len <= MEASURED_MAX || rows->len < list->measured)
                 measure(list, now_realtime);
         list->measured = rows->len;

@@ -27,6 +27,7 @@ typedef struct ListModel {
         int (*compare)(const void *a, const void *b, size_t column); /* as qsort(3) */
         /* Stores at most max borrowed texts for the filter to search. Returns their number. */
         size_t (*texts)(const void *row, const char **ret, size_t max);
+        bool (*is_hidden)(const void *row); /* may be NULL */
 } ListModel;
 
 typedef struct List List;

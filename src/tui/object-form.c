@@ -15,6 +15,7 @@
 #include "ctl/call.h"
 #include "ctl/verbs.h"
 #include "model/credential.h"
+#include "model/node-check.h"
 #include "wire/codec.h"
 
 #define FEW_LINES 2
@@ -203,6 +204,8 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
+                if (type == &check_type && strcmp(kind, "node") == 0 && !node_check_may_edit(field))
+                        continue;
                 if (!field->help || field->flags & FIELD_FILE || !field_is_of_kind(field, kind) ||
                                 (!has_subject(type) && g_str_equal(field->name, FIELD_SUBJECT_TEMPLATE)))
                         continue;
