@@ -10,6 +10,8 @@ const RuleTiming rule_timing_default = {
         .calm = 10 * USEC_PER_MINUTE,
         .behind = USEC_PER_HOUR,
         .node_silent = USEC_PER_MINUTE,
+        .no_quorum = 5 * USEC_PER_MINUTE,
+        .no_quorum_again = USEC_PER_DAY,
         .alert_failing = 10 * USEC_PER_MINUTE,
 };
 

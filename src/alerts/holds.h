@@ -8,12 +8,14 @@
 
 /* The time constants of the notification rules. Tests shorten them. */
 typedef struct RuleTiming {
-        usec_t gather;        /* 10 s: at most one message to an alert in this time */
-        usec_t grace;         /* 2 min: a hold lasts this much longer than its cause */
-        usec_t calm;          /* 10 min: an incident reopens if its check goes down again earlier */
-        usec_t behind;        /* 1 h: the longest hold by a dependency */
-        usec_t alert_failing; /* 10 min: then an alert that fails is reported */
-        usec_t node_silent;   /* 1 min: then the other nodes vote that a node is down */
+        usec_t gather;          /* 10 s: at most one message to an alert in this time */
+        usec_t grace;           /* 2 min: a hold lasts this much longer than its cause */
+        usec_t calm;            /* 10 min: an incident reopens if its check goes down again earlier */
+        usec_t behind;          /* 1 h: the longest hold by a dependency */
+        usec_t alert_failing;   /* 10 min: then an alert that fails is reported */
+        usec_t node_silent;     /* 1 min: then the other nodes vote that a node is down */
+        usec_t no_quorum;       /* 5 min without a master: then a node sends NO QUORUM */
+        usec_t no_quorum_again; /* 24 h: then it repeats that */
 } RuleTiming;
 extern const RuleTiming rule_timing_default;
 

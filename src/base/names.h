@@ -90,6 +90,7 @@
 #define FILE_PUBLIC_KEY DIR_KEYS "/public.pem"
 #define FILE_CERTIFICATE DIR_KEYS "/cert.pem"
 /* below the state directory */
+#define FILE_QUORUM "quorum.json"
 #define FILE_REGISTER "register.db"
 #define FILE_MARK "register.mark"
 

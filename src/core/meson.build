@@ -8,6 +8,7 @@ room_sources = files(
         'edit.c',
         'messages.c',
         'probing.c',
+        'quorum.c',
         'requests.c',
         'sent-messages.c',
         'target-plan.c',

@@ -46,6 +46,8 @@ typedef enum Event {
         EVENT_ABSTAINS_ENDED,
         EVENT_OVERLOADED, /* this node has more checks than it can probe */
         EVENT_OVERLOADED_ENDED,
+        EVENT_NO_QUORUM,
+        EVENT_QUORUM,
         EVENT_BUS_LOST,
         EVENT_BUS_FOUND,
         EVENT_WARNING,

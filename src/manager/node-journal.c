@@ -147,6 +147,12 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
         case CORE_REMOVED:
                 log_removal(effect, name);
                 break;
+        case CORE_QUORUM:
+                if (effect->gained)
+                        journal_event(EVENT_QUORUM, NULL, "The quorum is back.");
+                else
+                        journal_event(EVENT_NO_QUORUM, NULL, "No quorum: this node %s.", effect->text);
+                break;
         case CORE_DISK:
                 journal_event(effect->gained ? EVENT_DISK_RECOVERED : EVENT_DISK_FAILED, NULL,
                                 effect->gained ? "The database is writable again. This node counts towards "

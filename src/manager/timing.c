@@ -29,6 +29,8 @@ static const struct {
         { "behind", &current.rules.behind },
         { "alert-failing", &current.rules.alert_failing },
         { "node-silent", &current.rules.node_silent },
+        { "no-quorum", &current.rules.no_quorum },
+        { "no-quorum-again", &current.rules.no_quorum_again },
         { "invite", &current.invite },
 };
 

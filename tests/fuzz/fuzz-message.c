@@ -6,6 +6,7 @@
 #include "base/limits.h"
 #include "consensus/messages.h"
 #include "core/messages.h"
+#include "core/quorum.h"
 #include "manager/messages.h"
 #include "promise.h"
 #include "transport/handshake.h"
@@ -48,7 +49,7 @@ static const struct {
 
 /* of results, which name no method */
 static const ObjectType *const results[] = { &join_state_type, &proof_type, &test_results_type,
-        &explanation_type, &join_consent_type };
+        &explanation_type, &join_consent_type, &quorum_type };
 
 /* of the decoder: places and numbers, nothing of what came in but names of fields */
 #define SENTENCE_MAX 1024

@@ -1,0 +1,341 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "core/quorum.h"
+
+#include <string.h>
+
+#include "alerts/message.h"
+#include "alerts/notices.h"
+#include "alerts/retry.h"
+#include "base/limits.h"
+#include "base/text.h"
+#include "core/state.h"
+#include "wire/codec.h"
+
+#define PENDING_MAX 1024
+#define SENDING_MAX 16
+
+/* One notification to one recipient. After a restart it is due at once. */
+typedef struct Pending {
+        Notice *notice; /* without recipients */
+        Recipient *recipient;
+        uint64_t number; /* of the running attempt, or 0 */
+        usec_t due;      /* CLOCK_BOOTTIME */
+} Pending;
+
+struct Quorum {
+        char *node_id;
+        usec_t since;       /* CLOCK_REALTIME, the start of the incident; 0: there is none */
+        usec_t reported_at; /* CLOCK_REALTIME */
+        char **alerts;      /* IDs of those that get QUORUM */
+        GPtrArray *pending; /* in order */
+
+        /* not stored; CLOCK_BOOTTIME */
+        usec_t lost_at; /* USEC_INFINITY: there is a master */
+        usec_t report_at;
+        usec_t send_at;
+        bool changed;
+};
+
+static const Field pending_fields[] = {
+        FIELD(Pending, notice, FIELD_OBJECT, .object = &notice_type, .flags = FIELD_REQUIRED),
+        FIELD(Pending, recipient, FIELD_OBJECT, .object = &recipient_type, .flags = FIELD_REQUIRED),
+};
+static const ObjectType pending_type = OBJECT_TYPE(Pending, "notification", pending_fields);
+
+static const Field quorum_fields[] = {
+        FIELD(Quorum, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Quorum, since, FIELD_TIME),
+        FIELD(Quorum, reported_at, FIELD_TIME),
+        FIELD(Quorum, alerts, FIELD_STRV, .max = ALERTS_MAX),
+        FIELD(Quorum, pending, FIELD_LIST, .object = &pending_type, .max = PENDING_MAX),
+};
+const ObjectType quorum_type = OBJECT_TYPE(Quorum, "quorum", quorum_fields);
+
+Quorum *quorum_new(const char *node_id, const char *kept) {
+        Quorum *quorum = NULL;
+
+        if (!kept || codec_decode(&quorum_type, kept, strlen(kept), (void **) &quorum, NULL) < 0 ||
+                        g_strcmp0(quorum->node_id, node_id) != 0) {
+                (void) quorum_free(quorum);
+                quorum = object_new(&quorum_type);
+                quorum->node_id = g_strdup(node_id);
+        }
+        quorum->pending = quorum->pending ?: object_list_new(&pending_type);
+        quorum->lost_at = quorum->report_at = USEC_INFINITY;
+        quorum->send_at = quorum->pending->len > 0 ? 0 : USEC_INFINITY;
+        return quorum;
+}
+
+Quorum *quorum_free(Quorum *quorum) {
+        return object_free(&quorum_type, quorum);
+}
+
+/* ---- what to say ---- */
+
+/* "a", "a and b", "a, b and c" */
+static void append_names(GString *text, const char *prefix, const GPtrArray *names) {
+        for (unsigned i = 0; i < names->len; i++)
+                g_string_append_printf(text, "%s%s",
+                                i == 0               ? prefix
+                                : i + 1 < names->len ? ", "
+                                                     : " and ",
+                                (const char *) g_ptr_array_index(names, i));
+}
+
+static Transition *describe(const Core *core, Instant now, bool is_lost) {
+        g_autoptr(GPtrArray) peers = value_in_order(core->value, RECORD_PEER);
+        g_autoptr(GPtrArray) heard = g_ptr_array_new(), silent = g_ptr_array_new();
+        char *name = (char *) value_node_name(core->value, core->node_id);
+        g_autoptr(GString) text = g_string_new(NULL);
+        g_autofree char *detail = NULL;
+
+        FOREACH (const Peer, peer, peers) {
+                PeerLife life;
+
+                consensus_peer_life(core->consensus, now.boottime, peer->node_id, &life);
+                if (!peer->joining && strcmp(peer->node_id, core->node_id) != 0)
+                        g_ptr_array_add(life.live ? heard : silent, (char *) peer_name(peer));
+        }
+        append_names(text, "reaches ", heard);
+        append_names(text, heard->len > 0 ? ", not " : "cannot reach ", silent);
+        if (consensus_disk_failed(core->consensus))
+                g_string_append_printf(text, "%scannot write to its disk", text->len > 0 ? "; " : "");
+        detail = text_clean(is_lost ? text->str : "", DETAIL_MAX_BYTES);
+        return transition_copy(&(Transition){
+                        .check = &(Check){ .id = core->node_id, .name = name, .type = CHECK_NODE },
+                        .from = is_lost ? CHECK_UP : CHECK_DOWN,
+                        .to = is_lost ? CHECK_DOWN : CHECK_UP,
+                        .total = value_n_voters(core->value),
+                        .ok = heard->len + 1,
+                        .not_ok = silent->len,
+                        .detail = detail,
+                        .node_id = core->node_id,
+                        .node_name = name,
+                        .when = now.realtime,
+        });
+}
+
+static bool is_to(const Pending *pending, const char *alert_id, const char *address) {
+        return g_strcmp0(pending->notice->alert_id, alert_id) == 0 &&
+               g_strcmp0(pending->recipient->address, address) == 0;
+}
+
+/* A new incident begins. The recipient may know of the oldest pending one, so that stays up to its
+ * QUORUM. */
+static void drop_superseded(Quorum *quorum, const char *alert_id, const char *address) {
+        bool has_ended = false;
+
+        for (unsigned i = 0; i < quorum->pending->len; i++) {
+                const Pending *pending = g_ptr_array_index(quorum->pending, i);
+
+                if (!is_to(pending, alert_id, address))
+                        continue;
+                if (has_ended)
+                        (void) object_free(&pending_type, g_ptr_array_remove_index(quorum->pending, i--));
+                else
+                        FOREACH (const NoticeItem, item, pending->notice->items)
+                                has_ended = item->event == NOTICE_QUORUM;
+        }
+}
+
+static void enqueue(Quorum *quorum, const Alert *alert, const Transition *transition, NoticeEvent event) {
+        _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
+        NoticeItem *item;
+        Notice bare;
+
+        if (!notice)
+                return;
+        item = g_ptr_array_index(notice->items, 0);
+        g_free(item->incident);
+        item->incident = g_strdup_printf(
+                        "quorum-%.8s-%" G_GUINT64_FORMAT, quorum->node_id, quorum->since / USEC_PER_SEC);
+        item->since = quorum->since;
+        bare = *notice;
+        bare.recipients = NULL;
+        FOREACH (Recipient, recipient, notice->recipients) {
+                if (event == NOTICE_NO_QUORUM && quorum->reported_at == 0)
+                        drop_superseded(quorum, alert->id, recipient->address);
+                if (quorum->pending->len < PENDING_MAX)
+                        g_ptr_array_add(quorum->pending,
+                                        object_copy(&pending_type, &(Pending){ &bare, recipient }));
+        }
+}
+
+static void report(Core *core, Instant now, bool is_lost) {
+        _cleanup_(transition_freep) Transition *transition = describe(core, now, is_lost);
+        g_autoptr(GPtrArray) alerts = value_in_order(core->value, RECORD_ALERT);
+        g_autoptr(GStrvBuilder) notified = g_strv_builder_new();
+        CoreEffect *effect = core_emit(core, CORE_QUORUM);
+        Quorum *quorum = core->quorum;
+
+        effect->gained = !is_lost;
+        effect->text = g_strdup(transition->detail);
+        FOREACH (const Alert, alert, alerts) {
+                bool applies = is_lost && alert->is_default && !alert->disabled &&
+                               peer_is_among(value_peer(core->value, core->node_id), alert->senders);
+
+                if (!applies && !strv_has(quorum->alerts, alert->id))
+                        continue;
+                enqueue(quorum, alert, transition, is_lost ? NOTICE_NO_QUORUM : NOTICE_QUORUM);
+                g_strv_builder_add(notified, alert->id);
+        }
+        g_strfreev(quorum->alerts);
+        quorum->alerts = is_lost ? g_strv_builder_end(notified) : NULL;
+        quorum->reported_at = is_lost ? now.realtime : 0;
+        FOREACH (Pending, pending, quorum->pending) /* the network may be back, too */
+                pending->due = 0;
+        quorum->send_at = 0;
+        quorum->changed = true;
+}
+
+/* ---- when to say it ---- */
+
+static bool has_master(const Core *core, Instant now) {
+        const char *leader = consensus_leader(core->consensus);
+
+        return strcmp(leader, core->node_id) == 0 ? core_is_master(core, now) : *leader != '\0';
+}
+
+static void watch(Core *core, Instant now) {
+        const RuleTiming *timing = &core->timing;
+        Quorum *quorum = core->quorum;
+
+        /* Only a cluster with a master can have removed this node. */
+        if (has_master(core, now) || core->removed || value_voter_rank(core->value, core->node_id) < 0) {
+                if (quorum->since > 0)
+                        report(core, now, /* is_lost= */ false);
+                quorum->since = 0;
+                quorum->lost_at = quorum->report_at = USEC_INFINITY;
+        } else if (quorum->lost_at == USEC_INFINITY) {
+                /* After a restart, the incident may be open already. */
+                usec_t rest = quorum->since > 0
+                                              ? usec_sub(timing->no_quorum_again,
+                                                                usec_sub(now.realtime, quorum->reported_at))
+                                              : 0;
+
+                quorum->lost_at = now.boottime;
+                quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum, rest));
+        } else if (now.boottime >= quorum->report_at) {
+                quorum->since = quorum->since
+                                                ?: MAX(usec_sub(now.realtime,
+                                                                       now.boottime - quorum->lost_at),
+                                                                   1);
+                quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum_again, USEC_PER_SEC));
+                report(core, now, /* is_lost= */ true);
+        }
+}
+
+/* ---- sending ---- */
+
+/* Returns false if the alert no longer has the recipient. */
+static bool start(Core *core, Pending *pending) {
+        Record *alert = (Record *) value_find(core->value, RECORD_ALERT, pending->notice->alert_id);
+        CoreEffect *effect;
+        Message *message;
+        unsigned flags;
+
+        if (!alert || !alert_has_recipient(alert->object, pending->recipient->address) ||
+                        message_render(core->value, pending->notice, &message, &flags, /* faults= */ NULL) <
+                                        0)
+                return false;
+        effect = core_emit(core, CORE_DELIVER);
+        effect->number = pending->number = ++core->last_number;
+        effect->alert = record_ref(alert);
+        effect->recipient = g_strdup(pending->recipient->address);
+        effect->message = message;
+        return true;
+}
+
+static void drop(Quorum *quorum, Pending *pending) {
+        (void) g_ptr_array_remove(quorum->pending, pending);
+        (void) object_free(&pending_type, pending);
+        quorum->send_at = 0;
+        quorum->changed = true;
+}
+
+static void start_due(Core *core, Instant now) {
+        g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        Quorum *quorum = core->quorum;
+        g_autoptr(GPtrArray) all = g_ptr_array_copy(quorum->pending, NULL, NULL);
+        unsigned n_sending = 0;
+
+        quorum->send_at = USEC_INFINITY;
+        FOREACH (const Pending, pending, all)
+                n_sending += pending->number > 0;
+        FOREACH (Pending, pending, all) {
+                bool is_first = g_hash_table_add(seen, g_strjoin("\n", pending->notice->alert_id,
+                                                                       pending->recipient->address, NULL));
+
+                if (!is_first || pending->number > 0 || n_sending >= SENDING_MAX)
+                        continue;
+                if (pending->due > now.boottime)
+                        quorum->send_at = MIN(quorum->send_at, pending->due);
+                else if (start(core, pending))
+                        n_sending++;
+                else
+                        drop(quorum, pending);
+        }
+}
+
+bool quorum_decide(Core *core, Instant now) {
+        Quorum *quorum = core->quorum;
+
+        watch(core, now);
+        if (quorum->changed) {
+                quorum->changed = false;
+                core_emit(core, CORE_KEEP)->text = codec_encode_text(&quorum_type, quorum);
+                return true;
+        }
+        if (now.boottime < quorum->send_at)
+                return false;
+        start_due(core, now);
+        return true;
+}
+
+static Pending *find(const Quorum *quorum, uint64_t number) {
+        FOREACH (Pending, pending, quorum->pending)
+                if (number > 0 && pending->number == number)
+                        return pending;
+        return NULL;
+}
+
+bool quorum_is_sending(const Quorum *quorum, uint64_t number) {
+        return find(quorum, number);
+}
+
+void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOutcome *outcome) {
+        Pending *pending = find(core->quorum, number);
+        Recipient *recipient;
+        Notice *result;
+
+        if (!pending)
+                return;
+        recipient = pending->recipient;
+        recipient->attempts++;
+        g_free(recipient->answer);
+        recipient->answer = text_clean(outcome->answer ?: "", DETAIL_MAX_BYTES);
+        if (outcome->result == ATTEMPT_DELIVERED)
+                recipient->state = DELIVERY_DELIVERED;
+        else if (outcome->result == ATTEMPT_REFUSED)
+                recipient->state = DELIVERY_REFUSED;
+        else if (retry_gives_up(pending->notice->created, now.realtime, recipient->attempts))
+                recipient->state = DELIVERY_GAVE_UP;
+
+        result = notice_copy(pending->notice);
+        result->recipients = result->recipients ?: object_list_new(&recipient_type);
+        g_ptr_array_add(result->recipients, recipient_copy(recipient));
+        core_emit(core, CORE_QUORUM_ATTEMPTED)->notice = record_new(RECORD_NOTICE, result);
+
+        pending->number = 0;
+        pending->due = now.boottime + retry_delay(outcome->result == ATTEMPT_NEEDS_EDIT
+                                                                      ? RETRY_RARELY
+                                                                      : recipient->attempts,
+                                                      outcome->retry_after_usec, number);
+        core->quorum->send_at = 0;
+        if (recipient->state != DELIVERY_OWED)
+                drop(core->quorum, pending);
+}
+
+usec_t quorum_deadline(const Quorum *quorum) {
+        return MIN(quorum->report_at, quorum->send_at);
+}
