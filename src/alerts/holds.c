@@ -12,6 +12,7 @@ const RuleTiming rule_timing_default = {
         .node_silent = USEC_PER_MINUTE,
         .no_quorum = 5 * USEC_PER_MINUTE,
         .no_quorum_again = USEC_PER_DAY,
+        .reboot = 10 * USEC_PER_MINUTE,
         .alert_failing = 10 * USEC_PER_MINUTE,
 };
 

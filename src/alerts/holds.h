@@ -16,6 +16,7 @@ typedef struct RuleTiming {
         usec_t node_silent;     /* 1 min: then the other nodes vote that a node is down */
         usec_t no_quorum;       /* 5 min without a master: then a node sends NO QUORUM */
         usec_t no_quorum_again; /* 24 h: then it repeats that */
+        usec_t reboot;          /* 10 min of maintenance for a node that announces its shutdown */
 } RuleTiming;
 extern const RuleTiming rule_timing_default;
 

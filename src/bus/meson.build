@@ -11,6 +11,7 @@ bus_sources = files(
         'error.c',
         'json.c',
         'log-control.c',
+        'logind.c',
         'message-size.c',
         'methods.c',
         'objects.c',

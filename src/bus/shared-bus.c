@@ -7,6 +7,7 @@
 #include <time.h>
 
 #include "base/names.h"
+#include "bus/logind.h"
 #include "manager/journal.h"
 
 #define RETRY_MAX_USEC (30 * USEC_PER_SEC)
@@ -18,6 +19,7 @@ struct SharedBus {
         BusKind kind;
         Connection *connection; /* NULL: none now */
         sd_bus_slot *request;
+        Logind *logind;
         sd_event_source *retry;
         sd_event_source *start_timeout; /* until settled */
         usec_t first_usec;
@@ -87,6 +89,8 @@ static int on_name(sd_bus_message *m, void *userdata, sd_bus_error *reterr) {
         if (!sd_bus_message_is_method_error(m, NULL) && sd_bus_message_read(m, "u", &answer) > 0 &&
                         (answer == 1 || answer == 4)) { /* primary owner, or already owner */
                 s->owned = true;
+                if (s->kind == BUS_SYSTEM)
+                        s->logind = logind_new(sd_bus_message_get_bus(m), s->bus->manager);
                 s->pause_usec = s->first_usec;
                 if (s->logged)
                         journal_event(EVENT_BUS_FOUND, NULL, "Reconnected to the %s bus as %s.",
@@ -171,6 +175,7 @@ SharedBus *shared_bus_free(SharedBus *shared) {
                 return NULL;
 
         (void) sd_bus_slot_unref(shared->request);
+        (void) logind_free(shared->logind);
         (void) sd_event_source_disable_unref(shared->retry);
         (void) sd_event_source_disable_unref(shared->start_timeout);
         g_free(shared);
@@ -194,5 +199,6 @@ void shared_bus_lost(SharedBus *shared, const Connection *connection) {
         shared->connection = NULL;
         shared->request = sd_bus_slot_unref(shared->request);
         shared->owned = false;
+        shared->logind = logind_free(shared->logind);
         missing(shared, "the connection was lost");
 }

@@ -59,6 +59,8 @@ void consensus_persisted(Consensus *c, usec_t now, uint64_t number, int error, C
 void consensus_connected(Consensus *c, usec_t now, const char *node, ConsensusEffects *effects);
 /* The leader does not hand over before `until`, unless it is being removed. */
 void consensus_delay_handover(Consensus *c, usec_t until);
+/* While set, this node hands over as soon as it can, and is no candidate for a handover. */
+void consensus_resign(Consensus *c, bool resigns);
 /* Reports the incarnation and host (copied) seen on a connection. If a peer reports that another host uses
  * this node's identity, `node` is this node. */
 void consensus_sighted(Consensus *c, usec_t now, const char *node, uint64_t incarnation, const char *host);

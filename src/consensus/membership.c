@@ -54,7 +54,8 @@ static bool may_lead(const Consensus *c, const char *node_id) {
 
         if (!is_current(c, node_id) || !said || !said->hears_majority || c->now < peering->handover_next)
                 return false;
-        return is_leaving(c) || liveness_unbroken(&c->liveness, c->now, node_id) >= c->timing.settle;
+        return is_leaving(c) || c->resigns ||
+               liveness_unbroken(&c->liveness, c->now, node_id) >= c->timing.settle;
 }
 
 static const char *choose_successor(const Consensus *c) {
@@ -64,7 +65,7 @@ static const char *choose_successor(const Consensus *c) {
                 const char *voter = value_voter(value, i);
 
                 if (strcmp(voter, c->node_id) == 0) {
-                        if (!is_leaving(c))
+                        if (!is_leaving(c) && !c->resigns)
                                 return NULL;
                 } else if (may_lead(c, voter)) {
                         return voter;
@@ -89,6 +90,10 @@ static void hand_over(Consensus *c, const char *successor) {
 
 void consensus_delay_handover(Consensus *c, usec_t until) {
         c->handover_at = MAX(c->handover_at, until);
+}
+
+void consensus_resign(Consensus *c, bool resigns) {
+        c->resigns = resigns;
 }
 
 void membership_step(Consensus *c) {

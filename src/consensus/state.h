@@ -159,12 +159,13 @@ struct Consensus {
         usec_t ping_next;
         usec_t handover_at;    /* no handover to a smaller node ID before this time */
         bool commit_announced; /* the last ping had the newest commit */
-        usec_t leaving_until;  /* a pending change removes this node: hand over first */
-        GQueue queue;          /* of Queued */
-        GPtrArray *proposed;   /* of Queued, in the current proposal */
-        GQueue refused;        /* of ForwardAnswer: refusals in this term, oldest first */
-        Stamp proposed_on;     /* the base of the newest proposal */
-        char *offer_text;      /* of this step, against offer_base (seq 0: whole); NULL: none yet */
+        bool resigns;
+        usec_t leaving_until; /* a pending change removes this node: hand over first */
+        GQueue queue;         /* of Queued */
+        GPtrArray *proposed;  /* of Queued, in the current proposal */
+        GQueue refused;       /* of ForwardAnswer: refusals in this term, oldest first */
+        Stamp proposed_on;    /* the base of the newest proposal */
+        char *offer_text;     /* of this step, against offer_base (seq 0: whole); NULL: none yet */
         Stamp offer_base;
 
         /* requests */

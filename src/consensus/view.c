@@ -123,7 +123,7 @@ static void send_heartbeat(Consensus *c, const Peer *peer) {
                 .leader = storage_has_term(c) ? c->leader : (char *) "", /* of that term */
                 .committed_term = c->shown.at.term,
                 .committed_seq = c->shown.at.seq,
-                .hears_majority = view_hears_majority(c),
+                .hears_majority = view_hears_majority(c) && !c->resigns,
                 .uncounted = uncounted,
         };
 

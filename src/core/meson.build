@@ -11,6 +11,7 @@ room_sources = files(
         'quorum.c',
         'requests.c',
         'sent-messages.c',
+        'shutdown.c',
         'target-plan.c',
         'test-messages.c',
 )

@@ -1,13 +1,21 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The messages about deliveries, all one-way. See also consensus/messages.h and verdict/messages.h. */
+/* The messages of core/, all one-way. See also consensus/messages.h and verdict/messages.h. */
 
 #include "model/notice.h"
 
 #define METHOD_CREDENTIALS "alert.credentials" /* to all: CredentialsHeld */
 #define METHOD_DELIVER "alert.deliver"         /* from the master: DeliverParams */
 #define METHOD_DELIVERED "alert.delivered"     /* to the node that asked: DeliveredParams */
+
+#define METHOD_SHUTDOWN "node.shutdown" /* to the master: ShutdownParams */
+
+/* It is always about the sender, and the master chooses the duration. */
+typedef struct ShutdownParams {
+        bool active; /* false: the node is back, or its shutdown was cancelled */
+} ShutdownParams;
+DECLARE_OBJECT(ShutdownParams, shutdown_params);
 
 /* The names of the alerts' credentials that the sender can read. */
 typedef struct CredentialsHeld {

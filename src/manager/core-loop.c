@@ -172,6 +172,9 @@ static void run_effect(Manager *m, CoreEffect *effect) {
         case CORE_CREDENTIALS:
                 report_credentials(m, effect->names);
                 return;
+        case CORE_PREPARED:
+                m->inhibitor_fd = close_fd(m->inhibitor_fd);
+                return;
         case CORE_KEEP:
                 keep(m, TAKE_PTR(effect->text));
                 return;
@@ -290,5 +293,6 @@ void core_loop_stop(Manager *m) {
         m->core = core_free(m->core); /* first, so that late write results are ignored */
         m->store = store_free(m->store);
         calls_abort(m->calls);
+        m->inhibitor_fd = close_fd(m->inhibitor_fd);
         m->n_edits = 0;
 }

@@ -66,6 +66,7 @@ struct Manager {
         Diagnosis *diagnosis; /* never NULL */
         Targets *targets;     /* NULL: off */
         Calls *calls;
+        int inhibitor_fd; /* delays the shutdown of the host; -1: none */
         int *peer_fds;
         GPtrArray *rejecting; /* before init: see socket-activation.h */
         size_t n_peer_fds;

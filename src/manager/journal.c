@@ -56,6 +56,7 @@ static const struct {
         [EVENT_OVERLOADED_ENDED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a31", LOG_NOTICE },
         [EVENT_NO_QUORUM] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a70", LOG_WARNING },
         [EVENT_QUORUM] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a71", LOG_NOTICE },
+        [EVENT_SHUTDOWN] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a72", LOG_NOTICE },
         [EVENT_BUS_LOST] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a1b", LOG_WARNING },
         [EVENT_BUS_FOUND] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a20", LOG_NOTICE },
         [EVENT_WARNING] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a1c", LOG_WARNING },

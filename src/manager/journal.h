@@ -48,6 +48,7 @@ typedef enum Event {
         EVENT_OVERLOADED_ENDED,
         EVENT_NO_QUORUM,
         EVENT_QUORUM,
+        EVENT_SHUTDOWN,
         EVENT_BUS_LOST,
         EVENT_BUS_FOUND,
         EVENT_WARNING,

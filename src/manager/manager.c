@@ -143,6 +143,7 @@ int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char *
 
         m = g_new0(Manager, 1);
         m->loop = loop;
+        m->inhibitor_fd = -1;
         m->event = loop_event(loop);
         m->value = value_new_empty();
         m->calls = calls_new(m->event);

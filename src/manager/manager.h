@@ -137,6 +137,11 @@ void manager_node_reset(Manager *manager, const char *node_id, manager_answer_t 
 void manager_change(Manager *manager, Change *change, usec_t deadline_usec, manager_answer_t done,
                 void *userdata);
 
+/* The host is about to shut down. Consumes the inhibitor (-1: none), and closes it when the cluster knows.
+ * Also possible before init. */
+void manager_prepare_shutdown(Manager *manager, int inhibitor_fd);
+void manager_cancel_shutdown(Manager *manager);
+
 /* Answers with findings. */
 void manager_diagnose(Manager *manager, manager_answer_t done, void *userdata);
 

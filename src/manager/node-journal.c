@@ -153,6 +153,11 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
                 else
                         journal_event(EVENT_NO_QUORUM, NULL, "No quorum: this node %s.", effect->text);
                 break;
+        case CORE_PREPARED:
+                journal_event(EVENT_SHUTDOWN, NULL, "The host is shutting down%s.",
+                                effect->gained ? ""
+                                               : ", but no master has confirmed maintenance for this node");
+                break;
         case CORE_DISK:
                 journal_event(effect->gained ? EVENT_DISK_RECOVERED : EVENT_DISK_FAILED, NULL,
                                 effect->gained ? "The database is writable again. This node counts towards "

@@ -31,6 +31,7 @@ static const struct {
         { "node-silent", &current.rules.node_silent },
         { "no-quorum", &current.rules.no_quorum },
         { "no-quorum-again", &current.rules.no_quorum_again },
+        { "reboot", &current.rules.reboot },
         { "invite", &current.invite },
 };
 

@@ -128,6 +128,23 @@ void verbs_edited(Manager *m, const CoreEffect *effect) {
 
 /* ---- nodes ---- */
 
+static void set_shutdown(Manager *m, bool active, int inhibitor_fd) {
+        (void) close_fd(m->inhibitor_fd);
+        m->inhibitor_fd = m->core ? inhibitor_fd : close_fd(inhibitor_fd);
+        if (!m->core)
+                return;
+        core_prepare_shutdown(m->core, instant_now(), active);
+        core_loop_run(m);
+}
+
+void manager_prepare_shutdown(Manager *m, int inhibitor_fd) {
+        set_shutdown(m, /* active= */ true, inhibitor_fd);
+}
+
+void manager_cancel_shutdown(Manager *m) {
+        set_shutdown(m, /* active= */ false, /* inhibitor_fd= */ -1);
+}
+
 void manager_node_probe(Manager *m, const char *address, manager_answer_t done, void *userdata) {
         joining_probe(m->joining, address, call_new(m->calls, done, userdata));
 }

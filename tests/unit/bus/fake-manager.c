@@ -515,3 +515,11 @@ void manager_document_apply(
 void manager_diagnose(Manager *m, manager_answer_t done, void *userdata) {
         (void) answer_later(m, done, userdata);
 }
+
+void manager_prepare_shutdown(Manager *manager, int inhibitor_fd) {
+        g_assert_not_reached(); /* these tests have no logind */
+}
+
+void manager_cancel_shutdown(Manager *manager) {
+        g_assert_not_reached();
+}

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A node that is about to shut down asks the master for maintenance, and ends it when it is back. The
+ * request is repeated until the cluster state shows its effect. */
+
+#include <string.h>
+
+#include "core/state.h"
+#include "wire/codec.h"
+
+#define PREPARE_USEC (3 * USEC_PER_SEC) /* by default, logind waits 5 s */
+#define ASK_USEC (250 * USEC_PER_MSEC)
+#define ASK_LATER_USEC (5 * USEC_PER_SEC)
+#define GRANT_USEC USEC_PER_SEC /* between two commits for one node */
+#define ID_PREFIX "reboot-"
+
+static const Period *find_period(const Core *core, Instant now, const char *node_id) {
+        char id[NAME_MAX_BYTES];
+        const Period *period;
+
+        (void) g_snprintf(id, sizeof id, ID_PREFIX "%s", value_node_name(core->value, node_id));
+        period = value_object(core->value, RECORD_PERIOD, id);
+        return period && period->end > now.realtime ? period : NULL;
+}
+
+/* ---- the master ---- */
+
+static Period *new_period(const Core *core, Instant now, const Peer *peer) {
+        g_autofree char *id = g_strconcat(ID_PREFIX, peer->name, NULL);
+
+        return period_copy(&(Period){ .id = id,
+                        .checks = (char *[]){ peer->node_id, NULL },
+                        .start = now.realtime,
+                        .end = usec_add(now.realtime, core->timing.reboot),
+                        .reason = (char *) "announced shutdown" });
+}
+
+/* A period is never extended, and a node that is down gets none. So a node cannot postpone its DOWN for
+ * ever. */
+static void grant(Core *core, Instant now, const char *node_id, bool active) {
+        const CheckStatus *status = value_object(core->value, RECORD_STATUS, node_id);
+        const Period *running = find_period(core, now, node_id);
+        int rank = value_voter_rank(core->value, node_id);
+        _cleanup_(delta_freep) Delta *delta = NULL;
+        Period *period;
+
+        if (!core_is_master(core, now) || rank < 0 || rank >= PEERS_MAX ||
+                        now.boottime < core->shutdown.granted_at[rank] + GRANT_USEC)
+                return;
+        if (active ? running || !status || status->state == CHECK_DOWN : !running)
+                return;
+
+        period = active ? new_period(core, now, value_peer(core->value, node_id)) : period_copy(running);
+        if (!active)
+                period->end = now.realtime;
+        delta = delta_new();
+        delta_put_object(delta, RECORD_PERIOD, period);
+        core->shutdown.granted_at[rank] = now.boottime;
+        changes_submit_own(core, now, change_from_delta(core->value, delta), "shutdown", ASKER_NONE, 0);
+}
+
+int shutdown_receive(
+                Core *core, Instant now, const char *from, const char *params, size_t size, char **reterr) {
+        _cleanup_(shutdown_params_freep) ShutdownParams *decoded = NULL;
+        int r = codec_decode(&shutdown_params_type, params, size, (void **) &decoded, reterr);
+
+        if (r >= 0)
+                grant(core, now, from, decoded->active);
+        return r;
+}
+
+/* ---- the node that shuts down ---- */
+
+void core_prepare_shutdown(Core *core, Instant now, bool active) {
+        core_happened(core, now);
+        consensus_resign(core->consensus, active);
+        core->shutdown.active = active;
+        core->shutdown.prepared_by = active ? now.boottime + PREPARE_USEC : 0;
+        core->shutdown.ask_at = 0;
+}
+
+static void ask(Core *core, Instant now, const char *leader) {
+        bool active = core->shutdown.active;
+
+        if (strcmp(leader, core->node_id) == 0)
+                grant(core, now, leader, active);
+        else if (*leader)
+                (void) core_send(core, leader, METHOD_SHUTDOWN, &shutdown_params_type,
+                                &(ShutdownParams){ active });
+}
+
+static bool prepare(Core *core, Instant now) {
+        const char *leader = consensus_leader(core->consensus);
+        bool is_alone = value_n_voters(core->value) <= 1 || core->removed;
+        bool is_known = is_alone || find_period(core, now, core->node_id);
+        bool has_handed_over = is_alone || (*leader && strcmp(leader, core->node_id) != 0);
+        Shutdown *shutdown = &core->shutdown;
+
+        if ((is_known && has_handed_over) || now.boottime >= shutdown->prepared_by) {
+                shutdown->prepared_by = 0;
+                core_emit(core, CORE_PREPARED)->gained = is_known;
+                return true;
+        }
+        if (now.boottime < shutdown->ask_at)
+                return false;
+        shutdown->ask_at = now.boottime + ASK_USEC;
+        ask(core, now, leader);
+        return true;
+}
+
+bool shutdown_decide(Core *core, Instant now) {
+        Shutdown *shutdown = &core->shutdown;
+
+        if (shutdown->active)
+                return shutdown->prepared_by > 0 && prepare(core, now);
+        /* This needs no deadline: a node with peers wakes up every second. */
+        if (now.boottime < shutdown->ask_at)
+                return false;
+        shutdown->ask_at = now.boottime + ASK_LATER_USEC;
+        if (!find_period(core, now, core->node_id))
+                return false;
+        ask(core, now, consensus_leader(core->consensus));
+        return true;
+}
+
+usec_t shutdown_deadline(const Core *core) {
+        return core->shutdown.prepared_by > 0 ? MIN(core->shutdown.prepared_by, core->shutdown.ask_at)
+                                              : USEC_INFINITY;
+}
