@@ -389,6 +389,15 @@
     </method>
 
     <!--
+      EditCluster: Changes top-level settings of quptime-cluster.yaml(5), such as "heartbeat_url". An empty value
+      clears a setting. Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="EditCluster">
+      <arg type="a{sv}" name="fields" direction="in"/>
+      <arg type="t" name="version" direction="out"/>
+    </method>
+
+    <!--
       GetDocument: Returns the cluster configuration as YAML of at most 16 MiB, and its version. Secrets and unknown
       fields are shown as {kept: true}. User information in a target is shown as ***. ApplyDocument() leaves these
       values unchanged.

@@ -13,6 +13,7 @@ const RuleTiming rule_timing_default = {
         .no_quorum = 5 * USEC_PER_MINUTE,
         .no_quorum_again = USEC_PER_DAY,
         .reboot = 10 * USEC_PER_MINUTE,
+        .heartbeat_url = USEC_PER_MINUTE,
         .alert_failing = 10 * USEC_PER_MINUTE,
 };
 

@@ -17,6 +17,7 @@ typedef struct RuleTiming {
         usec_t no_quorum;       /* 5 min without a master: then a node sends NO QUORUM */
         usec_t no_quorum_again; /* 24 h: then it repeats that */
         usec_t reboot;          /* 10 min of maintenance for a node that announces its shutdown */
+        usec_t heartbeat_url;   /* 1 min between two calls of heartbeat_url */
 } RuleTiming;
 extern const RuleTiming rule_timing_default;
 

@@ -32,7 +32,7 @@ static Change *new_change(const ChangeArguments *a, ChangeKind kind) {
 }
 
 static int check_target(const ChangeArguments *a, sd_bus_error *reterr) {
-        if (*a->target && strlen(a->target) <= NAME_MAX_BYTES)
+        if (a->type == &document_type || (*a->target && strlen(a->target) <= NAME_MAX_BYTES))
                 return 0;
         return bus_error_setf(
                         reterr, BUS_ERROR_NOT_FOUND, "No %s named \"%.128s\".", a->type->name, a->target);

@@ -336,6 +336,7 @@ static const Verb verbs[] = {
         { "RemoveWindow", change_object, .read_change = read_remove, .type = &maintenance_type },
         { "Acknowledge", change_object, .read_change = read_acknowledge, .type = &check_type },
         { "Unacknowledge", change_object, .read_change = read_unacknowledge, .type = &check_type },
+        { "EditCluster", change_object, .read_change = read_edit, .type = &document_type },
         { "GetDocument", call_with_texts, .alone = manager_document_read },
         { "CheckDocument", call_with_document, .with_document = manager_document_check },
         { "ApplyDocument", call_with_document, .with_document = manager_document_apply },

@@ -141,7 +141,8 @@ static bool plan_kind(Plan *plan) {
         case CHANGE_ADD:
                 return plan_add(plan);
         case CHANGE_EDIT:
-                return plan_edit(plan);
+                return g_strcmp0(plan->change->object_kind, document_type.name) == 0 ? plan_settings(plan)
+                                                                                     : plan_edit(plan);
         case CHANGE_REMOVE:
                 return plan_remove(plan);
         case CHANGE_DOCUMENT:

@@ -172,6 +172,7 @@ static void plan_top(Plan *plan, const Document *document) {
         const ClusterMeta *current = plan->current;
 
         if (document->election_timeout == current->election_timeout &&
+                        g_strcmp0(document->heartbeat_url ?: "", current->heartbeat_url ?: "") == 0 &&
                         object_field_equal(object_field(&document_type, "resolvers"), document,
                                         &(Document){ .resolvers = current->resolvers }) &&
                         g_strcmp0(document->extra ?: "", current->extra ?: "") == 0)
@@ -179,13 +180,15 @@ static void plan_top(Plan *plan, const Document *document) {
         plan->meta->election_timeout = document->election_timeout;
         g_strfreev(plan->meta->resolvers);
         plan->meta->resolvers = g_strdupv(document->resolvers);
+        g_free(plan->meta->heartbeat_url);
+        plan->meta->heartbeat_url = g_strdup(document->heartbeat_url);
         g_free(plan->meta->extra);
         plan->meta->extra = g_strdup(document->extra);
         delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));
 }
 
 static bool read_document(Plan *plan, Document **ret) {
-        const Document current = { .extra = plan->current->extra };
+        _cleanup_(document_freep) Document *current = value_settings(plan->value);
         const char *body = plan->change->body ?: "";
         g_autofree char *error = NULL;
         void *document = NULL;
@@ -195,7 +198,7 @@ static bool read_document(Plan *plan, Document **ret) {
                             &error) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
         *ret = document;
-        if (secret_resolve(&document_type, document, &current, &field) < 0)
+        if (secret_resolve(&document_type, document, current, &field) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", secret_nothing_kept(field));
         return true;
 }
@@ -212,5 +215,30 @@ bool plan_document(Plan *plan) {
         if (!read_document(plan, &document) || !plan_lists(plan, document))
                 return false;
         plan_top(plan, document);
+        return true;
+}
+
+bool plan_settings(Plan *plan) {
+        _cleanup_(document_freep) Document *current = value_settings(plan->value),
+                                           *edited = document_copy(current);
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        const char *body = plan->change->body ?: "";
+        g_autofree char *error = NULL;
+
+        if (codec_update(&document_type, body, strlen(body), edited, /* ret_named= */ NULL, &error) < 0)
+                return plan_refuse(plan, CHANGE_INVALID, "%s", error);
+        for (size_t i = 0; i < document_type.n_fields; i++) {
+                const Field *field = &document_type.fields[i];
+
+                if (!field->help && !object_field_equal(field, current, edited))
+                        return plan_refuse(plan, CHANGE_INVALID, "%s: not a setting of the cluster",
+                                        field->name);
+        }
+        if (document_resolve_secrets(edited, current, &diagnostic) < 0 ||
+                        document_validate(edited, &diagnostic) < 0) {
+                error = diagnostic_to_string(diagnostic, NULL);
+                return plan_refuse(plan, CHANGE_INVALID, "%s", error);
+        }
+        plan_top(plan, edited);
         return true;
 }

@@ -37,6 +37,7 @@ bool plan_edit(Plan *plan);
 bool plan_remove(Plan *plan);
 bool plan_document(Plan *plan);
 bool plan_window_end(Plan *plan); /* moves the end, for CHANGE_EXTEND and CHANGE_END */
+bool plan_settings(Plan *plan);   /* CHANGE_EDIT of "document" */
 bool plan_promote(Plan *plan);
 bool plan_withdraw(Plan *plan);
 bool plan_records(Plan *plan);

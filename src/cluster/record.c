@@ -19,6 +19,8 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, updated_by, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ClusterMeta, election_timeout, FIELD_DURATION),
         FIELD(ClusterMeta, resolvers, FIELD_STRV, .max = RESOLVERS_MAX),
+        FIELD(ClusterMeta, heartbeat_url, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
+                        .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),
         FIELD(ClusterMeta, extra, FIELD_STRING, .max = EXTRA_FIELDS_MAX_BYTES),

@@ -38,6 +38,7 @@ typedef struct ClusterMeta {
         char *updated_by;
         usec_t election_timeout;
         char **resolvers;
+        char *heartbeat_url;
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */
         char *extra;          /* unknown top-level fields of the configuration */

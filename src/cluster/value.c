@@ -445,7 +445,7 @@ static GPtrArray *listed_checks(const Value *value) {
         return list;
 }
 
-Document *value_document(const Value *value) {
+Document *value_settings(const Value *value) {
         Document *document = document_new();
         const ClusterMeta *meta = value_meta(value);
 
@@ -455,8 +455,15 @@ Document *value_document(const Value *value) {
                 document->updated_by = g_strdup(meta->updated_by);
                 document->election_timeout = meta->election_timeout;
                 document->resolvers = g_strdupv(meta->resolvers);
+                document->heartbeat_url = g_strdup(meta->heartbeat_url);
                 document->extra = g_strdup(meta->extra);
         }
+        return document;
+}
+
+Document *value_document(const Value *value) {
+        Document *document = value_settings(value);
+
         document->peers = copied_in_order(value, RECORD_PEER);
         document->checks = listed_checks(value);
         document->alerts = copied_in_order(value, RECORD_ALERT);

@@ -59,6 +59,8 @@ const Incident *value_incident(const Value *value, const char *check_id); /* its
 const Barred *value_barred_node(const Value *value, const char *node_id);
 /* Checks, alerts or peers, sorted by (order, id). The caller frees the array; its elements are borrowed. */
 GPtrArray *value_in_order(const Value *value, RecordKind kind);
+/* Only the top-level fields of the cluster configuration. The caller frees it. */
+Document *value_settings(const Value *value);
 /* The cluster configuration. The caller frees it. */
 Document *value_document(const Value *value);
 

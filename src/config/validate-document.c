@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
+#include "config/host.h"
 #include "config/node-entries.h"
 #include "config/validate.h"
 #include "model/document-list.h"
@@ -192,6 +194,19 @@ static int validate_resolvers(const Document *document, Diagnostic **reterr) {
         return -EINVAL;
 }
 
+static int validate_heartbeat_url(const char *url, Diagnostic **reterr) {
+        const char *problem = "contains a control character";
+        g_autofree char *host = NULL;
+        bool tls;
+
+        if (!text_is_set(url) ||
+                        (!text_has_control(url, "") && text_split_url(url, &tls, &host, &problem) >= 0))
+                return 0;
+        if (reterr) /* without the URL, which is a secret */
+                *reterr = diagnostic_new(0, 0, "heartbeat_url", g_strdup_printf("the URL %s", problem));
+        return -EINVAL;
+}
+
 static int validate_expanded(const Document *document, Diagnostic **reterr) {
         int r;
 
@@ -218,6 +233,8 @@ int document_validate(const Document *document, Diagnostic **reterr) {
 
         for (size_t i = 0; r >= 0 && i < DOCUMENT_N_LISTS; i++)
                 r = validate_count(&document_lists[i], document, reterr);
+        if (r >= 0)
+                r = validate_heartbeat_url(document->heartbeat_url, reterr);
         if (r >= 0)
                 r = node_entries_validate(document, reterr);
         if (r < 0)

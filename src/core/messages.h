@@ -11,6 +11,15 @@
 
 #define METHOD_SHUTDOWN "node.shutdown" /* to the master: ShutdownParams */
 
+#define METHOD_HEARTBEAT_CALL "heartbeat.call"     /* from the master: {} */
+#define METHOD_HEARTBEAT_CALLED "heartbeat.called" /* the answer: HeartbeatResult */
+#define METHOD_HEARTBEAT_STATE "heartbeat.state"   /* from the master, to all: HeartbeatResult */
+
+typedef struct HeartbeatResult {
+        char *problem; /* empty: heartbeat_url was called */
+} HeartbeatResult;
+DECLARE_OBJECT(HeartbeatResult, heartbeat_result);
+
 /* It is always about the sender, and the master chooses the duration. */
 typedef struct ShutdownParams {
         bool active; /* false: the node is back, or its shutdown was cancelled */

@@ -98,7 +98,7 @@ static bool changes_anything(const Flag *flags, const Arguments *arguments) {
 }
 
 ExitStatus change_edit(Context *context, const Arguments *arguments) {
-        const char *id_or_name = arguments_word(arguments, 0);
+        const char *id_or_name = context->verb->args ? arguments_word(arguments, 0) : "settings";
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
         GString *json;
@@ -114,8 +114,10 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
 
         json = g_string_sized_new(FIELDS_BYTES);
         g_string_append_c(json, '{');
-        append_field(json, "id_or_name", id_or_name);
-        g_string_append(json, ",\"fields\":{");
+        if (context->verb->args)
+                append_field(json, "id_or_name", id_or_name);
+        append_name(json, "fields");
+        g_string_append_c(json, '{');
         if (arguments_bool(arguments, FLAG_RELOAD_PRESET))
                 append_field(json, "type", context->verb->kind);
         status = change_call(context, json, arguments, &answer);

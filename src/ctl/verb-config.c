@@ -17,6 +17,7 @@
 #include "config/yaml-json.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
+#include "ctl/change.h"
 #include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
@@ -90,6 +91,8 @@ static char *next_id(void *userdata) {
 
 /* Only the daemon knows the stored secrets, so substitute valid ones. */
 static void assume_kept(Document *document) {
+        if (secret_is_mark(document->heartbeat_url))
+                g_clear_pointer(&document->heartbeat_url, g_free);
         for (unsigned i = 0; document->checks && i < document->checks->len; i++)
                 secret_assume_kept(g_ptr_array_index(document->checks, i));
         for (unsigned i = 0; document->alerts && i < document->alerts->len; i++) {
@@ -331,4 +334,13 @@ const Verb verb_config_apply = {
         .flags = apply_flags,
         .method = "ApplyDocument",
         .run = run_apply,
+};
+
+const Verb verb_cluster_edit = {
+        .name = "cluster edit",
+        .help = "Change settings of the whole cluster",
+        .type = &document_type,
+        .method = "EditCluster",
+        .done = "updated",
+        .run = change_edit,
 };

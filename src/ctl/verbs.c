@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "ctl/fields.h"
+#include "model/document.h"
 #include "model/kinds.h"
 
 /* clang-format off */
@@ -47,6 +48,7 @@ static const Verb *const verbs[] = {
         &verb_maintenance_remove,
         &verb_trust_list,
         &verb_trust_remove,
+        &verb_cluster_edit,
         &verb_config_show,
         &verb_config_check,
         &verb_config_diff,
@@ -92,7 +94,7 @@ const Verb *const *verbs_all(void) {
         for (size_t i = 0; i < G_N_ELEMENTS(verbs); i++)
                 if (!verbs[i]->type)
                         g_ptr_array_add(all, (void *) verbs[i]);
-                else if (verbs[i]->listed_by)
+                else if (verbs[i]->listed_by || verbs[i]->type == &document_type)
                         g_ptr_array_add(all, verb_with_fields(verbs[i], /* kind= */ NULL));
                 else
                         add_verbs_of_kinds(all, verbs[i]);

@@ -41,6 +41,7 @@ extern const Verb verb_maintenance_list, verb_maintenance_extend, verb_maintenan
                 verb_maintenance_remove;
 extern const Verb verb_trust_list, verb_trust_remove;
 extern const Verb verb_check_test, verb_beat, verb_why, verb_monitor;
+extern const Verb verb_cluster_edit;
 extern const Verb verb_config_show, verb_config_check, verb_config_diff, verb_config_apply;
 extern const Verb verb_edit, verb_doctor;
 extern const Verb verb_help;

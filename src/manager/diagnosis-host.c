@@ -237,6 +237,11 @@ static void check_cluster(Manager *m, GPtrArray *findings) {
                 finding_add(findings, "cluster", GRADE_WARN, "quctl init", "this node is not initialized");
                 return;
         }
+        if (core_heartbeat_problem(m->core))
+                finding_add(findings, "heartbeat", GRADE_FAIL,
+                                "check the service, or correct the URL with \"quctl cluster edit "
+                                "--heartbeat-url-file -\"",
+                                "no node can call heartbeat_url: %s", core_heartbeat_problem(m->core));
         if (core_is_removed(m->core))
                 finding_add(findings, "cluster", GRADE_FAIL,
                                 "run \"quctl node reset\"; to rejoin, run \"quctl init\" here and \"quctl "

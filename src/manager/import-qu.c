@@ -97,6 +97,7 @@ int manager_import_qu(Manager *m, char **reterr_text) {
         first = first_state(m->files->config, m->files->identity, /* name= */ NULL);
         meta = cluster_meta_copy(value_meta(first));
         meta->version = MAX(meta->version, document->version);
+        meta->heartbeat_url = g_strdup(document->heartbeat_url);
         put_all(delta, meta, document);
         delta_put_object(delta, RECORD_META, meta);
         value = value_apply(first, delta);

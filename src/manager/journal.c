@@ -57,6 +57,8 @@ static const struct {
         [EVENT_NO_QUORUM] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a70", LOG_WARNING },
         [EVENT_QUORUM] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a71", LOG_NOTICE },
         [EVENT_SHUTDOWN] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a72", LOG_NOTICE },
+        [EVENT_HEARTBEAT_FAILING] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a73", LOG_WARNING },
+        [EVENT_HEARTBEAT_WORKING] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a74", LOG_NOTICE },
         [EVENT_BUS_LOST] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a1b", LOG_WARNING },
         [EVENT_BUS_FOUND] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a20", LOG_NOTICE },
         [EVENT_WARNING] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a1c", LOG_WARNING },

@@ -49,6 +49,8 @@ typedef enum Event {
         EVENT_NO_QUORUM,
         EVENT_QUORUM,
         EVENT_SHUTDOWN,
+        EVENT_HEARTBEAT_FAILING,
+        EVENT_HEARTBEAT_WORKING,
         EVENT_BUS_LOST,
         EVENT_BUS_FOUND,
         EVENT_WARNING,

@@ -158,6 +158,14 @@ void node_journal_effect(const Manager *m, const CoreEffect *effect) {
                                 effect->gained ? ""
                                                : ", but no master has confirmed maintenance for this node");
                 break;
+        case CORE_HEARTBEAT:
+                if (effect->gained)
+                        journal_event(EVENT_HEARTBEAT_WORKING, NULL,
+                                        "heartbeat_url works again, or was changed.");
+                else
+                        journal_event(EVENT_HEARTBEAT_FAILING, NULL, "No node can call heartbeat_url: %s.",
+                                        effect->text);
+                break;
         case CORE_DISK:
                 journal_event(effect->gained ? EVENT_DISK_RECOVERED : EVENT_DISK_FAILED, NULL,
                                 effect->gained ? "The database is writable again. This node counts towards "

@@ -70,6 +70,8 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
                 return "without a quorum, no notifications are sent; see \"man quptime-operations\"";
         if (uncounted)
                 return "a live node does not count: see \"quctl doctor\"";
+        if (core_heartbeat_problem(m->core))
+                return "no node can call heartbeat_url: see \"quctl doctor\"";
         if (prober_is_overloaded(m->prober))
                 return "this node cannot keep up with its checks: see \"quctl doctor\"";
         if (status->n_voters == 1 && advertises_other_port(m))

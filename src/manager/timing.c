@@ -32,6 +32,7 @@ static const struct {
         { "no-quorum", &current.rules.no_quorum },
         { "no-quorum-again", &current.rules.no_quorum_again },
         { "reboot", &current.rules.reboot },
+        { "heartbeat-url", &current.rules.heartbeat_url },
         { "invite", &current.invite },
 };
 

@@ -15,6 +15,7 @@ typedef struct Document {
         char *updated_by;        /* NodeID */
         usec_t election_timeout; /* E; 0: ELECTION_DEFAULT_USEC. Pings go out every E/10 */
         char **resolvers;        /* for checks that name none */
+        char *heartbeat_url;     /* a secret */
         GPtrArray *peers;        /* of Peer */
         GPtrArray *checks;       /* of Check */
         GPtrArray *alerts;       /* of Alert */

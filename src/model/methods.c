@@ -40,6 +40,7 @@ const Method methods[] = {
         { "RemoveWindow", CHANGES_OBJECT, BUS_ACTION_ON_CALL, 0 },
         { "Acknowledge", "a{sv} request", "as names", BUS_ACTION_ON_CALL, 0 },
         { "Unacknowledge", "a{sv} request", "as names", BUS_ACTION_ON_CALL, 0 },
+        { "EditCluster", "a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "GetDocument", "", "s text, t version", NULL, METHOD_LONG_ANSWER },
         { "CheckDocument", "s text, a{sv} options", "aa{sv} differences, aa{sv} warnings", BUS_ACTION_CONFIGURE,
           METHOD_SENSITIVE | METHOD_LONG_ANSWER },

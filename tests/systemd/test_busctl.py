@@ -118,6 +118,7 @@ def expectations(node, other):
         == [("changed", "interval", "45s")] and a[1] == [],
         "config apply": lambda a: row_of(node, "check", "mail")["interval"] == "45s" and a[0] == node.status()["version"],
         "trust list": lambda a: [row["node_id"] for row in a[0]].count(other.node_id) == 1,
+        "cluster edit": lambda a: "election_timeout: 2s" in node.quctl("config", "show").stdout,
         "node edit": lambda a: "192.0.2.2:9901" in node.quctl("node", "list").stdout,
         "node remove": lambda a: wait_for("it is gone", lambda: len(node.status()["peers"]) == 1),
         "trust remove": lambda a: other.node_id not in node.quctl("trust", "list").stdout,

@@ -1662,6 +1662,7 @@ class ExitStatus(Case):
         "node add -y b:1": "AddNode",
         "node list": "ListPeers",
         "node edit x --address=h:1": "EditNode",
+        "cluster edit --election-timeout=2s": "EditCluster",
         "node remove x": "RemoveNode",
         "node reset -y": "ResetNode",
         "check add http n http://u": "AddCheck",
