@@ -16,7 +16,10 @@
     <!-- Name: The unique name of the check. -->
     <property name="Name" type="s" access="read"/>
 
-    <!-- Type: The kind of check, such as "http". See quptime-checks(7). -->
+    <!--
+      Type: The kind of check, such as "http". See quptime-checks(7). Each node has a built-in check of type
+      "node", with the ID of the node. See quptime-nodes(7).
+    -->
     <property name="Type" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>

@@ -52,6 +52,7 @@ foreach page, name : {
         'checks': 'quptime-checks',
         'maintenance': 'quptime-maintenance',
         'notifications': 'quptime-notifications',
+        'nodes': 'quptime-nodes',
         'operations': 'quptime-operations',
         'targets': 'quptime-targets',
         'troubleshooting': 'quptime-troubleshooting',

@@ -67,7 +67,7 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
         if (consensus_disk_failed(core_consensus(m->core)))
                 return "cannot write to disk: this node probes, but does not count towards the quorum";
         if (status->live < status->need)
-                return "without a quorum, no notifications are sent; see \"man quptime-operations\"";
+                return "without a quorum, no outages are reported; see \"man quptime-operations\"";
         if (uncounted)
                 return "a live node does not count: see \"quctl doctor\"";
         if (core_heartbeat_problem(m->core))

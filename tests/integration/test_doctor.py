@@ -119,7 +119,7 @@ def test_advice_for_dead_nodes():
         assert a.quctl("status", "--check=alerts", check=False).returncode == 6
         assert "man quptime-operations" in until(a, f"peer {d.name}", "fail")["remedy"]
         c.kill()
-        shows('no notifications are sent; see "man quptime-operations"')
+        shows('no outages are reported; see "man quptime-operations"')
         shows("?/4")
         refused = a.quctl("node", "remove", d.advertise, check=False)
         assert refused.returncode == 4 and "man quptime-operations" in refused.stderr, refused

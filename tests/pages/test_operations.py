@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Each procedure of quptime-operations(7), after the failure that it is written for."""
 
-from hosts import NAMES, WORLD, booted, harness, main, wait_for
+from hosts import NAMES, booted, main, wait_for
 from page import Page
 
 
@@ -73,11 +73,8 @@ def upgrade(hosts, page):
 
 
 def monitor(hosts, page):
-    heartbeat = harness.HttpTarget(WORLD, 444, hosts.bed.world, hosts.tls).start()
-    output = hosts.run(page.take("Monitor quptime itself"), replace={"heartbeat.example.com": "example.com:444"})
+    output = hosts.run(page.take("Monitor quptime itself"))
     assert all(f"\nquptime_{name}" in output for name in ("quorum 1", "peer_live", "alert_failing"))
-    hosts.bravo.systemctl("start", "quptime-heartbeat.service")
-    assert heartbeat.requests > 0 and hosts.bravo.is_active("quptime-heartbeat.timer")
 
 
 def move_a_node(hosts, page):

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Booted systemd nodes (tools/testbed); each file speaks TAP, and "bus" runs those that share a cluster. Needs root; a
 # machine that cannot says so.
-foreach t : ['notifications', 'bus', 'cluster', 'host', 'loadcredential', 'service', 'install', 'user']
+foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential', 'service', 'install', 'user']
         test(
                 'systemd-' + t,
                 python,
                 args: ['-B', files('test_' + t + '.py')],
                 suite: ['systemd', 'plain'],
                 protocol: 'tap',
-                timeout: 600,
+                timeout: t == 'nodes' ? 1800 : 600,
                 depends: [quptimed, quctl, quptime_runner, interfaces_manual],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )

@@ -60,10 +60,19 @@ static void carry_out(Host *host, CoreEffect *effect) {
                 host->n_probes++;
                 observation = observation_new();
                 observation->result = host->probes_fail ? OBSERVATION_FAILED : OBSERVATION_OK;
+                observation->detail = g_strdup(host->probes_fail ? "status 404 No such token" : "");
                 core_probed(host->core, cluster_now(), effect->number, observation);
                 break;
         case CORE_DELIVER:
                 deliver(host, effect);
+                break;
+        case CORE_KEEP:
+                g_free(host->kept);
+                host->kept = TAKE_PTR(effect->text);
+                break;
+        case CORE_PREPARED:
+                host->is_prepared = true;
+                host->is_announced = effect->gained;
                 break;
         case CORE_JUDGE:
                 edit_job_run(effect->job, no_text, NULL);
@@ -117,6 +126,7 @@ void host_start(unsigned i) {
                                               .seed = i + 1,
                                               .incarnation = cluster.now + 100 * i,
                                               .cluster_timing = &timing,
+                                              .kept = host->kept,
                                               .durable = &host->disk },
                         cluster_now());
         host->disk.committed = value_unref(host->disk.committed);
@@ -180,6 +190,7 @@ void cluster_end(void) {
                 (void) core_free(cluster.hosts[i].core);
                 (void) value_unref(cluster.hosts[i].disk.committed);
                 g_free(cluster.hosts[i].id);
+                g_free(cluster.hosts[i].kept);
         }
         g_ptr_array_unref(cluster.mails);
         g_free(cluster.refusal);

@@ -13,7 +13,9 @@ typedef struct Host {
         char *id;   /* "id-0" is named "a", "id-1" is named "b" … */
         Core *core; /* NULL: switched off */
         Durable disk;
-        bool is_cut_off; /* from the other nodes */
+        char *kept;
+        bool is_prepared, is_announced; /* for a shutdown */
+        bool is_cut_off;                /* from the other nodes */
         bool probes_fail;
         bool sending_fails;
         unsigned n_probes;

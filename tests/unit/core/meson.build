@@ -3,6 +3,7 @@ unit_tests += [
         ['core-beats', files('test-beats.c'), pure_dep],
         ['core-core', files('test-core.c'), pure_dep],
         ['core-nodes', files('test-nodes.c', 'cluster.c'), pure_dep],
+        ['core-self-watch', files('test-self-watch.c', 'cluster.c'), pure_dep],
         ['core-edit', files('test-edit.c'), pure_dep],
         ['core-target-plan', files('test-target-plan.c'), pure_dep],
 ]

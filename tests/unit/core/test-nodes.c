@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The names of nodes, and checks that only some nodes probe. */
+/* The names of nodes, their built-in checks, and checks that only some nodes probe. */
 
 #include <string.h>
 
@@ -108,6 +108,90 @@ static void test_a_replacement_takes_over(void) {
         cluster_end();
 }
 
+static const Check *node_check(const char *node_id) {
+        return value_object(cluster_value(), RECORD_CHECK, node_id);
+}
+
+static void test_checks_follow_their_nodes(void) {
+        cluster_begin(1);
+        g_assert_null(node_check("id-0"));
+        cluster_add(1, "b");
+        cluster_add(2, "c");
+        g_assert_cmpint(cluster_state("a"), ==, CHECK_UP);
+        assert_done(add_check(""));
+        assert_done(cluster_change(CHANGE_EDIT, "check", "db", "{'depends_on':['c']}"));
+        assert_done(cluster_change(CHANGE_EDIT, "peer", "c", "{'name':'cairo','advertise':'cairo:1'}"));
+        g_assert_cmpstr(value_check(cluster_value(), "cairo")->target, ==, "cairo:1");
+        g_assert_cmpstr(value_check(cluster_value(), "db")->depends_on[0], ==, "cairo");
+        assert_refused(cluster_change(CHANGE_REMOVE, "check", "cairo", NULL), "cannot be removed");
+        assert_refused(cluster_change(CHANGE_EDIT, "check", "cairo", "{'nodes':['a']}"), "cannot be set");
+        assert_refused(cluster_change(CHANGE_ADD, "check", NULL, "{'name':'x','type':'node'}"), "built in");
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "cairo", NULL));
+        g_assert_null(node_check("id-2"));
+        g_assert_false(strv_has(value_check(cluster_value(), "db")->depends_on, "cairo"));
+        cluster_end();
+}
+
+static void test_other_checks_keep_their_names(void) {
+        cluster_begin(2);
+        assert_done(add_check(""));
+        cluster_add(2, "db");
+        g_assert_cmpstr(node_check("id-2")->name, ==, "node:db");
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'name':'a','type':'icmp','target':'a','depends_on':['db','b']}"));
+        g_assert_cmpstr(node_check("id-0")->name, ==, "node:a");
+        assert_refused(cluster_change(CHANGE_EDIT, "check", "db", "{'name':'b'}"), "There is already");
+        assert_done(cluster_change(CHANGE_REMOVE, "check", "db", NULL));
+        g_assert_cmpstr(node_check("id-2")->name, ==, "db");
+        g_assert_false(strv_has(value_check(cluster_value(), "a")->depends_on, "db"));
+        assert_done(cluster_edit("checks:\n", "checks:\n  - {name: db, type: icmp, target: db}\n"));
+        g_assert_cmpstr(node_check("id-2")->name, ==, "node:db");
+        cluster_end();
+}
+
+static void test_the_file_lists_only_edits(void) {
+        g_autofree char *text = NULL;
+
+        cluster_begin(3);
+        assert_refused(cluster_edit("checks: []", "checks: [{name: x, type: node}]"), "no such node");
+        assert_refused(cluster_edit("checks: []", "checks: [{name: b, type: node, interval: 1s}]"),
+                        "checks[0].interval: cannot be set");
+        assert_done(cluster_edit("checks: []", "checks: [{name: b, type: node, depends_on: [c]}]"));
+        assert_done(cluster_edit("name: ops", "name: oncall"));
+        g_assert_cmpstr(node_check("id-1")->depends_on[0], ==, "c");
+
+        text = cluster_yaml();
+        *strstr(text, "\nalerts:") = '\0';
+        g_assert_true(strstr(text, "type: node") == g_strrstr(text, "type: node"));
+        assert_done(cluster_edit(strstr(text, "checks:"), "checks: []"));
+        g_assert_null(node_check("id-1")->depends_on);
+        g_assert_cmpint(cluster_state("b"), ==, CHECK_UP);
+        g_assert_cmpint(cluster_state("c"), ==, CHECK_UP);
+        cluster_end();
+}
+
+static void test_backup_of_another_cluster(void) {
+        const char *text =
+                        "peers: [{node_id: old-b, name: b}, {node_id: old-x, name: x}]\n"
+                        "checks:\n"
+                        "  - {id: old-b, name: b, type: node, tags: [far]}\n"
+                        "  - {id: old-x, name: x, type: node, tags: [far]}\n"
+                        "  - {id: db, name: db, type: icmp, target: db, nodes: [x], depends_on: [x, b]}\n";
+
+        cluster_begin(2);
+        (void) core_edit(cluster.hosts[0].core, cluster_now(),
+                        &(EditRequest){ .text = text,
+                                        .size = strlen(text),
+                                        .adopt = true,
+                                        .cause = "test" });
+        cluster_play(SEC);
+        assert_done(cluster.outcome);
+        g_assert_cmpstr(node_check("id-1")->tags[0], ==, "far");
+        g_assert_cmpstr(value_check(cluster_value(), "db")->depends_on[0], ==, "b");
+        g_assert_null(value_check(cluster_value(), "x"));
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/nodes/names-are-unique", test_names_are_unique);
@@ -115,5 +199,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/nodes/the-majority-is-theirs", test_the_majority_is_theirs);
         g_test_add_func("/core/nodes/other-nodes-have-no-vote", test_other_nodes_have_no_vote);
         g_test_add_func("/core/nodes/a-replacement-takes-over", test_a_replacement_takes_over);
+        g_test_add_func("/core/nodes/checks-follow-their-nodes", test_checks_follow_their_nodes);
+        g_test_add_func("/core/nodes/other-checks-keep-their-names", test_other_checks_keep_their_names);
+        g_test_add_func("/core/nodes/the-file-lists-only-edits", test_the_file_lists_only_edits);
+        g_test_add_func("/core/nodes/backup-of-another-cluster", test_backup_of_another_cluster);
         return g_test_run();
 }

@@ -1,0 +1,55 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The commands of quptime-nodes(7). They need daemons, but no booted host."""
+
+import subprocess
+
+from hosts import harness, wait_for
+from page import Page
+
+
+def test_nodes():
+    with harness.Cluster(3, timing="confirm-delay=100ms,heartbeat-url=1s") as cluster, Page("docs/nodes.md") as page:
+        node, _, charlie = cluster.up().nodes
+        web = harness.HttpTarget().start()
+        web.status = 204
+
+        def run(*section):
+            text = "".join(block.text for block in page.take(*section))
+            text = text.replace("192.0.2.7:9100", f"127.0.0.1:{web.port}").replace("https://heartbeat.example.com/", web.url)
+            return subprocess.run(["/bin/sh", "-ec", text], env={**node.env(), "PATH": str(harness.QUCTL.parent)},
+                                  stdout=subprocess.PIPE, text=True, check=True).stdout
+
+        def shown(*verb):
+            return charlie.quctl(*verb, check=False).stdout
+
+        node.quctl("node", "edit", charlie.name, "--name", "charlie")
+        run("Names")
+        run("Targets that only some nodes reach")
+        cluster.all_see("printer", "up")
+        assert [(check["name"], check["total"]) for check in node.status()["checks"]] == [("printer", 1)]
+        assert "office (node)" in run("A dead node")
+        assert [check["name"] for check in node.status()["checks"]] == ["office", "printer"]
+
+        run("The heartbeat URL", 1)
+        wait_for("calls", lambda: web.requests >= 4)
+        assert "heartbeat_url" not in shown("status")
+        web.status = 404
+        wait_for("a hint on a follower", lambda: "no node can call heartbeat_url" in shown("status"))
+        assert "status 404" in shown("doctor") and "No node can call heartbeat_url: status 404." in node.text()
+
+        text = shown("config", "show")
+        assert "heartbeat_url: {kept: true}" in text, text
+        node.quctl("config", "check", "-", input=text)
+        node.quctl("config", "apply", "-", input=text.replace("branch", "far"))
+        file = node.dir / "cluster.yaml"
+        wait_for("the URL is kept", lambda: "far" in file.read_text() and "/TOKEN" in file.read_text())
+        differences = node.quctl("config", "diff", "-", input=file.read_text().replace("TOKEN", "TOKEN2"), check=False).stdout
+        assert "heartbeat_url" in differences
+        assert "TOKEN" not in differences + text + shown("doctor") + "".join(n.text() for n in cluster.nodes)
+
+        run("The heartbeat URL")
+        wait_for("no hint", lambda: "heartbeat_url" not in shown("status"))
+
+
+if __name__ == "__main__":
+    harness.main(globals())

@@ -1,0 +1,289 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What people are sent when quptime itself fails, with the real durations. */
+
+#include <string.h>
+
+#include "cluster.h"
+#include "core/messages.h"
+
+/* The subjects of the mails that arrive in this time. */
+#define assert_mails(lasts, expected)                                                                       \
+        do {                                                                                                \
+                g_autofree char *subjects = play_for_mails(lasts);                                          \
+                g_assert_cmpstr(subjects, ==, expected);                                                    \
+        } while (false)
+
+static char *play_for_mails(usec_t lasts) {
+        GString *text = g_string_new(NULL);
+
+        g_ptr_array_set_size(cluster.mails, 0);
+        cluster_play(lasts);
+        FOREACH (const Message, mail, cluster.mails)
+                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", mail->subject);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+static const Message *first_mail(void) {
+        return g_ptr_array_index(cluster.mails, 0);
+}
+
+static const char *first_incident(void) {
+        return ((const NoticeItem *) g_ptr_array_index(first_mail()->notice->items, 0))->incident;
+}
+
+static void tell(unsigned to, const char *from, const char *method, const char *params) {
+        g_assert_cmpint(core_receive(cluster.hosts[to].core, cluster_now(), from, method, params,
+                                        strlen(params), NULL),
+                        ==, 0);
+}
+
+/* ---- dead nodes ---- */
+
+static void test_dead_master(void) {
+        cluster_begin(3);
+        assert_mails(MINUTE, "");
+        host_stop(0);
+        assert_mails(MINUTE, "");
+        assert_mails(20 * SEC, "DOWN a");
+        host_start(0);
+        assert_mails(30 * SEC, "RECOVERED a");
+        g_assert_cmpuint(cluster.hosts[1].n_probes, ==, 0);
+        cluster_end();
+}
+
+static void test_two_of_five(void) {
+        cluster_begin(5);
+        host_stop(3);
+        assert_mails(80 * SEC, "DOWN d");
+        host_stop(4);
+        assert_mails(80 * SEC, "DOWN e");
+        cluster_end();
+}
+
+/* After a power failure, the nodes that boot first do not report the last one at once. */
+static void test_just_started(void) {
+        cluster_begin(3);
+        for (unsigned i = 0; i < 3; i++)
+                host_stop(i);
+        cluster_play(USEC_PER_HOUR);
+        host_start(0);
+        host_start(1);
+        assert_mails(MINUTE, "");
+        assert_mails(20 * SEC, "DOWN c");
+        host_stop(0);
+        host_start(0);
+        assert_mails(2 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_return_while_another_is_dead(void) {
+        cluster_begin(3);
+        host_stop(2);
+        assert_mails(80 * SEC, "DOWN c");
+        host_stop(1);
+        host_start(2);
+        assert_mails(2 * MINUTE, "RECOVERED c; DOWN b");
+        cluster_end();
+}
+
+/* ---- no quorum ---- */
+
+static void test_alone(void) {
+        cluster_begin(1);
+        assert_mails(USEC_PER_HOUR, "");
+        core_prepare_shutdown(cluster.hosts[0].core, cluster_now(), /* active= */ true);
+        cluster_play(SEC / 10);
+        g_assert_true(cluster.hosts[0].is_prepared);
+        cluster_end();
+}
+
+static void test_no_quorum(void) {
+        g_autofree char *incident = NULL;
+
+        cluster_begin(2);
+        host_stop(1);
+        assert_mails(5 * MINUTE, "");
+        assert_mails(10 * SEC, "NO QUORUM a");
+        g_assert_nonnull(strstr(first_mail()->body, "cannot reach b\n"));
+        incident = g_strdup(first_incident());
+
+        host_stop(0);
+        cluster_play(23 * USEC_PER_HOUR);
+        host_start(0);
+        assert_mails(59 * MINUTE, "");
+        assert_mails(MINUTE, "NO QUORUM a");
+        host_stop(0);
+        host_start(0);
+        host_start(1);
+        assert_mails(2 * MINUTE, "QUORUM a");
+        g_assert_cmpstr(first_incident(), ==, incident);
+        host_stop(0);
+        host_start(0);
+        assert_mails(MINUTE, "");
+        cluster_end();
+}
+
+static void test_minority(void) {
+        cluster_begin(5);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'senders':['b']}"));
+        for (unsigned i = 2; i < 5; i++)
+                host_stop(i);
+        assert_mails(6 * MINUTE, "NO QUORUM b");
+        g_assert_nonnull(strstr(first_mail()->body, "reaches a, not c, d and e\n"));
+        cluster_end();
+}
+
+static void test_no_quorum_is_retried(void) {
+        cluster_begin(2);
+        cluster.hosts[0].sending_fails = true;
+        for (unsigned i = 0; i < 3; i++) {
+                host_stop(1);
+                cluster_play(6 * MINUTE);
+                g_assert_cmpuint(cluster.hosts[0].n_attempts, >=, 3);
+                host_start(1);
+                assert_mails(30 * SEC, "");
+        }
+        g_assert_cmpuint(cluster.hosts[0].n_attempts, <, 20);
+        host_stop(0);
+        cluster.hosts[0].sending_fails = false;
+        host_start(0);
+        assert_mails(MINUTE, "NO QUORUM a; QUORUM a; NO QUORUM a; QUORUM a");
+        cluster_end();
+}
+
+static void test_cut_off(void) {
+        cluster_begin(3);
+        cluster.hosts[2].is_cut_off = true;
+        assert_mails(6 * MINUTE, "DOWN c; NO QUORUM c");
+        cluster.hosts[2].is_cut_off = false;
+        assert_mails(MINUTE, "QUORUM c; RECOVERED c");
+        cluster_end();
+}
+
+/* ---- reboots ---- */
+
+static void announce(unsigned i) {
+        core_prepare_shutdown(cluster.hosts[i].core, cluster_now(), /* active= */ true);
+        cluster_play(SEC);
+        g_assert_true(cluster.hosts[i].is_announced);
+}
+
+static void test_reboot(void) {
+        cluster_begin(3);
+        announce(0);
+        g_assert_cmpstr(consensus_leader(core_consensus(cluster.hosts[2].core)), ==, "id-1");
+        host_stop(0);
+        assert_mails(9 * MINUTE, "");
+        g_assert_cmpint(cluster_state("a"), ==, CHECK_DOWN);
+        host_start(0);
+        assert_mails(5 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_reboot_has_an_end(void) {
+        cluster_begin(3);
+        announce(2);
+        host_stop(2);
+        for (unsigned i = 0; i < 23; i++) {
+                assert_mails(30 * SEC, "");
+                tell(0, "id-2", METHOD_SHUTDOWN, "{\"active\":true}");
+                tell(0, "id-1", METHOD_SHUTDOWN, "{\"active\":false}");
+        }
+        assert_mails(45 * SEC, "DOWN c");
+        cluster_end();
+}
+
+static void test_cancelled_shutdown(void) {
+        cluster_begin(3);
+        announce(0);
+        cluster_play(3 * MINUTE);
+        g_assert_true(core_is_master(cluster.hosts[1].core, cluster_now()));
+        core_prepare_shutdown(cluster.hosts[0].core, cluster_now(), /* active= */ false);
+        cluster_play(2 * MINUTE);
+        g_assert_true(core_is_master(cluster.hosts[0].core, cluster_now()));
+        host_stop(0);
+        assert_mails(80 * SEC, "DOWN a");
+        cluster_end();
+}
+
+static void test_shutdown_without_master(void) {
+        cluster_begin(2);
+        host_stop(0);
+        core_prepare_shutdown(cluster.hosts[1].core, cluster_now(), /* active= */ true);
+        cluster_play(3 * SEC);
+        g_assert_true(cluster.hosts[1].is_prepared && !cluster.hosts[1].is_announced);
+        cluster_end();
+}
+
+/* ---- heartbeat_url ---- */
+
+/* One decimal digit for each of three nodes. */
+static unsigned play_for_calls(usec_t lasts) {
+        for (unsigned i = 0; i < 3; i++)
+                cluster.hosts[i].n_probes = 0;
+        cluster_play(lasts);
+        return 100 * cluster.hosts[0].n_probes + 10 * cluster.hosts[1].n_probes + cluster.hosts[2].n_probes;
+}
+
+static void test_heartbeat(void) {
+        cluster_begin(3);
+        assert_refused(cluster_change(CHANGE_EDIT, "document", NULL, "{'version':1}"), "not a setting");
+        assert_refused(cluster_edit("peers:", "heartbeat_url: token\npeers:"), "heartbeat_url: the URL");
+        assert_done(cluster_edit("peers:", "heartbeat_url: https://example.com/token\npeers:"));
+        g_assert_cmpuint(play_for_calls(3 * MINUTE), ==, 300);
+        cluster.hosts[0].probes_fail = true;
+        g_assert_cmpuint(play_for_calls(2 * MINUTE), ==, 220);
+        cluster.hosts[1].is_cut_off = true;
+        g_assert_cmpuint(play_for_calls(80 * SEC), ==, 101);
+        g_assert_null(core_heartbeat_problem(cluster.hosts[2].core));
+
+        cluster.hosts[1].is_cut_off = false;
+        cluster.hosts[1].probes_fail = cluster.hosts[2].probes_fail = true;
+        g_assert_cmpuint(play_for_calls(MINUTE), ==, 111);
+        g_assert_cmpstr(core_heartbeat_problem(cluster.hosts[2].core), ==, "status 404");
+        cluster.hosts[1].probes_fail = false;
+        host_stop(0);
+        g_assert_cmpuint(play_for_calls(20 * SEC), >=, 10);
+        g_assert_null(core_heartbeat_problem(cluster.hosts[2].core));
+        host_stop(2);
+        g_assert_cmpuint(play_for_calls(3 * MINUTE), ==, 0);
+        cluster_end();
+}
+
+static void test_heartbeat_liar(void) {
+        cluster_begin(3);
+        assert_done(cluster_change(
+                        CHANGE_EDIT, "document", NULL, "{'heartbeat_url':'https://example.com/'}"));
+        tell(1, "id-2", METHOD_HEARTBEAT_CALL, "{}");
+        tell(1, "id-2", METHOD_HEARTBEAT_STATE, "{\"problem\":\"lie\"}");
+        tell(0, "id-2", METHOD_HEARTBEAT_CALLED, "{\"problem\":\"lie\"}");
+        g_assert_cmpuint(play_for_calls(SEC), ==, 0);
+        g_assert_null(core_heartbeat_problem(cluster.hosts[1].core));
+        for (unsigned i = 0; i < 9; i++) {
+                tell(1, "id-0", METHOD_HEARTBEAT_CALL, "{}");
+                cluster_play(SEC / 10);
+        }
+        g_assert_cmpuint(cluster.hosts[1].n_probes, ==, 1);
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/core/self-watch/dead-master", test_dead_master);
+        g_test_add_func("/core/self-watch/two-of-five", test_two_of_five);
+        g_test_add_func("/core/self-watch/just-started", test_just_started);
+        g_test_add_func("/core/self-watch/return-while-another-is-dead", test_return_while_another_is_dead);
+        g_test_add_func("/core/self-watch/alone", test_alone);
+        g_test_add_func("/core/self-watch/no-quorum", test_no_quorum);
+        g_test_add_func("/core/self-watch/minority", test_minority);
+        g_test_add_func("/core/self-watch/no-quorum-is-retried", test_no_quorum_is_retried);
+        g_test_add_func("/core/self-watch/cut-off", test_cut_off);
+        g_test_add_func("/core/self-watch/reboot", test_reboot);
+        g_test_add_func("/core/self-watch/reboot-has-an-end", test_reboot_has_an_end);
+        g_test_add_func("/core/self-watch/cancelled-shutdown", test_cancelled_shutdown);
+        g_test_add_func("/core/self-watch/shutdown-without-master", test_shutdown_without_master);
+        g_test_add_func("/core/self-watch/heartbeat", test_heartbeat);
+        g_test_add_func("/core/self-watch/heartbeat-liar", test_heartbeat_liar);
+        return g_test_run();
+}
