@@ -179,7 +179,10 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
         arguments_accept(arguments, output_flags);
         arguments_refuse(arguments, connection_flags);
         if (arguments_parse(arguments, rest, /* stop_at_word= */ false, /* ret_used= */ NULL, &error) < 0)
-                return fail(STATUS_USAGE, "%s", error);
+                return fail(STATUS_USAGE, "%s%s", error,
+                                g_str_has_suffix(verb->args ?: "", " COMMAND")
+                                                ? " Put the command and its own options in quotes."
+                                                : "");
 
         if (arguments_bool(arguments, "help")) {
                 take_output_options(context, arguments);

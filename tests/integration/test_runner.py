@@ -118,6 +118,7 @@ def test_only_protected_programs_run():
         h.expect("link", "up")
         for command, reason in (("../sh", "relative path"), ("link 'a", "close all quotes")):
             assert reason in h.node.quctl("check", "add", "exec", "bad", command, check=False).stderr
+        assert "in quotes" in h.node.quctl("check", "add", "exec", "bad", "link", "-w", check=False).stderr
 
 
 def test_no_process_is_left():
