@@ -80,6 +80,7 @@ endforeach
 subdir('systemd')
 subdir('pages')
 subdir('integration')
+subdir('versions')
 subdir('tui')
 subdir('acceptance')
 subdir('unit')

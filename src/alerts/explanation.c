@@ -95,7 +95,7 @@ static void fill_check(Explanation *e, const ExplanationSources *from) {
 
         e->id = g_strdup(check->id);
         e->name = g_strdup(check->name);
-        e->type = g_strdup(check_kind_to_string(check->type));
+        e->type = g_strdup(check_type_name(check));
         e->target = check_target_masked(check);
         e->disabled = check->disabled;
         effective = effective_alerts(check, alerts);

@@ -166,6 +166,11 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
                 g_array_append_val(batch->due, ((Due){ result.event, record, check }));
 }
 
+/* An incident of an unknown kind waits for a master that knows its rules. */
+static bool is_newer(const Record *incident) {
+        return ((const Incident *) incident->object)->newer_kind;
+}
+
 static void collect_incident(Pass *pass, const Record *record) {
         const Incident *incident = record->object;
         const Value *value = pass->holds->value;
@@ -193,7 +198,8 @@ static void collect(Pass *pass) {
         Record *const *records = value_slice(value, RECORD_INCIDENT, &n);
 
         for (size_t i = 0; i < n && draft_length(pass->draft) < 2 * TRANSITION_OPS_MAX; i++)
-                collect_incident(pass, records[i]);
+                if (!is_newer(records[i]))
+                        collect_incident(pass, records[i]);
 
         records = value_slice(value, RECORD_STATUS, &n);
         for (size_t i = 0; i < n; i++) {
@@ -231,7 +237,7 @@ static void delete_finished(Pass *pass) {
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
 
         for (size_t i = 0; i < n && has_room(pass); i++)
-                if (rules_is_over(holds, draft_get(pass->draft, records[i]))) {
+                if (!is_newer(records[i]) && rules_is_over(holds, draft_get(pass->draft, records[i]))) {
                         draft_discard(pass->draft, records[i]);
                         delta_delete(pass->delta, RECORD_INCIDENT, records[i]->id);
                 }

@@ -88,7 +88,7 @@ static void fill_check(MessageContext *context, const Check *check) {
         context->check = (TemplateCheck){
                 .id = keep_copy(context, check->id),
                 .name = keep_line(context, check->name, NAME_MAX_BYTES),
-                .type = template_string(check_kind_to_string(check->type)),
+                .type = template_string(check_type_name(check)),
                 .target = keep_line(context, target, TARGET_MAX_BYTES),
                 .interval_nsec = (int64_t) check_interval(check) * NSEC_PER_USEC,
                 .timeout_nsec = (int64_t) check_timeout(check) * NSEC_PER_USEC,

@@ -48,7 +48,7 @@ bool row_update(Row *row, const CheckInfo *check) {
         bool reordered = row->state != state;
 
         reordered |= update_text(&row->name, check->check.name);
-        reordered |= update_text(&row->type, check_kind_to_string(check->check.type));
+        reordered |= update_text(&row->type, check_type_name(&check->check));
         reordered |= update_text(&row->target, check->check.target);
         reordered |= update_text(&row->detail, check->detail);
         reordered |= update_text(&row->holds, holds);

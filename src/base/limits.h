@@ -24,6 +24,7 @@
 #define UNIT_NAME_MAX_BYTES 255 /* systemd.unit(5) */
 #define ALERTS_MAX 1000
 #define EXTRA_FIELDS_MAX_BYTES 65536          /* unknown fields kept for a newer version, per object */
+#define STATE_EXTRA_MAX_BYTES 1024            /* likewise, of an object that is not configuration */
 #define DOCUMENT_MAX_BYTES (16 * 1024 * 1024) /* cluster.yaml */
 #define SMALL_FILE_MAX_BYTES (1024 * 1024)    /* node.yaml, trust.yaml, a key, a certificate */
 #define SECRET_MIN_CHARS 20                   /* a cluster secret given by hand */

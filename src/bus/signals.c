@@ -165,7 +165,7 @@ static void on_delivery(
                 void *userdata, const Notice *notice, const NoticeItem *item, const Recipient *recipient) {
         const Check *check = item->transition->check;
         const char *const arguments[] = { notice->id ?: "", notice->alert_name ?: "", check->name ?: "",
-                notice_event_to_string(item->event) ?: "", recipient->address ?: "",
+                item->newer_event ?: notice_event_to_string(item->event) ?: "", recipient->address ?: "",
                 delivery_state_to_string(recipient->state) ?: "", recipient->answer ?: "", NULL };
 
         add_signal(userdata, "AlertDelivered", arguments);

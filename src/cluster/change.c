@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "cluster/plan.h"
 #include "model/preset.h"
+#include "wire/codec.h"
 
 DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
                 "acknowledge", "extend", "end", "beat");
@@ -23,7 +24,7 @@ const ObjectType change_op_type = OBJECT_TYPE(ChangeOp, "record", change_op_fiel
 
 static const Field change_fields[] = {
         FIELD(Change, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
-        FIELD(Change, kind, FIELD_ENUM, .names = &change_kind_table,
+        FIELD(Change, kind, FIELD_ENUM, .names = &change_kind_table, .newer = offsetof(Change, newer_kind),
                         .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
         FIELD(Change, object_kind, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Change, target, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -35,6 +36,7 @@ static const Field change_fields[] = {
         FIELD(Change, origin, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Change, cause, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Change, asked_at, FIELD_USEC),
+        FIELD(Change, planned, FIELD_STRING, .max = RECORD_BODY_MAX_BYTES),
 };
 const ObjectType change_type = OBJECT_TYPE(Change, "change", change_fields);
 
@@ -137,6 +139,11 @@ static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
 }
 
 static bool plan_kind(Plan *plan) {
+        if (plan->change->newer_kind)
+                return plan_refuse(plan, CHANGE_REFUSED,
+                                "The master runs an older version that lacks this command. Upgrade all "
+                                "nodes.");
+
         switch (plan->change->kind) {
         case CHANGE_ADD:
                 return plan_add(plan);
@@ -212,6 +219,36 @@ void change_plan(const Value *value, const Change *change, usec_t now_realtime_u
                 }
         }
         *ret_answer = TAKE_PTR(answer);
+}
+
+static char *id_of_change(void *change) {
+        return g_strdup(((const Change *) change)->id);
+}
+
+void change_attach_plan(const Value *value, Change *change) {
+        const DocumentList *list = document_list_of(change->object_kind);
+        _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
+        _cleanup_(delta_freep) Delta *delta = NULL;
+        const DeltaOp *op;
+        const void *base;
+        void *object;
+
+        if ((change->kind != CHANGE_ADD && change->kind != CHANGE_EDIT) || !list || list->type == &peer_type)
+                return;
+        change_plan(value, change, change->asked_at, change->origin, id_of_change, change, &delta, &answer);
+        if (!delta || delta_is_empty(delta))
+                return;
+        op = delta->ops->pdata[0];
+        if (!op->record || op->record->newer || op->kind != record_kind_of(list->type))
+                return;
+
+        base = value_object(value, op->kind, op->id);
+        object = object_copy(list->type, op->record->object);
+        *document_list_revision(list, object) = base ? *document_list_revision(list, base) : 0;
+        if (g_str_equal(op->id, change->id)) /* the master assigns the ID */
+                document_list_set_id(list, object, NULL);
+        change->planned = codec_encode_text(list->type, object);
+        (void) object_free(list->type, object);
 }
 
 static ChangeOp *op_of(const Value *base, const DeltaOp *delta_op) {

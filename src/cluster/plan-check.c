@@ -91,7 +91,7 @@ bool plan_beat(Plan *plan) {
                 return plan_refuse(plan, CHANGE_INVALID,
                                 "The check \"%s\" is of type %s and takes no beats. Add one with \"quctl "
                                 "check add beat\".",
-                                check->name, check_kind_to_string(check->type));
+                                check->name, check_type_name(check));
         if (check->disabled) /* the job must not fail because of that */
                 return true;
 

@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "cluster/plan.h"
+#include "config/extra-fields.h"
 #include "config/secrets.h"
 #include "config/validate.h"
 #include "wire/codec.h"
@@ -187,6 +188,16 @@ static void plan_top(Plan *plan, const Document *document) {
         delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));
 }
 
+/* Unknown settings become members of the meta record, beside its own. */
+static bool fits_meta(Plan *plan, const Document *document) {
+        g_auto(GStrv) names = extra_names(document->extra);
+
+        for (char **name = names; *name; name++)
+                if (object_field(&cluster_meta_type, *name))
+                        return plan_refuse(plan, CHANGE_INVALID, "%s: no such field", *name);
+        return true;
+}
+
 static bool read_document(Plan *plan, Document **ret) {
         _cleanup_(document_freep) Document *current = value_settings(plan->value);
         const char *body = plan->change->body ?: "";
@@ -212,7 +223,7 @@ bool plan_document(Plan *plan) {
                                 "The cluster configuration is at version %" G_GUINT64_FORMAT
                                 ", but this change is based on version %" G_GUINT64_FORMAT ".",
                                 plan->current->version, change->base_version);
-        if (!read_document(plan, &document) || !plan_lists(plan, document))
+        if (!read_document(plan, &document) || !fits_meta(plan, document) || !plan_lists(plan, document))
                 return false;
         plan_top(plan, document);
         return true;

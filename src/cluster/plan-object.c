@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/plan.h"
+#include "config/newer.h"
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
@@ -153,16 +154,33 @@ bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *bas
         return plan_refuse(plan, CHANGE_INVALID, "%s", text);
 }
 
+/* Returns Change.planned if that or the base needs a newer version. Otherwise NULL. */
+static void *planned_by_newer(const Plan *plan, const DocumentList *list, const void *base) {
+        const char *text = plan->change->planned;
+        g_autofree char *part = NULL;
+        void *object;
+
+        if (!text || list->type == &peer_type ||
+                        codec_decode(list->type, text, strlen(text), &object, NULL) < 0)
+                return NULL;
+        part = newer_part(list->type, object) ?: base ? newer_part(list->type, base) : NULL;
+        return part ? object : object_free(list->type, object);
+}
+
 bool plan_add(Plan *plan) {
         const char *body = plan->change->body ?: "";
         g_autofree char *error = NULL;
         const DocumentList *list;
+        bool is_planned;
         void *object;
         size_t n;
 
         if (!find_list(plan, &list))
                 return false;
-        if (codec_decode_as(list->type, body, strlen(body), CODEC_PEOPLE | CODEC_NEW, &object, &error) < 0)
+        object = planned_by_newer(plan, list, /* base= */ NULL);
+        is_planned = object;
+        if (!is_planned && codec_decode_as(list->type, body, strlen(body), CODEC_PEOPLE | CODEC_NEW, &object,
+                                           &error) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
         if (list->type == &peer_type)
                 return plan_add_peer(plan, object);
@@ -176,7 +194,8 @@ bool plan_add(Plan *plan) {
                 (void) plan_refuse(plan, CHANGE_REFUSED, "The cluster already has the maximum of %zu %ss.",
                                 n, list->type->name);
         else if (keep_secrets(plan, list, object, /* base= */ NULL) &&
-                        plan_bind(plan, list->type, object, /* base= */ NULL, /* reloads_preset= */ false) &&
+                        (is_planned || plan_bind(plan, list->type, object, /* base= */ NULL,
+                                                       /* reloads_preset= */ false)) &&
                         is_acceptable(plan, list, object, NULL)) {
                 *document_list_order(list, object) = plan->meta->next_order++;
                 *document_list_revision(list, object) = plan->meta->version;
@@ -258,6 +277,16 @@ static bool apply_edit(Plan *plan, const DocumentList *list, const void *base, v
         return true;
 }
 
+static bool edit_as_planned(Plan *plan, const DocumentList *list, const void *base, void *consumed) {
+        bool accepted = *document_list_revision(list, consumed) == *document_list_revision(list, base)
+                                        ? plan_keeps_fixed(plan, list, consumed, base) &&
+                                                          apply_edit(plan, list, base, consumed)
+                                        : refuse_outdated(plan, list, base);
+
+        (void) object_free(list->type, consumed);
+        return accepted;
+}
+
 bool plan_edit(Plan *plan) {
         const char *body = plan->change->body ?: "";
         g_autofree char *error = NULL;
@@ -268,6 +297,10 @@ bool plan_edit(Plan *plan) {
 
         if (!find_list(plan, &list) || !find_target(plan, list, &base))
                 return false;
+
+        object = planned_by_newer(plan, list, base);
+        if (object)
+                return edit_as_planned(plan, list, base, object);
 
         object = object_copy(list->type, base);
         /* Secrets that the edit omits follow the same rules as masked secrets. */

@@ -7,10 +7,12 @@
 
 #include "base/limits.h"
 #include "cluster/change.h"
+#include "config/newer.h"
+#include "model/document-list.h"
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
-                "notice", "change", "incident", "period", "certificate", "window", "beat");
+                "notice", "change", "incident", "period", "certificate", "window", "beat", "newer");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -23,7 +25,7 @@ static const Field cluster_meta_fields[] = {
                         .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),
-        FIELD(ClusterMeta, extra, FIELD_STRING, .max = EXTRA_FIELDS_MAX_BYTES),
+        FIELD(ClusterMeta, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
 };
 const ObjectType cluster_meta_type = OBJECT_TYPE(ClusterMeta, "meta", cluster_meta_fields);
 
@@ -33,6 +35,9 @@ static const Field template_text_fields[] = {
 };
 const ObjectType template_text_type = OBJECT_TYPE(TemplateText, "template", template_text_fields);
 
+static const Field newer_record_fields[] = { FIELD(NewerRecord, key, FIELD_STRING) };
+const ObjectType newer_record_type = OBJECT_TYPE(NewerRecord, "record", newer_record_fields);
+
 /* The type of each kind, and the member that holds its ID. */
 static const struct {
         const ObjectType *type;
@@ -40,6 +45,7 @@ static const struct {
         bool single; /* a single record, with the ID "" */
 } kinds[_RECORD_KIND_MAX] = {
         [RECORD_META] = { &cluster_meta_type, 0, true },
+        [RECORD_NEWER] = { &newer_record_type, offsetof(NewerRecord, key) },
         [RECORD_PEER] = { &peer_type, offsetof(Peer, node_id) },
         [RECORD_BARRED] = { &barred_type, offsetof(Barred, fingerprint) },
         [RECORD_ALERT] = { &alert_type, offsetof(Alert, id) },
@@ -68,6 +74,24 @@ RecordKind record_kind_of(const ObjectType *type) {
         return kind;
 }
 
+int record_key_import(const char *kind_name, const char *id, RecordKind *ret_kind, char **ret_id) {
+        int kind = record_kind_from_string(kind_name);
+
+        if (!*kind_name || kind_name[strspn(kind_name, G_CSET_a_2_z G_CSET_DIGITS "-_")])
+                return -EBADMSG;
+        *ret_kind = kind < 0 ? RECORD_NEWER : (RecordKind) kind;
+        *ret_id = *ret_kind == RECORD_NEWER ? g_strconcat(kind_name, "/", id, NULL) : g_strdup(id);
+        return 0;
+}
+
+void record_key_export(RecordKind kind, const char *id, char **ret_kind_name, char **ret_id) {
+        const char *slash = kind == RECORD_NEWER ? strchr(id, '/') : NULL;
+
+        *ret_kind_name =
+                        slash ? g_strndup(id, (size_t) (slash - id)) : g_strdup(record_kind_to_string(kind));
+        *ret_id = g_strdup(slash ? slash + 1 : id);
+}
+
 static const char *object_id(RecordKind kind, const void *object) {
         if (kinds[kind].single)
                 return "";
@@ -75,13 +99,14 @@ static const char *object_id(RecordKind kind, const void *object) {
 }
 
 /* The parts are separated by NUL, which none contains, so their concatenation is unambiguous. */
-static RecordDigest digest_of(RecordKind kind, const char *id, const char *body, size_t size) {
+static RecordDigest digest_of(RecordKind kind, const char *key, const char *body, size_t size) {
         g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
-        const char *name = record_kind_to_string(kind);
+        g_autofree char *name = NULL, *id = NULL;
         uint8_t bytes[32];
         gsize n = sizeof(bytes);
         RecordDigest digest = {};
 
+        record_key_export(kind, key, &name, &id);
         g_checksum_update(sum, (const guchar *) name, (gssize) strlen(name) + 1);
         g_checksum_update(sum, (const guchar *) id, (gssize) strlen(id) + 1);
         g_checksum_update(sum, (const guchar *) body, (gssize) size);
@@ -112,6 +137,11 @@ static Record *record_make(RecordKind kind, char *body, size_t size, void *objec
                 .body_size = size,
                 .object = object,
         };
+        if (kind == RECORD_META || document_list_of(kinds[kind].type->name))
+                record->newer = newer_part(kinds[kind].type, object);
+        else if (kind == RECORD_NEWER)
+                record->newer = g_strdup_printf(
+                                "kind of record \"%.*s\"", (int) strcspn(record->id, "/"), record->id);
         record->digest = digest_of(kind, record->id, body, size);
         return record;
 }
@@ -137,9 +167,12 @@ int record_decode(RecordKind kind, const char *id, const char *body, size_t size
         assert(body || size == 0);
         assert(ret);
 
-        r = codec_decode(kinds[kind].type, body, size, &object, reterr_text);
+        r = kind == RECORD_NEWER ? json_guard(body, size, reterr_text)
+                                 : codec_decode(kinds[kind].type, body, size, &object, reterr_text);
         if (r < 0)
                 return r;
+        if (kind == RECORD_NEWER)
+                object = newer_record_copy(&(NewerRecord){ (char *) id });
 
         if (strcmp(object_id(kind, object), id) != 0 || (!*id && !kinds[kind].single))
                 fault = "the record's id is not that of its object";
@@ -168,6 +201,7 @@ Record *record_unref(Record *record) {
                 return NULL;
 
         (void) object_free(kinds[record->kind].type, record->object);
+        g_free(record->newer);
         g_free(record->body);
         g_free(record->id);
         g_free(record);

@@ -27,6 +27,7 @@ typedef enum RecordKind {
         RECORD_CERTIFICATE, /* Certificate, by check_id */
         RECORD_WINDOW,      /* Maintenance, by id */
         RECORD_BEAT,        /* Beat, by check_id */
+        RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
         _RECORD_KIND_MAX
 } RecordKind;
 DECLARE_STRTAB(record_kind, RecordKind);
@@ -51,6 +52,11 @@ typedef struct TemplateText {
 } TemplateText;
 DECLARE_OBJECT(TemplateText, template_text);
 
+typedef struct NewerRecord {
+        char *key;
+} NewerRecord;
+DECLARE_OBJECT(NewerRecord, newer_record);
+
 typedef struct RecordDigest {
         uint64_t lane[4]; /* SHA-256 of kind, id and body; a value's hash is the lane-wise sum */
 } RecordDigest;
@@ -66,11 +72,17 @@ typedef struct Record {
         char *body; /* canonical JSON, or as received */
         size_t body_size;
         RecordDigest digest;
+        char *newer;  /* like newer_part(); NULL for known kinds that are not configuration */
         void *object; /* of record_object_type(kind); never changed */
 } Record;
 
 const ObjectType *record_object_type(RecordKind kind);
 RecordKind record_kind_of(const ObjectType *type);
+
+/* Between the kind and ID in a Value, and those in the database and in messages. They differ for
+ * RECORD_NEWER. The caller frees all results. -EBADMSG: the name of the kind is malformed. */
+int record_key_import(const char *kind_name, const char *id, RecordKind *ret_kind, char **ret_id);
+void record_key_export(RecordKind kind, const char *id, char **ret_kind_name, char **ret_id);
 
 /* object is consumed; its id is read from it */
 Record *record_new(RecordKind kind, void *object);

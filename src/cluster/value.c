@@ -15,7 +15,8 @@
 
 typedef struct Slice {
         unsigned n_ref;
-        size_t n;
+        size_t n, n_newer;
+        const Record *first_newer;
         Record *records[];
 } Slice;
 
@@ -32,8 +33,7 @@ struct Value {
 static Slice *slice_alloc(size_t n) {
         Slice *slice = g_malloc(sizeof(Slice) + n * sizeof(Record *));
 
-        slice->n_ref = 1;
-        slice->n = 0;
+        *slice = (Slice){ .n_ref = 1 };
         return slice;
 }
 
@@ -82,6 +82,9 @@ static Slice *slice_apply(const Slice *old, DeltaOp *const *ops, size_t n_ops, R
                 j++;
         }
 
+        for (i = 0; i < slice->n; i++)
+                if (slice->records[i]->newer && slice->n_newer++ == 0)
+                        slice->first_newer = slice->records[i];
         if (slice->n == 0) {
                 slice_unref(slice);
                 return NULL;
@@ -369,6 +372,14 @@ const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprin
                         return peer;
         }
         return NULL;
+}
+
+const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret_n) {
+        const Slice *slice = value->slices[kind];
+
+        if (ret_n)
+                *ret_n = slice ? slice->n_newer : 0;
+        return slice ? slice->first_newer : NULL;
 }
 
 const Barred *value_barred_node(const Value *value, const char *node_id) {

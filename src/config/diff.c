@@ -111,8 +111,7 @@ static char *value_to_text(const ObjectType *type, const Field *field, const voi
         case FIELD_TIME:
                 return usec_to_rfc3339(*FIELD_AT(const usec_t, field, object), /* without_fraction= */ true);
         case FIELD_ENUM:
-                return g_strdup(strtab_to_string(field->names, *FIELD_AT(const int, field, object))
-                                                ?: "unknown");
+                return g_strdup(object_enum_name(field, object) ?: "unknown");
         case FIELD_STRV: {
                 g_autofree char *joined = g_strjoinv(", ", *FIELD_AT(char **const, field, object));
                 g_autofree char *valid = g_utf8_make_valid(joined, -1), *shortened = shorten(valid);

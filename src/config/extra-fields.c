@@ -94,6 +94,18 @@ static bool is_mark(const Member *member) {
                memcmp(kept->value, "true", kept->size) == 0;
 }
 
+char **extra_values(const char *extra) {
+        g_autoptr(GArray) members = members_of(extra, extra ? strlen(extra) : 0);
+        char **values = g_new0(char *, members->len + 1);
+
+        for (unsigned i = 0; i < members->len; i++) {
+                const Member *member = &g_array_index(members, Member, i);
+
+                values[i] = g_strndup(member->value, is_mark(member) ? 0 : member->size);
+        }
+        return values;
+}
+
 int extra_resolve(char **extra, const char *base) {
         g_autoptr(GHashTable) before = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GArray) members = NULL, base_members = NULL;

@@ -5,7 +5,8 @@
 
 #include <stdbool.h>
 
-char **extra_names(const char *extra); /* the caller frees with g_strfreev() */
+char **extra_names(const char *extra);  /* the caller frees with g_strfreev() */
+char **extra_values(const char *extra); /* likewise, as JSON; "" for {"kept": true} */
 /* by meaning: the order of members, blanks and escapes do not count */
 bool extra_equal(const char *a, const char *b);
 

@@ -8,8 +8,8 @@
 #include "base/list.h"
 #include "base/names.h"
 #include "base/text.h"
-#include "config/extra-fields.h"
 #include "config/import-qu.h"
+#include "config/newer.h"
 #include "config/node-entries.h"
 #include "config/secrets.h"
 #include "config/settings.h"
@@ -202,64 +202,9 @@ static bool find_base(Judge *judge) {
 
 /* validation */
 
-static char **unknown_names(const ObjectType *type, const void *object) {
-        const Field *extra = &type->fields[type->n_fields - 1]; /* always the last field */
-
-        return extra_names(*FIELD_AT(char *const, extra, object));
-}
-
-static void add_names(GHashTable *known, const ObjectType *type, const void *object) {
-        g_auto(GStrv) names = unknown_names(type, object);
-
-        for (char **name = names; *name; name++)
-                g_hash_table_add(known, g_strdup_printf("%s.%s", type->name, *name));
-}
-
-/* Unknown fields of a document: a newer version needs them. */
-static void add_all_names(GHashTable *known, const Document *document) {
-        add_names(known, &document_type, document);
-        for (size_t i = 0; i < DOCUMENT_N_LISTS; i++) {
-                const GPtrArray *objects = document_list_get(&document_lists[i], document);
-
-                for (unsigned j = 0; objects && j < objects->len; j++)
-                        add_names(known, document_lists[i].type, g_ptr_array_index(objects, j));
-        }
-}
-
-/* NULL: none is new */
-static Diagnostic *find_new_name(GHashTable *known, const ObjectType *type, const void *object) {
-        g_auto(GStrv) names = unknown_names(type, object);
-
-        for (char **name = names; *name; name++) {
-                g_autofree char *key = g_strdup_printf("%s.%s", type->name, *name);
-                const char *nearest = object_nearest_field(type, *name);
-
-                if (!g_hash_table_contains(known, key))
-                        return diagnostic_new(0, 0, *name,
-                                        nearest ? g_strdup_printf("no such field; did you mean \"%s\"?",
-                                                                  nearest)
-                                                : g_strdup("no such field"));
-        }
-        return NULL;
-}
-
 static bool check_unknown_fields(Judge *judge) {
-        g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        Diagnostic *diagnostic;
+        Diagnostic *diagnostic = newer_find_mistake(judge->edited, judge->base, judge->input->current);
 
-        add_all_names(known, judge->base);
-        add_all_names(known, judge->input->current);
-        diagnostic = find_new_name(known, &document_type, judge->edited);
-        for (size_t i = 0; !diagnostic && i < DOCUMENT_N_LISTS; i++) {
-                const DocumentList *list = &document_lists[i];
-                const GPtrArray *objects = document_list_get(list, judge->edited);
-
-                for (unsigned j = 0; !diagnostic && objects && j < objects->len; j++) {
-                        diagnostic = find_new_name(known, list->type, g_ptr_array_index(objects, j));
-                        if (diagnostic)
-                                diagnostic_prefix(diagnostic, list->name, j);
-                }
-        }
         return !diagnostic || reject_diagnostic(judge, diagnostic);
 }
 

@@ -8,6 +8,7 @@ room_sources = files(
         'import-qu.c',
         'merge.c',
         'node-entries.c',
+        'newer.c',
         'preset.c',
         'secrets.c',
         'settings.c',

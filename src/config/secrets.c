@@ -136,24 +136,39 @@ static int resolve_target(Check *check, const Check *base) {
 
 /* ---- mail ---- */
 
+static bool mail_is_redirected(const Alert *base, const Alert *edited) {
+        return g_ascii_strcasecmp(base->smtp_host ?: "", edited->smtp_host ?: "") != 0 ||
+               alert_smtp_port(base) != alert_smtp_port(edited) ||
+               (base->smtp_starttls && !edited->smtp_starttls);
+}
+
 bool secret_password_is_redirected(const Alert *base, const Alert *edited) {
         assert(base);
         assert(edited);
 
         if (!base->smtp_password || !*base->smtp_password || credential_of(base->smtp_password))
                 return false;
-        return g_ascii_strcasecmp(base->smtp_host ?: "", edited->smtp_host ?: "") != 0 ||
-               alert_smtp_port(base) != alert_smtp_port(edited) ||
-               (base->smtp_starttls && !edited->smtp_starttls);
+        return mail_is_redirected(base, edited);
 }
 
 /* ---- all ---- */
+
+/* For unknown fields, any of which may be a secret. */
+static bool is_redirected(const ObjectType *type, const void *base, const void *edited) {
+        if (!object_extra(type, base))
+                return false;
+        if (type == &alert_type)
+                return mail_is_redirected(base, edited) || settings_are_redirected(base, edited);
+        return type == &check_type && check_is_redirected(base, edited);
+}
 
 static int resolve_field(const ObjectType *type, const Field *field, void *object, const void *base) {
         char **text = FIELD_AT(char *, field, object);
 
         if (field->type == FIELD_EXTRA)
-                return extra_resolve(text, base ? *FIELD_AT(char *const, field, base) : NULL);
+                return extra_resolve(text, base && !is_redirected(type, base, object)
+                                                           ? *FIELD_AT(char *const, field, base)
+                                                           : NULL);
         if (field->type != FIELD_STRING || !(field->flags & FIELD_SECRET) || !secret_is_mark(*text))
                 return 0;
         if (!base || object_field_is_empty(field, base))
@@ -231,7 +246,8 @@ const char *secret_nothing_kept(const Field *field) {
                 return "there is no secret to keep for this server and these connection settings; enter the "
                        "secret again";
         if (field->type == FIELD_EXTRA)
-                return "an unknown field is set to {kept: true}, but has no value to keep; enter its value";
+                return "an unknown field is set to {kept: true}, but has no value to keep for this server; "
+                       "make the change on an upgraded node";
         if (field->flags & FIELD_SECRET)
                 return "there is no value to keep; enter the secret";
         return "there is no user and password to keep for this scheme, host and port with these connection "

@@ -7,6 +7,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "config/host.h"
+#include "config/newer.h"
 #include "config/secrets.h"
 #include "config/validate.h"
 #include "model/credential.h"
@@ -149,8 +150,8 @@ int alert_bind(Alert *alert, const Alert *before, const GPtrArray *presets, Diag
                 return 0;
         if (before && g_strcmp0(before->type_name, alert->type_name) == 0) {
                 stored = before->preset;
-                g_free(alert->extra);
-                alert->extra = g_strdup(before->extra);
+                if (newer_is_alert_kind(before) && alert_same_settings(alert, before))
+                        return 0;
         }
         if (stored && alert_same_settings(alert, before)) { /* as most alerts of a configuration */
                 for (size_t i = 0; i < G_N_ELEMENTS(bound); i++)

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/host.h"
+#include "config/newer.h"
 #include "config/secrets.h"
 #include "model/credential.h"
 #include "model/fingerprint.h"
@@ -239,6 +240,8 @@ int check_validate(const Check *check, Diagnostic **reterr) {
                 r = validate_id("id", check->id, reterr);
         if (r >= 0)
                 r = validate_tags(check->tags, reterr);
+        if (r >= 0 && check->newer_type) /* the other rules depend on the kind */
+                return validate_times(check, reterr);
         if (r >= 0)
                 r = validate_kind(&check_type, check, reterr);
         if (r >= 0)
@@ -311,7 +314,7 @@ int alert_validate(const Alert *alert, Diagnostic **reterr) {
                 r = validate_id("id", alert->id, reterr);
         if (r >= 0)
                 r = validate_reminders(alert->remind, reterr);
-        if (r >= 0)
+        if (r >= 0 && !newer_is_alert_kind(alert))
                 r = validate_kind(&alert_type, alert, reterr);
         for (char **p = alert->senders; r >= 0 && p && *p; p++)
                 r = validate_id("senders", *p, reterr);

@@ -71,7 +71,9 @@ static void append_pairs(GString *s, const Tree *mapping, const ObjectType *type
                 codec_append_text(s, key);
                 g_string_append_c(s, ':');
                 append_tree(s, tree_value(mapping, i), field ? field->object : NULL,
-                                typed || (type && (field ? field->type == FIELD_JSON : !has_settings)));
+                                typed || (type && (field ? field->type == FIELD_JSON
+                                                         : !has_settings || g_str_equal(key,
+                                                                                            CODEC_NEWER_FIELDS))));
         }
         g_string_append_c(s, '}');
 }

@@ -49,8 +49,7 @@ static const Field vote_answer_fields[] = {
 const ObjectType vote_answer_type = OBJECT_TYPE(VoteAnswer, "voted", vote_answer_fields);
 
 static const Field wire_record_fields[] = {
-        FIELD(WireRecord, kind, FIELD_ENUM, .names = &record_kind_table,
-                        .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
+        FIELD(WireRecord, kind, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(WireRecord, id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(WireRecord, body, FIELD_STRING, .max = RECORD_BODY_MAX_BYTES),
 };
@@ -126,8 +125,7 @@ GPtrArray *delta_to_wire(const Delta *delta) {
                 const DeltaOp *op = g_ptr_array_index(delta->ops, i);
                 WireRecord *record = wire_record_new();
 
-                record->kind = op->kind;
-                record->id = g_strdup(op->id);
+                record_key_export(op->kind, op->id, &record->kind, &record->id);
                 if (op->record)
                         record->body = g_strndup(op->record->body, op->record->body_size);
                 g_ptr_array_add(records, record);
@@ -143,14 +141,21 @@ int delta_from_wire(const GPtrArray *records, Delta **ret, char **reterr_text) {
 
         for (unsigned i = 0; records && i < records->len; i++) {
                 const WireRecord *wire = g_ptr_array_index(records, i);
+                g_autofree char *id = NULL;
                 Record *record = NULL;
+                RecordKind kind;
 
+                r = record_key_import(wire->kind, wire->id ?: "", &kind, &id);
+                if (r < 0) {
+                        if (reterr_text)
+                                *reterr_text = g_strdup("malformed kind of record");
+                        return r;
+                }
                 if (!wire->body || !*wire->body) {
-                        delta_delete(delta, wire->kind, wire->id ?: "");
+                        delta_delete(delta, kind, id);
                         continue;
                 }
-                r = record_decode(wire->kind, wire->id ?: "", wire->body, strlen(wire->body), &record,
-                                reterr_text);
+                r = record_decode(kind, id, wire->body, strlen(wire->body), &record, reterr_text);
                 if (r < 0)
                         return r;
                 delta_put(delta, record);

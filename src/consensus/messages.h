@@ -65,7 +65,7 @@ typedef struct VoteAnswer {
 DECLARE_OBJECT(VoteAnswer, vote_answer);
 
 typedef struct WireRecord {
-        RecordKind kind;
+        char *kind;
         char *id;
         char *body; /* exact bytes; "": deleted */
 } WireRecord;

@@ -24,7 +24,7 @@ const char *row_text(const ObjectType *type, const char *field, const void *row)
         if (!found)
                 return NULL;
         if (found->type == FIELD_ENUM)
-                return strtab_to_string(found->names, *FIELD_AT(const int, found, row));
+                return object_enum_name(found, row);
         return *FIELD_AT(char *const, found, row);
 }
 

@@ -104,7 +104,7 @@ static const ObjectMetric peer_metrics[] = {
 static char *label_check(const void *object) {
         const Check *check = object;
 
-        return labels("id", check->id, "name", check->name, "type", check_kind_to_string(check->type), NULL);
+        return labels("id", check->id, "name", check->name, "type", check_type_name(check), NULL);
 }
 
 /* An unknown state has no sample, so that alerting rules cannot mistake it for up or down. */

@@ -30,13 +30,16 @@ static void log_item(Manager *m, const Notice *notice, const NoticeItem *item, c
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
                                         { JOURNAL_ALERT, notice->alert_id },
                                         { JOURNAL_ALERT_NAME, notice->alert_name },
-                                        { JOURNAL_EVENT, notice_event_to_string(item->event) },
+                                        { JOURNAL_EVENT, item->newer_event
+                                                                         ?: notice_event_to_string(
+                                                                                            item->event) },
                                         { JOURNAL_RECIPIENT, recipient->address },
                                         { JOURNAL_ATTEMPT, recipient->attempts > 0 ? attempt : NULL },
                                         { JOURNAL_NOTIFICATION, notice->id },
                                         { JOURNAL_DETAIL, recipient->answer }),
                         "Alert %s: %s of %s%s to %s %s%s%s", notice->alert_name,
-                        notice_event_to_string(item->event), check->name ?: "", more, recipient->address,
+                        item->newer_event ?: notice_event_to_string(item->event), check->name ?: "", more,
+                        recipient->address,
                         needs_edit ? "was rejected because of the alert's settings"
                                    : delivery_texts[recipient->state].text,
                         recipient->answer && *recipient->answer ? ": " : "", recipient->answer ?: "");

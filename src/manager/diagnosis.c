@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "config/host.h"
 #include "manager/internal.h"
 #include "manager/poll.h"
@@ -53,8 +54,8 @@ void finding_add(GPtrArray *findings, const char *name, Grade grade, const char 
 /* ---- peers ---- */
 
 void diagnosis_clock_call(TransportCall *call) {
-        g_autofree char *result =
-                        codec_encode_text(&clock_result_type, &(ClockResult){ .realtime = now_realtime() });
+        g_autofree char *result = codec_encode_text(&clock_result_type,
+                        &(ClockResult){ .realtime = now_realtime(), .version = (char *) QUPTIME_VERSION });
 
         transport_call_reply(call, result);
 }
@@ -114,6 +115,45 @@ static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
                                 round_trip);
 }
 
+/* ---- versions ---- */
+
+static void report_version(Diagnosis *diagnosis, const PollAnswer *answer) {
+        _cleanup_(clock_result_freep) ClockResult *result = NULL;
+        g_autofree char *version = NULL;
+
+        if (!answer->result ||
+                        codec_decode(&clock_result_type, answer->result, strlen(answer->result),
+                                        (void **) &result, NULL) < 0 ||
+                        !result->version || g_str_equal(result->version, QUPTIME_VERSION))
+                return;
+        version = text_clean(result->version, NAME_MAX_BYTES);
+        finding_add(diagnosis->findings, "version", GRADE_WARN,
+                        "upgrade all nodes before you use new features",
+                        "%s runs version %s, this node " QUPTIME_VERSION,
+                        value_node_name(diagnosis->manager->value, answer->node_id), version);
+}
+
+static void report_newer(Diagnosis *diagnosis, RecordKind kind) {
+        const DocumentList *list = document_list_of(record_object_type(kind)->name);
+        g_autoptr(GString) text = g_string_new(NULL);
+        size_t n;
+        const Record *record = value_first_newer(diagnosis->manager->value, kind, &n);
+
+        if (!record)
+                return;
+        if (list)
+                g_string_printf(text, "%s %s: ", list->type->name,
+                                document_list_label(list, record->object));
+        g_string_append_printf(text, "this node does not know the %s and %s", record->newer,
+                        kind == RECORD_CHECK   ? "abstains"
+                        : kind == RECORD_ALERT ? "leaves sending to other nodes"
+                                               : "only stores it");
+        if (n > 1)
+                g_string_append_printf(text, " (and %zu more)", n - 1);
+        finding_add(diagnosis->findings, "version", GRADE_WARN, "upgrade quptime on this node", "%s",
+                        text->str);
+}
+
 /* ---- completion ---- */
 
 static void report_resolver(Diagnosis *diagnosis) {
@@ -154,8 +194,12 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
 
         report_resolver(diagnosis);
         (void) report_problem(diagnosis, "this node", manager_node_id(m));
-        for (unsigned i = 0; m->core && clocks && i < clocks->len; i++)
+        for (unsigned i = 0; m->core && clocks && i < clocks->len; i++) {
                 report_peer(diagnosis, g_ptr_array_index(clocks, i));
+                report_version(diagnosis, g_ptr_array_index(clocks, i));
+        }
+        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
+                report_newer(diagnosis, kind);
         if (m->core && diagnosis->servers)
                 diagnosis_check_alerts(m, diagnosis->own_servers, poll_answers(diagnosis->servers),
                                 diagnosis->findings);

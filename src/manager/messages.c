@@ -16,6 +16,7 @@ const ObjectType test_results_type = OBJECT_TYPE(TestResults, "tests", test_resu
 
 static const Field clock_result_fields[] = {
         FIELD(ClockResult, realtime, FIELD_USEC, .flags = FIELD_REQUIRED),
+        FIELD(ClockResult, version, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType clock_result_type = OBJECT_TYPE(ClockResult, "clock", clock_result_fields);
 

@@ -46,6 +46,7 @@ DECLARE_OBJECT(TestCheckParams, test_check_params);
 
 typedef struct ClockResult {
         usec_t realtime;
+        char *version; /* of quptime */
 } ClockResult;
 DECLARE_OBJECT(ClockResult, clock_result);
 

@@ -153,7 +153,7 @@ static void begin(Reach *reach) {
         for (size_t i = 0; i < n && reach->tries->len < REACH_ALERTS_MAX; i++) {
                 const Alert *alert = alerts[i]->object;
 
-                if (!alert->disabled &&
+                if (!alert->disabled && !alerts[i]->newer &&
                                 peer_is_among(value_peer(m->value, manager_node_id(m)), alert->senders))
                         try_alert(reach, alert);
         }

@@ -72,6 +72,10 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
                 return "a live node does not count: see \"quctl doctor\"";
         if (core_heartbeat_problem(m->core))
                 return "no node can call heartbeat_url: see \"quctl doctor\"";
+        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
+                if (value_first_newer(m->value, kind, NULL))
+                        return "the cluster uses features of a newer version; upgrade this node, and see "
+                               "\"quctl doctor\"";
         if (prober_is_overloaded(m->prober))
                 return "this node cannot keep up with its checks: see \"quctl doctor\"";
         if (status->n_voters == 1 && advertises_other_port(m))

@@ -17,6 +17,7 @@ static const Field beat_fields[] = {
         FIELD(Beat, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
         FIELD(Beat, duration, FIELD_USEC),
         FIELD(Beat, started_at, FIELD_USEC),
+        FIELD(Beat, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType beat_type = OBJECT_TYPE(Beat, "beat", beat_fields);
 

@@ -21,6 +21,7 @@ typedef struct Beat {
         char *message;
         usec_t duration;   /* from the start to the last beat; 0: no start was reported */
         usec_t started_at; /* of a run that has not ended; 0: none */
+        char *extra;
 } Beat;
 DECLARE_OBJECT(Beat, beat);
 

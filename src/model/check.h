@@ -85,11 +85,13 @@ typedef struct Check {
 
         uint64_t order;    /* place in lists and files, then id */
         uint64_t revision; /* configuration version that last changed this object */
+        char *newer_type, *newer_follow, *newer_starttls; /* Field.newer */
         char *extra;
 } Check;
 DECLARE_OBJECT(Check, check);
 
 /* questions */
+const char *check_type_name(const Check *check);        /* also of a newer version */
 usec_t check_interval(const Check *check);              /* effective */
 usec_t check_timeout(const Check *check);               /* effective */
 const char *check_statuses(const Check *check);         /* effective expect_status */
@@ -120,5 +122,6 @@ typedef struct CheckStatus {
         char *incident;   /* the ID of its latest outage, whose record may be gone */
         usec_t first_up;  /* when it came up, while up_alerts is not empty */
         char **up_alerts; /* IDs of the alerts to which UP is due */
+        char *extra;
 } CheckStatus;
 DECLARE_OBJECT(CheckStatus, check_status);

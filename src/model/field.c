@@ -38,6 +38,8 @@ void object_clear_field(const Field *field, void *object) {
                 break;
         case FIELD_ENUM:
                 *FIELD_AT(int, field, object) = 0;
+                if (field->newer)
+                        g_clear_pointer(&G_STRUCT_MEMBER(char *, object, field->newer), g_free);
                 break;
         case FIELD_STRV:
                 g_clear_pointer(FIELD_AT(char **, field, object), g_strfreev);
@@ -115,6 +117,8 @@ void object_copy_field(const Field *field, void *to, const void *from) {
                 break;
         case FIELD_ENUM:
                 *FIELD_AT(int, field, to) = *FIELD_AT(const int, field, from);
+                if (field->newer)
+                        G_STRUCT_MEMBER(char *, to, field->newer) = g_strdup(object_newer_name(field, from));
                 break;
         case FIELD_STRV:
                 *FIELD_AT(char **, field, to) = g_strdupv(*FIELD_AT(char **const, field, from));
@@ -174,11 +178,27 @@ const Field *object_field(const ObjectType *type, const char *name) {
         return NULL;
 }
 
+const char *object_newer_name(const Field *field, const void *object) {
+        return field->newer ? G_STRUCT_MEMBER(char *, object, field->newer) : NULL;
+}
+
+const char *object_enum_name(const Field *field, const void *object) {
+        return object_newer_name(field, object)
+                               ?: strtab_to_string(field->names, *FIELD_AT(const int, field, object));
+}
+
+const char *object_extra(const ObjectType *type, const void *object) {
+        for (size_t i = type->n_fields; i > 0; i--)
+                if (type->fields[i - 1].type == FIELD_EXTRA)
+                        return *FIELD_AT(char *const, &type->fields[i - 1], object);
+        return NULL;
+}
+
 const char *object_kind(const ObjectType *type, const void *object) {
         const Field *field = object_field(type, "type");
 
         if (field && field->type == FIELD_ENUM)
-                return strtab_to_string(field->names, *FIELD_AT(const int, field, object));
+                return object_enum_name(field, object);
         return field ? *FIELD_AT(char *const, field, object) : NULL;
 }
 
@@ -200,7 +220,7 @@ bool object_field_is_empty(const Field *field, const void *object) {
         case FIELD_TIME:
                 return *FIELD_AT(const uint64_t, field, object) == 0;
         case FIELD_ENUM:
-                return *FIELD_AT(const int, field, object) == 0;
+                return *FIELD_AT(const int, field, object) == 0 && !object_newer_name(field, object);
         case FIELD_STRV: {
                 char *const *strv = *FIELD_AT(char **const, field, object);
 
@@ -248,7 +268,8 @@ bool object_field_equal(const Field *field, const void *a, const void *b) {
         case FIELD_TIME:
                 return *FIELD_AT(const uint64_t, field, a) == *FIELD_AT(const uint64_t, field, b);
         case FIELD_ENUM:
-                return *FIELD_AT(const int, field, a) == *FIELD_AT(const int, field, b);
+                return *FIELD_AT(const int, field, a) == *FIELD_AT(const int, field, b) &&
+                       g_strcmp0(object_newer_name(field, a), object_newer_name(field, b)) == 0;
         case FIELD_STRV:
                 return g_strv_equal((const char *const *) *FIELD_AT(char **const, field, a),
                                 (const char *const *) *FIELD_AT(char **const, field, b));

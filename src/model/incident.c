@@ -20,12 +20,13 @@ static const Field incident_alert_fields[] = {
         FIELD(IncidentAlert, ack_ended, FIELD_BOOL),
         FIELD(IncidentAlert, maintenance, FIELD_BOOL),
         FIELD(IncidentAlert, behind, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(IncidentAlert, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_alert_type = OBJECT_TYPE(IncidentAlert, "alert", incident_alert_fields);
 
 static const Field incident_fields[] = {
         FIELD(Incident, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
-        FIELD(Incident, kind, FIELD_ENUM, .names = &kinds),
+        FIELD(Incident, kind, FIELD_ENUM, .names = &kinds, .newer = offsetof(Incident, newer_kind)),
         FIELD(Incident, phase, FIELD_ENUM, .names = &phases),
         FIELD(Incident, since, FIELD_USEC),
         FIELD(Incident, expires, FIELD_USEC),
@@ -35,6 +36,7 @@ static const Field incident_fields[] = {
         FIELD(Incident, ack_by, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Incident, ack_reason, FIELD_STRING),
         FIELD(Incident, alerts, FIELD_LIST, .object = &incident_alert_type, .max = ALERTS_MAX),
+        FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);
 

@@ -32,6 +32,7 @@ typedef struct IncidentAlert {
         /* what has held its DOWN back since the check last went down */
         bool maintenance;
         char *behind; /* the name of a dependency */
+        char *extra;
 } IncidentAlert;
 DECLARE_OBJECT(IncidentAlert, incident_alert);
 
@@ -47,6 +48,8 @@ typedef struct Incident {
         char *ack_by;
         char *ack_reason;
         GPtrArray *alerts; /* of IncidentAlert */
+        char *newer_kind;  /* Field.newer */
+        char *extra;
 } Incident;
 DECLARE_OBJECT(Incident, incident);
 

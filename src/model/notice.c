@@ -29,11 +29,13 @@ static const Field transition_fields[] = {
         FIELD(Transition, node_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Transition, term, FIELD_UINT),
         FIELD(Transition, when, FIELD_USEC),
+        FIELD(Transition, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transition_fields);
 
 static const Field notice_item_fields[] = {
         FIELD(NoticeItem, event, FIELD_ENUM, .names = &notice_event_table,
+                        .newer = offsetof(NoticeItem, newer_event), .standard = "TEST",
                         .flags = FIELD_REQUIRED | FIELD_KEEP_EMPTY),
         FIELD(NoticeItem, transition, FIELD_OBJECT, .object = &transition_type, .flags = FIELD_REQUIRED),
         FIELD(NoticeItem, incident, FIELD_STRING),
@@ -44,6 +46,7 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, note, FIELD_STRING),
         FIELD(NoticeItem, collapsed, FIELD_UINT),
         FIELD(NoticeItem, is_test, FIELD_BOOL),
+        FIELD(NoticeItem, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);
 
@@ -60,6 +63,7 @@ static const Field recipient_fields[] = {
         FIELD(Recipient, refused, FIELD_STRV, .max = PEERS_MAX),
         FIELD(Recipient, met, FIELD_UINT),
         FIELD(Recipient, in_doubt, FIELD_BOOL),
+        FIELD(Recipient, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType recipient_type = OBJECT_TYPE(Recipient, "recipient", recipient_fields);
 
@@ -74,6 +78,7 @@ static const Field notice_fields[] = {
         FIELD(Notice, body_template_hash, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Notice, recipients, FIELD_LIST, .object = &recipient_type, .max = RECIPIENTS_MAX),
         FIELD(Notice, created, FIELD_USEC),
+        FIELD(Notice, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_type = OBJECT_TYPE(Notice, "notice", notice_fields);
 

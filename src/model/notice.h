@@ -38,6 +38,7 @@ typedef struct Transition {
         char *node_name;
         uint64_t term;
         usec_t when; /* CLOCK_REALTIME */
+        char *extra;
 } Transition;
 DECLARE_OBJECT(Transition, transition);
 
@@ -53,6 +54,8 @@ typedef struct NoticeItem {
         char *note;         /* "again, after maintenance" */
         uint64_t collapsed; /* later outages that were dropped while the alert was failing */
         bool is_test;       /* the event did not happen */
+        char *newer_event;  /* Field.newer */
+        char *extra;
 } NoticeItem;
 DECLARE_OBJECT(NoticeItem, notice_item);
 
@@ -78,6 +81,7 @@ typedef struct Recipient {
         char **refused;
         uint64_t met;  /* recent results, as bits 1 << AttemptResult */
         bool in_doubt; /* an attempt had an unknown outcome; never reset */
+        char *extra;
 } Recipient;
 DECLARE_OBJECT(Recipient, recipient);
 
@@ -92,6 +96,7 @@ typedef struct Notice {
         char *body_template_hash;
         GPtrArray *recipients; /* of Recipient */
         usec_t created;        /* CLOCK_REALTIME */
+        char *extra;
 } Notice;
 DECLARE_OBJECT(Notice, notice);
 

@@ -64,9 +64,12 @@ static int prepared(Database *database, int which, sqlite3_stmt **ret) {
         return 0;
 }
 
-static void bind_key(sqlite3_stmt *s, RecordKind kind, const char *id) {
-        (void) sqlite3_bind_text(s, 1, record_kind_to_string(kind), -1, SQLITE_STATIC);
-        (void) sqlite3_bind_text(s, 2, id, -1, SQLITE_STATIC);
+static void bind_key(sqlite3_stmt *s, RecordKind kind, const char *key) {
+        char *kind_name, *id;
+
+        record_key_export(kind, key, &kind_name, &id);
+        (void) sqlite3_bind_text(s, 1, kind_name, -1, g_free);
+        (void) sqlite3_bind_text(s, 2, id, -1, g_free);
 }
 
 /* runs a statement that gives no rows, and makes it ready for the next time */

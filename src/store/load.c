@@ -20,16 +20,16 @@ static Record *find_same(
 
 static int load_record(sqlite3_stmt *row, const Value *known, Record **ret, char **reterr_why) {
         const char *kind_name = (const char *) sqlite3_column_text(row, 0) ?: "";
-        const char *id = (const char *) sqlite3_column_text(row, 1) ?: "";
+        const char *stored_id = (const char *) sqlite3_column_text(row, 1) ?: "";
         size_t size = (size_t) sqlite3_column_bytes(row, 2);
         const char *body = sqlite3_column_blob(row, 2) ?: "";
         _cleanup_(record_unrefp) Record *record = NULL;
-        g_autofree char *why = NULL;
-        int kind, r;
+        g_autofree char *why = NULL, *id = NULL;
+        RecordKind kind;
+        int r;
 
-        kind = record_kind_from_string(kind_name);
-        if (kind < 0)
-                return FAIL(-EBADMSG, reterr_why, "unknown kind of record");
+        if (record_key_import(kind_name, stored_id, &kind, &id) < 0)
+                return FAIL(-EBADMSG, reterr_why, "malformed kind of record");
 
         record = find_same(known, kind, id, body, size);
         if (!record) {

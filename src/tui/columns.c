@@ -206,7 +206,7 @@ static size_t check_texts(const void *row, const char **ret, size_t max) {
         ret[n++] = check->check.name;
         ret[n++] = check->check.disabled ? "disabled" : check_state_to_string(check->state);
         ret[n++] = check->check.target;
-        ret[n++] = check_kind_to_string(check->check.type);
+        ret[n++] = check_type_name(&check->check);
         ret[n++] = check->detail;
         ret[n++] = check->stale_since > 0 ? "stale" : "";
         FOREACH (const HoldInfo, hold, check->holds)

@@ -66,7 +66,7 @@ static char *text_of(const Field *field, const void *row) {
         case FIELD_DURATION:
                 return usec_to_duration(*FIELD_AT(const usec_t, field, row));
         case FIELD_ENUM:
-                return g_strdup(strtab_to_string(field->names, *FIELD_AT(const int, field, row)));
+                return g_strdup(object_enum_name(field, row));
         case FIELD_STRV:
                 return g_strjoinv(field->flags & FIELD_REPEATED ? "\n" : ", ",
                                 *FIELD_AT(char **const, field, row));

@@ -249,7 +249,15 @@ static int decode_time(Decoder *decoder, const Place *place, usec_t *ret) {
         return 0;
 }
 
-static int decode_enum(Decoder *decoder, const Place *place, const Field *field, int *ret) {
+/* The name ends up in messages and on terminals. */
+static bool keeps_name(const Decoder *decoder, const Field *field, const char *name) {
+        size_t n = strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS " -_.");
+
+        return field->newer && n > 0 && n <= NAME_MAX_BYTES && !name[n] &&
+               (!is_for_users(decoder) || is_shown(decoder) || decoder->flags & CODEC_KEEP_UNKNOWN);
+}
+
+static int decode_enum(Decoder *decoder, const Place *place, const Field *field, void *object) {
         g_autofree char *known = NULL, *text = NULL;
         int value, r;
 
@@ -262,11 +270,15 @@ static int decode_enum(Decoder *decoder, const Place *place, const Field *field,
                 return r;
 
         value = !*text && field->help ? 0 : strtab_from_string(field->names, text);
+        if (value < 0 && keeps_name(decoder, field, text)) {
+                G_STRUCT_MEMBER(char *, object, field->newer) = g_steal_pointer(&text);
+                value = field->standard ? strtab_from_string(field->names, field->standard) : 0;
+        }
         if (value < 0 && !is_shown(decoder)) {
                 known = strtab_to_list(field->names);
                 return decoder_fail(decoder, place, "\"%.64s\" is not one of %s", text, known);
         }
-        *ret = value;
+        *FIELD_AT(int, field, object) = value;
         return 0;
 }
 
@@ -344,7 +356,7 @@ int decoder_read_value(Decoder *decoder, const Field *field, const Place *place,
         case FIELD_TIME:
                 return decode_time(decoder, place, FIELD_AT(usec_t, field, object));
         case FIELD_ENUM:
-                return decode_enum(decoder, place, field, FIELD_AT(int, field, object));
+                return decode_enum(decoder, place, field, object);
         case FIELD_STRV:
                 return decode_strv(decoder, place, field, FIELD_AT(char **, field, object));
         case FIELD_JSON:

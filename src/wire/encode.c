@@ -163,7 +163,7 @@ void codec_encode_field(const Field *field, const void *object, unsigned flags, 
                 break;
         }
         case FIELD_ENUM: {
-                const char *name = strtab_to_string(field->names, *FIELD_AT(const int, field, object));
+                const char *name = object_enum_name(field, object);
 
                 assert(name || flags & CODEC_PEOPLE);
                 codec_append_text(s, name);
@@ -224,7 +224,7 @@ void codec_append_settings(GString *s, const GPtrArray *settings) {
 }
 
 void codec_encode_as(const ObjectType *type, const void *object, unsigned flags, GString *s) {
-        bool first = true, is_shown = (flags & CODEC_SHOWN) == CODEC_SHOWN, hides_extra = is_shown;
+        bool first = true, is_shown = (flags & CODEC_SHOWN) == CODEC_SHOWN, nests_extra = false;
 
         assert(type);
         assert(object);
@@ -236,13 +236,16 @@ void codec_encode_as(const ObjectType *type, const void *object, unsigned flags,
 
                 if (flags & CODEC_PEOPLE && field->flags & FIELD_SETTINGS) {
                         codec_append_settings(s, *FIELD_AT(GPtrArray *const, field, object));
-                        /* Fields of newer versions would be read back as settings. alert_bind() keeps
-                         * them. */
-                        hides_extra = hides_extra || alert_kind(object) == ALERT_PRESET;
+                        nests_extra = alert_kind(object) == ALERT_PRESET;
                         continue;
                 }
                 if (field->type == FIELD_EXTRA) {
-                        if (!hides_extra)
+                        if (is_shown || object_field_is_empty(field, object))
+                                continue;
+                        if (nests_extra)
+                                g_string_append_printf(s, ",\"" CODEC_NEWER_FIELDS "\":%s",
+                                                object_extra(type, object));
+                        else
                                 append_extra(s, *FIELD_AT(char *const, field, object), &first);
                         continue;
                 }

@@ -106,6 +106,7 @@ class Node:
         self.port = port or free_port(address)
         self.namespace = namespace
         self.timing = timing
+        self.programs = None  # a folder with another quptimed and quctl
         self.credentials = False  # whether it has a $CREDENTIALS_DIRECTORY
         self.outlives = False  # the quick start leaves its cluster running
         self.dir = pathlib.Path(base) / name
@@ -150,7 +151,7 @@ class Node:
             raise Failure(f"{self.name} runs already")
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
-                self._inside([QUPTIMED, "--private-only"]),
+                self._inside([self.programs / "quptimed" if self.programs else QUPTIMED, "--private-only"]),
                 env={**self.env(), **more_env}, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 start_new_session=True, preexec_fn=None if self.outlives else die_with_parent)
         if wait:
@@ -183,7 +184,8 @@ class Node:
                 if "Sanitizer" in line or "runtime error:" in line or "-CRITICAL **" in line]
 
     def quctl(self, *args, input=None, check=True, timeout=100):
-        done = subprocess.run([str(QUCTL), *map(str, args)], env=self.env(), input=input or "",
+        program = self.programs / "quctl" if self.programs else QUCTL
+        done = subprocess.run([str(program), *map(str, args)], env=self.env(), input=input or "",
                               capture_output=True, text=True, timeout=timeout * PATIENCE)
         if check and done.returncode != 0:
             raise Failure(f"{self.name}: quctl {' '.join(map(str, args))} -> {done.returncode}\n"

@@ -264,7 +264,7 @@ static void test_cut_off(void) {
 }
 
 static void test_unknown_fields(void) {
-        /* a newer version's field survives, may be changed and copied, and is still an error elsewhere */
+        /* a newer version's field survives, may be copied, and is still an error elsewhere */
         Node node = {};
         Check *check;
         g_autofree char *edited = NULL, *elsewhere = NULL;
@@ -440,7 +440,7 @@ static void test_unknown_fields_are_kept(void) {
 
         node_init(&node);
         alert = node.current->alerts->pdata[0];
-        alert_set(alert, "url", NULL); /* with a preset, unknown fields are not shown at all */
+        alert_set(alert, "url", NULL);
         g_assert_cmpint(codec_update(&alert_type, mail, strlen(mail), alert, NULL, NULL), ==, 0);
         alert->extra = g_strdup("{\"token\":\"hunter2\"}");
         node.current->extra = g_strdup("{\"later\":[\"hunter3\"]}");

@@ -88,7 +88,9 @@ static void test_fields_of_newer_versions(void) {
 
         ((Alert *) before->alerts->pdata[0])->extra = g_strdup("{\"future\":[1]}");
         text = yaml_emit(&document_type, before, NULL, 0);
-        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), 0, (void **) &after, NULL), ==, 0);
+        g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) &after,
+                                        NULL),
+                        ==, 0);
         g_assert_cmpint(document_bind(after, before, NULL, NULL), ==, 0);
         g_assert_true(document_equal(before, after));
 }

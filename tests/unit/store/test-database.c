@@ -340,7 +340,8 @@ static void test_damaged_rows(void) {
                 { "UPDATE accepted SET digest = zeroblob(32);", "wrong checksum of" },
                 { "UPDATE accepted SET digest = x'';", "wrong checksum of" },
                 { "UPDATE accepted SET body = CAST('{' AS BLOB);", "template k" },
-                { "UPDATE accepted SET kind = 'gossip';", "unknown kind of record" },
+                { "UPDATE accepted SET kind = 'gossip';", "wrong checksum of gossip" },
+                { "UPDATE accepted SET kind = 'a/b';", "malformed kind of record" },
                 { "PRAGMA application_id = 5;", "not a quptime database" },
                 { "PRAGMA user_version = 0;", "no schema version" },
         };

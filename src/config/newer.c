@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "config/newer.h"
+
+#include "base/text.h"
+#include "config/extra-fields.h"
+#include "config/preset.h"
+#include "model/document-list.h"
+
+#define SHOWN_MAX_BYTES 64
+
+static char *describe(const char *noun, const char *name) {
+        g_autofree char *shown = text_clean(name, SHOWN_MAX_BYTES);
+
+        return g_strdup_printf("%s \"%s\"", noun, shown);
+}
+
+bool newer_is_alert_kind(const Alert *alert) {
+        return alert_kind(alert) == ALERT_PRESET && !alert->preset && !preset_built_in(alert->type_name);
+}
+
+static char *part_of_field(const Field *field, const void *object) {
+        g_auto(GStrv) names = NULL;
+
+        if (object_newer_name(field, object))
+                return describe(field->name, object_newer_name(field, object));
+        if (field->type != FIELD_EXTRA || object_field_is_empty(field, object))
+                return NULL;
+        names = extra_names(*FIELD_AT(char *const, field, object));
+        return *names ? describe("field", *names) : NULL;
+}
+
+char *newer_part(const ObjectType *type, const void *object) {
+        char *part = NULL;
+
+        if (type == &alert_type && newer_is_alert_kind(object))
+                return describe("type", object_kind(type, object));
+        for (size_t i = 0; i < type->n_fields && !part; i++)
+                part = part_of_field(&type->fields[i], object);
+        return part;
+}
+
+char *newer_part_for_sending(const Alert *alert, const Notice *notice) {
+        _cleanup_(preset_freep) Preset *preset = NULL;
+        char *part = newer_part(&alert_type, alert);
+        const GPtrArray *items = notice ? notice->items : NULL;
+
+        if (part)
+                return part;
+        FOREACH (const NoticeItem, item, items)
+                if (item->newer_event)
+                        return describe("event", item->newer_event);
+        /* the master that stored the preset could parse it */
+        if (alert->preset && preset_of_alert(alert, &preset, NULL, NULL) < 0)
+                return describe("syntax of the preset", alert->type_name);
+        return NULL;
+}
+
+char *newer_reason(char *part) {
+        char *reason = part ? g_strdup_printf("this node does not know the %s; upgrade quptime", part)
+                            : NULL;
+
+        g_free(part);
+        return reason;
+}
+
+/* ---- edits ---- */
+
+typedef struct Survey {
+        GHashTable *seen; /* "check.proxy" and "check.proxy=VALUE" */
+        bool learns;
+} Survey;
+
+static bool is_seen(const Survey *survey, const ObjectType *type, const char *name, const char *value) {
+        g_autofree char *key = g_strconcat(type->name, ".", name, value ? "=" : NULL, value, NULL);
+
+        if (survey->learns)
+                g_hash_table_add(survey->seen, g_strdup(key));
+        return g_hash_table_contains(survey->seen, key);
+}
+
+static Diagnostic *no_such_field(const ObjectType *type, const char *name) {
+        const char *nearest = object_nearest_field(type, name);
+
+        return diagnostic_new(0, 0, name,
+                        nearest ? g_strdup_printf("no such field; did you mean \"%s\"?", nearest)
+                                : g_strdup("no such field"));
+}
+
+static Diagnostic *survey_object(const Survey *survey, const ObjectType *type, const void *object) {
+        g_auto(GStrv) names = extra_names(object_extra(type, object)),
+                      values = extra_values(object_extra(type, object));
+
+        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
+                const char *name = object_newer_name(field, object);
+                g_autofree char *known = NULL;
+
+                if (!name || is_seen(survey, type, field->name, name))
+                        continue;
+                known = strtab_to_list(field->names);
+                return diagnostic_new(0, 0, field->name,
+                                g_strdup_printf("\"%.64s\" is not one of %s", name, known));
+        }
+        for (size_t i = 0; names[i]; i++) {
+                if (!is_seen(survey, type, names[i], NULL))
+                        return no_such_field(type, names[i]);
+                if (*values[i] && !is_seen(survey, type, names[i], values[i]))
+                        return diagnostic_new(0, 0, names[i],
+                                        g_strdup("a field of a newer version; change it on an upgraded "
+                                                 "node"));
+        }
+        return NULL;
+}
+
+static Diagnostic *survey_document(const Survey *survey, const Document *document) {
+        Diagnostic *diagnostic = survey_object(survey, &document_type, document);
+
+        for (const DocumentList *list = document_lists; list < document_lists + DOCUMENT_N_LISTS; list++) {
+                const GPtrArray *objects = document_list_get(list, document);
+
+                for (unsigned i = 0; !diagnostic && i < list_length(objects); i++) {
+                        diagnostic = survey_object(survey, list->type, objects->pdata[i]);
+                        if (diagnostic)
+                                diagnostic_prefix(diagnostic, list->name, i);
+                }
+        }
+        return diagnostic;
+}
+
+Diagnostic *newer_find_mistake(const Document *edited, const Document *base, const Document *current) {
+        g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+
+        (void) survey_document(&(Survey){ seen, .learns = true }, base);
+        (void) survey_document(&(Survey){ seen, .learns = true }, current);
+        return survey_document(&(Survey){ seen, .learns = false }, edited);
+}

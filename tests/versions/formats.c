@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Lists the stored and wire formats, one line for each promise to other versions. With the path of a
+ * database, loads it and prints each record as this version would encode it. */
+
+#include <stdio.h>
+
+#include "consensus/messages.h"
+#include "core/messages.h"
+#include "manager/messages.h"
+#include "store/database.h"
+#include "transport/handshake.h"
+#include "transport/joining.h"
+#include "verdict/messages.h"
+#include "wire/codec.h"
+
+static const struct {
+        const char *method;
+        const ObjectType *type;
+} messages[] = {
+        { "envelope", &envelope_type },
+        { "node.yaml", &node_config_type },
+        { "trust.yaml", &trust_file_type },
+        { "cluster.yaml", &document_type },
+        { "acknowledge", &acknowledgement_type },
+        { CONSENSUS_METHOD_PING, &ping_type },
+        { CONSENSUS_METHOD_PONG, &pong_type },
+        { CONSENSUS_METHOD_VOTE, &vote_request_type },
+        { CONSENSUS_METHOD_VOTED, &vote_answer_type },
+        { CONSENSUS_METHOD_OFFER, &offer_type },
+        { CONSENSUS_METHOD_HANDOVER, &handover_type },
+        { CONSENSUS_METHOD_CHANGE, &forward_type },
+        { CONSENSUS_METHOD_ANSWER, &forward_answer_type },
+        { CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type },
+        { CONSENSUS_METHOD_FETCH, &fetch_type },
+        { CONSENSUS_METHOD_VALUE, &offer_type },
+        { CONSENSUS_METHOD_REMOVED, &removed_type },
+        { METHOD_CREDENTIALS, &credentials_held_type },
+        { METHOD_DELIVER, &deliver_params_type },
+        { METHOD_DELIVERED, &delivered_params_type },
+        { METHOD_TEST_ALERT, &test_alert_params_type },
+        { METHOD_TEST_ALERT, &test_results_type },
+        { METHOD_TEST_CHECK, &test_check_params_type },
+        { METHOD_REACH, &reach_result_type },
+        { METHOD_EXPLAIN, &explain_params_type },
+        { METHOD_REPORT, &report_params_type },
+        { METHOD_CLOCK, &clock_result_type },
+        { METHOD_JOIN_OFFER, &join_offer_type },
+        { METHOD_JOIN_OFFER, &join_consent_type },
+        { METHOD_JOIN_ADOPT, &join_offer_type },
+        { METHOD_HELLO, &hello_type },
+        { METHOD_REFUSED, &refusal_type },
+        { METHOD_JOIN_PROBE, &join_state_type },
+        { METHOD_JOIN_PROVE, &proof_type },
+        { METHOD_OBSERVE, &observe_params_type },
+        { METHOD_ROUND, &round_params_type },
+        { METHOD_VIEWS, &views_params_type },
+};
+
+static bool is_record(const ObjectType *type) {
+        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++)
+                if (record_object_type(kind) == type)
+                        return true;
+        return false;
+}
+
+static void print_field(const char *path, const Field *field) {
+        static const char *const types[] = { "string", "bool", "uint", "int", "duration", "usec", "time",
+                "enum", "strings", "object", "list", "json", "extra" };
+
+        (void) printf("%s %s", path, types[field->type]);
+        if (field->max > 0)
+                (void) printf(" max=%zu", field->max);
+        if (field->standard)
+                (void) printf(" default=%s", field->standard);
+        /* a name on a line of its own leaves room for more */
+        for (size_t i = 0; field->type == FIELD_ENUM && i < field->names->n; i++) {
+                if (field->newer && i > 0)
+                        (void) printf("\n%s", path);
+                (void) printf(" \"%s\"", strtab_to_string(field->names, (int) i));
+        }
+        (void) printf("\n");
+}
+
+static void print_type(const char *path, const ObjectType *type) {
+        (void) printf("%s requires", path);
+        for (size_t i = 0; i < type->n_fields; i++)
+                if (type->fields[i].flags & FIELD_REQUIRED)
+                        (void) printf(" %s", type->fields[i].name);
+        (void) printf("\n");
+
+        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
+                g_autofree char *inner = g_strconcat(path, "/", field->name, NULL);
+
+                print_field(inner, field);
+                if (field->object && !is_record(field->object))
+                        print_type(inner, field->object);
+        }
+}
+
+static int print_database(const char *path) {
+        _cleanup_(database_freep) Database *database = NULL;
+        _cleanup_(durable_freep) Durable *durable = NULL;
+        g_autofree char *error = NULL;
+
+        if (database_open(path, /* state_id= */ NULL, &database, &durable, &error) < 0)
+                g_error("%s", error);
+        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++) {
+                size_t n;
+                Record *const *records = value_slice(durable->accepted, kind, &n);
+
+                for (size_t i = 0; i < n; i++) {
+                        g_autofree char *body =
+                                        codec_encode_text(record_object_type(kind), records[i]->object);
+
+                        (void) puts(records[i]->newer ?: body);
+                }
+        }
+        return 0;
+}
+
+int main(int argc, char *argv[]) {
+        if (argc > 1)
+                return print_database(argv[1]);
+        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++)
+                print_type(record_kind_to_string(kind), record_object_type(kind));
+        for (size_t i = 0; i < G_N_ELEMENTS(messages); i++)
+                print_type(messages[i].method, messages[i].type);
+        return 0;
+}

@@ -1,0 +1,26 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# See docs/development/compatibility.md.
+next_sources = []
+foreach name : ['model/alert', 'model/check', 'model/document', 'model/kinds', 'model/notice', 'cluster/record']
+        next_sources += custom_target(
+                output: name.underscorify() + '.c',
+                input: ['next.sed', '../../src' / name + '.c'],
+                command: ['sed', '-E', '-f', '@INPUT@'],
+                capture: true,
+        )
+endforeach
+# The linker prefers these objects to their originals in the libraries.
+quptimed_next = executable('quptimed', '../../src/quptimed.c', next_sources, dependencies: shell_dep)
+quctl_next = executable('quctl', '../../src/quctl.c', next_sources, dependencies: ctl_dep)
+formats = executable('formats', 'formats.c', dependencies: shell_dep)
+
+test(
+        'versions',
+        python,
+        args: ['-B', files('test_versions.py')],
+        suite: ['integration'] + build_suites.get('versions', []),
+        protocol: 'tap',
+        timeout: 900,
+        depends: [quptimed, quctl, quptimed_next, quctl_next, formats],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)
