@@ -43,7 +43,7 @@
       - advertise (s): the host:port that other nodes connect to
       - bind (s): the address to listen on (default: all)
       - port (t): the port to listen on (default: 9901)
-      - secret (s): the cluster secret, at least 20 characters (default: generated)
+      - secret (s): the cluster secret of another node (default: generated)
       - key_type (s): "ed25519" or "rsa3072" (default: "ed25519")
 
       Requires the polkit action org.quptime1.manage-trust.
@@ -499,12 +499,67 @@
     </method>
 
     <!--
-      RemoveTrust: Changes nothing, because a node trusts exactly the members of its cluster. Fails with Refused for
-      a member, and with NotFound otherwise. Use RemoveNode() instead. Requires the polkit action
+      InviteNode: Creates an invitation for one host, and returns the token for Join(). The duration is at most "30d",
+      or empty for one hour. Requires the polkit action org.quptime1.manage-peers.
+    -->
+    <method name="InviteNode">
+      <arg type="s" name="duration" direction="in"/>
+      <arg type="s" name="id" direction="out"/>
+      <arg type="s" name="token" direction="out"/>
+    </method>
+
+    <!--
+      ReplaceNode: Combines RemoveNode() and InviteNode() in one change. The new node takes the name of the old one.
+      Requires the polkit action org.quptime1.manage-peers.
+    -->
+    <method name="ReplaceNode">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="s" name="duration" direction="in"/>
+      <arg type="s" name="id" direction="out"/>
+      <arg type="s" name="token" direction="out"/>
+    </method>
+
+    <!--
+      ListInvitations: Returns the open invitations, without their tokens. Each has "id", "replaces", "invited_by" and
+      "expires".
+    -->
+    <method name="ListInvitations">
+      <arg type="aa{sv}" name="invitations" direction="out"/>
+    </method>
+
+    <!--
+      WithdrawInvitation: Makes the token of an invitation invalid. Requires the polkit action
+      org.quptime1.manage-peers.
+    -->
+    <method name="WithdrawInvitation">
+      <arg type="s" name="id" direction="in"/>
+    </method>
+
+    <!--
+      Join: Joins a cluster, and returns when this node votes. This may take 85 seconds. The node must be
+      uninitialized, or alone and empty. The option "token" (s) is required. "name", "advertise", "bind" and "port"
+      are as for Init(). Requires the polkit action org.quptime1.manage-trust.
+    -->
+    <method name="Join">
+      <arg type="a{sv}" name="options" direction="in"/>
+      <arg type="s" name="node_id" direction="out"/>
+      <arg type="s" name="name" direction="out"/>
+      <arg type="s" name="advertise" direction="out"/>
+    </method>
+
+    <!--
+      RotateKey: Replaces the key of this node. All nodes must be live. Requires the polkit action
       org.quptime1.manage-trust.
     -->
-    <method name="RemoveTrust">
-      <arg type="s" name="node_id" direction="in"/>
+    <method name="RotateKey">
+      <arg type="s" name="fingerprint" direction="out"/>
+    </method>
+
+    <!--
+      RotateSecret: Replaces the cluster secret on all nodes, and withdraws all invitations. Requires the polkit
+      action org.quptime1.manage-trust.
+    -->
+    <method name="RotateSecret">
     </method>
 
     <!--

@@ -13,6 +13,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <syslog.h>
 #include <systemd/sd-daemon.h>
 #include <time.h>
 #include <unistd.h>
@@ -24,6 +25,7 @@
 #include "manager/journal.h"
 #include "manager/loop.h"
 #include "manager/manager.h"
+#include "manager/recovery.h"
 #include "manager/timing.h"
 #include "store/file.h"
 #include "store/paths.h"
@@ -35,6 +37,7 @@ typedef struct Arguments {
         bool private_only; /* no shared bus */
         bool session_bus;
         bool reset;
+        bool recover;
 } Arguments;
 
 static void usage(FILE *to) {
@@ -44,6 +47,7 @@ static void usage(FILE *to) {
                      "  --private-only  Serve only the private socket, not the bus\n"
                      "  --user          Serve the session bus instead of the system bus\n"
                      "  --reset         Reset a node that fails to start, and exit\n"
+                     "  --recover       Remove all other nodes after a majority is lost, and exit\n"
                      "  --version       Show the version\n"
                      "  -h, --help      Show this help\n",
                         to);
@@ -57,6 +61,7 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
                 { "version", no_argument, NULL, 'v' },
                 { "help", no_argument, NULL, 'h' },
                 { "reset", no_argument, NULL, 'r' },
+                { "recover", no_argument, NULL, 'R' },
                 { NULL, 0, NULL, 0 },
         };
         int c;
@@ -72,6 +77,9 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
                         break;
                 case 'r':
                         arguments->reset = true;
+                        break;
+                case 'R':
+                        arguments->recover = true;
                         break;
                 case 'v':
                         (void) puts("quptimed version " QUPTIME_VERSION);
@@ -294,6 +302,60 @@ static int reset(void) {
         return EXIT_SUCCESS;
 }
 
+static bool confirm(const char *question, const char *expected) {
+        char line[NAME_MAX_BYTES + 2];
+
+        (void) printf("%s Type \"%s\": ", question, expected);
+        (void) fflush(stdout);
+        return fgets(line, sizeof line, stdin) && strcmp(g_strstrip(line), expected) == 0;
+}
+
+static void warn_of_recovery(const Value *value, const Peer *survivor) {
+        g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
+
+        (void) puts("WARNING: This removes the following nodes and blocks their keys. It cannot be "
+                    "undone.\n");
+        FOREACH (const Peer, peer, peers) {
+                g_autofree char *name = g_strescape(peer_name(peer), NULL),
+                                *address = g_strescape(peer->advertise ?: "", NULL);
+
+                if (peer != survivor)
+                        (void) printf("  %s at %s\n", name, address);
+        }
+        (void) printf("\nThis node continues alone, with version %" PRIu64 " of the configuration.\n"
+                      "Changes that did not reach this node are lost.\n"
+                      "If the other nodes still run, or start again, two clusters send notifications.\n"
+                      "If you can start a majority of the nodes, do that instead.\n\n",
+                        value_meta(value)->version);
+}
+
+static int recover(void) {
+        _cleanup_(recovery_freep) Recovery *recovery = NULL;
+        g_autofree char *error = NULL, *name = NULL;
+        int r;
+
+        r = recovery_new(&recovery, &error);
+        if (r < 0)
+                return refuse(error, r);
+        name = g_strescape(peer_name(recovery_survivor(recovery)), NULL);
+        warn_of_recovery(recovery_value(recovery), recovery_survivor(recovery));
+        if (!confirm("Is the majority lost permanently?", "yes") ||
+                        !confirm("Make this node the only one?", name)) {
+                (void) fputs("\nAborted. Nothing was changed.\n", stderr);
+                return EXIT_FAILURE;
+        }
+        r = recovery_commit(recovery, &error);
+        if (r < 0)
+                return refuse(error, r);
+        /* This program runs outside the service, so its output does not reach the journal. */
+        syslog(LOG_DAEMON | LOG_WARNING, "Recovered from a lost majority: removed all nodes except %s.",
+                        name);
+        (void) printf("\nNode %s is now the only node, with a new cluster secret.\n"
+                      "Run \"systemctl start quptime\", then \"quctl node invite\" for each new host.\n",
+                        name);
+        return EXIT_SUCCESS;
+}
+
 int main(int argc, char **argv) {
         Arguments arguments = { 0 };
         int code;
@@ -301,7 +363,7 @@ int main(int argc, char **argv) {
         if (parse(argc, argv, &arguments, &code) <= 0)
                 return code;
         keep_secrets();
-        code = arguments.reset ? reset() : run(&arguments);
+        code = arguments.recover ? recover() : arguments.reset ? reset() : run(&arguments);
         (void) sd_notify(0, "STOPPING=1");
         return code;
 }

@@ -27,7 +27,7 @@
 #define STATE_EXTRA_MAX_BYTES 1024            /* likewise, of an object that is not configuration */
 #define DOCUMENT_MAX_BYTES (16 * 1024 * 1024) /* cluster.yaml */
 #define SMALL_FILE_MAX_BYTES (1024 * 1024)    /* node.yaml, trust.yaml, a key, a certificate */
-#define SECRET_MIN_CHARS 20                   /* a cluster secret given by hand */
+#define SECRET_MIN_CHARS 20                   /* the token of a beat */
 
 /* checks */
 #define INTERVAL_MIN_USEC (1 * USEC_PER_SEC)

@@ -101,8 +101,6 @@
 #define BIND_DEFAULT "::" /* all IPv6 and IPv4 addresses */
 #define PORT_DEFAULT 9901
 #define WIRE_PROTOCOL_VERSION 1
-#define JOIN_PBKDF2_SALT "quptime-join-v1"
-#define JOIN_PBKDF2_ROUNDS 600000
 #define JOIN_EXPORTER_LABEL "EXPORTER-quptime-join-v1"
 
 /* socket activation */

@@ -5,6 +5,7 @@
 
 #include "alerts/explanation.h"
 #include "model/info.h"
+#include "model/invitation.h"
 #include "model/preset.h"
 
 /* A key that this node trusts. */
@@ -49,6 +50,7 @@ typedef struct Answer {
         char *advertise;
         char *directory;
         char *secret; /* only if it was generated */
+        char *token;
         char *state;
         /* lists */
         GPtrArray *checks;  /* of CheckInfo */
@@ -57,6 +59,7 @@ typedef struct Answer {
         GPtrArray *alerts;  /* of AlertInfo */
         GPtrArray *windows; /* of MaintenanceInfo */
         GPtrArray *types;   /* of Preset */
+        GPtrArray *invitations;
         GPtrArray *entries;
         GPtrArray *findings;
         GPtrArray *results;     /* of TestResult */

@@ -148,6 +148,7 @@ static Answer results_of(const ManagerAnswer *answer, const ManagerStatus *statu
                 .state = (char *) answer->text,
                 .fingerprint = (char *) answer->fingerprint,
                 .secret = (char *) answer->secret,
+                .token = (char *) answer->secret,
                 .name = (char *) answer->name,
                 .advertise = (char *) status->advertise,
                 /* ResetNode() answers with the directory of the old files. */

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/names.h"
+#include "base/secret.h"
 #include "bus/access.h"
 #include "bus/answer.h"
 #include "bus/call.h"
@@ -42,6 +43,8 @@ struct Verb {
                         void *userdata);
         void (*with_document)(Manager *manager, const DocumentRequest *request, manager_answer_t done,
                         void *userdata);
+        void (*with_options)(
+                        Manager *manager, const InitOptions *options, manager_answer_t done, void *userdata);
         change_read_t *read_change;
         const ObjectType *type;
         RecordKind kind; /* for list_objects() */
@@ -107,6 +110,7 @@ typedef struct InitArguments {
         uint64_t port;
         char *secret;
         char *key_type;
+        char *token;
 } InitArguments;
 
 static const Field init_fields[] = {
@@ -118,6 +122,15 @@ static const Field init_fields[] = {
         FIELD(InitArguments, key_type, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 static const ObjectType init_type = OBJECT_TYPE(InitArguments, "node", init_fields);
+
+static const Field join_fields[] = {
+        FIELD(InitArguments, token, FIELD_STRING, .max = JOIN_TOKEN_MAX_BYTES),
+        FIELD(InitArguments, name, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(InitArguments, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
+        FIELD(InitArguments, bind, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),
+        FIELD(InitArguments, port, FIELD_UINT),
+};
+static const ObjectType join_type = OBJECT_TYPE(InitArguments, "node", join_fields);
 
 typedef struct DocumentOptions {
         bool adopt;
@@ -152,7 +165,7 @@ static int call_init(const Request *request, sd_bus_error *reterr) {
         BusCall *call;
         int r;
 
-        r = read_dictionary(request, &init_type, (void **) &a, reterr);
+        r = read_dictionary(request, request->verb->type, (void **) &a, reterr);
         if (r < 0)
                 return r;
         if (a->port > UINT16_MAX)
@@ -161,17 +174,18 @@ static int call_init(const Request *request, sd_bus_error *reterr) {
         if (r >= 0)
                 r = begin(request, &call, reterr);
         if (r >= 0)
-                manager_init(request->connection->bus->manager,
+                request->verb->with_options(request->connection->bus->manager,
                                 &(InitOptions){ .name = non_empty(a->name),
                                                 .advertise = a->advertise,
                                                 .bind = non_empty(a->bind),
                                                 .port = (uint16_t) a->port,
                                                 .secret = non_empty(a->secret),
+                                                .token = a->token,
                                                 .key_type = non_empty(a->key_type) },
                                 bus_call_answered, call);
-        if (a->secret)
-                explicit_bzero(a->secret, strlen(a->secret));
-        (void) object_free(&init_type, a);
+        a->secret = secret_free(a->secret);
+        a->token = secret_free(a->token);
+        (void) object_free(request->verb->type, a);
         return r;
 }
 
@@ -278,6 +292,22 @@ static int list_trust(const Request *request, sd_bus_error *reterr) {
         return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }
 
+static int list_invitations(const Request *request, sd_bus_error *reterr) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
+        const Value *value = manager_value(request->connection->bus->manager);
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_INVITATION, &n);
+        int r;
+
+        r = new_list(request, &reply);
+        for (size_t i = 0; r >= 0 && i < n; i++)
+                if (value_invitation(value, records[i]->id, (usec_t) g_get_real_time()))
+                        r = message_append_object(reply, &invitation_type, records[i]->object);
+        if (r >= 0)
+                r = sd_bus_message_close_container(reply);
+        return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
+}
+
 static int list_windows(const Request *request, sd_bus_error *reterr) {
         g_autoptr(GPtrArray) windows = periods_list(
                         manager_value(request->connection->bus->manager), (usec_t) g_get_real_time());
@@ -308,7 +338,8 @@ static int list_alert_types(const Request *request, sd_bus_error *reterr) {
 /* ---- all methods ---- */
 
 static const Verb verbs[] = {
-        { "Init", call_init },
+        { "Init", call_init, .with_options = manager_init, .type = &init_type },
+        { "Join", call_init, .with_options = manager_join, .type = &join_type },
         { "ListPeers", list_objects, .kind = RECORD_PEER },
         { "ListChecks", list_objects, .kind = RECORD_CHECK },
         { "ListAlerts", list_objects, .kind = RECORD_ALERT },
@@ -344,7 +375,12 @@ static const Verb verbs[] = {
         { "AddNode", call_with_texts, .with_texts = manager_node_add },
         { "EditNode", change_object, .read_change = read_edit, .type = &peer_type },
         { "RemoveNode", call_with_texts, .with_text = manager_node_remove },
-        { "RemoveTrust", call_with_texts, .with_text = manager_trust_remove },
+        { "InviteNode", call_with_texts, .with_text = manager_node_invite },
+        { "ReplaceNode", call_with_texts, .with_texts = manager_node_replace },
+        { "ListInvitations", list_invitations },
+        { "WithdrawInvitation", call_with_texts, .with_text = manager_node_uninvite },
+        { "RotateKey", call_with_texts, .alone = manager_rotate_key },
+        { "RotateSecret", call_with_texts, .alone = manager_rotate_secret },
         { "ResetNode", call_with_texts, .with_text = manager_node_reset },
         { "Diagnose", call_with_texts, .alone = manager_diagnose },
 };

@@ -204,6 +204,7 @@ static const struct {
         { "ListAlertTypes", &preset_type, preset_free_item, offsetof(Answer, types) },
         { "ListPeers", &peer_info_type, peer_info_free_item, offsetof(Answer, peers) },
         { "ListWindows", &maintenance_info_type, maintenance_info_free_item, offsetof(Answer, windows) },
+        { "ListInvitations", &invitation_type, invitation_free_item, offsetof(Answer, invitations) },
         { "ListTrust", &trust_info_type, trust_info_free_item, offsetof(Answer, entries) },
 };
 

@@ -10,7 +10,7 @@
 #include "wire/codec.h"
 
 DEFINE_STRTAB(change_kind, ChangeKind, "add", "edit", "remove", "document", "promote", "withdraw", "records",
-                "acknowledge", "extend", "end", "beat");
+                "acknowledge", "extend", "end", "beat", "invite", "uninvite", "secret", "key");
 DEFINE_STRTAB(change_outcome, ChangeOutcome, "done", "invalid", "exists", "not-found", "conflict", "refused",
                 "no-quorum", "unknown-outcome");
 
@@ -33,6 +33,8 @@ static const Field change_fields[] = {
         FIELD(Change, body, FIELD_STRING, .max = DOCUMENT_MAX_BYTES),
         FIELD(Change, ops, FIELD_LIST, .object = &change_op_type, .max = CHANGE_OPS_MAX),
         FIELD(Change, presets, FIELD_LIST, .object = &preset_type, .max = PRESETS_MAX),
+        FIELD(Change, invitation, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Change, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(Change, origin, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Change, cause, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Change, asked_at, FIELD_USEC),
@@ -112,6 +114,12 @@ static void remember(Plan *plan) {
         delta_put_object(plan->delta, RECORD_CHANGE, change_answer_copy(plan->answer));
 }
 
+/* These changes are remembered, but are not configuration. */
+static bool keeps_version(const Change *change) {
+        return change->kind == CHANGE_ACKNOWLEDGE || change->kind == CHANGE_UNINVITE ||
+               change->kind == CHANGE_SECRET || (change->kind == CHANGE_INVITE && !change->target);
+}
+
 /* A change of the configuration increments the version and is remembered. CHANGE_RECORDS needs neither: its
  * expected digests make a repeat harmless. So do the number and time of a beat. */
 static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
@@ -126,7 +134,7 @@ static void complete(Plan *plan, usec_t now_realtime_usec, const char *leader) {
                 return;
         }
 
-        if (plan->change->kind == CHANGE_ACKNOWLEDGE) /* remembered, but not configuration */
+        if (keeps_version(plan->change))
                 plan->meta->version = plan->current->version;
         else {
                 plan->meta->updated_at = now_realtime_usec;
@@ -161,6 +169,14 @@ static bool plan_kind(Plan *plan) {
                 return plan_promote(plan);
         case CHANGE_WITHDRAW:
                 return plan_withdraw(plan);
+        case CHANGE_INVITE:
+                return plan_invite(plan);
+        case CHANGE_UNINVITE:
+                return plan_uninvite(plan);
+        case CHANGE_SECRET:
+                return plan_secret(plan);
+        case CHANGE_KEY:
+                return plan_key(plan);
         case CHANGE_BEAT:
                 return plan_beat(plan);
         case CHANGE_RECORDS:

@@ -25,6 +25,13 @@ typedef enum ChangeKind {
         CHANGE_EXTEND,      /* target: a window, or a period without one; body: the duration to add */
         CHANGE_END,         /* target: likewise */
         CHANGE_BEAT,        /* body: a Beat */
+        /* body: an Invitation; secret, if the cluster state has none; target: a peer to replace */
+        CHANGE_INVITE,
+        CHANGE_UNINVITE, /* target: an invitation */
+        CHANGE_SECRET,   /* secret: the new cluster secret */
+        /* body: a Peer, from that node itself. Its next_fingerprint announces a key, at base_revision. Its
+         * fingerprint and cert_pem then make that key the only one. */
+        CHANGE_KEY,
         _CHANGE_KIND_MAX
 } ChangeKind;
 DECLARE_STRTAB(change_kind, ChangeKind);
@@ -55,6 +62,8 @@ typedef struct Change {
         /* ADD, EDIT: the record as the requesting node would store it, with the revision that it edited. A
          * master of an older version takes it if it does not understand all of it. */
         char *planned;
+        char *invitation; /* the ID of the invitation that a new peer uses up */
+        char *secret;
 } Change;
 DECLARE_OBJECT(Change, change);
 

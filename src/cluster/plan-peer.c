@@ -6,7 +6,9 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "cluster/plan.h"
+#include "wire/codec.h"
 
 static const Peer *find_joining(const Value *value) {
         size_t n;
@@ -16,6 +18,16 @@ static const Peer *find_joining(const Value *value) {
                 if (((const Peer *) peers[i]->object)->joining)
                         return peers[i]->object;
         return NULL;
+}
+
+static bool is_key_taken(const Value *value, const char *fingerprint) {
+        g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
+
+        FOREACH (const Peer, peer, peers)
+                if (g_strcmp0(peer->next_fingerprint, fingerprint) == 0)
+                        return true;
+        return value_peer_by_fingerprint(value, fingerprint) ||
+               value_find(value, RECORD_BARRED, fingerprint);
 }
 
 /* Whether this is the retry of an interrupted join. */
@@ -45,7 +57,7 @@ static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
         if (plan_find(plan, &document_lists[DOCUMENT_PEERS], peer->node_id))
                 return plan_refuse(plan, CHANGE_EXISTS, "Node %s is already a member of the cluster.",
                                 peer->node_id);
-        if (value_peer_by_fingerprint(plan->value, peer->fingerprint))
+        if (is_key_taken(plan->value, peer->fingerprint))
                 return plan_refuse(plan, CHANGE_EXISTS,
                                 "A node with the key %s is already a member of the cluster.",
                                 peer->fingerprint);
@@ -81,6 +93,8 @@ bool plan_add_peer(Plan *plan, Peer *peer_consumed) {
         _cleanup_(peer_freep) Peer *peer = peer_consumed;
         const Peer *joining = find_joining(plan->value);
 
+        if (plan->change->invitation && !plan_use_invitation(plan))
+                return false;
         if (!may_join(plan, peer, joining))
                 return false;
         make_name_unique(plan, peer);
@@ -141,5 +155,54 @@ bool plan_remove_peer(Plan *plan, const Peer *peer) {
         plan_name_object(plan, &document_lists[DOCUMENT_PEERS], peer);
         delta_delete(plan->delta, RECORD_PEER, peer->node_id);
         delta_put_object(plan->delta, RECORD_BARRED, barred);
+        /* The node knows their keys, and may have made one to come back. */
+        (void) plan_drop_invitations(plan, USEC_INFINITY);
+        return true;
+}
+
+static bool announce_key(Plan *plan, Peer *peer, const char *text) {
+        char canonical[FINGERPRINT_TEXT_SIZE];
+        Fingerprint key;
+
+        /* A late announcement must not replace the key that the node uses by now. */
+        if (plan->change->base_revision != peer->revision)
+                return plan_refuse(
+                                plan, CHANGE_CONFLICT, "The node was changed in the meantime. Try again.");
+        if (fingerprint_from_string(text, &key) < 0 ||
+                        is_key_taken(plan->value, fingerprint_to_string(&key, canonical)))
+                return plan_refuse(
+                                plan, CHANGE_INVALID, "The new key is invalid, or belongs to another node.");
+        g_free(peer->next_fingerprint);
+        peer->next_fingerprint = g_strdup(canonical);
+        return true;
+}
+
+static bool confirm_key(Plan *plan, Peer *peer, const Peer *wanted) {
+        if (!peer->next_fingerprint || g_strcmp0(peer->next_fingerprint, wanted->fingerprint) != 0 ||
+                        !text_is_set(wanted->cert_pem))
+                return plan_refuse(plan, CHANGE_CONFLICT,
+                                "The new key was not announced, or has no certificate.");
+        g_free(peer->fingerprint);
+        g_free(peer->cert_pem);
+        peer->fingerprint = TAKE_PTR(peer->next_fingerprint);
+        peer->cert_pem = g_strdup(wanted->cert_pem);
+        return plan_is_valid(plan, &peer_type, peer);
+}
+
+bool plan_key(Plan *plan) {
+        _cleanup_(peer_freep) Peer *wanted = NULL,
+                                   *peer = peer_copy(value_peer(plan->value, plan->change->origin));
+        const char *body = plan->change->body ?: "";
+
+        if (!peer || codec_decode(&peer_type, body, strlen(body), (void **) &wanted, NULL) < 0 ||
+                        g_strcmp0(wanted->node_id, peer->node_id) != 0)
+                return plan_refuse(plan, CHANGE_REFUSED,
+                                "A node can change only its own key, and must reach the master directly.");
+        if (!(wanted->next_fingerprint ? announce_key(plan, peer, wanted->next_fingerprint)
+                                       : confirm_key(plan, peer, wanted)))
+                return false;
+        peer->revision = plan->meta->version;
+        plan_name_object(plan, &document_lists[DOCUMENT_PEERS], peer);
+        delta_put_object(plan->delta, RECORD_PEER, TAKE_PTR(peer));
         return true;
 }

@@ -40,6 +40,10 @@ bool plan_window_end(Plan *plan); /* moves the end, for CHANGE_EXTEND and CHANGE
 bool plan_settings(Plan *plan);   /* CHANGE_EDIT of "document" */
 bool plan_promote(Plan *plan);
 bool plan_withdraw(Plan *plan);
+bool plan_invite(Plan *plan);
+bool plan_uninvite(Plan *plan);
+bool plan_secret(Plan *plan);
+bool plan_key(Plan *plan);
 bool plan_records(Plan *plan);
 bool plan_beat(Plan *plan);
 bool plan_acknowledge(Plan *plan);
@@ -69,6 +73,9 @@ bool plan_respects_node_check(Plan *plan, const Check *base, const Check *check)
 /* Whether this is the check of a node, and can leave its name to another check. */
 bool plan_yields_name(const Plan *plan, const Check *check, const char *name);
 bool plan_remove_peer(Plan *plan, const Peer *peer);
+bool plan_use_invitation(Plan *plan);
+/* Deletes the invitations that expire until then. Returns how many remain. */
+size_t plan_drop_invitations(Plan *plan, usec_t until);
 void plan_drop_notices(Plan *plan, const char *alert_id);
 void plan_collect_templates(Plan *plan);
 void plan_follow_checks(Plan *plan); /* updates the records of the checks in the delta */

@@ -12,7 +12,8 @@
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
-                "notice", "change", "incident", "period", "certificate", "window", "beat", "newer");
+                "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
+                "newer");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -23,6 +24,7 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, resolvers, FIELD_STRV, .max = RESOLVERS_MAX),
         FIELD(ClusterMeta, heartbeat_url, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
                         .flags = FIELD_SECRET),
+        FIELD(ClusterMeta, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),
         FIELD(ClusterMeta, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
@@ -59,6 +61,7 @@ static const struct {
         [RECORD_PERIOD] = { &period_type, offsetof(Period, id) },
         [RECORD_CERTIFICATE] = { &certificate_type, offsetof(Certificate, check_id) },
         [RECORD_BEAT] = { &beat_type, offsetof(Beat, check_id) },
+        [RECORD_INVITATION] = { &invitation_type, offsetof(Invitation, id) },
 };
 
 const ObjectType *record_object_type(RecordKind kind) {

@@ -11,6 +11,7 @@
 #include "model/beat.h"
 #include "model/document.h"
 #include "model/incident.h"
+#include "model/invitation.h"
 
 typedef enum RecordKind {
         RECORD_META,        /* one, id "": ClusterMeta */
@@ -27,6 +28,7 @@ typedef enum RecordKind {
         RECORD_CERTIFICATE, /* Certificate, by check_id */
         RECORD_WINDOW,      /* Maintenance, by id */
         RECORD_BEAT,        /* Beat, by check_id */
+        RECORD_INVITATION,  /* Invitation, by id */
         RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
         _RECORD_KIND_MAX
 } RecordKind;
@@ -40,6 +42,7 @@ typedef struct ClusterMeta {
         usec_t election_timeout;
         char **resolvers;
         char *heartbeat_url;
+        char *secret;         /* the cluster secret, from the first invitation or rotation on */
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */
         char *extra;          /* unknown top-level fields of the configuration */

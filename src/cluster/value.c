@@ -382,6 +382,12 @@ const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret
         return slice ? slice->first_newer : NULL;
 }
 
+const Invitation *value_invitation(const Value *value, const char *id, usec_t now) {
+        const Invitation *invitation = value_object(value, RECORD_INVITATION, id);
+
+        return invitation && now < invitation->expires ? invitation : NULL;
+}
+
 const Barred *value_barred_node(const Value *value, const char *node_id) {
         size_t n;
         Record *const *records = value_slice(value, RECORD_BARRED, &n);

@@ -58,6 +58,7 @@ const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprin
 const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
 /* The first record of the kind that this version does not fully understand, or NULL. */
 const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret_n);
+const Invitation *value_invitation(const Value *value, const char *id, usec_t now); /* NULL if expired */
 const Barred *value_barred_node(const Value *value, const char *node_id);
 /* Checks, alerts or peers, sorted by (order, id). The caller frees the array; its elements are borrowed. */
 GPtrArray *value_in_order(const Value *value, RecordKind kind);

@@ -426,3 +426,7 @@ const char *consensus_check_leader(const Consensus *c, usec_t now, const char *n
                 return "this node has lost contact with the master";
         return NULL;
 }
+
+const Value *consensus_accepted(const Consensus *c) {
+        return c->memory.accepted.value;
+}

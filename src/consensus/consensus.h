@@ -74,6 +74,7 @@ usec_t consensus_deadline(const Consensus *c);
 bool consensus_acts(const Consensus *c, usec_t now);
 usec_t consensus_acts_until(const Consensus *c); /* when the lease ends unless it is renewed; 0: no lease */
 uint64_t consensus_term(const Consensus *c);
+const Value *consensus_accepted(const Consensus *c); /* the newest value, which may never be committed */
 /* The leader's node ID; "": unknown. */
 const char *consensus_leader(const Consensus *c);
 const char *consensus_via(const Consensus *c);  /* the peer that reported the leader; "": direct contact */

@@ -30,6 +30,7 @@ room_sources = files(
         'verb-edit.c',
         'verb-help.c',
         'verb-init.c',
+        'verb-invite.c',
         'verb-maintenance.c',
         'verb-monitor.c',
         'verb-node.c',

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "base/secret.h"
 #include "model/field.h"
+#include "model/invitation.h"
 
 typedef struct Option {
         const Flag *flag;
@@ -471,6 +472,8 @@ void argv_blank(char **argv, bool (*is_secret)(const char *name)) {
                 g_autofree char *name = NULL;
                 char *equals;
 
+                if (g_str_has_prefix(argv[i], JOIN_TOKEN_PREFIX))
+                        blank(argv[i], strlen(argv[i]));
                 if (!g_str_has_prefix(argv[i], "--")) {
                         blank_user_information(argv[i]);
                         continue;

@@ -8,10 +8,12 @@
 #include "base/secret.h"
 #include "client/service.h"
 #include "config/host.h"
+#include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/json.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
+#include "model/invitation.h"
 
 static const Flag init_flags[] = {
         { .name = "name",
@@ -116,11 +118,8 @@ static void print_node(const Context *context, const Answer *node) {
                 return;
         print_line("secret", node->secret);
         (void) printf("\n"
-                      "The secret is also stored in node.yaml. Run this on each other node, and paste the "
-                      "secret:\n"
-                      "  quctl init --advertise HOST:PORT --secret-file -\n"
-                      "Then add each node from this node:\n"
-                      "  quctl node add HOST:PORT\n");
+                      "To add a node, run \"quctl node invite\". Only \"quctl node add\" needs the "
+                      "secret.\n");
 }
 
 /* The daemon also rejects a second init, but only after the user has typed the secret. */
@@ -167,13 +166,80 @@ static ExitStatus run_init(Context *context, const Arguments *arguments) {
 const Verb verb_init = {
         .name = "init",
         .help = "Initialize this node",
-        .more = "Run this command once on each node, with the same secret. The daemon must be running.\n"
+        .more = "Run this command on the first node, then \"quctl node invite\" for each other node.\n"
                 "To keep the secret out of the shell history, use --secret-file.\n"
                 "Or end the command with --secret and no value, and quctl prompts for the secret.\n",
         .flags = init_flags,
         .method = "Init",
         .before_prompt = check_uninitialized,
         .run = run_init,
+};
+
+static const Flag join_flags[] = {
+        { .name = "name",
+                        .type = FLAG_TEXT,
+                        .value = "NAME",
+                        .field = "name",
+                        .help = "Set the name of this node (default: the host name)" },
+        { .name = "advertise",
+                        .type = FLAG_TEXT,
+                        .value = "HOST:PORT",
+                        .field = "advertise",
+                        .help = "Set the address of this node (default: as the cluster sees it)" },
+        { .name = "bind",
+                        .type = FLAG_TEXT,
+                        .value = "ADDRESS",
+                        .standard = BIND_DEFAULT,
+                        .field = "bind",
+                        .help = "Listen on this address" },
+        { .name = "port",
+                        .type = FLAG_NUMBER,
+                        .value = "PORT",
+                        .standard = G_STRINGIFY(PORT_DEFAULT),
+                        .field = "port",
+                        .help = "Listen on this port" },
+        {},
+};
+
+static ExitStatus run_join(Context *context, const Arguments *arguments) {
+        _cleanup_(secret_freep) char *input = NULL, *text = NULL;
+        _cleanup_(answer_freep) Answer *node = NULL;
+        const char *enable;
+        ExitStatus status;
+        GString *json;
+        int r = 0;
+
+        if (g_str_equal(arguments_word(arguments, 0), "-"))
+                r = ask_possible() ? ask_hidden("Token: ", JOIN_TOKEN_MAX_BYTES, &input)
+                                   : read_value(context, "-", JOIN_TOKEN_MAX_BYTES, &input);
+        if (r < 0)
+                return read_value_fail(r, "standard input", JOIN_TOKEN_MAX_BYTES);
+
+        json = g_string_append(g_string_sized_new(2 * JOIN_TOKEN_MAX_BYTES), "{\"options\":{");
+        append_field(json, "token", input ?: arguments_word(arguments, 0));
+        append_fields(json, join_flags, arguments);
+        text = g_string_free(g_string_append(json, "}}"), /* free_segment= */ FALSE);
+        status = daemon_call(context, "Join", text, &node);
+        if (status != STATUS_DONE)
+                return status;
+
+        inform(context, "joined the cluster as node %s at %s", node->name, node->advertise);
+        enable = service_enable_command(context->client);
+        if (enable)
+                warn(NOT_ENABLED_TEXT ". Run \"%s\".", enable);
+        return STATUS_DONE;
+}
+
+const Verb verb_join = {
+        .name = "join",
+        .args = "TOKEN",
+        .help = "Join a cluster with an invitation",
+        .more = "To get a token, run \"quctl node invite\" on a node of the cluster.\n"
+                "If TOKEN is \"-\", it is read from standard input. The command returns when this node "
+                "votes.\n",
+        .flags = join_flags,
+        .method = "Join",
+        .run = run_join,
 };
 
 static ExitStatus run_serve(Context *context, const Arguments *arguments) {

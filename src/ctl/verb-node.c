@@ -153,9 +153,11 @@ static ExitStatus run_remove(Context *context, const Arguments *arguments) {
         ExitStatus status;
 
         status = daemon_call(context, "RemoveNode", json, &answer);
-        if (status == STATUS_DONE)
-                inform(context, "removed %s (cluster version now %" G_GUINT64_FORMAT ")",
-                                arguments_word(arguments, 0), answer->version);
+        if (status != STATUS_DONE)
+                return status;
+        inform(context, "removed %s (cluster version now %" G_GUINT64_FORMAT ")",
+                        arguments_word(arguments, 0), answer->version);
+        inform(context, ROTATE_SECRET_ADVICE ".");
         return status;
 }
 
@@ -209,4 +211,40 @@ const Verb verb_node_reset = {
         .flags = node_reset_flags,
         .method = "ResetNode",
         .run = run_reset,
+};
+
+static ExitStatus run_rotate_key(Context *context, const Arguments *arguments) {
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        ExitStatus status;
+
+        status = daemon_call(context, "RotateKey", "{}", &answer);
+        if (status == STATUS_DONE)
+                inform(context, "rotated the key of this node (fingerprint now %s)", answer->fingerprint);
+        return status;
+}
+
+const Verb verb_node_rotate_key = {
+        .name = "node rotate-key",
+        .help = "Replace the key of this node",
+        .more = "All nodes must be live. If the key was stolen, use \"quctl node replace\" instead.\n",
+        .method = "RotateKey",
+        .run = run_rotate_key,
+};
+
+static ExitStatus run_rotate_secret(Context *context, const Arguments *arguments) {
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        ExitStatus status;
+
+        status = daemon_call(context, "RotateSecret", "{}", &answer);
+        if (status == STATUS_DONE)
+                inform(context, "rotated the cluster secret, and withdrew all invitations");
+        return status;
+}
+
+const Verb verb_cluster_rotate_secret = {
+        .name = "cluster rotate-secret",
+        .help = "Replace the cluster secret on all nodes",
+        .more = "Each node stores the new secret in its node.yaml. All invitations are withdrawn.\n",
+        .method = "RotateSecret",
+        .run = run_rotate_secret,
 };

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include <errno.h>
 #include <stdio.h>
 
 #include "ctl/call.h"
@@ -49,35 +48,4 @@ const Verb verb_trust_list = {
         .name = "trust list",
         .help = "List the keys that this node trusts",
         .run = run_list,
-};
-
-static ExitStatus run_remove(Context *context, const Arguments *arguments) {
-        const char *id = arguments_word(arguments, 0);
-        g_autofree char *json = client_arguments("node_id", id, NULL);
-        _cleanup_(answer_freep) Answer *answer = NULL;
-        _cleanup_(client_error_done) ClientError error = {};
-        ExitStatus status;
-
-        status = daemon_try(context, "RemoveTrust", json, &answer, &error);
-        if (error.code == -ENOENT) {
-                /* as in qu, a missing entry is not an error */
-                inform(context, "no entry for %s", id);
-                if (context->json != JSON_OFF)
-                        json_print("{}", context->json);
-                return STATUS_DONE;
-        }
-        if (error.code < 0)
-                return error_print(&error);
-        if (status == STATUS_DONE)
-                inform(context, "removed %s", id);
-        return status;
-}
-
-const Verb verb_trust_remove = {
-        .name = "trust remove",
-        .args = "NODE-ID",
-        .help = "Remove the key of a node outside the cluster",
-        .listed_by = "ListTrust",
-        .method = "RemoveTrust",
-        .run = run_remove,
 };

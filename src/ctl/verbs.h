@@ -39,7 +39,9 @@ extern const Verb verb_check_enable, verb_check_disable, verb_alert_enable, verb
 extern const Verb verb_ack, verb_unack, verb_maintenance_start, verb_maintenance_add;
 extern const Verb verb_maintenance_list, verb_maintenance_extend, verb_maintenance_end,
                 verb_maintenance_remove;
-extern const Verb verb_trust_list, verb_trust_remove;
+extern const Verb verb_trust_list;
+extern const Verb verb_join, verb_node_invite, verb_node_invitations, verb_node_uninvite, verb_node_replace;
+extern const Verb verb_node_rotate_key, verb_cluster_rotate_secret;
 extern const Verb verb_check_test, verb_beat, verb_why, verb_monitor;
 extern const Verb verb_cluster_edit;
 extern const Verb verb_config_show, verb_config_check, verb_config_diff, verb_config_apply;
@@ -64,3 +66,6 @@ const char *verb_nearest(char *const *words);
 
 /* argv: without the program name. dashboard is a parameter because ctl/ cannot include tui/. */
 ExitStatus quctl_run(char *const *argv, ExitStatus (*dashboard)(Context *context));
+
+#define ROTATE_SECRET_ADVICE                                                                                \
+        "The removed host still knows the cluster secret. Run \"quctl cluster rotate-secret\""

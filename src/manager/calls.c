@@ -133,6 +133,11 @@ static int on_answer(sd_event_source *source, void *userdata) {
         }
 }
 
+void call_prepare_answer(Call *call, const char *id, char *secret_consumed) {
+        call->answer.id = g_strdup(id);
+        call->answer.secret = secret_consumed;
+}
+
 void call_answer(Call *call, const ManagerAnswer *answer) {
         Calls *calls;
 
@@ -145,11 +150,11 @@ void call_answer(Call *call, const ManagerAnswer *answer) {
                 .outcome = answer->outcome,
                 .text = g_strdup(answer->text ?: ""),
                 .version = answer->version,
-                .id = g_strdup(answer->id ?: ""),
+                .id = call->answer.id ?: g_strdup(answer->id ?: ""),
                 .name = g_strdup(answer->name ?: ""),
                 .affected = g_strdupv((char **) answer->affected),
                 .fingerprint = g_strdup(answer->fingerprint ?: ""),
-                .secret = g_strdup(answer->secret),
+                .secret = call->answer.secret ?: g_strdup(answer->secret),
                 .explanation = explanation_copy(answer->explanation),
                 .differences = answer->differences ? g_ptr_array_ref(answer->differences) : NULL,
                 .warnings = answer->warnings ? g_ptr_array_ref(answer->warnings) : NULL,

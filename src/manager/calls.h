@@ -21,6 +21,8 @@ void call_wait_for(Call *call, const char *name);
 Call *calls_waiting_for(Calls *calls, const char *name); /* borrowed, or NULL */
 /* Fails all calls that wait for the core, with an unknown outcome. */
 void calls_abort(Calls *calls);
+/* The answer will have this ID and secret, which the core does not know. */
+void call_prepare_answer(Call *call, const char *id, char *secret_consumed);
 void call_answer(Call *call, const ManagerAnswer *answer);
 void call_fail(Call *call, ChangeOutcome outcome, const char *format, ...)
                 __attribute__((format(printf, 3, 4)));

@@ -14,6 +14,7 @@
 #include "manager/hold-watch.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
+#include "manager/invitations.h"
 #include "manager/joining.h"
 #include "manager/journal.h"
 #include "manager/message-sender.h"
@@ -21,6 +22,7 @@
 #include "manager/peers.h"
 #include "manager/prober.h"
 #include "manager/random.h"
+#include "manager/rotation.h"
 #include "manager/targets.h"
 #include "manager/test-messages.h"
 #include "manager/timing.h"
@@ -62,6 +64,7 @@ static void start_write(Manager *m, ConsensusWrite *write_consumed) {
         Writing *writing = g_new0(Writing, 1);
 
         *writing = (Writing){ .manager = m, .number = write_consumed->number };
+        peers_allow_next_keys(m);
         store_submit(m->store, write_consumed, on_written, writing);
 }
 
@@ -131,6 +134,8 @@ static void show(Manager *m, const CoreEffect *effect) {
         if (members)
                 peers_follow(m, m->value);
         joining_committed(m->joining, m->value);
+        invitee_committed(m->invitee);
+        rotation_committed(m->rotation);
         prober_committed(m->prober, effect->before, delta);
         if (document)
                 document_texts_committed(m->texts);

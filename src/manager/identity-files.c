@@ -62,27 +62,6 @@ static int check_state_id(const IdentityFiles *files, char **reterr_text) {
                         files->paths->config_dir, mark);
 }
 
-/* The join key as stored in node.yaml. An HMAC of cluster_secret detects an edit of the secret. */
-static char *bound_join_key(const JoinKey *key, const char *secret) {
-        _cleanup_(secret_freep) char *hex = join_key_to_string(key);
-        g_autofree char *check = g_compute_hmac_for_string(
-                        G_CHECKSUM_SHA256, key->bytes, sizeof key->bytes, secret, /* length= */ -1);
-
-        return g_strconcat(hex, check, NULL);
-}
-
-/* Avoids the slow key derivation. Returns false if the stored key is missing or belongs to another
- * secret. */
-static bool restore_join_key(const NodeConfig *config, JoinKey *ret) {
-        _cleanup_(secret_freep) char *hex = g_strndup(config->join_key ?: "", 2 * JOIN_KEY_BYTES);
-        _cleanup_(secret_freep) char *expected = NULL;
-
-        if (join_key_from_string(hex, ret) < 0)
-                return false;
-        expected = bound_join_key(ret, config->cluster_secret ?: "");
-        return strcmp(expected, config->join_key) == 0;
-}
-
 static int load_identity(IdentityFiles *files, char **reterr_text) {
         _cleanup_(secret_freep) char *key = NULL;
         g_autofree char *cert = NULL, *why = NULL;
@@ -98,14 +77,6 @@ static int load_identity(IdentityFiles *files, char **reterr_text) {
         }
         if (r < 0)
                 return fail_file(r, RESTORE_ADVICE, reterr_text);
-
-        if (!restore_join_key(files->config, &files->join_key)) {
-                r = join_key_derive(files->config->cluster_secret ?: "", &files->join_key);
-                if (r < 0)
-                        return FAIL(r, reterr_text,
-                                        "%s/" FILE_NODE ": cluster_secret must have at least %d characters.",
-                                        files->paths->config_dir, SECRET_MIN_CHARS);
-        }
         return 0;
 }
 
@@ -146,6 +117,18 @@ static int prepare_mark(const Paths *paths, char **reterr_text) {
 }
 
 int identity_files_open(IdentityFiles **ret, char **reterr_text) {
+        Paths *paths;
+        int r;
+
+        r = paths_new(&paths);
+        if (r < 0)
+                return FAIL(r, reterr_text,
+                                "A path in the environment (" ENV_DIR ", " ENV_SOCKET
+                                ", XDG_…) is not absolute.");
+        return identity_files_open_at(paths, ret, reterr_text);
+}
+
+int identity_files_open_at(Paths *paths_consumed, IdentityFiles **ret, char **reterr_text) {
         _cleanup_(identity_files_closep) IdentityFiles *files = NULL;
         int r;
 
@@ -154,12 +137,7 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
         files = g_new0(IdentityFiles, 1);
         files->lock_fd = -1;
         files->trust = trust_file_new();
-
-        r = paths_new(&files->paths);
-        if (r < 0)
-                return FAIL(r, reterr_text,
-                                "A path in the environment (" ENV_DIR ", " ENV_SOCKET
-                                ", XDG_…) is not absolute.");
+        files->paths = paths_consumed;
 
         r = lock_directory(files, reterr_text);
         if (r >= 0)
@@ -209,9 +187,9 @@ IdentityFiles *identity_files_close(IdentityFiles *files) {
         closep(&files->lock_fd);
         (void) trust_file_free(files->trust);
         (void) identity_free(files->identity);
+        g_slist_free_full(files->retired, identity_free_item);
         (void) node_config_free(files->config);
         (void) paths_free(files->paths);
-        explicit_bzero(&files->join_key, sizeof files->join_key);
         g_free(files);
         return NULL;
 }
@@ -246,15 +224,18 @@ static int check_init(const char *advertise, const char *secret, const char *key
                 return FAIL(-EINVAL, reterr_text,
                                 "Invalid --advertise \"%s\". Use host:port, such as alpha.example.com:9901.",
                                 advertise);
+        if (secret && strstr(secret, JOIN_TOKEN_PREFIX))
+                return FAIL(-EINVAL, reterr_text,
+                                "This is a token, not a cluster secret. Run \"quctl join\" with it.");
         if (secret && strstr(secret, "cluster_secret:"))
                 return FAIL(-EINVAL, reterr_text,
                                 "The secret contains \"cluster_secret:\". Enter only the value after the "
                                 "colon, without quotes.");
-        if (secret && *secret && g_utf8_strlen(secret, -1) < SECRET_MIN_CHARS)
+        if (secret && *secret && cluster_secret_decode(secret, NULL) < 0)
                 return FAIL(-EINVAL, reterr_text,
-                                "The cluster secret is too short. Use at least %d "
-                                "characters, or omit the secret to generate one.",
-                                SECRET_MIN_CHARS);
+                                "The cluster secret is mistyped, or was not generated by quptime. Copy "
+                                "cluster_secret from " FILE_NODE
+                                " of another node, or omit the secret to generate one.");
         if (key_type && *key_type && key_type_from_string(key_type) < 0)
                 return FAIL(-EINVAL, reterr_text, "Invalid --key-type \"%s\". Use ed25519 or rsa3072.",
                                 key_type);
@@ -286,11 +267,6 @@ int identity_files_prepare_init(const char *advertise, const char *bind, uint16_
         config->cluster_secret = new_node->made_secret ? random_secret() : g_strdup(secret);
         config->state_id = random_id();
 
-        r = join_key_derive(config->cluster_secret, &new_node->join_key);
-        if (r < 0)
-                return r;
-        config->join_key = bound_join_key(&new_node->join_key, config->cluster_secret);
-
         r = identity_generate(key_type && *key_type ? (KeyType) key_type_from_string(key_type) : KEY_ED25519,
                         config->node_id, now_realtime(), &new_node->keys, reterr_text);
         if (r < 0)
@@ -312,7 +288,6 @@ NewNode *new_node_free(NewNode *new_node) {
         (void) node_config_free(new_node->config);
         (void) identity_free(new_node->identity);
         new_identity_done(&new_node->keys);
-        explicit_bzero(&new_node->join_key, sizeof new_node->join_key);
         g_free(new_node);
         return NULL;
 }
@@ -341,7 +316,6 @@ int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **r
 
         files->config = TAKE_PTR(new_node->config);
         files->identity = TAKE_PTR(new_node->identity);
-        files->join_key = new_node->join_key;
         (void) new_node_free(new_node);
         return 0;
 }
@@ -354,13 +328,32 @@ int identity_files_adopt(IdentityFiles *files, char **reterr_text) {
         assert(files);
         assert(files->config);
 
-        g_free(files->config->join_key);
-        files->config->join_key = bound_join_key(&files->join_key, files->config->cluster_secret);
         r = node_save(files->paths, files->config);
         if (r < 0)
                 *reterr_text = g_strdup_printf("Cannot write %s/" FILE_NODE ": %s.",
                                 files->paths->config_dir, g_strerror(-r));
         return r;
+}
+
+/* ---- node.yaml ---- */
+
+int identity_files_update(IdentityFiles *files, const char *name, const char *text) {
+        const Field *field = object_field(&node_config_type, name);
+        char **current = FIELD_AT(char *, field, files->config);
+        _cleanup_(node_config_freep) NodeConfig *stored = NULL;
+        g_autofree char *ignored = NULL;
+        int r;
+
+        if (g_strcmp0(*current, text) == 0)
+                return 0;
+        (void) secret_free(*current);
+        *current = g_strdup(text);
+        /* The file may have edits that wait for a restart, and lacks the settings from the environment. */
+        r = node_load(files->paths, &stored, &ignored);
+        if (r < 0)
+                return r;
+        object_copy_field(field, stored, files->config);
+        return node_save(files->paths, stored);
 }
 
 /* ---- reset ---- */
@@ -405,7 +398,6 @@ void identity_files_forget(IdentityFiles *files) {
 
         files->config = node_config_free(files->config);
         files->identity = identity_free(files->identity);
-        explicit_bzero(&files->join_key, sizeof files->join_key);
         (void) trust_file_free(files->trust);
         files->trust = trust_file_new();
 }

@@ -14,12 +14,13 @@ typedef struct IdentityFiles {
         int lock_fd;
         NodeConfig *config;          /* NULL before init */
         TransportIdentity *identity; /* NULL before init */
-        JoinKey join_key;
+        GSList *retired;  /* of TransportIdentity: rotated keys, which open connections may still use */
         TrustFile *trust; /* never NULL */
 } IdentityFiles;
 
 /* Locks the directory and reads the files, if they exist. */
 int identity_files_open(IdentityFiles **ret, char **reterr_text);
+int identity_files_open_at(Paths *paths_consumed, IdentityFiles **ret, char **reterr_text);
 IdentityFiles *identity_files_close(IdentityFiles *files);
 DEFINE_CLEANUP(IdentityFiles, identity_files_close);
 
@@ -41,7 +42,6 @@ typedef struct NewNode {
         NodeConfig *config;
         NewIdentity keys;
         TransportIdentity *identity;
-        JoinKey join_key;
         bool made_secret;
 } NewNode;
 int identity_files_prepare_init(const char *advertise, const char *bind, uint16_t port, const char *secret,
@@ -51,8 +51,11 @@ DEFINE_CLEANUP(NewNode, new_node_free);
 /* new_node is consumed on success. The database must already exist. */
 int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **reterr_text);
 
-/* Adds the state ID and the join key to a node.yaml of qu. */
+/* Adds the state ID to a node.yaml of qu. */
 int identity_files_adopt(IdentityFiles *files, char **reterr_text);
+
+/* Sets a text field of node.yaml. The running daemon uses the text even if writing fails. */
+int identity_files_update(IdentityFiles *files, const char *name, const char *text);
 
 /* Moves the files to a new subdirectory, *ret_where, and renames the database. node.yaml moves first, which
  * makes the reset atomic. The caller holds the lock. */

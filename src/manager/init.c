@@ -39,12 +39,12 @@ Value *first_state(const NodeConfig *config, const TransportIdentity *identity, 
         return consensus_first_value(cluster_id, &self, now_realtime());
 }
 
-/* position: both the term and the sequence number of the state */
-static ConsensusWrite *batch_of(const Value *value, uint64_t position) {
+ConsensusWrite *state_batch(const Value *value, uint64_t term, uint64_t seq) {
         ConsensusWrite *batch = g_new0(ConsensusWrite, 1);
         _cleanup_(value_unrefp) Value *nothing = value_new_empty();
 
-        batch->term = batch->accepted_term = batch->accepted_seq = position;
+        batch->term = batch->accepted_term = term;
+        batch->accepted_seq = seq;
         batch->vote = g_strdup("");
         batch->has_accepted = true;
         batch->whole = true;
@@ -57,24 +57,31 @@ static void note_error(void *userdata, int error) {
         *(int *) userdata = error;
 }
 
-/* Writes one batch and waits for it. With a state_id, the database is created. */
+int state_write(const IdentityFiles *files, Store *store, ConsensusWrite *batch, char **reterr_text) {
+        int error = 0;
+
+        store_submit(store, batch, note_error, &error);
+        (void) store_free(store); /* waits, and calls note_error() */
+        if (error < 0 && reterr_text)
+                *reterr_text = g_strdup_printf(
+                                "Cannot write %s: %s.", files->paths->database, g_strerror(-error));
+        return error;
+}
+
+/* With a state_id, the database is created. */
 static int write_alone(
                 Manager *m, const char *state_id, ConsensusWrite *batch_consumed, char **reterr_text) {
         const char *path = m->files->paths->database;
         _cleanup_(durable_freep) Durable *ignored = NULL;
         Store *store;
-        int r, error = 0;
+        int r;
 
         r = store_open(m->event, path, state_id, &store, &ignored, reterr_text);
         if (r < 0) {
                 (void) consensus_write_free(batch_consumed);
                 return r;
         }
-        store_submit(store, batch_consumed, note_error, &error);
-        (void) store_free(store); /* waits, and calls note_error() */
-        if (error < 0 && reterr_text)
-                *reterr_text = g_strdup_printf("Cannot write %s: %s.", path, g_strerror(-error));
-        return error;
+        return state_write(m->files, store, batch_consumed, reterr_text);
 }
 
 int manager_create_state(Manager *m, const char *state_id, const Value *value, char **reterr_text) {
@@ -85,19 +92,19 @@ int manager_create_state(Manager *m, const char *state_id, const Value *value, c
         r = directory_make(paths->state_dir, 0700);
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot create %s: %s.", paths->state_dir, g_strerror(-r));
-        return write_alone(m, state_id, batch_of(value, 1), reterr_text);
+        return write_alone(m, state_id, state_batch(value, 1, 1), reterr_text);
 }
 
 int manager_replace_state(Manager *m, const Value *value, char **reterr_text) {
         /* At position 0, every state from the leader is newer, and every candidate can get this node's
          * vote. */
-        ConsensusWrite *batch = batch_of(value, 0);
+        ConsensusWrite *batch = state_batch(value, 0, 0);
 
         batch->new_state_id = g_strdup(m->files->config->state_id); /* drops the old content */
         return write_alone(m, NULL, batch, reterr_text);
 }
 
-static int initialize(Manager *m, const InitOptions *options, bool *ret_made_secret, char **reterr_text) {
+int manager_initialize(Manager *m, const InitOptions *options, bool *ret_made_secret, char **reterr_text) {
         _cleanup_(new_node_freep) NewNode *new_node = NULL;
         _cleanup_(value_unrefp) Value *value = NULL;
         _cleanup_(durable_freep) Durable *durable = NULL;
@@ -154,7 +161,7 @@ int manager_init_from_environment(Manager *m, char **reterr_text) {
         r = environment_cluster_secret(&secret, reterr_text);
         if (r < 0)
                 return r;
-        return initialize(m, &(InitOptions){ .name = environment_get(ENV_NAME), .secret = secret },
+        return manager_initialize(m, &(InitOptions){ .name = environment_get(ENV_NAME), .secret = secret },
                         &made_secret, reterr_text);
 }
 
@@ -172,7 +179,7 @@ void manager_init(Manager *m, const InitOptions *options, manager_answer_t done,
                 return;
         }
 
-        r = initialize(m, options, &made_secret, &error);
+        r = manager_initialize(m, options, &made_secret, &error);
         if (r < 0) {
                 call_fail(call, r == -EINVAL ? CHANGE_INVALID : CHANGE_REFUSED, "%s",
                                 error ?: g_strerror(-r));

@@ -18,6 +18,8 @@ typedef struct TestMessages TestMessages;   /* manager/test-messages.h */
 typedef struct Targets Targets;             /* manager/targets.h */
 typedef struct Reach Reach;                 /* manager/reach.h */
 typedef struct Joining Joining;             /* manager/joining.h */
+typedef struct Invitee Invitee;             /* manager/invitations.h */
+typedef struct Rotation Rotation;           /* manager/rotation.h */
 typedef struct DocumentFile DocumentFile;   /* manager/document-file.h */
 typedef struct DocumentTexts DocumentTexts; /* manager/document-texts.h */
 typedef struct Announcements Announcements; /* manager/announcements.h */
@@ -45,6 +47,7 @@ struct Manager {
         TestMessages *test_messages;
         Reach *reach;
         Joining *joining;
+        Rotation *rotation;
         DeliveryHistory *history;
         Announcements *announcements;
         HoldWatch *hold_watch;
@@ -73,6 +76,7 @@ struct Manager {
         Network *network;     /* not for probes */
         Value *value;         /* the committed cluster state; never NULL */
         bool removal_claimed; /* a minority reports that this node was removed */
+        Invitee *invitee;     /* during "quctl join" */
         GPtrArray *adoptions; /* see join-request.c */
         sd_event_source *adopt_source;
         sd_event_source *status_source; /* end of turn: STATUS= and node_changed */
@@ -88,6 +92,8 @@ const char *manager_master(const Manager *manager);
 bool manager_is_master(const Manager *manager);
 uint64_t manager_term(const Manager *manager);
 
+void verbs_submit(Manager *manager, Change *change, usec_t deadline_usec,
+                Call *call); /* as manager_change() */
 /* CORE_ANSWER and CORE_EDITED: answer the local caller, if any. */
 void verbs_answered(Manager *manager, const ChangeAnswer *answer);
 void verbs_edited(Manager *manager, const CoreEffect *effect);

@@ -7,6 +7,7 @@
 #include "manager/adoption.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
+#include "manager/invitations.h"
 #include "manager/joining.h"
 #include "manager/journal.h"
 #include "manager/loop.h"
@@ -30,7 +31,7 @@ static size_t n_own_checks(const Manager *m) {
 }
 
 /* Joining discards this node's state, so the node must be alone and empty. */
-static bool is_free(const Manager *m) {
+bool manager_is_free(const Manager *m) {
         return manager_count(m, RECORD_PEER) == 1 && value_voter_rank(m->value, manager_node_id(m)) == 0 &&
                n_own_checks(m) == 0 && manager_count(m, RECORD_ALERT) == 0;
 }
@@ -91,7 +92,7 @@ static int on_adopt(sd_event_source *source, void *userdata) {
                 /* another member was faster */
                 if (is_member_of(m->value, value_meta(adoption->value)->cluster_id))
                         transport_call_reply(TAKE_PTR(adoption->call), "{}");
-                else if (!m->joining || !is_free(m))
+                else if (!m->joining || !manager_is_free(m))
                         transport_call_fail(TAKE_PTR(adoption->call),
                                         "The new node is no longer alone and empty. Run \"quctl node "
                                         "reset\" on it first.");
@@ -115,6 +116,7 @@ static void adopt_later(Manager *m, Value *value, TransportCall *call) {
 }
 
 void manager_drop_adoptions(Manager *m) {
+        m->invitee = invitee_free(m->invitee);
         m->adopt_source = sd_event_source_disable_unref(m->adopt_source);
         g_clear_pointer(&m->adoptions, g_ptr_array_unref);
 }
@@ -126,7 +128,7 @@ void join_request_state(const Manager *m, JoinState *state) {
         state->n_peers = manager_count(m, RECORD_PEER);
         state->n_checks = n_own_checks(m);
         state->n_alerts = manager_count(m, RECORD_ALERT);
-        state->is_free = is_free(m);
+        state->is_free = manager_is_free(m);
 }
 
 static void refuse(const Manager *m, const Joiner *joiner, TransportCall *call) {
@@ -162,7 +164,7 @@ void join_request_call(Manager *m, const Joiner *joiner, const char *method, con
         else if (strcmp(offer->cluster_id, joiner->cluster_id) != 0)
                 transport_call_fail(call, "The cluster secret was proven for another cluster.");
         /* Two members may add this node at once. After an error, the second one would remove it again. */
-        else if (!is_free(m) && !(adopts && is_member_of(m->value, offer->cluster_id)))
+        else if (!manager_is_free(m) && !(adopts && is_member_of(m->value, offer->cluster_id)))
                 refuse(m, joiner, call);
         else if (strcmp(method, METHOD_JOIN_OFFER) == 0)
                 consent(m, call);

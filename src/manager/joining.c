@@ -25,13 +25,17 @@ typedef enum AdditionStage {
         ADDITION_ADOPTED,
 } AdditionStage;
 
-/* One `node add`. */
+/* One `node add`, or the request of an invited host. */
 typedef struct Addition {
         Joining *joining;
         char *address;
         Fingerprint fingerprint;
-        Call *call;      /* NULL: answered */
-        usec_t deadline; /* 0: not begun */
+        JoinKey key;
+        char *invitation;       /* or NULL */
+        char *name;             /* NULL: as the new node calls itself */
+        TransportCall *request; /* of the invited host, instead of `call` */
+        Call *call;             /* NULL: answered */
+        usec_t deadline;        /* 0: not begun */
         JoinSession *session;
         char *node_id; /* set when the new node has proven the secret */
         JoinConsent *consent;
@@ -58,11 +62,16 @@ static void addition_free(void *p) {
                                 "This node stopped, was reset or joined another cluster while adding %s. "
                                 "Check with \"quctl node list\".",
                                 addition->address);
+        if (addition->request)
+                transport_call_fail(addition->request, "The node of the cluster is stopping. Try again.");
         manager_forget(m, addition);
         (void) join_session_free(addition->session);
         sd_event_source_disable_unref(addition->retry);
         (void) join_consent_free(addition->consent);
         g_free(addition->busy);
+        explicit_bzero(&addition->key, sizeof addition->key);
+        g_free(addition->invitation);
+        g_free(addition->name);
         g_free(addition->address);
         g_free(addition->node_id);
         g_free(addition);
@@ -179,7 +188,10 @@ static void addition_failed(Addition *addition, ChangeOutcome outcome, const cha
                         JOURNAL_FIELDS({ JOURNAL_ADDRESS, addition->address },
                                         { JOURNAL_NODE, addition->node_id }),
                         "Failed to add the node at %s: %s", addition->address, text);
-        call_fail(TAKE_PTR(addition->call), outcome, "%s", text);
+        if (addition->request)
+                transport_call_fail(TAKE_PTR(addition->request), text);
+        else
+                call_fail(TAKE_PTR(addition->call), outcome, "%s", text);
         roll_back(addition);
         end_first(joining);
 }
@@ -257,18 +269,20 @@ static void on_admitted(void *userdata, const ManagerAnswer *answer) {
 static void admit(Addition *addition) {
         Manager *m = addition->joining->manager;
         Peer peer;
+        Change *change;
 
         peer = (Peer){
                 .node_id = addition->node_id,
-                .name = addition->consent->name,
+                .name = addition->name ?: addition->consent->name,
                 .advertise = addition->address,
                 .fingerprint = (char *) join_session_fingerprint(addition->session),
                 .cert_pem = (char *) join_session_certificate(addition->session),
                 .joining = true,
         };
         addition->stage = ADDITION_ADMITTING;
-        manager_change(m, peer_change(CHANGE_ADD, addition->node_id, &peer), addition->deadline, on_admitted,
-                        addition);
+        change = peer_change(CHANGE_ADD, addition->node_id, &peer);
+        change->invitation = g_strdup(addition->invitation);
+        manager_change(m, change, addition->deadline, on_admitted, addition);
 }
 
 static void on_offered(void *userdata, int error, const char *result, const char *text) {
@@ -293,8 +307,21 @@ static void on_authenticated(void *userdata, int error, JoinSession *session, co
         int r;
 
         if (error < 0) {
+                g_autofree char *back =
+                                addition->invitation && error != -EREMOTE
+                                                ? g_strdup_printf("Node %s cannot connect back to the new "
+                                                                  "node at %s: %s. Open the port in the "
+                                                                  "firewall, or set another address with "
+                                                                  "--advertise. The token is still valid.",
+                                                                  manager_node_name(m), addition->address,
+                                                                  error == -ELOOP || error == -EKEYREJECTED
+                                                                                  ? "Another node answers "
+                                                                                    "there"
+                                                                                  : g_strerror(-error))
+                                                : NULL;
+
                 addition->session = NULL; /* frees itself */
-                addition_failed(addition, CHANGE_REFUSED, text ?: g_strerror(-error));
+                addition_failed(addition, CHANGE_REFUSED, back ?: text ?: g_strerror(-error));
                 return;
         }
 
@@ -318,8 +345,8 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         text = addition->stage >= ADDITION_ADOPTING
                                ? g_strdup("The new node did not receive the cluster state in time and was "
                                           "removed. Check that all nodes can reach each other's advertised "
-                                          "addresses. Then run \"quctl node reset\" and \"quctl init\" on "
-                                          "the new node, and try again.")
+                                          "addresses. Then run \"quctl node reset\" on the new node, and "
+                                          "start over.")
                                : g_strdup(addition->busy ?: "Timed out while adding the node. Try again.");
         addition_failed(addition, CHANGE_REFUSED, text);
         return 0;
@@ -341,9 +368,20 @@ static void start_first(Joining *joining) {
                                 "\"quctl status\" to see which nodes are missing.");
                 return;
         }
+        if (addition->invitation && !value_invitation(m->value, addition->invitation, now_realtime())) {
+                addition_failed(addition, CHANGE_REFUSED, INVITATION_GONE_TEXT);
+                return;
+        }
         addition->session = join_session_start(m->transport, addition->address, &addition->fingerprint,
-                        value_meta(manager_value(m))->cluster_id, &m->files->join_key, addition->deadline,
+                        value_meta(manager_value(m))->cluster_id, &addition->key, addition->deadline,
                         on_authenticated, addition);
+}
+
+static void enqueue(Joining *joining, Addition *addition) {
+        addition->joining = joining;
+        g_ptr_array_add(joining->additions, addition);
+        if (joining->additions->len == 1)
+                start_first(joining);
 }
 
 void joining_add(Joining *joining, const char *address, const char *fingerprint, Call *call) {
@@ -363,13 +401,37 @@ void joining_add(Joining *joining, const char *address, const char *fingerprint,
         }
 
         addition = g_new0(Addition, 1);
-        addition->joining = joining;
+        if (cluster_secret_decode(joining->manager->files->config->cluster_secret, &addition->key) < 0) {
+                call_fail(call, CHANGE_REFUSED,
+                                "The cluster secret of this node was not generated by quptime. Run \"quctl "
+                                "cluster rotate-secret\" first, or use \"quctl node invite\".");
+                g_free(addition);
+                return;
+        }
         addition->address = g_strdup(address);
         addition->fingerprint = expected;
         addition->call = call;
-        g_ptr_array_add(joining->additions, addition);
-        if (joining->additions->len == 1)
-                start_first(joining);
+        enqueue(joining, addition);
+}
+
+void joining_add_invited(
+                Joining *joining, const Joiner *joiner, const JoinRequest *request, TransportCall *call) {
+        Addition *addition;
+
+        FOREACH (const Addition, other, joining->additions)
+                if (g_strcmp0(other->invitation, joiner->invitation) == 0) {
+                        transport_call_fail(call, "A host is already joining with this token. Each host "
+                                                  "needs its own token.");
+                        return;
+                }
+        addition = g_new0(Addition, 1);
+        addition->address = g_strdup(request->advertise);
+        addition->name = g_strdup(request->name);
+        addition->invitation = g_strdup(joiner->invitation);
+        addition->request = call;
+        (void) fingerprint_from_string(joiner->fingerprint, &addition->fingerprint);
+        (void) join_key_from_string(request->key, &addition->key);
+        enqueue(joining, addition);
 }
 
 void joining_committed(Joining *joining, const Value *value) {
@@ -386,12 +448,15 @@ void joining_committed(Joining *joining, const Value *value) {
                         JOURNAL_FIELDS({ JOURNAL_NODE, addition->node_id },
                                         { JOURNAL_ADDRESS, addition->address }),
                         "Node %s at %s joined the cluster.", peer_name(peer), addition->address);
-        call_answer(TAKE_PTR(addition->call), &(ManagerAnswer){
-                                                              .outcome = CHANGE_DONE,
-                                                              .version = value_meta(value)->version,
-                                                              .id = addition->node_id,
-                                                              .name = peer_name(peer),
-                                                              .fingerprint = peer->fingerprint,
-                                              });
+        if (addition->request)
+                transport_call_reply(TAKE_PTR(addition->request), "{}");
+        else
+                call_answer(TAKE_PTR(addition->call), &(ManagerAnswer){
+                                                                      .outcome = CHANGE_DONE,
+                                                                      .version = value_meta(value)->version,
+                                                                      .id = addition->node_id,
+                                                                      .name = peer_name(peer),
+                                                                      .fingerprint = peer->fingerprint,
+                                                      });
         end_first(joining);
 }

@@ -12,6 +12,7 @@
 
 #include "manager/calls.h"
 #include "manager/manager.h"
+#include "manager/messages.h"
 #include "transport/joining.h"
 
 typedef struct Joining Joining;
@@ -23,11 +24,15 @@ DEFINE_CLEANUP(Joining, joining_free);
 /* verbs */
 void joining_probe(Joining *joining, const char *address, Call *call);
 void joining_add(Joining *joining, const char *address, const char *fingerprint, Call *call);
+/* The same for a host that asked to be added, with a valid request. The invitation is used up in step 2. */
+void joining_add_invited(
+                Joining *joining, const Joiner *joiner, const JoinRequest *request, TransportCall *call);
 
 /* events */
 void joining_committed(Joining *joining, const Value *value);
 
 /* The side of the new node, in join-request.c. Only the state is available without the cluster secret. */
+bool manager_is_free(const Manager *manager);
 void join_request_state(const Manager *manager, JoinState *state);
 void join_request_call(Manager *manager, const Joiner *joiner, const char *method, const char *params,
                 TransportCall *call);

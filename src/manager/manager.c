@@ -23,6 +23,7 @@
 #include "manager/prober.h"
 #include "manager/random.h"
 #include "manager/reach.h"
+#include "manager/rotation.h"
 #include "manager/socket-activation.h"
 #include "manager/targets.h"
 #include "manager/test-messages.h"
@@ -42,6 +43,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         m->sender = message_sender_new(m);
         m->test_messages = test_messages_new(m);
         m->joining = joining_new(m);
+        m->rotation = rotation_new(m);
         m->texts = document_texts_new(m);
         m->hold_watch = hold_watch_new(m);
         m->window_timer = window_timer_new(m);
@@ -57,7 +59,6 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
 
         if (value_meta(m->value))
                 transport_set_cluster(m->transport, value_meta(m->value)->cluster_id);
-        transport_set_join_key(m->transport, &m->files->join_key);
         peers_follow(m, m->value);
         core_loop_run(m);
 
@@ -80,6 +81,7 @@ void manager_stop_parts(Manager *m) {
         m->reach = reach_free(m->reach);
         m->prober = prober_free(m->prober);
         m->joining = joining_free(m->joining);
+        m->rotation = rotation_free(m->rotation);
         m->announcements = announcements_free(m->announcements);
         m->hold_watch = hold_watch_free(m->hold_watch);
         m->window_timer = window_timer_free(m->window_timer);

@@ -96,7 +96,7 @@ char **manager_alert_lacking(Manager *manager, const char *alert_id);
 GPtrArray *manager_presets(const Manager *manager); /* see presets_load(); the caller frees */
 const TrustFile *manager_trust(Manager *manager);
 
-/* ---- verbs: all but manager_init() and manager_diagnose() need an initialized node ---- */
+/* ---- verbs: all but init, join and diagnose need an initialized node ---- */
 
 typedef struct ManagerAnswer {
         ChangeOutcome outcome;
@@ -106,7 +106,7 @@ typedef struct ManagerAnswer {
         const char *name;
         char *const *affected;          /* checks that a removed alert was detached from; may be NULL */
         const char *fingerprint;        /* node verbs */
-        const char *secret;             /* init, only when it was generated */
+        const char *secret;             /* a token, or the secret that init generated */
         const Explanation *explanation; /* manager_check_explain() */
         /* of Difference, or NULL */
         GPtrArray *differences;
@@ -126,8 +126,11 @@ typedef struct InitOptions {
         uint16_t port;         /* 0: PORT_DEFAULT */
         const char *secret;    /* NULL: generated */
         const char *key_type;  /* NULL: "ed25519"; or "rsa3072" */
+        const char *token;     /* only for manager_join() */
 } InitOptions;
 void manager_init(Manager *manager, const InitOptions *options, manager_answer_t done, void *userdata);
+/* Initializes the node if necessary, and answers when it votes in the cluster of the token. */
+void manager_join(Manager *manager, const InitOptions *options, manager_answer_t done, void *userdata);
 
 /* Archives this node's identity and state. node_id must match, to protect against resetting the wrong host.
  * The answer's text is the directory with the old files. */
@@ -176,5 +179,11 @@ void manager_check_test(Manager *manager, const char *id_or_name, const char *st
                 void *userdata);
 /* Answers with an explanation within EXPLAIN_ASK_USEC, even without a master. */
 void manager_check_explain(Manager *manager, const char *id_or_name, manager_answer_t done, void *userdata);
-/* CHANGE_NOT_FOUND: no entry; CHANGE_REFUSED: it is a member ("quctl node remove"). */
-void manager_trust_remove(Manager *manager, const char *node_id, manager_answer_t done, void *userdata);
+
+/* Answer with the ID of an invitation and its token. duration: "" for one hour. */
+void manager_node_invite(Manager *manager, const char *duration, manager_answer_t done, void *userdata);
+void manager_node_replace(Manager *manager, const char *old, const char *duration, manager_answer_t done,
+                void *userdata);
+void manager_node_uninvite(Manager *manager, const char *id, manager_answer_t done, void *userdata);
+void manager_rotate_key(Manager *manager, manager_answer_t done, void *userdata);
+void manager_rotate_secret(Manager *manager, manager_answer_t done, void *userdata);

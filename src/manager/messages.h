@@ -7,14 +7,15 @@
 #include "manager/manager.h"
 #include "model/peer.h"
 
-#define METHOD_TEST_ALERT "alert.test" /* call to the master: TestAlertParams -> TestResults */
-#define METHOD_REACH "alert.reach"     /* call to any member: {} -> ReachResult */
-#define METHOD_EXPLAIN "check.explain" /* call to any member: ExplainParams -> Explanation */
-#define METHOD_REPORT "check.report"   /* broadcast by the master: ReportParams */
-#define METHOD_TEST_CHECK "check.test" /* call to the master: TestCheckParams -> TestResults */
-#define METHOD_CLOCK "node.clock"      /* call to any member: {} -> ClockResult */
-#define METHOD_JOIN_OFFER "join.offer" /* call to a new node, which changes nothing: JoinOffer -> {} */
-#define METHOD_JOIN_ADOPT "join.adopt" /* call to a new node, which then joins: JoinOffer -> {} */
+#define METHOD_TEST_ALERT "alert.test"     /* call to the master: TestAlertParams -> TestResults */
+#define METHOD_REACH "alert.reach"         /* call to any member: {} -> ReachResult */
+#define METHOD_EXPLAIN "check.explain"     /* call to any member: ExplainParams -> Explanation */
+#define METHOD_REPORT "check.report"       /* broadcast by the master: ReportParams */
+#define METHOD_TEST_CHECK "check.test"     /* call to the master: TestCheckParams -> TestResults */
+#define METHOD_CLOCK "node.clock"          /* call to any member: {} -> ClockResult */
+#define METHOD_JOIN_REQUEST "join.request" /* call of an invited host to a member: JoinRequest -> {} */
+#define METHOD_JOIN_OFFER "join.offer"     /* call to a new node, which changes nothing: JoinOffer -> {} */
+#define METHOD_JOIN_ADOPT "join.adopt"     /* call to a new node, which then joins: JoinOffer -> {} */
 
 typedef struct TestAlertParams {
         char *alert;
@@ -74,3 +75,11 @@ typedef struct JoinConsent {
         char *name;
 } JoinConsent;
 DECLARE_OBJECT(JoinConsent, join_consent);
+
+typedef struct JoinRequest {
+        char *key;       /* in hex; the member proves it when it connects back */
+        char *name;      /* NULL: that of the invitation, or of the host */
+        char *advertise; /* NULL: the address of this connection, with `port` */
+        uint64_t port;
+} JoinRequest;
+DECLARE_OBJECT(JoinRequest, join_request);

@@ -15,6 +15,9 @@ void manager_stop_parts(Manager *manager);
 void manager_drop_adoptions(Manager *manager);
 /* Creates the transport. It listens on the sockets from systemd, or on the address in node.yaml. */
 int manager_listen(Manager *manager, char **reterr_text);
+/* The work of "quctl init". -EINVAL: an option is invalid. */
+int manager_initialize(
+                Manager *manager, const InitOptions *options, bool *ret_made_secret, char **reterr_text);
 /* "quctl init" with the settings of store/environment.h. */
 int manager_init_from_environment(Manager *manager, char **reterr_text);
 /* Creates the database from a cluster.yaml of qu. */
@@ -28,3 +31,7 @@ Value *first_state(const NodeConfig *config, const TransportIdentity *identity, 
 /* Create the database, or replace its content in one transaction. Both block, and no core may be running. */
 int manager_create_state(Manager *manager, const char *state_id, const Value *value, char **reterr_text);
 int manager_replace_state(Manager *manager, const Value *value, char **reterr_text);
+/* A write that commits this whole state. */
+ConsensusWrite *state_batch(const Value *value, uint64_t term, uint64_t seq);
+/* Writes one batch and waits for it. Consumes the store and the batch. */
+int state_write(const IdentityFiles *files, Store *store, ConsensusWrite *batch, char **reterr_text);

@@ -9,6 +9,7 @@
 #include "manager/explain.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
+#include "manager/invitations.h"
 #include "manager/joining.h"
 #include "manager/journal.h"
 #include "manager/messages.h"
@@ -17,6 +18,22 @@
 #include "store/nodefile.h"
 
 /* ---- members ---- */
+
+void peers_allow_next_keys(Manager *m) {
+        size_t n;
+        Record *const *records = value_slice(m->value, RECORD_PEER, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Peer *peer = records[i]->object,
+                           *accepted = value_peer(
+                                           consensus_accepted(core_consensus(m->core)), peer->node_id);
+
+                if (accepted && accepted->revision > peer->revision)
+                        peer = accepted;
+                transport_allow_key(
+                                m->transport, peer->node_id, peer->next_fingerprint ?: peer->fingerprint);
+        }
+}
 
 void peers_follow(Manager *m, const Value *value) {
         g_autoptr(GPtrArray) peers = value_in_order(value, RECORD_PEER);
@@ -28,6 +45,7 @@ void peers_follow(Manager *m, const Value *value) {
                 g_ptr_array_add(barred, records[i]->object);
         transport_set_peers(m->transport, (const Peer *const *) peers->pdata, peers->len,
                         (const Barred *const *) barred->pdata, barred->len);
+        peers_allow_next_keys(m);
         if (identity_files_follow_members(m->files, peers, now_realtime())) {
                 int r = trust_save(m->files->paths, m->files->trust);
 
@@ -159,10 +177,18 @@ static void on_join_call(void *userdata, const Joiner *joiner, const char *metho
                 TransportCall *call) {
         Manager *m = userdata;
 
-        if (m->joining)
+        if (m->joining && joiner->invitation)
+                invitations_call(m, joiner, method, params, call);
+        else if (m->joining)
                 join_request_call(m, joiner, method, params, call);
         else
                 transport_call_fail(call, "not initialized");
+}
+
+static bool on_invitation_key(void *userdata, const char *id, JoinKey *ret) {
+        const Invitation *invitation = value_invitation(((Manager *) userdata)->value, id, now_realtime());
+
+        return invitation && join_key_from_string(invitation->key, ret) >= 0;
 }
 
 const TransportCallbacks peers_callbacks = {
@@ -175,4 +201,5 @@ const TransportCallbacks peers_callbacks = {
         .event = on_event,
         .join_state = on_join_state,
         .join_call = on_join_call,
+        .invitation_key = on_invitation_key,
 };

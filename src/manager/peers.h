@@ -10,3 +10,6 @@ extern const TransportCallbacks peers_callbacks; /* their userdata is the Manage
 
 /* Makes the transport and trust.yaml match the members of a committed state. */
 void peers_follow(Manager *manager, const Value *value);
+/* Accepts the announced keys of peers, also before this node learns of the commit. A peer may already use
+ * its new key by then, and be needed for the quorum. */
+void peers_allow_next_keys(Manager *manager);

@@ -26,10 +26,7 @@ GPtrArray *manager_presets(const Manager *m) {
         return presets_load(m->files->paths, m->value);
 }
 
-void manager_change(
-                Manager *m, Change *change, usec_t deadline_usec, manager_answer_t done, void *userdata) {
-        Call *call = call_new(m->calls, done, userdata);
-
+void verbs_submit(Manager *m, Change *change, usec_t deadline_usec, Call *call) {
         assert(m->core);
         assert(change);
 
@@ -41,6 +38,11 @@ void manager_change(
         core_submit(m->core, instant_now(), change,
                         deadline_usec > 0 ? deadline_usec : now_boottime() + CHANGE_DEADLINE_USEC);
         core_loop_run(m);
+}
+
+void manager_change(
+                Manager *m, Change *change, usec_t deadline_usec, manager_answer_t done, void *userdata) {
+        verbs_submit(m, change, deadline_usec, call_new(m->calls, done, userdata));
 }
 
 void verbs_answered(Manager *m, const ChangeAnswer *answer) {
@@ -164,16 +166,11 @@ void manager_node_remove(Manager *m, const char *node_id, manager_answer_t done,
         manager_change(m, change, /* deadline_usec= */ 0, done, userdata);
 }
 
-void manager_trust_remove(Manager *m, const char *node_id, manager_answer_t done, void *userdata) {
-        Call *call = call_new(m->calls, done, userdata);
+void manager_node_uninvite(Manager *m, const char *id, manager_answer_t done, void *userdata) {
+        Change *change = change_new();
 
-        if (value_peer(m->value, value_node_id(m->value, node_id)))
-                call_fail(call, CHANGE_REFUSED,
-                                "Node %s is a member of the cluster and must remain trusted. To remove it, "
-                                "run \"quctl node remove %s\".",
-                                node_id, node_id);
-        else
-                call_fail(call, CHANGE_NOT_FOUND,
-                                "No trust entry for %s. Run \"quctl trust list\" to list the entries.",
-                                node_id);
+        change->kind = CHANGE_UNINVITE;
+        change->target = strlen(id) <= NAME_MAX_BYTES ? g_strdup(id) : NULL;
+        change->cause = g_strdup("node uninvite");
+        manager_change(m, change, /* deadline_usec= */ 0, done, userdata);
 }

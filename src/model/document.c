@@ -35,7 +35,6 @@ static const Field node_config_fields[] = {
         FIELD(NodeConfig, targets, FIELD_BOOL),
         FIELD(NodeConfig, cluster_secret, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
                         .flags = FIELD_SECRET),
-        FIELD(NodeConfig, join_key, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(NodeConfig, state_id, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 const ObjectType node_config_type = OBJECT_TYPE(NodeConfig, "node", node_config_fields);

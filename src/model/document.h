@@ -42,7 +42,6 @@ typedef struct NodeConfig {
         char *advertise;    /* "": bind:port, with 127.0.0.1 for an unspecified address */
         bool targets;       /* quptime-targets(7) */
         char *cluster_secret;
-        char *join_key; /* PBKDF2(cluster_secret) and a check value: manager/identity-files.c */
         char *state_id; /* random; must match the database */
 } NodeConfig;
 DECLARE_OBJECT(NodeConfig, node_config);

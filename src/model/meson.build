@@ -11,6 +11,7 @@ room_sources = files(
         'fingerprint.c',
         'incident.c',
         'info.c',
+        'invitation.c',
         'kinds.c',
         'maintenance.c',
         'methods.c',

@@ -17,6 +17,7 @@ static const Field peer_fields[] = {
                         .help = "Set the address at which other nodes reach the node"),
         FIELD(Peer, fingerprint, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_FIXED),
         FIELD(Peer, cert_pem, FIELD_STRING, .max = CERT_PEM_MAX_BYTES, .flags = FIELD_FIXED),
+        FIELD(Peer, next_fingerprint, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_INTERNAL),
         FIELD(Peer, joining, FIELD_BOOL, .flags = FIELD_INTERNAL),
         FIELD(Peer, order, FIELD_UINT, .flags = FIELD_INTERNAL),
         FIELD(Peer, revision, FIELD_UINT, .flags = FIELD_INTERNAL),

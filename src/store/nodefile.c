@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "base/limits.h"
 #include "base/names.h"
@@ -137,14 +138,63 @@ int trust_save(const Paths *paths, const TrustFile *trust) {
         return save_yaml(paths, FILE_TRUST, &trust_file_type, trust);
 }
 
+/* The three files of a key cannot be replaced at once. So keys_replace() first writes them as one file,
+ * which overrides them until they are complete. */
+#define FILE_NEXT_KEY DIR_KEYS "/next.pem"
+#define PEM_SEPARATOR "#\n"
+
+static void unpack_next(
+                const Paths *paths, const char *private_pem, const char *public_pem, const char *cert_pem) {
+        g_autofree char *path = paths_config(paths, FILE_NEXT_KEY);
+
+        if (keys_save(paths, private_pem, public_pem, cert_pem) >= 0)
+                (void) unlink(path);
+}
+
+int keys_replace(const Paths *paths, const char *private_pem, const char *public_pem, const char *cert_pem) {
+        _cleanup_(secret_freep) char *text =
+                        g_strjoin(PEM_SEPARATOR, private_pem, public_pem, cert_pem, NULL);
+        g_autofree char *path = paths_config(paths, FILE_NEXT_KEY);
+        int r;
+
+        r = file_replace(path, text, strlen(text), 0600);
+        if (r < 0)
+                return access(path, F_OK) < 0 && errno == ENOENT ? r : -ENOTRECOVERABLE;
+        unpack_next(paths, private_pem, public_pem, cert_pem);
+        return 0;
+}
+
+static int load_next(const Paths *paths, const char *path, char **ret_private_pem, char **ret_cert_pem,
+                char **reterr_text) {
+        _cleanup_(secret_freep) char *text = NULL;
+        g_auto(GStrv) parts = NULL;
+        int r;
+
+        r = read_secret(path, &text, /* ret_size= */ NULL, reterr_text);
+        if (r < 0)
+                return r;
+        parts = g_strsplit(text, PEM_SEPARATOR, 3);
+        if (g_strv_length(parts) != 3)
+                return fail_read(-EBADMSG, path, reterr_text);
+        unpack_next(paths, parts[0], parts[1], parts[2]);
+        *ret_private_pem = g_strdup(parts[0]);
+        *ret_cert_pem = g_strdup(parts[2]);
+        explicit_bzero(parts[0], strlen(parts[0]));
+        return 0;
+}
+
 int keys_load(const Paths *paths, char **ret_private_pem, char **ret_cert_pem, char **reterr_text) {
-        g_autofree char *private_path = NULL, *cert_path = NULL, *cert_pem = NULL;
+        g_autofree char *next_path = NULL, *private_path = NULL, *cert_path = NULL, *cert_pem = NULL;
         _cleanup_(secret_freep) char *private_pem = NULL;
         int r;
 
         assert(paths);
         assert(ret_private_pem);
         assert(ret_cert_pem);
+
+        next_path = paths_config(paths, FILE_NEXT_KEY);
+        if (access(next_path, F_OK) >= 0)
+                return load_next(paths, next_path, ret_private_pem, ret_cert_pem, reterr_text);
 
         private_path = paths_config(paths, FILE_PRIVATE_KEY);
         r = read_secret(private_path, &private_pem, /* ret_size= */ NULL, reterr_text);

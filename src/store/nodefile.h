@@ -20,3 +20,5 @@ int trust_save(const Paths *paths, const TrustFile *trust);
 /* PEM texts; the caller frees, the private key with secret_free() */
 int keys_load(const Paths *paths, char **ret_private_pem, char **ret_cert_pem, char **reterr_text);
 int keys_save(const Paths *paths, const char *private_pem, const char *public_pem, const char *cert_pem);
+/* Like keys_save(), but atomic. -ENOTRECOVERABLE: the disk may have either key. */
+int keys_replace(const Paths *paths, const char *private_pem, const char *public_pem, const char *cert_pem);

@@ -33,6 +33,7 @@ const ObjectType refusal_type = OBJECT_TYPE(Refusal, "refused", refusal_fields);
 
 static const Field proof_fields[] = {
         FIELD(Proof, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Proof, invitation, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Proof, proof, FIELD_STRING, .max = 2 * JOIN_PROOF_BYTES),
         FIELD(Proof, wrong, FIELD_BOOL),
 };

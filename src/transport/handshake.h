@@ -43,6 +43,7 @@ DECLARE_OBJECT(Refusal, refusal);
 
 typedef struct Proof {
         char *cluster_id; /* from the dialler: the cluster to join */
+        char *invitation; /* from an invited dialler: the proof is of this invitation's key */
         char *proof;      /* 64 hex digits */
         bool wrong;       /* the listener's answer: the dialler's proof is not right */
 } Proof;

@@ -305,41 +305,18 @@ char *random_id(void) {
                         b[14], b[15]);
 }
 
-char *random_secret(void) {
-        uint8_t bytes[32];
-        char *text;
-
-        draw(GNUTLS_RND_KEY, bytes, sizeof bytes);
-        text = g_base64_encode(bytes, sizeof bytes);
-        gnutls_memset(bytes, 0, sizeof bytes);
-        for (char *p = text; *p; p++)
-                switch (*p) {
-                case '+':
-                        *p = '-';
-                        break;
-                case '/':
-                        *p = '_';
-                        break;
-                case '=':
-                        *p = 0;
-                        break;
-                }
-        return text;
+void join_key_generate(JoinKey *ret) {
+        draw(GNUTLS_RND_KEY, ret->bytes, sizeof ret->bytes);
 }
 
-int join_key_derive(const char *secret, JoinKey *ret) {
-        gnutls_datum_t password, salt = text_datum(JOIN_PBKDF2_SALT);
+char *random_secret(void) {
+        JoinKey key;
+        char *text;
 
-        assert(secret);
-        assert(ret);
-
-        if (g_utf8_strlen(secret, -1) < SECRET_MIN_CHARS)
-                return -EINVAL;
-        password = text_datum(secret);
-        if (gnutls_pbkdf2(GNUTLS_MAC_SHA256, &password, &salt, JOIN_PBKDF2_ROUNDS, ret->bytes,
-                            sizeof ret->bytes) < 0)
-                return -EIO;
-        return 0;
+        join_key_generate(&key);
+        text = cluster_secret_encode(&key);
+        gnutls_memset(&key, 0, sizeof key);
+        return text;
 }
 
 int join_key_from_string(const char *hex, JoinKey *ret) {

@@ -7,7 +7,7 @@
 #include "base/cleanup.h"
 #include "base/strtab.h"
 #include "base/usec.h"
-#include "model/fingerprint.h"
+#include "model/invitation.h"
 
 typedef enum KeyType { KEY_ED25519, KEY_RSA3072, _KEY_TYPE_MAX } KeyType;
 DECLARE_STRTAB(key_type, KeyType); /* "ed25519", "rsa3072" */
@@ -43,15 +43,8 @@ void new_identity_done(NewIdentity *identity); /* wipes the key */
 
 /* the caller frees */
 char *random_id(void);     /* a UUID, version 4, in small letters */
-char *random_secret(void); /* 32 bytes, base64url without padding */
+char *random_secret(void); /* a cluster secret */
 
-/* Derived from the cluster secret with PBKDF2-HMAC-SHA256 (RFC 8018), which blocks for about half a second.
- * node.yaml caches it as 64 hex digits. */
-#define JOIN_KEY_BYTES 32
-typedef struct JoinKey {
-        uint8_t bytes[JOIN_KEY_BYTES];
-} JoinKey;
-int join_key_derive(
-                const char *secret, JoinKey *ret); /* -EINVAL: shorter than SECRET_MIN_CHARS characters */
+void join_key_generate(JoinKey *ret);
 int join_key_from_string(const char *hex, JoinKey *ret); /* -EINVAL */
 char *join_key_to_string(const JoinKey *key);            /* caller frees */

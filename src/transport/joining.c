@@ -27,6 +27,7 @@ struct JoinSession {
         Fingerprint expected;
         char *cluster_id;
         JoinKey key;
+        char *invitation; /* NULL: the key is the cluster secret */
 
         Resolve *resolve;
         Address addresses[ADDRESSES_MAX];
@@ -47,6 +48,7 @@ static void release(void *userdata) {
 
         g_free(session->address);
         g_free(session->cluster_id);
+        g_free(session->invitation);
         g_free(session->certificate);
         (void) join_state_free(session->state);
         gnutls_memset(&session->key, 0, sizeof session->key);
@@ -106,10 +108,17 @@ char *join_state_refusal(const JoinState *state) {
 }
 
 static void fail_connection(JoinSession *session, int error, const char *address, const char *why) {
-        fail(session, error,
-                        "The connection to %s failed: %s. If that host is not initialized, run \"quctl "
-                        "init\" there. Otherwise, check the address and the firewall.",
-                        address, why);
+        if (session->invitation)
+                fail(session, error,
+                                "The connection to %s failed: %s. Check that quptime runs there and that "
+                                "the firewall allows the port.",
+                                address, why);
+        else
+                fail(session, error,
+                                "The connection to %s failed: %s. If that host is not initialized, run "
+                                "\"quctl "
+                                "init\" there. Otherwise, check the address and the firewall.",
+                                address, why);
 }
 
 void join_session_abandon(JoinSession *session) {
@@ -158,7 +167,8 @@ static void succeed(JoinSession *session) {
         connection_set_limits(session->connection, SMALL_FILE_MAX_BYTES, SEND_QUEUE_MAX_BYTES);
         transport_log(transport, TRANSPORT_EVENT_JOIN_PROVEN, session->connection->address_text,
                         session->state->node_id, connection_fingerprint(session->connection),
-                        "authenticated with the cluster secret");
+                        session->invitation ? "accepted the token"
+                                            : "authenticated with the cluster secret");
         session->done(session->userdata, 0, session, NULL);
 }
 
@@ -174,6 +184,8 @@ static void on_proven(void *userdata, int error, const char *result, const char 
                                 "%s sent an invalid response. Check that both nodes run the same version of "
                                 "quptime.",
                                 session->address);
+        else if (proof->wrong && session->invitation)
+                fail(session, -EACCES, INVITATION_GONE_TEXT);
         else if (proof->wrong)
                 fail(session, -EACCES,
                                 "%s has a different cluster secret. On that node, run \"quctl node reset\", "
@@ -204,7 +216,9 @@ static void prove(JoinSession *session) {
                                 "again.");
                 return;
         }
-        params = codec_encode_text(&proof_type, &(Proof){ .cluster_id = session->cluster_id, .proof = hex });
+        params = codec_encode_text(&proof_type, &(Proof){ .cluster_id = session->cluster_id,
+                                                                .invitation = session->invitation,
+                                                                .proof = hex });
         if (call_table_send(&session->calls, session->connection, METHOD_JOIN_PROVE, params,
                             /* urgent= */ false, session->deadline, on_proven, session) < 0)
                 fail(session, -ECONNRESET, "The connection was lost. Run \"quctl node add\" again.");
@@ -242,6 +256,13 @@ static void on_open(Connection *connection) {
         const Fingerprint *fingerprint = connection_fingerprint(connection);
 
         (void) fingerprint_to_string(fingerprint, session->fingerprint);
+        if (session->invitation && !fingerprint_equal(fingerprint, &session->expected)) {
+                fail(session, -EKEYREJECTED,
+                                "The host at %s does not have the key in the token. Check the addresses in "
+                                "\"quctl node list\" on the cluster, then create a new token.",
+                                session->address);
+                return;
+        }
         if (fingerprint_equal(fingerprint, identity_fingerprint(transport->identity))) {
                 fail(session, -ELOOP, "%s is this node itself. Use the address of the new node.",
                                 session->address);
@@ -412,6 +433,16 @@ JoinSession *join_session_start(Transport *transport, const char *address, const
         session->cluster_id = g_strdup(cluster_id);
         session->key = *key;
         start(session);
+        return session;
+}
+
+JoinSession *join_session_start_invited(Transport *transport, const JoinToken *token, size_t node,
+                usec_t deadline_usec, join_done_t done, void *userdata) {
+        JoinSession *session = join_session_start(transport, token->nodes[node].address,
+                        &token->nodes[node].fingerprint, /* cluster_id= */ "", &token->key, deadline_usec,
+                        done, userdata);
+
+        session->invitation = invitation_id(&token->key);
         return session;
 }
 

@@ -42,6 +42,10 @@ typedef void (*join_done_t)(void *userdata, int error, JoinSession *session, con
 JoinSession *join_session_start(Transport *transport, const char *address, const Fingerprint *expected,
                 const char *cluster_id, const JoinKey *key, usec_t deadline_usec, join_done_t done,
                 void *userdata);
+/* The same in the other direction: an invited host dials one node of its token, and both prove the token's
+ * key. */
+JoinSession *join_session_start_invited(Transport *transport, const JoinToken *token, size_t node,
+                usec_t deadline_usec, join_done_t done, void *userdata);
 JoinSession *join_session_free(JoinSession *session); /* pending calls end with -ECANCELED, asynchronously */
 DEFINE_CLEANUP(JoinSession, join_session_free);
 
@@ -62,6 +66,7 @@ struct Joiner {
         const char *certificate; /* PEM */
         const char *cluster_id;  /* the cluster to join */
         const char *address;
+        const char *invitation; /* if set, the caller has proven only the key of this invitation */
 };
 
 #define JOIN_PROOF_BYTES 32

@@ -15,11 +15,16 @@ Link *link_by_node_id(const Transport *transport, const char *node_id) {
         return NULL;
 }
 
+bool link_has_key(const Link *link, const Fingerprint *fingerprint) {
+        return fingerprint_equal(&link->fingerprint, fingerprint) ||
+               fingerprint_equal(&link->second_key, fingerprint);
+}
+
 Link *link_by_fingerprint(const Transport *transport, const Fingerprint *fingerprint) {
         for (unsigned i = 0; i < transport->links->len; i++) {
                 Link *link = g_ptr_array_index(transport->links, i);
 
-                if (fingerprint_equal(&link->fingerprint, fingerprint))
+                if (link_has_key(link, fingerprint))
                         return link;
         }
         return NULL;

@@ -262,7 +262,7 @@ void link_accept(Link *link, Connection *connection) {
 static void on_dialled_open(Connection *connection) {
         Link *link = connection->owner;
 
-        if (!fingerprint_equal(connection_fingerprint(connection), &link->fingerprint)) {
+        if (!link_has_key(link, connection_fingerprint(connection))) {
                 transport_log(link->transport, TRANSPORT_EVENT_WRONG_KEY, connection->address_text,
                                 link->node_id, connection_fingerprint(connection),
                                 "presented a key that does not belong to the expected node");
@@ -333,7 +333,7 @@ Link *link_new(Transport *transport, const Peer *peer, const Fingerprint *finger
         link->transport = transport;
         link->node_id = g_strdup(peer->node_id);
         link->advertise = g_strdup(peer->advertise);
-        link->fingerprint = *fingerprint;
+        link->fingerprint = link->second_key = *fingerprint;
         link->dial_handler = &dialling_handler;
         link->wait = transport->times.redial_min;
         call_table_init(&link->calls, transport);
@@ -383,7 +383,8 @@ static void drop_connections(Link *link, const Barred *barred) {
 static void link_free(void *userdata) {
         Link *link = userdata;
 
-        report_down(link, "removed from the cluster");
+        report_down(link, link_by_node_id(link->transport, link->node_id) ? "its key or cluster has changed"
+                                                                          : "removed from the cluster");
         g_free(link->node_id);
         g_free(link->advertise);
         g_free(link);

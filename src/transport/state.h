@@ -83,9 +83,10 @@ struct Link {
         char *node_id;
         char *advertise;
         Fingerprint fingerprint;
-        Connection *current;  /* up: hellos have been exchanged */
-        bool reported_up;     /* peer_up() has been called, peer_down() not yet */
-        uint64_t incarnation; /* of `current` */
+        Fingerprint second_key; /* differs only while the peer rotates its key */
+        Connection *current;    /* up: hellos have been exchanged */
+        bool reported_up;       /* peer_up() has been called, peer_down() not yet */
+        uint64_t incarnation;   /* of `current` */
         bool removed;
         CallTable calls;
 
@@ -102,6 +103,7 @@ struct Link {
 
 Link *link_by_node_id(const Transport *transport, const char *node_id);
 Link *link_by_fingerprint(const Transport *transport, const Fingerprint *fingerprint);
+bool link_has_key(const Link *link, const Fingerprint *fingerprint);
 bool link_is_at(const Link *link, const AddressKey *address);
 bool link_is(const Link *link, const char *node_id, const Fingerprint *fingerprint);
 void link_schedule_dial(Link *link, usec_t wait_usec);

@@ -298,6 +298,17 @@ void transport_set_peers(Transport *transport, const Peer *const *peers, size_t 
         }
 }
 
+void transport_allow_key(Transport *transport, const char *node_id, const char *fingerprint) {
+        Link *link = link_by_node_id(transport, node_id);
+
+        if (link && fingerprint)
+                (void) fingerprint_from_string(fingerprint, &link->second_key);
+}
+
+void transport_set_identity(Transport *transport, const TransportIdentity *identity) {
+        transport->identity = identity;
+}
+
 void transport_set_cluster(Transport *transport, const char *cluster_id) {
         assert(transport);
 

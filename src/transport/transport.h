@@ -94,6 +94,8 @@ typedef struct TransportCallbacks {
         void (*join_state)(void *userdata, JoinState *state);
         void (*join_call)(void *userdata, const Joiner *joiner, const char *method, const char *params,
                         TransportCall *call);
+        /* False if there is no such invitation, or if it has expired. */
+        bool (*invitation_key)(void *userdata, const char *id, JoinKey *ret);
 } TransportCallbacks;
 
 /* transport_free() ends pending calls with -ECANCELED. Unanswered TransportCalls stay valid, and their
@@ -113,6 +115,10 @@ uint16_t transport_port(const Transport *transport); /* of the first socket; 0: 
  * connections of removed ones. peer_down() follows asynchronously. */
 void transport_set_peers(Transport *transport, const Peer *const *peers, size_t n_peers,
                 const Barred *const *barred, size_t n_barred);
+/* Accepts a second key for this peer, until its pinned key changes. */
+void transport_allow_key(Transport *transport, const char *node_id, const char *fingerprint);
+/* For new connections. The previous identity must outlive the transport, too. */
+void transport_set_identity(Transport *transport, const TransportIdentity *identity);
 /* Another cluster id closes all connections of peers. */
 void transport_set_cluster(Transport *transport, const char *cluster_id);
 /* Copied. NULL disables joining. */

@@ -45,6 +45,7 @@ static const struct {
         { METHOD_HELLO, &hello_type },
         { METHOD_REFUSED, &refusal_type },
         { METHOD_JOIN_PROVE, &proof_type },
+        { METHOD_JOIN_REQUEST, &join_request_type },
         { METHOD_JOIN_OFFER, &join_offer_type },
         { METHOD_JOIN_ADOPT, &join_offer_type },
 };

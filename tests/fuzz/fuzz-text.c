@@ -63,6 +63,32 @@ static void try_join_key(const char *text) {
         PROMISE(g_ascii_strcasecmp(again, text) == 0);
 }
 
+static void try_token(const char *text) {
+        g_autofree char *again = NULL;
+        JoinToken token;
+
+        (void) cluster_secret_decode(text, &token.key);
+        if (join_token_decode(text, &token) < 0)
+                return;
+        again = join_token_encode(&token);
+        PROMISE(token.n_nodes > 0 && join_token_decode(again, &token) == 0);
+}
+
+/* A fuzzer cannot find the checksum, so this adds it to a payload. */
+static void try_token_payload(const char *payload, size_t size) {
+        g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+        gsize room = 32;
+        g_autofree guchar *bytes = memcpy(g_malloc(size + room), payload, size);
+        g_autofree char *base64 = NULL, *text = NULL;
+
+        g_checksum_update(sum, (const guchar *) JOIN_TOKEN_PREFIX, -1);
+        g_checksum_update(sum, bytes, (gssize) size);
+        g_checksum_get_digest(sum, bytes + size, &room);
+        base64 = g_strdelimit(g_strdelimit(g_base64_encode(bytes, size + 4), "+", '-'), "/", '_');
+        text = g_strconcat(JOIN_TOKEN_PREFIX, g_strdelimit(base64, "=", ' '), NULL);
+        try_token(text);
+}
+
 static void try_peer_address(const char *text) {
         g_autofree char *host = NULL, *again = NULL, *host_again = NULL;
         uint16_t port = 0, port_again = 0;
@@ -180,6 +206,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
                 break;
         case 'k':
                 try_join_key(raw);
+                break;
+        case 'J':
+                try_token(raw);
+                try_token_payload(input.p, input.n);
                 break;
         case 'p':
                 try_peer_address(raw);

@@ -13,6 +13,7 @@ import contextlib
 import ctypes
 import email
 import email.policy
+import hashlib
 import http.server
 import json
 import os
@@ -95,6 +96,16 @@ def in_namespace(name):
 def die_with_parent():
     """In the child, before exec: a daemon never outlives the test that started it, whatever ends that."""
     ctypes.CDLL(None).prctl(1, signal.SIGKILL)  # PR_SET_PDEATHSIG
+
+
+def generated(prefix, payload):
+    """A secret or token in the format of docs/development/wire.md."""
+    checksum = hashlib.sha256(prefix.encode() + payload).digest()[:4]
+    return prefix + base64.urlsafe_b64encode(payload + checksum).decode().rstrip("=")
+
+
+def cluster_secret(seed):
+    return generated("quptime_secret_", hashlib.sha256(seed.encode()).digest())
 
 
 class Node:
@@ -217,9 +228,9 @@ class Node:
 
 
 class Cluster:
-    """N nodes joined by invitation, ordered by NodeID: nodes[0] is to be the master in a calm cluster."""
+    """N nodes joined by "node add", ordered by NodeID: nodes[0] is to be the master in a calm cluster."""
 
-    secret = "a secret of more than twenty characters"
+    secret = cluster_secret("tests")
 
     def __init__(self, n=3, base=None, addresses=None, namespaces=None, timing=None):
         self.base = pathlib.Path(base or tempfile.mkdtemp(prefix="quptime-test-"))

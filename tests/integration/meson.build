@@ -5,6 +5,7 @@ disk_shim = shared_library('disk-shim', 'disk-shim.c', override_options: ['b_san
 foreach t : [
         'maintenance',
         'joining',
+        'invitations',
         'liar',
         'disk',
         'endpoints',

@@ -137,10 +137,10 @@ def test_bound_to_every_address():
 def test_no_secret_is_no_secret():
     with Cluster(1) as cluster:
         node = cluster.nodes[0].start()
-        for secret in ("short", "nineteen characters"):
+        for secret in ("short", "a secret of more than twenty characters", Cluster.secret[:-1], Cluster.secret + "A"):
             refused = node.quctl("init", "--advertise", node.advertise, "--port", node.port, "--secret", secret,
                                  check=False)
-            assert refused.returncode in (1, 2) and "20" in refused.stderr, refused
+            assert refused.returncode in (1, 2) and "not generated" in refused.stderr, refused
             assert not (node.dir / "node.yaml").exists()
         # as of an unset variable in a script: one of 32 random bytes is made, and printed
         made = node.quctl("init", "--advertise", node.advertise, "--port", node.port, "--secret", "")

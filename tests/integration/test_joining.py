@@ -313,7 +313,7 @@ def set_secret(node, secret):
 def test_a_changed_secret_is_the_one_that_counts():
     with Cluster(2) as cluster:
         first, second = started(cluster)
-        new = "another secret of more than twenty characters"
+        new = harness.cluster_secret("another")
         set_secret(second, new)
         refused = first.quctl("node", "add", second.advertise, "--yes", check=False)
         assert refused.returncode != 0 and "secret" in refused.stderr, refused

@@ -37,8 +37,8 @@ PASSWORD = "pa55w0rd-of-the-mailbot"
 OTHER_PASSWORD = "0ther-pa55w0rd-never-taken"
 WEBHOOK_PATH = "hook-t0ken-4711"
 TARGET_USER, TARGET_PASSWORD = "u5er-of-target", "pa55-of-target"
-CLUSTER_SECRET = "the cl0ster secret, long enough"
-WRONG_SECRET = "a wr0ng secret of more than twenty"
+CLUSTER_SECRET = harness.cluster_secret("right")
+WRONG_SECRET = harness.cluster_secret("wrong")
 SHORT_SECRET = "2short4secret"
 ALL = {"the SMTP password": PASSWORD, "a password that was refused": OTHER_PASSWORD, "the webhook": WEBHOOK_PATH,
        "the target's user": TARGET_USER, "the target's password": TARGET_PASSWORD,
@@ -74,7 +74,7 @@ class Needles:
 
     def add_node(self, node):
         text = (node.dir / "node.yaml").read_text()
-        self.add(f"{node.name}'s join key", re.search(r"join_key: *['\"]?([^\s'\"]+)", text).group(1))
+        self.add(f"{node.name}'s join key", base64.urlsafe_b64decode(re.search(r"_secret_([\w-]+)", text)[1])[:32].hex())
         pem = (node.dir / "keys" / "private.pem").read_text()
         body = "".join(line for line in pem.splitlines() if "-----" not in line)
         der = base64.b64decode(body)

@@ -144,7 +144,7 @@ def test_a_directory_of_the_original_is_taken_over():
         node = cluster.up().nodes[0]
         node.stop()
         lines = [line for line in (node.dir / "node.yaml").read_text().splitlines()
-                 if not line.startswith(("state_id", "join_key"))]
+                 if not line.startswith("state_id")]
         (node.dir / "node.yaml").write_text("\n".join(lines) + "\n")
         shutil.rmtree(node.dir / "state")
         (node.dir / "register.mark").unlink(missing_ok=True)  # which the original does not write
@@ -262,7 +262,7 @@ def test_joining_goes_wrong_in_every_way_and_leaves_both_as_they_were():
         for node in (one, two, three):
             node.start()
         one.init(cluster.secret)
-        two.init("another secret of enough characters")
+        two.init(harness.cluster_secret("another"))
         three.init(cluster.secret)
 
         refused = one.quctl("node", "add", two.advertise, "--yes", check=False)

@@ -99,7 +99,7 @@ def test_what_an_original_has_is_kept():
         node = cluster.up().nodes[0]
         node.stop()
         lines = [line for line in (node.dir / "node.yaml").read_text().splitlines()
-                 if not line.startswith(("state_id", "join_key"))]
+                 if not line.startswith("state_id")]
         (node.dir / "node.yaml").write_text("\n".join(lines) + "\n")
         shutil.rmtree(node.dir / "state")
         (node.dir / "register.mark").unlink(missing_ok=True)

@@ -20,13 +20,12 @@ SERVERS = ["example.com", *(f"{name}.example.com" for name in ("smtp", "db", "gw
 PRELUDE = """set -e -o pipefail
 quctl() {
         case "$*" in
-        *"--secret-file -"*) command quctl "$@" <<<"$SECRET" ;;
         *"password-file -"*) command quctl "$@" <<<"$PASSWORD" ;;
         *"--url-file -"*) command quctl "$@" <<<"$WEBHOOK" ;;
-        "node add "*) command quctl "$@" <<<y ;;
         *) command quctl "$@" ;;
         esac
 }
+quptimed() { { echo yes; hostname; } >/run/typed; command quptimed "$@" </run/typed; }
 """
 EDITOR = '#!/bin/sh\nexec sed -i "$EDIT" "$1"\n'
 
@@ -38,7 +37,7 @@ class Hosts:
         self.alpha, self.bravo, self.charlie = b.nodes[:3]
         for name, node in self.nodes.items():
             node.sh(f"echo {name} >/etc/hostname; hostname {name}")
-        self.secret = ""  # the last one that a command printed
+        self.secret = self.token = ""  # the last one that a command printed
 
         cert, key = b.base / "cert.pem", b.base / "key.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
@@ -64,13 +63,16 @@ class Hosts:
         for host, script in (one for block in blocks for one in block.scripts()):
             for name, value in (replace or {}).items():
                 script = script.replace(name, value[host] if isinstance(value, dict) else value)
+            script = script.replace("quctl join TOKEN", f"quctl join {self.token}")
             done = self.nodes[host].run(
-                "env", f"SECRET={self.secret}", f"PASSWORD={self.smtp.passwords['monitor']}", f"EDIT={edit}",
+                "env", f"PASSWORD={self.smtp.passwords['monitor']}", f"EDIT={edit}",
                 "WEBHOOK=https://example.com:8443/token", "bash", "-c", PRELUDE + script, check=False, timeout=120)
             print(f"---- on {host}\n{script}----\n{done.stdout}{done.stderr}", file=sys.stderr)
             assert done.returncode == status, f"exit status {done.returncode} on {host}:\n{script}"
             if found := re.search(r"(?m)^(?:cluster_secret:|secret) +(\S+)$", done.stdout):
                 self.secret = found[1].strip("'")
+            if found := re.search(r"quctl join (\S+)", done.stdout):
+                self.token = found[1]
             output += done.stdout + done.stderr
         return output
 

@@ -20,9 +20,8 @@ def destroy(node):
 
 def replace_a_dead_node(hosts, page):
     destroy(hosts.charlie)
-    hosts.secret = "forgotten"
     wait_for("a dead node", lambda: not all(peer["live"] for peer in hosts.alpha.status()["peers"]), every=0.5)
-    hosts.run(page.take("Replace a dead node", 2))
+    hosts.run(page.take("Replace a dead node", 1))
     hosts.charlie.boot()
     hosts.run(page.take("Replace a dead node"))
 
@@ -33,7 +32,9 @@ def recover_from_a_lost_majority(hosts, page):
     destroy(hosts.charlie)
     wait_for("no quorum", lambda: hosts.alpha.quctl("status", check=False).returncode == 4, every=0.5)
     wait_for("doctor's advice", lambda: "man quptime-operations" in hosts.alpha.quctl("doctor", check=False).stdout)
-    hosts.run(page.take("Recover from a lost majority", 2))
+    hosts.run(page.take("Recover from a lost majority", 1))
+    wait_for("a quorum", lambda: hosts.alpha.quctl("status", "--check=quorum"))
+    assert not hosts.alpha.sh("find /etc/quptime /var/lib/quptime* -type f ! -user _quptime")
     assert "alert ops: none of its senders is live" in hosts.alpha.quctl("status", check=False).stdout
     hosts.alpha.quctl("alert", "test", "oncall")
     hosts.bravo.boot()
@@ -54,6 +55,12 @@ def add_remove_and_uninstall(hosts, page):
     hosts.wait_until_healthy(NAMES)
     hosts.run(page.take("Remove a node") + page.take("Uninstall"))
     assert not delta.sh("find /etc /var/lib -name '*quptime*'; ss -Hltn")
+
+
+def change_a_key(hosts, page):
+    old = hosts.bravo.sh("quctl fingerprint")
+    hosts.run(page.take("Change the key of a node"))
+    wait_for("the old key is gone", lambda: old not in hosts.alpha.sh("quctl trust list"))
 
 
 def back_up_and_restore(hosts, page):
@@ -90,7 +97,7 @@ def test_operations():
         hosts.alpha.quctl("check", "edit", "website", "--interval", "30s", "--target", "https://me:pw@example.com")
         before = checks_and_alerts(hosts.alpha)
         assert all(secret in before for secret in ("first password", "/token", "me:pw@"))
-        for procedure in (replace_a_dead_node, recover_from_a_lost_majority, reset_a_damaged_node,
+        for procedure in (replace_a_dead_node, recover_from_a_lost_majority, reset_a_damaged_node, change_a_key,
                           add_remove_and_uninstall, back_up_and_restore, upgrade, monitor, move_a_node):
             print(f"# {procedure.__name__}", flush=True)
             procedure(hosts, page)

@@ -9,8 +9,8 @@ def test_troubleshooting():
     with booted() as hosts, Page("docs/troubleshooting.md") as page:
         hosts.run(Page("README.md").take("Install"))
         hosts.run(Page("README.md").take("Create a cluster", 2))
-        hosts.charlie.sh("quctl node reset --yes && quctl init")
-        hosts.alpha.sh("quctl node add --yes bravo.example.com:9901 && ! quctl node add --yes charlie.example.com:9901")
+        hosts.alpha.quctl("node", "remove", "charlie")
+        assert "node reset" in hosts.charlie.quctl("join", hosts.token, check=False).stderr
         hosts.run(page.take("A node cannot be added") + Page("docs/overview.md").take("Add alerts and checks", 2))
 
         hosts.charlie.sh("systemctl stop quptime; chown -R root: /etc/quptime; chmod -R go+r /etc/quptime")
@@ -20,7 +20,7 @@ def test_troubleshooting():
         hosts.wait_until_healthy()
 
         for section, expected in (("Troubleshooting", "alert ops"),
-                                  ("A node is not live, or there is no quorum", "charlie.example.com:9901"),
+                                  ("A node is not live, or there is no quorum", "192.0.2.3:9901"),
                                   ("The master changes often", "quptime"),
                                   ("A check has the wrong state", "https://example.com"),
                                   ("ICMP checks stay unknown", "2147483647")):
@@ -50,10 +50,9 @@ def test_security():
         hosts.run(page.take("Local users"), replace={"/usr/share": f"{prefix}/share"})
         wait_for("alice's permission", lambda: hosts.alpha.sh(disable), every=0.5)
 
-        new_secret = "NEWSECRET" * 5
         hosts.smtp.passwords["monitor"] = "second password"
-        hosts.run(page.take("If a node is compromised"), replace={"NODE_ID": hosts.charlie.status()["node_id"]},
-                  edit=f"s/^cluster_secret:.*/cluster_secret: {new_secret}/")
+        hosts.run(page.take("If a node is compromised"), replace={"NODE_ID": hosts.charlie.status()["node_id"]})
+        new_secret = hosts.alpha.sh("grep -o 'quptime_secret_[-_[:alnum:]]*' /etc/quptime/node.yaml")
         for secret, status in ((hosts.secret, 1), (new_secret, 0)):
             hosts.charlie.sh("quctl node reset --yes && quctl init --secret-file -", input=secret)
             assert hosts.alpha.quctl("node", "add", "-y", "charlie.example.com:9901", check=False).returncode == status

@@ -21,7 +21,7 @@ alerts:
 def test_readme():
     with booted() as hosts, Page("README.md") as page:
         hosts.run(page.take("Install") + page.take("Create a cluster"))
-        hosts.wait_until_healthy()  # bravo and charlie connect to each other shortly after "node add"
+        hosts.wait_until_healthy()  # bravo and charlie connect to each other shortly after the join
         hosts.run(page.take("Add a check and an alert"))
         assert len(hosts.smtp.subjects("TEST")) == 1
         hosts.wait_until_healthy()

@@ -29,7 +29,7 @@ TESTBED = ROOT / "tools" / "testbed"
 BUILD = harness.BUILD
 SANITIZED = harness.is_sanitized()
 WORLD = "192.0.2.254"
-SECRET = "a secret of more than twenty characters"
+SECRET = harness.Cluster.secret
 WITHOUT_BUS = "QUPTIME_SOCKET=/run/quptime/quptime.sock DBUS_SYSTEM_BUS_ADDRESS=unix:path=/nonexistent"
 FAST = ("--interval", "1s", "--timeout", "1s")
 

@@ -121,7 +121,13 @@ def expectations(node, other):
         "cluster edit": lambda a: "election_timeout: 2s" in node.quctl("config", "show").stdout,
         "node edit": lambda a: "192.0.2.2:9901" in node.quctl("node", "list").stdout,
         "node remove": lambda a: wait_for("it is gone", lambda: len(node.status()["peers"]) == 1),
-        "trust remove": lambda a: other.node_id not in node.quctl("trust", "list").stdout,
+        "node invite": lambda a: a[0] in node.sh("quctl node invitations") and a[1].startswith("quptime_join_"),
+        "node invitations": lambda a: [set(row) for row in a[0]] == [{"id", "replaces", "invited_by", "expires"}],
+        "node uninvite": lambda a: node.sh("quctl --json=short node invitations") == "[]",
+        "node rotate-key": lambda a: a[0] == node.sh("quctl fingerprint"),
+        "cluster rotate-secret": lambda a: bed.SECRET not in node.sh("cat /etc/quptime/node.yaml"),
+        "join": lambda a: a[2] == "192.0.2.1:9901" and len(node.status()["peers"]) == 2,
+        "node replace": lambda a: a[0] in node.sh("quctl node invitations") and len(node.status()["peers"]) == 1,
         "node reset": lambda a: "quctl init" in node.quctl("status", check=False).stderr,
     }
 
@@ -143,18 +149,23 @@ def test_every_verb_as_a_plain_call():
         if not calls:
             continue
         assert verb, f"nothing is expected of '{words}'"
+        token = ""
+        if verb == "join":
+            other.sh(f"quctl node reset --yes && quctl init --advertise {other.address}:9901")
+            other.node_id, token = other.status()["node_id"], other.sh("quctl -q node invite")
         about = node.node_id if verb == "node reset" else other.node_id
         answer = None
         for command in calls:
             script = "\n".join((f"quptime='{QUPTIME}'", f"SECRET='{bed.SECRET}'", f"NODE_ID={about}",
                                 f"FINGERPRINT={other.quctl('fingerprint').stdout.strip()}",
-                                "FILE=/tmp/document.yaml",
+                                "FILE=/tmp/document.yaml", f"TOKEN={token}",
+                                "INVITATION=$(quctl node invitations 2>/dev/null | awk 'END { print $1 }')",
                                 "quctl config show 2>/dev/null | sed 's/interval: 10s/interval: 45s/' >$FILE",
                                 command.replace("busctl ", "busctl --json=short ", 1)))
             print(f"# {words}: {command}", flush=True)
             ran = node.run("sh", "-c", script, check=False, timeout=150)
-            if ran.returncode != 0 and not (verb == "trust remove" and "No trust entry" in ran.stderr):
-                raise Failure(f"{words}: {ran.stdout}{ran.stderr}")  # a removed node's pin went with it
+            if ran.returncode != 0:
+                raise Failure(f"{words}: {ran.stdout}{ran.stderr}")
             answer = plain(json.loads(ran.stdout)["data"]) if ran.stdout.strip() else None
         if not expected[verb](answer):
             raise Failure(f"{words}: {answer}")

@@ -41,7 +41,7 @@ def a_join_fails_and_then_goes_well(shared):
     first.quctl("node", "remove", last.node_id)
     wait_for("it knows", lambda: "quctl node reset" in last.quctl("status", check=False).stdout)
     last.quctl("node", "reset", "--yes")
-    last.quctl("init", "--advertise", f"{last.address}:9901", "--secret", "another secret of twenty characters")
+    last.quctl("init", "--advertise", f"{last.address}:9901", "--secret", bed.harness.cluster_secret("another"))
     done = first.quctl("node", "add", f"{last.address}:9901", "--yes", check=False, timeout=120)
     assert done.returncode == 1, done
     last.quctl("node", "reset", "--yes")

@@ -139,7 +139,8 @@ def test_it_is_used_by_those_who_may():
                  bob.quctl("alert", "test", "ops", check=False),
                  # and operators do not everything
                  alice.quctl("node", "remove", node.node_id, check=False),
-                 alice.busctl("RemoveTrust", "s", node.node_id, check=False),
+                 alice.busctl("RotateSecret", check=False),
+                 alice.quctl("node", "invite", check=False),
                  alice.gdbus("ResetNode", other.node_id, check=False)):
         refused(done)
     assert version(other) == before

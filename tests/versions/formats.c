@@ -48,6 +48,7 @@ static const struct {
         { METHOD_JOIN_OFFER, &join_offer_type },
         { METHOD_JOIN_OFFER, &join_consent_type },
         { METHOD_JOIN_ADOPT, &join_offer_type },
+        { METHOD_JOIN_REQUEST, &join_request_type },
         { METHOD_HELLO, &hello_type },
         { METHOD_REFUSED, &refusal_type },
         { METHOD_JOIN_PROBE, &join_state_type },

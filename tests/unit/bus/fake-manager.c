@@ -478,9 +478,35 @@ void manager_check_explain(Manager *m, const char *id_or_name, manager_answer_t 
         ((RoundView *) g_ptr_array_index(p->explanation->rounds, 0))->number = 7;
 }
 
-void manager_trust_remove(Manager *m, const char *node_id, manager_answer_t done, void *userdata) {
+void manager_join(Manager *m, const InitOptions *options, manager_answer_t done, void *userdata) {
         (void) answer_later(m, done, userdata);
-        remember(m, "distrust", node_id);
+        remember(m, "join", options->token ?: "");
+}
+
+void manager_node_invite(Manager *m, const char *duration, manager_answer_t done, void *userdata) {
+        (void) answer_later(m, done, userdata);
+        remember(m, "invite", duration);
+}
+
+void manager_node_replace(
+                Manager *m, const char *old, const char *duration, manager_answer_t done, void *userdata) {
+        (void) answer_later(m, done, userdata);
+        remember(m, "replace", old);
+}
+
+void manager_node_uninvite(Manager *m, const char *id, manager_answer_t done, void *userdata) {
+        (void) answer_later(m, done, userdata);
+        remember(m, "uninvite", id);
+}
+
+void manager_rotate_key(Manager *m, manager_answer_t done, void *userdata) {
+        (void) answer_later(m, done, userdata);
+        remember(m, "rotate", "key");
+}
+
+void manager_rotate_secret(Manager *m, manager_answer_t done, void *userdata) {
+        (void) answer_later(m, done, userdata);
+        remember(m, "rotate", "secret");
 }
 
 void manager_node_reset(Manager *m, const char *node_id, manager_answer_t done, void *userdata) {

@@ -390,7 +390,8 @@ static void test_verbs(void) {
 
         assert_done(manager_call(&w, client, "RemoveNode", "s", FAKE_OTHER));
         g_assert_cmpstr(w.manager->last_text, ==, "remove " FAKE_OTHER);
-        assert_done(manager_call(&w, client, "RemoveTrust", "s", FAKE_OTHER));
+        assert_done(manager_call(&w, client, "ReplaceNode", "ss", FAKE_OTHER, "1h"));
+        g_assert_cmpstr(w.manager->last_text, ==, "replace " FAKE_OTHER);
 }
 
 static void test_explain(void) {

@@ -159,7 +159,8 @@ static void test_name_taken(void) {
 
 static void test_permissions(void) {
         static const char *const one_text[] = { "RemoveCheck", "RemoveAlert", "TestAlert", "EnableCheck",
-                "DisableCheck", "EnableAlert", "DisableAlert", "ProbeNode", "RemoveNode", "RemoveTrust" };
+                "DisableCheck", "EnableAlert", "DisableAlert", "ProbeNode", "RemoveNode", "InviteNode",
+                "WithdrawInvitation" };
         _broker_ b;
         _world_ w;
 

@@ -627,6 +627,95 @@ static void test_answers_are_remembered(Fixture *f, gconstpointer data) {
         g_assert_cmpuint(version(f), ==, 2 + CHANGES_REMEMBERED);
 }
 
+static ChangeOutcome submit(Fixture *f, Change change) {
+        g_autofree char *id = next_id(f);
+
+        change.id = id;
+        return plan(f, &change);
+}
+
+/* The invitation expires one second after the epoch. */
+static ChangeOutcome invite(Fixture *f, const char *id, const char *replaced, usec_t now) {
+        g_autofree char *body = codec_encode_text(
+                        &invitation_type, &(Invitation){ .id = (char *) id, .expires = USEC_PER_SEC });
+        g_autofree char *secret = cluster_secret_encode(&(JoinKey){});
+
+        return submit(f, (Change){ .kind = CHANGE_INVITE,
+                                         .body = body,
+                                         .secret = secret,
+                                         .target = (char *) replaced,
+                                         .asked_at = now });
+}
+
+static ChangeOutcome admit(Fixture *f, unsigned number, const char *invitation, usec_t now) {
+        _cleanup_(peer_freep) Peer *peer = some_peer(number);
+        g_autofree char *body = codec_encode_text_as(&peer_type, peer, CODEC_PEOPLE);
+
+        return submit(f, (Change){ .kind = CHANGE_ADD,
+                                         .object_kind = (char *) "peer",
+                                         .body = body,
+                                         .invitation = (char *) invitation,
+                                         .asked_at = now });
+}
+
+static void test_invitations(Fixture *f, gconstpointer data) {
+        uint64_t before = version(f);
+
+        g_assert_cmpint(invite(f, "a", NULL, 1), ==, CHANGE_DONE);
+        g_assert_cmpint(invite(f, "b", NULL, 1), ==, CHANGE_DONE);
+        g_assert_cmpuint(version(f), ==, before);
+        g_assert_cmpint(admit(f, 2, "a", USEC_PER_SEC), ==, CHANGE_REFUSED);
+        g_assert_cmpint(admit(f, 2, "a", 1), ==, CHANGE_DONE);
+        g_assert_cmpint(ask(f, CHANGE_PROMOTE, NULL, "p2", 0, NULL), ==, CHANGE_DONE);
+        g_assert_cmpint(admit(f, 3, "a", 1), ==, CHANGE_REFUSED);
+
+        g_assert_cmpint(invite(f, "c", "p2", 1), ==, CHANGE_DONE);
+        g_assert_nonnull(value_barred_node(f->value, "p2"));
+        g_assert_cmpint(admit(f, 3, "b", 1), ==, CHANGE_REFUSED);
+        g_assert_cmpint(admit(f, 3, "c", 1), ==, CHANGE_DONE);
+
+        for (unsigned i = 0; i <= INVITATIONS_MAX; i++) {
+                g_autofree char *id = next_id(f);
+
+                g_assert_cmpint(invite(f, id, NULL, 1), ==,
+                                i < INVITATIONS_MAX ? CHANGE_DONE : CHANGE_REFUSED);
+        }
+        g_assert_cmpint(invite(f, "d", NULL, USEC_PER_SEC), ==, CHANGE_DONE);
+        g_assert_cmpint(submit(f, (Change){ .kind = CHANGE_SECRET, .secret = (char *) "guessable" }), ==,
+                        CHANGE_INVALID);
+}
+
+/* A change of p1's key. With a revision it announces the key, with 0 it confirms the key. */
+static ChangeOutcome change_key(Fixture *f, const char *origin, unsigned key, uint64_t revision) {
+        _cleanup_(peer_freep) Peer *peer = some_peer(key);
+        g_autofree char *body = codec_encode_text(&peer_type,
+                        &(Peer){ .node_id = (char *) "p1",
+                                        .fingerprint = peer->fingerprint,
+                                        .cert_pem = peer->cert_pem,
+                                        .next_fingerprint = revision ? peer->fingerprint : NULL });
+
+        return submit(f, (Change){ .kind = CHANGE_KEY,
+                                         .origin = (char *) origin,
+                                         .body = body,
+                                         .base_revision = revision });
+}
+
+static void test_keys(Fixture *f, gconstpointer data) {
+        uint64_t revision = value_peer(f->value, "p1")->revision;
+
+        g_assert_cmpint(admit(f, 2, NULL, 1), ==, CHANGE_DONE);
+        g_assert_cmpint(change_key(f, "p2", 7, revision), ==, CHANGE_REFUSED);
+        g_assert_cmpint(change_key(f, "p1 via p2", 7, revision), ==, CHANGE_REFUSED);
+        g_assert_cmpint(change_key(f, "p1", 2, revision), ==, CHANGE_INVALID);
+        g_assert_cmpint(change_key(f, "p1", 7, 0), ==, CHANGE_CONFLICT);
+        g_assert_cmpint(change_key(f, "p1", 7, revision), ==, CHANGE_DONE);
+        g_assert_cmpint(change_key(f, "p1", 8, revision), ==, CHANGE_CONFLICT); /* arrives late */
+        g_assert_cmpint(admit(f, 7, NULL, 1), ==, CHANGE_EXISTS);
+        g_assert_cmpint(change_key(f, "p1", 7, 0), ==, CHANGE_DONE);
+        g_assert_true(g_str_has_suffix(value_peer(f->value, "p1")->fingerprint, "07"));
+        g_assert_null(value_peer(f->value, "p1")->next_fingerprint);
+}
+
 int main(int argc, char **argv) {
         static const struct {
                 const char *path;
@@ -644,6 +733,8 @@ int main(int argc, char **argv) {
                 { "/change/records", test_records },
                 { "/change/outcomes-of-others", test_outcomes_of_others },
                 { "/change/peers", test_peers },
+                { "/change/invitations", test_invitations },
+                { "/change/keys", test_keys },
                 { "/change/document", test_document },
                 { "/change/document-keeps-secrets", test_document_keeps_secrets },
                 { "/change/document-and-peers", test_document_and_peers },

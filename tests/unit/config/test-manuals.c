@@ -7,6 +7,7 @@
 #include "config/merge.h"
 #include "config/validate.h"
 #include "config/yaml.h"
+#include "model/invitation.h"
 
 static char *cluster_page, *node_page;
 
@@ -66,7 +67,7 @@ static void test_node_example(void) {
 
         g_assert_nonnull(node);
         g_assert_cmpint(address_split(node->advertise, NULL, NULL), ==, 0);
-        g_assert_cmpuint(strlen(node->cluster_secret), >=, SECRET_MIN_CHARS);
+        g_assert_true(g_str_has_prefix(node->cluster_secret, CLUSTER_SECRET_PREFIX));
         g_assert_null(next_example(&node_config_type, &at));
 }
 

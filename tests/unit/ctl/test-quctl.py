@@ -405,12 +405,6 @@ class Lists(Case):
                 }
             ],
         )
-        self.assertEqual(self.out("trust", "remove", OTHER), f"removed {OTHER}\n")
-        self.assertEqual(self.last("RemoveTrust"), [OTHER])
-
-    def test_trust_refusals(self):
-        self.daemon("--fail=RemoveTrust=org.quptime1.Error.NotFound=no entry")
-        self.assertEqual(self.out("trust", "remove", "x"), "no entry for x\n")
 
     def test_fingerprint(self):
         self.daemon()
@@ -528,7 +522,7 @@ class Node(Case):
 
     def test_remove(self):
         self.daemon()
-        self.assertEqual(self.out("node", "remove", OTHER), f"removed {OTHER} (cluster version now 8)\n")
+        self.assertRegex(self.out("node", "remove", OTHER), rf"^removed {OTHER} \(cluster version now 8\)\n.*rotate-secret")
         self.assertEqual(self.last("RemoveNode"), [OTHER])
 
 
@@ -858,7 +852,7 @@ class Usage(Case):
         everything = self.out("help")
         self.assertEqual(everything, self.out())
         self.assertEqual(everything, self.out("--help"))
-        for verb in ("init", "serve", "status", "node add", "check add icmp", "alert default", "trust remove"):
+        for verb in ("init", "serve", "status", "node add", "check add icmp", "alert default", "trust list"):
             self.assertIn(f"\n  {verb}", everything)
             self.assertTrue(self.out(*verb.split(), "-h").startswith(f"quctl {verb}"))
             self.assertEqual(self.out("help", *verb.split()), self.out(*verb.split(), "--help"))
@@ -1304,7 +1298,6 @@ class Beginnings(Case):
             (["check", "remove", "00000001-0000-4"], "RemoveCheck", self.FULL),
             (["check", "remove", self.FULL], "RemoveCheck", self.FULL),
             (["node", "remove", "2222"], "RemoveNode", OTHER),
-            (["trust", "remove", "222222"], "RemoveTrust", OTHER),
             (["alert", "remove", "aaaa"], "RemoveAlert", "aaaa"),
             (["check", "remove", "cafe"], "RemoveCheck", "cafe"),  # the daemon says that there is none
             (["check", "remove", "0000"[:3]], "RemoveCheck", "000"),  # too few to be meant
@@ -1695,7 +1688,13 @@ class ExitStatus(Case):
         "maintenance end x": "EndWindow",
         "maintenance remove x": "RemoveWindow",
         "trust list": "ListTrust",
-        "trust remove x": "RemoveTrust",
+        "join x": "Join",
+        "node invite": "InviteNode",
+        "node invitations": "ListInvitations",
+        "node uninvite x": "WithdrawInvitation",
+        "node replace x": "ReplaceNode",
+        "node rotate-key": "RotateKey",
+        "cluster rotate-secret": "RotateSecret",
         "config show": "GetDocument",
         "config diff /dev/null": "CheckDocument",
         "config apply /dev/null": "CheckDocument",

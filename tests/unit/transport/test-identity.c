@@ -132,23 +132,47 @@ static void test_random(void) {
         g_assert_true(g_regex_match_simple(
                         "^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$", id, 0, 0));
         g_assert_cmpstr(id, !=, other);
-        g_assert_true(g_regex_match_simple("^[0-9A-Za-z_-]{43}$", secret, 0, 0));
+        g_assert_true(g_regex_match_simple("^quptime_secret_[0-9A-Za-z_-]{48}$", secret, 0, 0));
 }
 
 static void test_join_key(void) {
         g_autofree char *hex = NULL;
+        char secret[] = "quptime_secret_PNN0x_DXHx0OQxSXGdd_-gxY1owLcOC_CreiNshBTa5QXpQI";
         JoinKey key, back;
 
-        /* PBKDF2-HMAC-SHA256 of this secret with the salt and rounds of names.h, as other implementations
-         * have it */
-        g_assert_cmpint(join_key_derive("correct horse battery staple", &key), ==, 0);
+        g_assert_cmpint(cluster_secret_decode(secret, &key), ==, 0);
         hex = join_key_to_string(&key);
         g_assert_cmpstr(hex, ==, "3cd374c7f0d71f1d0e43149719d77ffa0c58d68c0b70e0bf0ab7a236c8414dae");
         g_assert_cmpint(join_key_from_string(hex, &back), ==, 0);
         g_assert_cmpmem(key.bytes, sizeof key.bytes, back.bytes, sizeof back.bytes);
         g_assert_cmpint(join_key_from_string("12", &back), ==, -EINVAL);
         g_assert_cmpint(join_key_from_string(NULL, &back), ==, -EINVAL);
-        g_assert_cmpint(join_key_derive("1234567890123456789", &key), ==, -EINVAL);
+        for (char *typo = secret; *typo; typo++) {
+                *typo ^= 1;
+                g_assert_cmpint(cluster_secret_decode(secret, &key), ==, -EINVAL);
+                *typo ^= 1;
+        }
+}
+
+static void test_token(void) {
+        JoinToken token = {}, back;
+
+        join_key_generate(&token.key);
+        for (size_t length = 1; length <= 253; length++) {
+                g_autofree char *host = g_strnfill(length, 'h'), *text = NULL;
+
+                token.n_nodes = 1 + (length + 1) % JOIN_TOKEN_NODES_MAX;
+                memset(token.nodes, 0, sizeof token.nodes);
+                for (size_t i = 0; i < token.n_nodes; i++)
+                        (void) g_snprintf(token.nodes[i].address, sizeof token.nodes->address, "%s:%zu",
+                                        host, length);
+                text = join_token_encode(&token);
+                g_assert_cmpint(join_token_decode(text, &back), ==, 0);
+                g_assert_cmpmem(&back.key, sizeof back.key, &token.key, sizeof token.key);
+                g_assert_cmpmem(back.nodes, sizeof back.nodes, token.nodes, sizeof token.nodes);
+                text[strlen(text) - 1] = 0;
+                g_assert_cmpint(join_token_decode(text, &back), ==, -EINVAL);
+        }
 }
 
 /* every input changes the proof; the two roles never agree */
@@ -178,6 +202,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/transport/identity/not-pem", test_not_pem);
         g_test_add_func("/transport/identity/random", test_random);
         g_test_add_func("/transport/identity/join-key", test_join_key);
+        g_test_add_func("/transport/identity/token", test_token);
         g_test_add_func("/transport/identity/proof", test_proof);
         return g_test_run();
 }

@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* "quctl join". The node is initialized as a cluster of one, which a member can then add. After a crash, the
+ * node is either a member or still alone and empty, and may then join again. */
+
+#include <errno.h>
+#include <string.h>
+
+#include "base/secret.h"
+#include "base/text.h"
+#include "manager/internal.h"
+#include "manager/invitations.h"
+#include "manager/parts.h"
+#include "manager/rotation.h"
+#include "wire/codec.h"
+
+#define JOIN_USEC (85 * USEC_PER_SEC) /* less than a client waits */
+
+struct Invitee {
+        Manager *manager;
+        Call *call;
+        JoinToken token;
+        size_t n_dialled;
+        JoinRequest *request;
+        JoinSession *session;
+        bool was_initialized;
+        char *own_cluster_id;
+        char *error; /* the best explanation so far */
+        usec_t deadline;
+        sd_event_source *timer;
+};
+
+Invitee *invitee_free(Invitee *invitee) {
+        if (!invitee)
+                return NULL;
+
+        if (invitee->call)
+                call_fail(invitee->call, CHANGE_UNKNOWN_OUTCOME,
+                                "This node stopped or was reset while it was joining.");
+        sd_event_source_disable_unref(invitee->timer);
+        (void) join_session_free(invitee->session);
+        (void) join_request_free(invitee->request);
+        explicit_bzero(&invitee->token, sizeof invitee->token);
+        g_free(invitee->own_cluster_id);
+        g_free(invitee->error);
+        g_free(invitee);
+        return NULL;
+}
+
+static bool has_adopted(const Invitee *invitee) {
+        const ClusterMeta *meta = value_meta(invitee->manager->value);
+
+        return meta && strcmp(meta->cluster_id, invitee->own_cluster_id) != 0;
+}
+
+static bool has_joined(const Invitee *invitee) {
+        return has_adopted(invitee) &&
+               value_voter_rank(invitee->manager->value, manager_node_id(invitee->manager)) >= 0;
+}
+
+static int on_end(sd_event_source *source, uint64_t usec, void *userdata) {
+        Invitee *invitee = userdata;
+        Manager *m = invitee->manager;
+        g_autofree char *node_id = g_strdup(manager_node_id(m));
+        bool undo = !invitee->was_initialized && !has_adopted(invitee) && manager_is_free(m);
+        Call *call = TAKE_PTR(invitee->call);
+
+        if (has_joined(invitee)) {
+                (void) identity_files_update(
+                                m->files, "advertise", value_peer(m->value, node_id)->advertise);
+                manager_touch_status(m);
+                call_answer(call, &(ManagerAnswer){ .id = node_id, .name = manager_node_name(m) });
+        } else if (invitee->error)
+                call_fail(call, CHANGE_REFUSED, "%s", invitee->error);
+        else
+                call_fail(call, CHANGE_UNKNOWN_OUTCOME,
+                                "The cluster did not confirm the join. Check with \"quctl status\" here and "
+                                "on the cluster.");
+        m->invitee = invitee_free(invitee);
+        rotation_offer_secret(m);
+        if (undo) /* closes the port, and allows other options next time */
+                manager_node_reset(m, node_id, /* done= */ NULL, NULL);
+        return 0;
+}
+
+/* Also with `when` 0, the handler runs outside the callbacks of the transport and the core. */
+static void schedule(Invitee *invitee, usec_t when, sd_event_time_handler_t handler) {
+        invitee->timer = sd_event_source_disable_unref(invitee->timer);
+        (void) timer_arm(invitee->manager->event, &invitee->timer, when, TIMER_EXACT, handler, invitee);
+}
+
+void invitee_committed(Invitee *invitee) {
+        if (invitee && has_joined(invitee))
+                schedule(invitee, 0, on_end);
+}
+
+static void on_answered(void *userdata, int error, const char *result, const char *text) {
+        Invitee *invitee = userdata;
+
+        if (error == 0 || error == -ECANCELED)
+                return;
+        if (error == -EREMOTE)
+                invitee->error = g_strdup(text);
+        else if (has_adopted(invitee))
+                return; /* the leader completes the join without that member */
+        schedule(invitee, 0, on_end);
+}
+
+static int dial_next(sd_event_source *source, uint64_t usec, void *userdata);
+
+static void on_authenticated(void *userdata, int error, JoinSession *session, const char *text) {
+        Invitee *invitee = userdata;
+        _cleanup_(secret_freep) char *params = codec_encode_text(&join_request_type, invitee->request);
+        int r;
+
+        if (error >= 0 || error == -EACCES)
+                g_clear_pointer(&invitee->error, g_free);
+        if (error < 0) {
+                invitee->session = NULL; /* frees itself */
+                invitee->error = invitee->error ?: g_strdup(text);
+                schedule(invitee, 0, dial_next);
+                return;
+        }
+        r = join_session_call(session, METHOD_JOIN_REQUEST, params, invitee->deadline, on_answered, invitee);
+        schedule(invitee, r < 0 ? 0 : invitee->deadline, on_end);
+}
+
+static int dial_next(sd_event_source *source, uint64_t usec, void *userdata) {
+        Invitee *invitee = userdata;
+
+        if (invitee->session && !invitee->error)
+                invitee->error = g_strdup_printf("Timed out waiting for %s. Check that quptime runs there.",
+                                invitee->token.nodes[invitee->n_dialled - 1].address);
+        invitee->session = join_session_free(invitee->session);
+        if (invitee->n_dialled == invitee->token.n_nodes)
+                return on_end(source, usec, invitee);
+        invitee->session = join_session_start_invited(invitee->manager->transport, &invitee->token,
+                        invitee->n_dialled++, invitee->deadline, on_authenticated, invitee);
+        schedule(invitee, now_boottime() + UNTRUSTED_DEADLINE_USEC, dial_next);
+        return 0;
+}
+
+/* The connection back has a key of its own, so that a copy of the token cannot capture this node. */
+static JoinRequest *make_request(Manager *m, const InitOptions *options) {
+        const char *configured = value_peer(m->value, manager_node_id(m))->advertise;
+        JoinRequest *request = join_request_new();
+        JoinKey key;
+
+        join_key_generate(&key);
+        transport_set_join_key(m->transport, &key);
+        request->key = join_key_to_string(&key);
+        request->name = g_strdup(options->name);
+        request->port = transport_port(m->transport);
+        if (text_is_set(options->advertise))
+                request->advertise = g_strdup(options->advertise);
+        else if (configured && !g_str_has_prefix(configured, "127.0.0.1:")) /* the default of init */
+                request->advertise = g_strdup(configured);
+        return request;
+}
+
+/* For a node that is already initialized. Returns NULL if it can join. */
+static const char *why_not(const Manager *m, const InitOptions *options, const JoinToken *token) {
+        if (m->invitee)
+                return "This node is already joining a cluster. Wait, and check with \"quctl status\".";
+        if (fingerprint_equal(&token->nodes[0].fingerprint, identity_fingerprint(m->files->identity)))
+                return "This node created the token. Run the command on the new host.";
+        if (!manager_is_free(m))
+                return "This node already has checks, alerts or other nodes. To discard them, run \"quctl "
+                       "node reset\" first.";
+        if ((options->port && options->port != identity_files_bind_port(m->files)) ||
+                        (options->bind && strcmp(options->bind, identity_files_bind_address(m->files)) != 0))
+                return "This node already listens on another address or port. Run \"quctl node reset\" "
+                       "first.";
+        return NULL;
+}
+
+void manager_join(Manager *m, const InitOptions *options, manager_answer_t done, void *userdata) {
+        Call *call = call_new(m->calls, done, userdata);
+        Invitee *invitee = g_new0(Invitee, 1);
+        g_autofree char *error = NULL;
+        bool made_secret;
+        int r;
+
+        invitee->was_initialized = identity_files_is_initialized(m->files);
+        r = join_token_decode(options->token ?: "", &invitee->token);
+        if (r < 0)
+                error = g_strdup("The token is incomplete or mistyped. Copy the whole command that \"quctl "
+                                 "node invite\" printed.");
+        else if (invitee->was_initialized)
+                error = g_strdup(why_not(m, options, &invitee->token));
+        else
+                r = manager_initialize(m, options, &made_secret, &error);
+        if (r < 0 || error) {
+                call_fail(call, r == -EINVAL ? CHANGE_INVALID : CHANGE_REFUSED, "%s",
+                                error ?: g_strerror(-r));
+                (void) invitee_free(invitee);
+                return;
+        }
+
+        m->invitee = invitee;
+        invitee->manager = m;
+        invitee->call = call;
+        invitee->request = make_request(m, options);
+        invitee->own_cluster_id = g_strdup(value_meta(m->value)->cluster_id);
+        invitee->deadline = now_boottime() + JOIN_USEC;
+        schedule(invitee, 0, dial_next);
+}

@@ -1,0 +1,241 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Joining with a token, replacing a node, rotating secret and key, and recovering from a lost majority."""
+
+import base64
+import contextlib
+import json
+import re
+import select
+import shutil
+import socket
+import subprocess
+
+import harness
+from harness import Cluster, wait_for
+from test_joining import begin, end, set_secret
+
+PREFIX = "quptime_join_"
+GONE = "has expired, was used or was withdrawn"
+
+
+def invite(node, *options):
+    return node.quctl("-q", "node", "invite", *options).stdout.strip()
+
+
+def invitations(node):
+    return json.loads(node.quctl("--json=short", "node", "invitations").stdout)
+
+
+def join_words(node, token, *options):
+    return ["join", token, "--port", node.port, "--name", node.name, *options]
+
+
+def refused(node, words, why):
+    done = node.quctl(*words, check=False)
+    assert done.returncode != 0 and why in done.stderr, done
+
+
+def altered(token, at):
+    """Changes one byte, and corrects the checksum."""
+    payload = bytearray(base64.urlsafe_b64decode(token.removeprefix(PREFIX) + "==")[:-4])
+    payload[at] ^= 1
+    return harness.generated(PREFIX, bytes(payload))
+
+
+def secret(node):
+    return re.search(r"quptime_secret_[\w-]+", (node.dir / "node.yaml").read_text())[0]
+
+
+def healthy(*nodes):
+    """Exactly these nodes are the cluster, and each trusts the current key of the others."""
+    def agree():
+        for node in nodes:
+            node.quctl("status", "--check=quorum,nodes")
+        keys = {node.quctl("fingerprint").stdout.strip() for node in nodes}
+        views = [json.loads(node.quctl("--json=short", "node", "list").stdout) for node in nodes]
+        return all({peer["fingerprint"] for peer in view} == keys for view in views)
+    wait_for("a healthy cluster", agree, 40, every=0.3)
+
+
+@contextlib.contextmanager
+def hosts(members, others=0):
+    with Cluster(members + others) as cluster:
+        first, *rest = [node.start() for node in cluster.nodes]
+        first.init()
+        for joining in [begin(node, *join_words(node, invite(first))) for node in rest[:members - 1]]:
+            done = end(joining)
+            assert done.returncode == 0, done
+        healthy(*cluster.nodes[:members])
+        yield cluster.nodes
+
+
+def test_a_token_outlives_its_node():
+    with hosts(3, 1) as (a, b, c, new):
+        token = invite(a)
+        wait_for("the invitation on all nodes", lambda: invitations(b) and invitations(c))
+        assert set(invitations(b)[0]) == {"id", "replaces", "invited_by", "expires"}
+        a.kill()
+        wait_for("another master", lambda: all(node.status()["master"] not in ("", a.node_id) for node in (b, c)))
+        assert f"node4 at {new.advertise}" in new.quctl(*join_words(new, "-"), input=token + "\n").stdout
+        assert secret(new) == secret(a) and not invitations(new)
+        healthy(a.start(), b, c, new)
+        for node in (a, b, c, new):
+            shown = node.text() + (node.dir / "cluster.yaml").read_text()
+            assert PREFIX not in shown and secret(a) not in shown
+
+
+def test_dead_tokens_change_nothing():
+    with hosts(1, 2) as (a, b, stranger), socket.create_server(("127.0.0.1", 0)) as victim:
+        used, withdrawn, valid, expired = invite(a), invite(a), invite(a), invite(a, "--for", "1ms")
+        b.quctl(*join_words(b, used))
+        a.quctl("node", "uninvite", withdrawn)
+        version = a.status()["version"]
+        for token in (used, withdrawn, expired, altered(valid, 0)) * 2:
+            refused(stranger, join_words(stranger, token, "--advertise", "%s:%d" % victim.getsockname()), GONE)
+        assert not select.select([victim], [], [], 0)[0]
+        assert a.status()["version"] == version and len(invitations(a)) == 1
+        assert 1 <= a.text().count("without a valid token") <= 2
+        assert not (stranger.dir / "node.yaml").exists()
+        stranger.quctl(*join_words(stranger, valid))  # the failures lock no host out
+
+
+def test_mistakes_leave_the_token_valid():
+    with hosts(1, 1) as (a, new):
+        token = invite(a)
+        refused(a, ["join", token], "on the new host")
+        refused(new, ["init", "--secret", token], "quctl join")
+        refused(new, join_words(new, token[:-3]), "incomplete")
+        refused(new, join_words(new, altered(token, 40)), "does not have the key")
+        for address in ("127.0.0.1:1", a.advertise):
+            refused(new, join_words(new, token, "--advertise", address), "cannot connect back")
+        new.init()  # also what a crash during the join leaves
+        new.quctl("check", "add", "tcp", "mine", "127.0.0.1:1")
+        refused(new, join_words(new, token), "node reset")
+        new.quctl("check", "remove", "mine")
+        new.quctl(*join_words(new, token))
+        healthy(a, new)
+
+
+def test_one_token_admits_one_host():
+    with hosts(1, 2) as (a, *rivals):
+        token = invite(a)
+        results = [end(p).returncode for p in [begin(node, *join_words(node, token)) for node in rivals]]
+        assert sorted(results) == [0, 1]
+        healthy(a, rivals[results.index(0)])
+
+
+def test_replace_and_rotate_the_secret():
+    with hosts(3, 2) as (old, b, c, new, later):
+        invite(old)
+        token = b.quctl("-q", "node", "replace", old.name).stdout.strip()
+        assert [one["replaces"] for one in invitations(b)] == [old.name]
+        assert f"as node {old.name} " in new.quctl("join", token, "--port", new.port).stdout
+        healthy(b, c, new)
+
+        invite(b)
+        c.kill()
+        wait_for("the rotation", lambda: b.quctl("cluster", "rotate-secret"))
+        assert secret(b) != secret(old) and not invitations(b)
+        c.start()
+        wait_for("the new secret on all nodes", lambda: secret(c) == secret(new) == secret(b))
+        set_secret(c, secret(old))  # as after a crash between the commit and node.yaml
+        wait_for("the new secret again", lambda: secret(c) == secret(b))
+
+        stolen = secret(old)
+        old.quctl("node", "reset", "--yes")
+        old.init(stolen)
+        later.init(secret(b))
+        wait_for("a master", lambda: old.status()["master"])
+        refused(old, ["node", "add", "-y", later.advertise], "different cluster secret")
+        healthy(b, c, new)
+        c.quctl("node", "add", "-y", later.advertise)
+
+
+def test_a_secret_of_qu_is_never_proven():
+    with hosts(1, 1) as (a, new):
+        new.init()
+        for node in (a, new):
+            set_secret(node, "hunter2")
+        refused(a, ["node", "add", "-y", new.advertise], "rotate-secret")
+        token = invite(a)
+        refused(a, ["node", "add", "-y", new.advertise], "not generated")
+        new.quctl("join", token)
+        assert secret(new) == secret(a)
+
+
+def test_rotate_keys():
+    """Two nodes, because neither can then learn a key from a third."""
+    with hosts(2) as (a, b):
+        shutil.copytree(b.dir / "keys", b.dir / "stolen")
+        for node in (a, b):
+            assert node.quctl("fingerprint").stdout.strip() not in node.quctl("node", "rotate-key").stdout
+            healthy(a, b)
+        b.stop()
+        refused(a, ["node", "rotate-key"], "All nodes must be live")
+        shutil.copytree(b.dir / "stolen", b.dir / "keys", dirs_exist_ok=True)
+        b.start()
+        wait_for("the old key is rejected", lambda: "does not belong to the expected node" in a.text())
+
+
+def test_crashes_during_a_key_rotation():
+    with hosts(2) as (a, b):
+        for node, file in ((a, "next"), (a, "private"), (b, "cert")):
+            old = node.quctl("fingerprint").stdout
+            tracer = subprocess.Popen(["strace", "-p", str(node.process.pid), "-P", node.dir / "keys" / f".{file}.pem.new",
+                                       "-e", "inject=write:signal=KILL"], stderr=subprocess.PIPE, text=True)
+            if "attached" not in tracer.stderr.readline():
+                return "needs permission to trace the daemon"
+            assert node.quctl("node", "rotate-key", check=False).returncode != 0
+            for each in (a, b):
+                each.kill()
+            tracer.communicate()
+            healthy(a.start(), b.start())
+            assert (node.quctl("fingerprint").stdout == old) == (file == "next")
+            assert not (node.dir / "keys" / "next.pem").exists()
+
+
+def recover(node, typed):
+    return subprocess.run([harness.QUPTIMED, "--recover"], env=node.env(), input=typed, capture_output=True, text=True)
+
+
+def since(node):
+    return json.loads(node.quctl("--json=short", "why", "site").stdout)["since"]
+
+
+def test_recover():
+    smtp, target = harness.SmtpReceiver().start(), harness.HttpTarget().start()
+    smtp.mode, target.status = "busy", 500
+    with hosts(3) as (a, b, survivor):
+        a.quctl("alert", "add", "smtp", "ops", "--host", "127.0.0.1", "--port", smtp.port, "--starttls=false",
+                "--from", "q@example.org", "--to", "ops@example.org")
+        a.quctl("check", "add", "http", "site", target.url, "--interval", "1s", "--timeout", "1s", "--alerts", "ops")
+        wait_for("a pending DOWN", lambda: smtp.attempts and survivor.check_state("site")["state"] == "down", 40)
+        before = since(survivor)
+        a.kill()
+        b.kill()
+        assert "systemctl stop" in recover(survivor, "yes\nnode3\n").stderr
+        survivor.kill()
+        for typed in ("", "no\nnode3\n", "yes\nyes\n"):
+            assert "Nothing was changed" in recover(survivor, typed).stderr
+        done = recover(survivor, "yes\nnode3\n")
+        assert done.returncode == 0 and f"node1 at {a.advertise}" in done.stdout, done
+        assert "needs no recovery" in recover(survivor, "").stderr
+
+        smtp.mode = "accept"
+        healthy(survivor.start())
+        assert since(survivor) == before and secret(survivor) != secret(a)
+        wait_for("the pending DOWN", lambda: smtp.subjects("DOWN"), 60)
+        target.status = 200
+        wait_for("RECOVERED", lambda: smtp.subjects("RECOVERED"), 40)
+        assert len(smtp.mails) == 2
+
+        a.start()
+        wait_for("the dead node is rejected", lambda: "a removed node tried to connect" in survivor.text())
+        a.quctl("node", "reset", "--yes")
+        a.quctl(*join_words(a, invite(survivor)))
+        healthy(survivor, a)
+    target.stop()
+
+
+if __name__ == "__main__":
+    harness.main(globals())
