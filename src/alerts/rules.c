@@ -45,7 +45,8 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
                 return (RuleResult){};
         if (knows && incident->kind == INCIDENT_OUTAGE)
                 return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);
-        if (knows && sent->down_at >= certificate_warning(holds, incident->expires))
+        /* The master that sent the warning may have had a slower clock than the one that found it due. */
+        if (knows && MAX(sent->down_at, incident->since) >= certificate_warning(holds, incident->expires))
                 return (RuleResult){};
 
         result.hold = holds_find(holds, check, alert, incident->since);

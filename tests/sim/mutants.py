@@ -203,7 +203,7 @@ MUTANTS = {
     "a failing alert is reported at once": (
         "alerts/incidents.c", "holds->timing->alert_failing", "0"),
     "EXPIRING again and again": (
-        "alerts/rules.c", "sent->down_at >= certificate_warning(holds, incident->expires)",
+        "alerts/rules.c", "MAX(sent->down_at, incident->since) >= certificate_warning(holds, incident->expires)",
         "holds->now < sent->down_at + 20 * USEC_PER_SEC"),
     "events are gathered for every service": (
         "alerts/gather.c", "if (alert_is_per_incident(alert))", "if (false)"),
@@ -278,7 +278,8 @@ MUTANTS = {
     "one conflict costs all their decisions": (
         "verdict/coordinator.c", "if (outcome == CHANGE_CONFLICT && coordinator->n_at_once > 1)", "if (false)"),
     "decides without a lease": (
-        "verdict/coordinator.c", "if (now->is_master) commit_decided(coordinator, now);", "if (true) commit_decided(coordinator, now);"),
+        "verdict/coordinator.c", "if (now->is_master) commit_decided(coordinator, now);", "if (true) commit_decided(coordinator, now);",
+        "core/core.c", "if (!instant.is_master)", "if (false)"),
     "anyone may have us probe": (
         "verdict/coordinator.c", "if (strcmp(from, now->leader) == 0) asked(coordinator, round, now);", "asked(coordinator, round, now);"),
     "another revision is probed all the same": (
