@@ -79,9 +79,9 @@ def history(records, check):
 def had_time(records, begin, end):
     """Whether a master could work for the last moments of a state. Otherwise the state need not be reported."""
     since = end - 2 * GATHER - SLACK * records.run.get("patience", 1)
-    slow = spans(records.fault, lambda x: x["kind"] in ("stop", "disk-slow", "delay"))
-    return begin < since and not any(a < end and b > since for a, b, _ in slow) and \
-        not any(line.get("MESSAGE_ID") == MASTER and since < line["t"] < end for line in records.journal)
+    master = [line for line in records.journal if line.get("MESSAGE_ID") == MASTER and line["t"] < end][-1]
+    slow = spans(records.fault, lambda x: x["kind"] in ("stop", "disk-slow") and x["node"] == master["node"])
+    return max(begin, master["t"]) < since and not any(a < end and b > since for a, b, _ in slow)
 
 
 def required(records, check):
