@@ -220,6 +220,7 @@ static const struct {
         { break_connection, 2 },
         { crash, 3 },
         { restart, 4 },
+        { self_watch_reboot, 2 },
         { stop, 4 },
         { slow_disk, 2 },
         { break_disk, 2 },

@@ -133,6 +133,16 @@ static void ask_out_of_step(Sim *sim, const SimNode *from, const SimNode *to, bo
         net_inject(sim, from, to, METHOD_DELIVER, &deliver_params_type, &params);
 }
 
+/* It announces a shutdown that never comes, and claims what only the master may say. */
+static void lie_about_itself(Sim *sim, const SimNode *from, const SimNode *to) {
+        HeartbeatResult result = { (char *) BAD_NAME };
+
+        net_inject(sim, from, to, METHOD_SHUTDOWN, &shutdown_params_type, &(ShutdownParams){ true });
+        net_inject(sim, from, to, METHOD_HEARTBEAT_STATE, &heartbeat_result_type, &result);
+        if (g_strcmp0(core_heartbeat_problem(to->core), BAD_NAME) == 0)
+                sim_fail(sim, "n%d believes a follower about heartbeat_url", to->index);
+}
+
 void liars_speak(Sim *sim) {
         SimNode *from = operators_someone(sim), *to = operators_someone(sim);
 
@@ -148,6 +158,7 @@ void liars_speak(Sim *sim) {
         } else {
                 ask_for_round(sim, from, to, BAD_ROUND, /* revisions_ahead= */ 0);
                 claim_handover(sim, from, to);
+                lie_about_itself(sim, from, to);
                 ask_out_of_step(sim, from, to, /* leads= */ false);
         }
         node_carry_out(sim, to);

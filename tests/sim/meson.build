@@ -24,6 +24,7 @@ quptime_sim = executable(
                 'play.c',
                 'plots.c',
                 'relays.c',
+                'self-watch.c',
                 'stage.c',
                 'targets.c',
         ),

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Removes one rule of the pure folders at a time, and requires that a test fails.
 
-    mutants.py SOURCE_DIR WORK_DIR [NAME…]   run all mutants, or those named
+    mutants.py SOURCE_DIR BUILD_DIR [NAME…]  run all mutants, or those named
     mutants.py --check SOURCE_DIR            only check that the text of each mutant is still in the sources
 
 mutants.txt has the seed that noticed each mutant in the last run. That seed is played first, then the others up to
@@ -10,12 +10,9 @@ SEEDS_MAX. The run updates the file. The exit status is 1 if a mutant is not not
 
 import os
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
-
-ROOMS = ("base", "model", "config", "wire", "cluster", "consensus", "schedule", "verdict", "template", "alerts", "core")
 
 SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
 
@@ -274,6 +271,16 @@ MUTANTS = {
         "g_ptr_array_remove_index_fast(core->probes, i - 1);", ""),
     "answers to its own changes do not reach the verdict": (
         "core/changes.c", "coordinator_answered(core->coordinator, asked->number, answer->outcome, &instant);", ""),
+    "a node is down after a second of silence": (
+        "core/probing.c", "core->timing.node_silent", "USEC_PER_SEC"),
+    "NO QUORUM at once": (
+        "core/quorum.c", "MAX(timing->no_quorum, rest)", "MAX(USEC_PER_SEC, rest)"),
+    "a restart forgets NO QUORUM": (
+        "core/quorum.c", "if (!kept ||", "if (true ||"),
+    "an announced reboot holds nothing back": (
+        "core/shutdown.c", "core->timing.reboot", "5 * USEC_PER_SEC"),
+    "the master alone calls heartbeat_url": (
+        "core/heartbeat-url.c", "while (calls->n_tried < n)", "while (calls->n_tried < 1)"),
     # the coordinator
     "one conflict costs all their decisions": (
         "verdict/coordinator.c", "if (outcome == CHANGE_CONFLICT && coordinator->n_at_once > 1)", "if (false)"),
@@ -329,35 +336,25 @@ def mutate(source, name):
 
 
 class Build:
-    """The simulator, compiled once; a mutant replaces single objects."""
+    """The simulator as meson builds it. A mutant's files come before the library, and so replace its objects."""
 
     def __init__(self, source, work):
-        self.work = work
-        for part in ("src", "tests/sim"):
-            shutil.rmtree(work / part, ignore_errors=True)
-            shutil.copytree(source / part, work / part)
+        self.source, self.work = source, work
+        self.original = work / "tests/sim/quptime-sim"
+        if not (work / "build.ninja").exists():
+            subprocess.run(["meson", "setup", work, source], check=True)
+        subprocess.run(["ninja", "-C", work, "tests/sim/quptime-sim"], check=True)
         self.flags = subprocess.check_output(
             ["pkg-config", "--cflags", "--libs", "glib-2.0", "json-glib-1.0", "yaml-0.1"], text=True).split()
-        folders = [work / "src" / room for room in ROOMS] + [work / "tests/sim"]
-        self.objects = {path: self.compile(path) for folder in folders for path in sorted(folder.glob("*.c"))
-                        if not path.name.startswith("truth")}
 
-    def cc(self, *arguments):
-        subprocess.run([*os.environ.get("CC", "cc").split(), "-O2", "-w", "-std=gnu17", "-D_GNU_SOURCE",
-                        f"-I{self.work}/src", *arguments, *self.flags, "-lm"], check=True)
-
-    def compile(self, path):
-        self.cc("-c", "-o", path.with_suffix(".o"), path)
-        return path.with_suffix(".o")
-
-    def link(self, program, texts):
-        objects = dict(self.objects)
-        for file, text in texts.items():
-            copy = self.work / file.replace("/", "-")
+    def link(self, texts):
+        copies = [self.work / f"mutant-{i}.c" for i in range(len(texts))]
+        for copy, text in zip(copies, texts.values()):
             copy.write_text(text)
-            objects[self.work / "src" / file] = self.compile(copy)
-        self.cc("-o", self.work / program, *objects.values())
-        return self.work / program
+        subprocess.run([*os.environ.get("CC", "cc").split(), "-w", "-std=gnu17", "-D_GNU_SOURCE", f"-I{self.source}/src",
+                        "-o", self.work / "mutant", *copies, *self.work.glob("tests/sim/quptime-sim.p/*.o"),
+                        self.work / "src/libquptime-pure.a", *self.flags, "-lm"], check=True)
+        return self.work / "mutant"
 
 
 def first_failure(program, seeds):
@@ -371,12 +368,11 @@ def run(source, work, names):
     record = source / "tests/sim/mutants.txt"
     known = {name: rest for name, *rest in (line.split(" | ") for line in record.read_text().splitlines())}
     build = Build(source, work)
-    original = build.link("original", {})
     n_failed = 0
     for name in names:
-        mutant = build.link("mutant", mutate(work, name))
+        mutant = build.link(mutate(source, name))
         found = (name in known and first_failure(mutant, known.pop(name)[0])) or first_failure(mutant, f"1..{SEEDS_MAX}")
-        if found and first_failure(original, found[0]):
+        if found and first_failure(build.original, found[0]):
             raise SystemExit(f"seed {found[0]} fails without a mutant")
         if found:
             known[name] = found

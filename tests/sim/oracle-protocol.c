@@ -68,7 +68,8 @@ static void sends_vote(Sim *sim, SimNode *node, const SimNode *to, const char *p
 }
 
 static void sends_handover(Sim *sim, SimNode *node, const SimNode *to, const char *params) {
-        bool may_be_leaving = sim->count.edits > 0 || g_hash_table_contains(sim->removable, node->id);
+        bool may_be_leaving = node->seen.shuts_down || sim->count.edits > 0 ||
+                              g_hash_table_contains(sim->removable, node->id);
 
         node->seen.ended_term = node->seen.led_term;
         if (node->has_backlog)
@@ -106,6 +107,7 @@ void protocol_receives(Sim *sim, SimNode *node, int from, const char *method, co
         SimSeen *seen = &node->seen;
         usec_t now = sim_clock(sim, node);
 
+        self_watch_hears(sim, node, from);
         if (seen->heard_at[from] == 0 || now - seen->heard_at[from] > sim->timing.dead_after)
                 seen->heard_since[from] = now;
         seen->heard_at[from] = now;

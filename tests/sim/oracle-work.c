@@ -94,7 +94,7 @@ static void probes_are_current(Sim *sim, const SimNode *node) {
                 const Check *probed = ((const SimProbe *) g_ptr_array_index(node->probes, i))->check;
                 const Check *check = value_object(core_value(node->core), RECORD_CHECK, probed->id);
 
-                if (!check || check_probes_differently(check, probed))
+                if (probed->type != CHECK_HTTP && (!check || check_probes_differently(check, probed)))
                         sim_fail(sim, "n%d still probes the previous target of %s", node->index, probed->id);
         }
 }
@@ -212,6 +212,7 @@ void work_turn_ended(Sim *sim, SimNode *node) {
         SimSeen *seen = &node->seen;
 
         seen->turn_ended = sim_clock(sim, node);
+        self_watch_turn_ended(sim, node);
         if (seen->is_reconfigured)
                 probes_are_current(sim, node);
         seen->is_reconfigured = false;

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* How the cluster monitors itself: node checks, announced reboots, NO QUORUM and heartbeat_url. The oracles
+ * come first. The scenes at the end count the messages of a cluster without other faults. */
+
+#include <string.h>
+
+#include "oracle.h"
+#include "wire/codec.h"
+
+#define DECIDE_USEC (25 * USEC_PER_SEC) /* an election, the interval of a node check, and two rounds */
+
+/* ---- oracles ---- */
+
+static bool is_silent(const Sim *sim, const SimNode *listener, int other) {
+        return listener->up && listener->index != other &&
+               sim_clock(sim, listener) >= MAX(listener->seen.heard_at[other], listener->seen.started) +
+                                                           sim->rules.node_silent;
+}
+
+void self_watch_hears(Sim *sim, SimNode *node, int from) {
+        if (is_silent(sim, node, from))
+                node->missed_at[from] = sim->now;
+}
+
+/* The core casts these votes itself, so only the network shows whether they were right. */
+void self_watch_decides(Sim *sim, const Value *value, const CheckStatus *status) {
+        const SimNode *subject = sim_find(sim, status->check_id);
+        size_t n = 0;
+
+        if (!subject || status->state != CHECK_DOWN)
+                return;
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const SimNode *voter = sim_find(sim, value_voter(value, i));
+                usec_t missed_at = voter ? voter->missed_at[subject->index] : 0;
+
+                n += voter && (is_silent(sim, voter, subject->index) ||
+                                              (missed_at > 0 && sim->now < missed_at + DECIDE_USEC));
+        }
+        if (n * 2 <= value_n_voters(value))
+                sim_fail(sim, "n%d is declared down, and only %zu nodes missed it", subject->index, n);
+}
+
+void self_watch_turn_ended(Sim *sim, SimNode *node) {
+        const char *leader = consensus_leader(node_consensus(node));
+
+        if (strcmp(leader, node->id) == 0 ? node_acts(sim, node) : *leader != '\0')
+                node->seen.had_master = sim_clock(sim, node);
+}
+
+void self_watch_quorum(Sim *sim, SimNode *node, bool gained) {
+        sim_say(sim, node, gained ? "reports QUORUM" : "reports NO QUORUM");
+        if (!gained && sim_clock(sim, node) < MAX(node->seen.had_master, node->seen.started) +
+                                                              sim->rules.no_quorum)
+                sim_fail(sim, "n%d reports NO QUORUM too early", node->index);
+}
+
+void self_watch_accepts(Sim *sim, const SimAttempt *attempt) {
+        if (g_strcmp0(attempt->alert_id, sim->witness) != 0)
+                return;
+        FOREACH (const NoticeItem, item, attempt->notice->items) {
+                SimNode *subject = sim_find(sim, notice_item_check_id(item));
+
+                if (subject)
+                        subject->n_reported[item->event]++;
+        }
+}
+
+/* ---- faults ---- */
+
+static void announce(Sim *sim, SimNode *node) {
+        sim_say(sim, node, "is told that its host shuts down");
+        node->seen.shuts_down = true;
+        core_prepare_shutdown(node->core, node_now(sim, node), /* active= */ true);
+        node_carry_out(sim, node);
+}
+
+void self_watch_reboot(Sim *sim) {
+        SimNode *node = operators_someone(sim);
+
+        if (node)
+                announce(sim, node);
+}
+
+/* ---- scenes ---- */
+
+static void pass(Sim *sim, usec_t usec) {
+        play_until(sim, sim->now + usec, NULL);
+}
+
+static void expect(Sim *sim, SimNode *node, NoticeEvent event, unsigned n, const char *scene) {
+        if (node->n_reported[event] != n)
+                sim_fail(sim, "%s: %u times %s of n%d instead of %u", scene, node->n_reported[event],
+                                notice_event_to_string(event), node->index, n);
+}
+
+static void reboot_in_time(Sim *sim, SimNode *node) {
+        announce(sim, node);
+        pass(sim, 4 * USEC_PER_SEC);
+        if (!node->seen.is_announced)
+                sim_fail(sim, "n%d does not announce its reboot in time", node->index);
+        faults_restart(sim, node, sim->rules.node_silent + DECIDE_USEC);
+        pass(sim, sim->rules.node_silent + 2 * DECIDE_USEC + sim->rules.grace);
+        expect(sim, node, NOTICE_DOWN, 0, "an announced reboot");
+}
+
+static void stay_away(Sim *sim, SimNode *node) {
+        bool announces = sim_chance(sim, 50);
+        usec_t away = (announces ? sim->rules.reboot + sim->rules.grace : sim->rules.node_silent) +
+                      DECIDE_USEC + 2 * sim->rules.gather;
+
+        if (announces) {
+                announce(sim, node);
+                pass(sim, 4 * USEC_PER_SEC);
+        }
+        faults_restart(sim, node, away);
+        pass(sim, away + DECIDE_USEC + 2 * sim->rules.gather);
+        expect(sim, node, NOTICE_DOWN, 1, "a node is switched off");
+        expect(sim, node, NOTICE_RECOVERED, 1, "a node is switched on");
+}
+
+static void remain_alone(Sim *sim, SimNode *node) {
+        usec_t start = sim->now;
+
+        for (unsigned i = 0; i < sim->n_nodes; i++)
+                if (&sim->nodes[i] != node)
+                        faults_restart(sim, &sim->nodes[i], 2 * (sim->rules.no_quorum + DECIDE_USEC));
+        pass(sim, sim->rules.no_quorum + DECIDE_USEC);
+        expect(sim, node, NOTICE_NO_QUORUM, 1, "all other nodes are switched off");
+        faults_restart(sim, node, USEC_PER_SEC);
+        pass(sim, sim->rules.no_quorum + DECIDE_USEC);
+        if (sim->heartbeat_at > start + 5 * USEC_PER_SEC)
+                sim_fail(sim, "heartbeat_url is called without a quorum");
+        pass(sim, DECIDE_USEC);
+        expect(sim, node, NOTICE_NO_QUORUM, 1, "a restart without a quorum");
+        expect(sim, node, NOTICE_QUORUM, 1, "the other nodes return");
+}
+
+static void lose_uplink(Sim *sim, SimNode *node) {
+        usec_t start = sim->now + 2 * USEC_PER_SEC, span = sim->rules.heartbeat_url + DECIDE_USEC;
+
+        node = faults_leader(sim) ?: node;
+        node->uplink_bad_until = sim->now + span;
+        targets_look(sim);
+        pass(sim, span);
+        if (sim->heartbeat_at < start)
+                sim_fail(sim, "no node calls heartbeat_url for n%d", node->index);
+}
+
+/* Replaces the configuration: no windows and no checks but those of the nodes, and one alert that works. */
+static void clear_stage(Sim *sim, SimNode *master) {
+        _cleanup_(document_freep) Document *old = value_document(core_value(master->core));
+        g_autoptr(GPtrArray) alerts = g_ptr_array_new();
+        Document document = { .version = old->version,
+                .peers = old->peers,
+                .alerts = alerts,
+                .heartbeat_url = (char *) HEARTBEAT_URL };
+        Alert alert = { .id = (char *) "witness",
+                .name = (char *) "witness",
+                .type_name = (char *) "smtp",
+                .is_default = true,
+                .smtp_host = (char *) "relay-0.example",
+                .smtp_from = (char *) "quptime@example.com",
+                .smtp_to = (char *[]){ (char *) "a@example.com", NULL } };
+        Change *change = operators_change(sim, CHANGE_DOCUMENT, "");
+
+        FOREACH (const Check, check, old->checks)
+                g_hash_table_add(sim->removable, g_strdup(check->id));
+        sim->relays[0] = (SimRelay){};
+        g_ptr_array_add(alerts, &alert);
+        change->base_version = document.version;
+        change->body = codec_encode_text_as(&document_type, &document, CODEC_PEOPLE);
+        operators_submit(sim, master, change);
+        pass(sim, DECIDE_USEC + sim->rules.calm);
+        sim->witness = alert.id;
+}
+
+void self_watch_play(Sim *sim) {
+        static void (*const scenes[])(
+                        Sim *, SimNode *) = { reboot_in_time, stay_away, remain_alone, lose_uplink };
+        SimNode *master = faults_leader(sim), *node;
+
+        if (sim->failure || !master || value_n_voters(sim->oracle->newest) < 3)
+                return;
+        sim_say(sim, NULL, "---- the cluster watches itself ----");
+        clear_stage(sim, master);
+        node = sim_find(sim, value_voter(sim->oracle->newest, sim_random(sim, 2)));
+        scenes[sim->seed / 8 % G_N_ELEMENTS(scenes)](sim, node);
+}
