@@ -77,11 +77,15 @@ def history(records, check):
 
 
 def had_time(records, begin, end):
-    """Whether a master could work for the last moments of a state. Otherwise the state need not be reported."""
-    since = end - 2 * GATHER - SLACK * records.run.get("patience", 1)
-    master = [line for line in records.journal if line.get("MESSAGE_ID") == MASTER and line["t"] < end][-1]
-    slow = spans(records.fault, lambda x: x["kind"] in ("stop", "disk-slow") and x["node"] == master["node"])
-    return max(begin, master["t"]) < since and not any(a < end and b > since for a, b, _ in slow)
+    """Whether one master could work for a while during a state. A commit shows that it still had its lease."""
+    def worked(since, until):
+        master = [line for line in records.journal if line.get("MESSAGE_ID") == MASTER and line["t"] < until][-1]
+        slow = spans(records.fault, lambda x: x["kind"] in ("stop", "disk-slow") and x["node"] == master["node"])
+        return max(begin, master["t"]) < since and not any(a < until and b > since for a, b, _ in slow)
+
+    needed = 2 * GATHER + SLACK * records.run.get("patience", 1)
+    commits = [(x["begin"], x["end"]) for x in records.client if x["result"] == "done" and begin < x["end"] < end]
+    return any(worked(asked - needed, done) for asked, done in [(end, end), *commits])
 
 
 def required(records, check):
