@@ -297,7 +297,7 @@ static int reset(void) {
         if (r < 0)
                 return refuse(NULL, r);
         (void) printf("This node was reset. The old files were moved to %s and %s.old.\nStart quptimed and "
-                      "run \"quctl init\".\n",
+                      "run \"quctl init\" or \"quctl join\".\n",
                         where, paths->database);
         return EXIT_SUCCESS;
 }

@@ -22,9 +22,9 @@ void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hos
         case PEER_PROBLEM_ROLLED_BACK:
                 *ret_text = g_strdup("it has lost changes that it had confirmed, for example because a "
                                      "backup or snapshot was restored");
-                *ret_remedy = g_strdup_printf("run \"quctl node remove %s\" on another node, \"quctl node "
-                                              "reset\" and \"quctl init\" on %s, then \"quctl node add %s\"",
-                                peer_name(peer), peer->advertise, peer->advertise);
+                *ret_remedy = g_strdup_printf("run \"quctl node replace %s\" on another node, then \"quctl "
+                                              "node reset\" and \"quctl join\" on %s",
+                                peer_name(peer), peer->advertise);
                 break;
         case PEER_PROBLEM_TWO_HOSTS:
                 *ret_text = g_strdup_printf(

@@ -244,8 +244,8 @@ static void check_cluster(Manager *m, GPtrArray *findings) {
                                 "no node can call heartbeat_url: %s", core_heartbeat_problem(m->core));
         if (core_is_removed(m->core))
                 finding_add(findings, "cluster", GRADE_FAIL,
-                                "run \"quctl node reset\"; to rejoin, run \"quctl init\" here and \"quctl "
-                                "node add\" on another node",
+                                "run \"quctl node reset\"; to rejoin, run \"quctl node invite\" on another "
+                                "node",
                                 "this node was removed from its cluster");
         else if (!status.quorum)
                 finding_add(findings, "cluster", GRADE_FAIL,
