@@ -405,7 +405,7 @@ def test_an_older_image_of_all_is_noticed_by_the_leader():
         last.start()
         wait_for("the leader says so", lambda: "lost data that it had acknowledged" in leader.text())
         assert f"Node {last.name} lost data" in leader.text()
-        all_show(cluster, last, "it has lost changes that it had confirmed", f"quctl node remove {last.name}")
+        all_show(cluster, last, "it has lost changes that it had confirmed", f"quctl node replace {last.name}")
 
 
 def test_an_old_text_put_back_before_the_new_one_is_synced():

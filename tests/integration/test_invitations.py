@@ -3,6 +3,8 @@
 
 import base64
 import contextlib
+import hashlib
+import hmac
 import json
 import re
 import select
@@ -35,9 +37,13 @@ def refused(node, words, why):
     assert done.returncode != 0 and why in done.stderr, done
 
 
+def payload_of(token):
+    return base64.urlsafe_b64decode(token.removeprefix(PREFIX) + "==")[:-4]
+
+
 def altered(token, at):
     """Changes one byte, and corrects the checksum."""
-    payload = bytearray(base64.urlsafe_b64decode(token.removeprefix(PREFIX) + "==")[:-4])
+    payload = bytearray(payload_of(token))
     payload[at] ^= 1
     return harness.generated(PREFIX, bytes(payload))
 
@@ -97,6 +103,42 @@ def test_dead_tokens_change_nothing():
         assert 1 <= a.text().count("without a valid token") <= 2
         assert not (stranger.dir / "node.yaml").exists()
         stranger.quctl(*join_words(stranger, valid))  # the failures lock no host out
+
+
+def call_with_proof(host, member, token, key, method, params):
+    """Speaks the protocol by hand, and returns what the member answers."""
+    client = subprocess.Popen(
+        ["openssl", "s_client", "-ign_eof", "-connect", member.advertise, "-cert", host.dir / "keys/cert.pem",
+         "-key", host.dir / "keys/private.pem", "-keymatexport", "EXPORTER-quptime-join-v1", "-keymatexportlen", "32"],
+        stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, bufsize=0)
+    exported = next(line for line in client.stdout if b"Keying material:" in line).decode().split()[-1]
+    keys = "".join(node.quctl("fingerprint").stdout.removeprefix("sha256:") for node in (host, member))
+    proof = {"invitation": hashlib.sha256(payload_of(token)[:32]).hexdigest()[:12], "cluster_id": "theirs",
+             "proof": hmac.new(key, b"dialler" + bytes.fromhex(exported + keys) + b"theirs", "sha256").hexdigest()}
+    for message in ({"method": "hello", "params": {"protocol": 1, "node_id": host.node_id}},
+                    {"id": 1, "method": "join.prove", "params": proof}, {"id": 2, "method": method, "params": params}):
+        body = json.dumps(message).encode()
+        with contextlib.suppress(BrokenPipeError):
+            client.stdin.write(len(body).to_bytes(4, "big") + body)
+    answers = b""
+    while not re.search(rb'"id":2.*}', answers) and (more := client.stdout.read(4096)):
+        answers += more
+    client.kill()
+    client.communicate()
+    return answers
+
+
+def test_a_token_allows_only_the_request():
+    with hosts(1, 1) as (a, host), socket.create_server(("127.0.0.1", 0)) as victim:
+        host.init()
+        token = invite(a)
+        key, request = payload_of(token)[:32], {"key": "00" * 32, "advertise": "%s:%d" % victim.getsockname()}
+        # any local user can read the ID of an invitation
+        assert b'"wrong":true' in call_with_proof(host, a, token, bytes(32), "join.request", request)
+        for method in ("join.offer", "join.adopt"):  # the member is alone and empty, so the secret would capture it
+            assert b"no such method" in call_with_proof(host, a, token, key, method, {"cluster_id": "theirs"})
+        assert b"is invalid" in call_with_proof(host, a, token, key, "join.request", request | {"key": "00"})
+        assert not select.select([victim], [], [], 0)[0] and len(invitations(a)) == 1
 
 
 def test_mistakes_leave_the_token_valid():

@@ -41,7 +41,7 @@ WORDS = {
     "relays?": '"mail server" or "webhook"',
     "registers?|(replicated|committed|agreed) value": '"cluster state"',
     "documents?": '"cluster configuration"',
-    f"invit(e[sdr]?|ing|ations?)|{TAKE}{OBJECT} (in|out)": '"add" or "remove"',
+    f"{TAKE}{OBJECT} (in|out)": '"add" or "remove"',
     "aside": '"moved to"',
     "anew|afresh": '"again"',
     "strangers?": '"unauthenticated client"',

@@ -25,7 +25,7 @@ def test_commands_within_sentences_exist():
 
     general = help_of()
     for path in PAGES:
-        for verb, rest in set(re.findall(r"`quctl((?:\s[a-z]+)+)([^`]*)`", (ROOT / path).read_text())):
+        for verb, rest in set(re.findall(r"`quctl((?:\s[a-z][a-z-]*)+)([^`]*)`", (ROOT / path).read_text())):
             known = re.findall(r"--[a-z-]+", general + help_of(*verb.split()))
             assert set(re.findall(r"--[a-z-]+", rest)) <= set(known), f"{path}: quctl{verb}{rest}"
 

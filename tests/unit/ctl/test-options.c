@@ -215,9 +215,11 @@ static void test_table(void) {
         g_assert_true(g_file_get_contents(g_getenv("QUCTL_MAN_PAGE"), &page, NULL, NULL));
         for (const Verb *const *all = verbs_all(); *all; all++) {
                 const Verb *verb = *all;
-                g_autofree char *bold = g_strdup_printf("\n.B %s\n", verb->name),
-                                *with_args = g_strdup_printf("\n.BR \"%s\" ", verb->name),
-                                *italic = g_strdup_printf("\n.BI \"%s \" ", verb->name);
+                g_auto(GStrv) parts = g_strsplit(verb->name, "-", -1);
+                g_autofree char *name = g_strjoinv("\\-", parts);
+                g_autofree char *bold = g_strdup_printf("\n.B %s\n", name),
+                                *with_args = g_strdup_printf("\n.BR \"%s\" ", name),
+                                *italic = g_strdup_printf("\n.BI \"%s \" ", name);
 
                 g_assert_nonnull(verb->help);
                 g_assert_nonnull(verb->run);

@@ -1704,7 +1704,7 @@ class ExitStatus(Case):
     ENDLESS = {"monitor"}  # has a class of its own
 
     def test_table_is_whole(self):
-        listed = re.findall(r"(?m)^  ([a-z][a-z ]*[a-z])(?: [A-Z\[].*)?  ", self.out("help"))
+        listed = re.findall(r"(?m)^  ([a-z][a-z -]*[a-z])(?: [A-Z\[].*)?  ", self.out("help"))
         for verb in listed:
             verb = re.sub(r"^check add .*", "check add", verb)  # one function serves all kinds
             self.assertTrue(

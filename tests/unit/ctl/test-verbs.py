@@ -73,7 +73,7 @@ def same_options(flags, options, where):
 
 def test_help_is_the_table(table):
     text = quctl("help")
-    listed = re.findall(r"(?m)^  ([a-z]+(?: [a-z]+)*?(?: TYPE)?)((?: \S*[^a-z \n]\S*)*)  +\S", text.partition("Commands:\n")[2])
+    listed = re.findall(r"(?m)^  ([a-z]+(?: [a-z][a-z-]*)*?(?: TYPE)?)((?: \S*[^a-z \n-]\S*)*)  +\S", text.partition("Commands:\n")[2])
     names = [name for name, _ in listed if name in table.verbs]
     assert names == list(table.verbs), (names, list(table.verbs))
     options = options_of_help(text)
