@@ -172,6 +172,7 @@ static void report(Core *core, Instant now, bool is_lost) {
         effect->text = g_strdup(transition->detail);
         FOREACH (const Alert, alert, alerts) {
                 bool applies = is_lost && alert->is_default && !alert->disabled &&
+                               !value_find(core->value, RECORD_ALERT, alert->id)->newer &&
                                peer_is_among(value_peer(core->value, core->node_id), alert->senders);
 
                 if (!applies && !strv_has(quorum->alerts, alert->id))
