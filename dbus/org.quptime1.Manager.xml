@@ -432,8 +432,10 @@
       compares the text with the version that the text names. It merges the differences, field by field, with later
       changes. Returns the resulting configuration version. All options are optional:
       - base_version (t): Overrides the version in the text.
-      - adopt (b): Imports a backup or a file of qu. Checks and alerts are added, or replace those with the same ID.
+      - adopt (b): Restores a backup. Checks and alerts are added, or replace those with the same ID.
         Nothing is removed, and peers are unchanged.
+      - replace (b): The text lists all checks, alerts and windows, matched by name. See quptime-git(7). Only quctl
+        reads {file: PATH}.
       - change_peers (b): Allows changes to peers, such as their addresses.
       - remove_node (s): Allows the text to omit this node, which is then removed.
 

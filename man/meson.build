@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 install_man('quctl.1', 'quptimed.8', 'quptime.service.8', 'quptime-journal.7', 'quptime-templates.7')
 
-install_man('quptime-runner.8')
+install_man('quptime-runner.8', 'quptime-import.1')
 
 # the interfaces' XML is what the bus installs and what integrators read; this page is made of it
 interfaces_manual = custom_target(
@@ -50,6 +50,7 @@ endif
 foreach page, name : {
         'overview': 'quptime',
         'checks': 'quptime-checks',
+        'git': 'quptime-git',
         'maintenance': 'quptime-maintenance',
         'notifications': 'quptime-notifications',
         'nodes': 'quptime-nodes',

@@ -112,34 +112,6 @@ int document_templates_validate(const Document *document, const Document *before
         return 0;
 }
 
-static void warn(const char *field, const char *text, guint index, GPtrArray *warnings) {
-        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-        Diagnostic *warning;
-
-        if (validate(field, text, NULL, &diagnostic) >= 0)
-                return;
-        /* its place in the file is found by the field's name */
-        warning = diagnostic_new(0, 0, field,
-                        g_strdup_printf("line %u, column %u: %.*s; the default text is sent until the "
-                                        "template is fixed",
-                                        diagnostic->line, diagnostic->column,
-                                        (int) strcspn(diagnostic->text, "\n"), diagnostic->text));
-        diagnostic_prefix(warning, "alerts", index);
-        g_ptr_array_add(warnings, warning);
-}
-
-void document_templates_warn(const Document *document, GPtrArray *warnings) {
-        assert(document);
-        assert(warnings);
-
-        for (guint i = 0; document->alerts && i < document->alerts->len; i++) {
-                const Alert *alert = g_ptr_array_index(document->alerts, i);
-
-                warn(FIELD_SUBJECT_TEMPLATE, alert->subject_template, i, warnings);
-                warn(FIELD_BODY_TEMPLATE, alert->body_template, i, warnings);
-        }
-}
-
 /* ---- rendering ---- */
 
 static int render(const char *field, const char *text, const MessageContext *context, GString *to,

@@ -14,14 +14,13 @@
 #define FIELD_BODY_TEMPLATE "body_template"
 
 /* Returns -EINVAL unless both templates parse and stay within the limits for a sample. A template unchanged
- * from `before` (may be NULL) is skipped, so that a broken imported template does not block other edits. */
+ * from `before` (may be NULL) is skipped, so that a template of a newer version does not block other
+ * edits. */
 int alert_templates_validate(const Alert *alert, const Alert *before, Diagnostic **reterr);
 /* Validates the alert in a CHANGE_ADD or CHANGE_EDIT. Returns 0 for other changes and for malformed ones. */
 int change_templates_validate(const Value *value, const Change *change, Diagnostic **reterr);
 /* Validates all alerts. The diagnostic names a field such as "alerts[2].body_template". */
 int document_templates_validate(const Document *document, const Document *before, Diagnostic **reterr);
-/* For an imported configuration: adds a Diagnostic for each invalid template. */
-void document_templates_warn(const Document *document, GPtrArray *warnings);
 
 /* The result is valid UTF-8 without NUL. -EINVAL: the template does not parse, fails or exceeds a limit. */
 int template_render_subject(

@@ -134,6 +134,7 @@ static const ObjectType join_type = OBJECT_TYPE(InitArguments, "node", join_fiel
 
 typedef struct DocumentOptions {
         bool adopt;
+        bool replace;
         uint64_t base_version;
         bool change_peers;
         char *remove_node;
@@ -141,6 +142,7 @@ typedef struct DocumentOptions {
 
 static const Field document_fields[] = {
         FIELD(DocumentOptions, adopt, FIELD_BOOL),
+        FIELD(DocumentOptions, replace, FIELD_BOOL),
         FIELD(DocumentOptions, base_version, FIELD_UINT),
         FIELD(DocumentOptions, change_peers, FIELD_BOOL),
         FIELD(DocumentOptions, remove_node, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -222,6 +224,7 @@ static int call_with_document(const Request *request, sd_bus_error *reterr) {
                                         &(DocumentRequest){ .text = request->texts[0],
                                                         .base_version = options->base_version,
                                                         .adopt = options->adopt,
+                                                        .replace = options->replace,
                                                         .change_peers = options->change_peers,
                                                         .remove_node = options->remove_node,
                                                         .cause = cause },

@@ -8,9 +8,9 @@
 #include "base/list.h"
 #include "base/names.h"
 #include "base/text.h"
-#include "config/import-qu.h"
 #include "config/newer.h"
 #include "config/node-entries.h"
+#include "config/replace.h"
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
@@ -71,7 +71,7 @@ static bool reject_field(Judge *judge, const DocumentList *list, unsigned index,
 
 /* adopting */
 
-/* Keeps the cluster's objects and unknown fields that the imported file lacks. */
+/* Keeps the cluster's objects and unknown fields that the backup lacks. */
 static void keep_what_it_lacks(const DocumentList *list, Document *edited, const Document *current) {
         const Field *extra = &list->type->fields[list->type->n_fields - 1];
         g_autoptr(GHashTable) adopted = document_list_index(list, edited);
@@ -101,12 +101,15 @@ static void drop_peers(Document *document) {
 static bool adopt_text(Judge *judge) {
         const HandEditInput *input = judge->input;
         Diagnostic *diagnostic = NULL;
-        Document *edited;
+        Document *edited = judge->edited;
 
-        if (document_adopt_text(input->text, input->size, input->presets, input->next_id, input->userdata,
-                            &edited, input->warnings, &diagnostic) < 0)
+        if (document_resolve_secrets(edited, /* base= */ NULL, &diagnostic) < 0) {
+                g_free(diagnostic->text);
+                diagnostic->text = g_strdup("this file is not a backup, because its secrets are hidden; use "
+                                            "\"quctl config apply\" without --adopt");
                 return reject_diagnostic(judge, diagnostic);
-        judge->edited = edited;
+        }
+        document_fill_ids(edited, input->current, input->next_id, input->userdata);
         node_entries_adopt(edited, input->current->peers, input->warnings);
         drop_peers(edited);
         for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
@@ -147,13 +150,11 @@ static bool parse_text(Judge *judge) {
         Diagnostic *diagnostic = NULL;
         void *document = NULL;
 
-        if (judge->input->adopt)
-                return adopt_text(judge);
         if (yaml_parse(&document_type, judge->input->text, judge->input->size, YAML_KEEP_UNKNOWN, &document,
                             &diagnostic) < 0)
                 return reject_diagnostic(judge, diagnostic);
         judge->edited = document;
-        return true;
+        return !judge->input->adopt || adopt_text(judge);
 }
 
 /* the base */
@@ -181,6 +182,13 @@ static bool find_base(Judge *judge) {
                                            ? input->kept_text(version, input->userdata)
                                            : NULL;
         Document *last;
+
+        if (input->replace) {
+                replace_complete(judge->edited, input->current, input->next_id, input->userdata);
+                judge->base = document_copy(input->current);
+                judge->base_is_known = true;
+                return true;
+        }
 
         /* The daemon's own text. Its version can be ahead if the daemon was killed before it recorded the
          * commit. */
@@ -384,6 +392,8 @@ static bool merge(Judge *judge) {
         HandEdit *edit = judge->edit;
         g_autofree char *text = NULL;
 
+        if (input->replace)
+                replace_normalize(judge->edited);
         if (document_merge(judge->base, judge->edited, input->current, NULL, NULL, &edit->merged, &text) < 0)
                 return reject(judge, HAND_EDIT_CONFLICT, "The edit conflicts with a newer change: %s.",
                                 text);

@@ -49,9 +49,10 @@ typedef struct HandEditInput {
         bool asked;    /* a client sent the text; secrets may be masked */
         /* asked: overrides `version:` unless 0 */
         uint64_t base_version;
-        /* asked: import a file of qu. Checks and alerts are added, or replace those with the same ID. Peers
+        /* asked: restore a backup. Checks and alerts are added, or replace those with the same ID. Peers
          * do not change, and nothing is removed. */
         bool adopt;
+        bool replace;             /* config/replace.h */
         GPtrArray *warnings;      /* adopt: Diagnostics are added; may be NULL */
         const char *last_text;    /* what this node wrote last; NULL: nothing yet */
         const Document *current;  /* the committed document */

@@ -30,9 +30,9 @@ static Diagnostic *diagnose(const char *sentence, const Tree *tree) {
         return diagnostic;
 }
 
-/* warnings: of char *, or NULL for a strict reading */
-static int decode(const ObjectType *type, const Tree *tree, size_t size, unsigned flags, GPtrArray *warnings,
-                void **ret, char **reterr_text) {
+int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, unsigned flags, void **ret,
+                Diagnostic **reterr) {
+        g_autofree char *sentence = NULL;
         g_autoptr(GString) json = g_string_sized_new(2 * size + 2);
         int r;
 
@@ -40,49 +40,29 @@ static int decode(const ObjectType *type, const Tree *tree, size_t size, unsigne
                 g_string_append(json, "{}");
         else
                 tree_to_json(json, tree, type);
-        if (warnings)
-                r = codec_decode_leniently(type, json->str, json->len, warnings, ret, reterr_text);
-        else
-                r = codec_decode_as(type, json->str, json->len,
-                                CODEC_PEOPLE | (flags & YAML_KEEP_UNKNOWN ? CODEC_KEEP_UNKNOWN : 0), ret,
-                                reterr_text);
+        r = codec_decode_as(type, json->str, json->len,
+                        CODEC_PEOPLE | (flags & YAML_KEEP_UNKNOWN ? CODEC_KEEP_UNKNOWN : 0), ret, &sentence);
+        if (r < 0)
+                *reterr = diagnose(sentence, tree);
         explicit_bzero(json->str, json->len); /* it may have passwords */
         return r;
 }
 
-static int parse(const ObjectType *type, const char *text, size_t size, unsigned flags, GPtrArray *warnings,
-                void **ret, Diagnostic **reterr) {
-        g_autoptr(GPtrArray) sentences = warnings ? g_ptr_array_new_with_free_func(g_free) : NULL;
+int yaml_parse(const ObjectType *type, const char *text, size_t size, unsigned flags, void **ret,
+                Diagnostic **reterr) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(tree_freep) Tree *tree = NULL;
-        g_autofree char *sentence = NULL;
         int r;
 
         assert(type);
         assert(ret);
 
         r = tree_parse(text, size, &tree, &diagnostic);
-        if (r >= 0) {
-                r = decode(type, tree, size, flags, sentences, ret, &sentence);
-                if (r < 0)
-                        diagnostic = diagnose(sentence, tree);
-        }
-        for (unsigned i = 0; r >= 0 && warnings && i < sentences->len; i++)
-                g_ptr_array_add(warnings, diagnose(g_ptr_array_index(sentences, i), tree));
+        if (r >= 0)
+                r = yaml_decode(type, tree, size, flags, ret, &diagnostic);
         if (r < 0 && reterr)
                 *reterr = TAKE_PTR(diagnostic);
         return r;
-}
-
-int yaml_parse(const ObjectType *type, const char *text, size_t size, unsigned flags, void **ret,
-                Diagnostic **reterr) {
-        return parse(type, text, size, flags, /* warnings= */ NULL, ret, reterr);
-}
-
-int yaml_parse_leniently(const ObjectType *type, const char *text, size_t size, GPtrArray *warnings,
-                void **ret, Diagnostic **reterr) {
-        assert(warnings);
-        return parse(type, text, size, /* flags= */ 0, warnings, ret, reterr);
 }
 
 void yaml_locate(GPtrArray *diagnostics, const char *text, size_t size) {

@@ -5,6 +5,7 @@
  * the output of yaml_emit() back exactly. */
 
 #include "config/diagnostic.h"
+#include "config/yaml-tree.h"
 #include "model/field.h"
 
 typedef enum YamlFlags {
@@ -18,9 +19,9 @@ typedef enum YamlFlags {
  * is an empty object. */
 int yaml_parse(const ObjectType *type, const char *text, size_t size, unsigned flags, void **ret,
                 Diagnostic **reterr);
-/* For files of qu; see codec_decode_leniently(). */
-int yaml_parse_leniently(const ObjectType *type, const char *text, size_t size, GPtrArray *warnings,
-                void **ret, Diagnostic **reterr);
+/* The second half of yaml_parse(). size: of the text; reterr is required. */
+int yaml_decode(const ObjectType *type, const Tree *tree, size_t size, unsigned flags, void **ret,
+                Diagnostic **reterr);
 
 /* Adds the line and column of the field, or of its nearest parent, to diagnostics that have none. */
 void yaml_locate(GPtrArray *diagnostics, const char *text, size_t size);

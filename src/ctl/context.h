@@ -17,7 +17,7 @@ typedef enum ExitStatus {
         STATUS_USAGE = 2,
         STATUS_NO_DAEMON = 3,
         STATUS_NO_QUORUM = 4,
-        STATUS_DIFFERENT = 5, /* only config diff */
+        STATUS_DIFFERENT = 5, /* config diff, and apply with --replace or --dry-run */
         STATUS_UNHEALTHY = 6  /* only status */
 } ExitStatus;
 

@@ -42,7 +42,7 @@ static ExitStatus call_with(Context *context, const char *member, const Draft *d
         g_string_append_printf(json, ",\"options\":{\"adopt\":%s,\"change_peers\":%s,\"remove_node\":",
                         truth(draft->adopt), truth(draft->change_peers));
         codec_append_text(json, draft->remove_node);
-        g_string_append(json, "}}");
+        g_string_append(json, draft->replace ? ",\"replace\":true}}" : "}}");
         arguments = g_string_free(json, /* free_segment= */ FALSE);
         return daemon_try(context, member, arguments, ret, reterr);
 }
@@ -78,6 +78,7 @@ ExitStatus draft_apply(Context *context, const Draft *draft, uint64_t *ret_versi
 }
 
 ExitStatus draft_fail(ExitStatus status, const Draft *draft, const ClientError *error) {
+        g_autofree char *located = NULL;
         unsigned line, column;
         int used = 0;
 
@@ -86,6 +87,10 @@ ExitStatus draft_fail(ExitStatus status, const Draft *draft, const ClientError *
 
         if (!error->name)
                 return status; /* printed already */
+        if (draft->replace) {
+                located = config_files_locate(draft->replace, error->text);
+                return fail(status, "%s", located ?: error->text);
+        }
         if (sscanf(error->text, "line %u:%u: %n", &line, &column, &used) == 2 && used > 0)
                 return fail(status, "%s:%u:%u: %s", draft->label, line, column, error->text + used);
         if (strcmp(error->name, BUS_ERROR_CONFLICT) == 0 && !strstr(error->text, "config show"))

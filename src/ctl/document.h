@@ -4,12 +4,14 @@
 /* Reads, compares and applies the cluster configuration through the daemon. */
 
 #include "ctl/call.h"
+#include "ctl/config-files.h"
 
 /* A configuration that is not applied yet. */
 typedef struct Draft {
         const char *text;
         const char *label; /* file name for messages */
         bool adopt;
+        const ConfigFiles *replace; /* the files of --replace, or NULL */
         /* by draft_allow_peers() */
         bool change_peers;
         const char *remove_node; /* NULL: none */

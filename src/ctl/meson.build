@@ -5,6 +5,7 @@ room_sources = files(
         'change.c',
         'check-list.c',
         'complete.c',
+        'config-files.c',
         'document.c',
         'editor.c',
         'fields.c',

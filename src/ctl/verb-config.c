@@ -9,7 +9,6 @@
 #include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/list.h"
-#include "config/import-qu.h"
 #include "config/merge.h"
 #include "config/secrets.h"
 #include "config/settings.h"
@@ -26,9 +25,12 @@
 #include "ctl/verbs.h"
 
 #define ADOPT_FLAG                                                                                          \
+        { .name = "adopt", .type = FLAG_BOOL, .help = "Restore checks and alerts from a backup" }
+
+#define REPLACE_FLAG                                                                                        \
         {                                                                                                   \
-                .name = "adopt", .type = FLAG_BOOL,                                                         \
-                .help = "Import checks and alerts from a backup or a file of qu"                            \
+                .name = "replace", .type = FLAG_BOOL,                                                       \
+                .help = "Match by name, and remove what the files do not list"                              \
         }
 
 /* ---- show ---- */
@@ -117,12 +119,7 @@ static int check_templates(const Document *document, Diagnostic **reterr) {
 }
 
 /* Asks the daemon only if an alert has a type that is not built in. */
-static GPtrArray *presets_for(Context *context, const char *text) {
-        g_autoptr(GPtrArray) ignored = diagnostic_list_new();
-        _cleanup_(document_freep) Document *document = NULL;
-
-        if (yaml_parse_leniently(&document_type, text, strlen(text), ignored, (void **) &document, NULL) < 0)
-                return NULL;
+static GPtrArray *presets_for(Context *context, const Document *document) {
         context->lookup = true;
         FOREACH (const Alert, alert, document->alerts)
                 if (alert_kind(alert) == ALERT_PRESET && !preset_built_in(alert->type_name))
@@ -130,21 +127,18 @@ static GPtrArray *presets_for(Context *context, const char *text) {
         return NULL;
 }
 
-static int check_text(Context *context, const char *text, bool adopt, Document **ret, GPtrArray *warnings,
-                Diagnostic **reterr) {
+static int check_text(Context *context, const char *text, Document **ret, Diagnostic **reterr) {
         _cleanup_(document_freep) Document *document = NULL;
-        g_autoptr(GPtrArray) presets = presets_for(context, text);
+        g_autoptr(GPtrArray) presets = NULL;
         const size_t size = strlen(text);
         void *parsed = NULL;
         int r;
-
-        if (adopt)
-                return document_adopt_text(text, size, presets, next_id, NULL, ret, warnings, reterr);
 
         r = yaml_parse(&document_type, text, size, 0, &parsed, reterr);
         if (r < 0)
                 return r;
         document = parsed;
+        presets = presets_for(context, document);
         document_fill_ids(document, /* base= */ NULL, next_id, NULL);
         assume_kept(document);
         r = document_bind(document, /* before= */ NULL, presets, reterr);
@@ -168,11 +162,8 @@ static const char *plural(unsigned n) {
         return n == 1 ? "" : "s";
 }
 
-static const Flag check_flags[] = { ADOPT_FLAG, {} };
-
 static ExitStatus run_check(Context *context, const Arguments *arguments) {
         const char *path = arguments_word(arguments, 0), *label = label_of(path);
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(document_freep) Document *document = NULL;
         _cleanup_(secret_freep) char *text = NULL;
@@ -184,12 +175,7 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
         if (status != STATUS_DONE)
                 return status;
 
-        r = check_text(context, text, arguments_bool(arguments, "adopt"), &document, warnings, &diagnostic);
-        for (unsigned i = 0; i < warnings->len; i++) {
-                g_autofree char *warning = diagnostic_to_string(g_ptr_array_index(warnings, i), label);
-
-                warn("%s", warning);
-        }
+        r = check_text(context, text, &document, &diagnostic);
         if (r < 0) {
                 g_autofree char *problem = diagnostic_to_string(diagnostic, label);
 
@@ -210,31 +196,70 @@ const Verb verb_config_check = {
         .help = "Validate a configuration file",
         .more = "This command needs no daemon. If FILE is \"-\", standard input is read.\n"
                 "To compare the file with the running cluster, run \"quctl config diff\".\n",
-        .flags = check_flags,
         .run = run_check,
 };
 
 /* ---- diff ---- */
 
-static const Flag diff_flags[] = { ADOPT_FLAG, {} };
+typedef struct Proposal {
+        ConfigFiles files;
+        char *text;
+        Draft draft;
+        GPtrArray *differences;
+} Proposal;
 
-static ExitStatus run_diff(Context *context, const Arguments *arguments) {
+static void proposal_done(Proposal *proposal) {
+        config_files_done(&proposal->files);
+        (void) secret_free(proposal->text);
+        g_clear_pointer(&proposal->differences, g_ptr_array_unref);
+}
+
+static ExitStatus proposal_read(Proposal *proposal, Context *context, const Arguments *arguments) {
         const char *path = arguments_word(arguments, 0);
-        g_autoptr(GPtrArray) differences = NULL, warnings = NULL;
+        const size_t n = arguments_n_words(arguments);
+
+        proposal->draft = (Draft){ .label = n > 1 ? "the configuration" : label_of(path),
+                .adopt = arguments_bool(arguments, "adopt") };
+        if (!arguments_bool(arguments, "replace"))
+                return n > 1 || g_file_test(path, G_FILE_TEST_IS_DIR)
+                                       ? fail(STATUS_USAGE, "A directory or several files need --replace.")
+                                       : read_file(context, path, &proposal->text);
+        if (proposal->draft.adopt)
+                return fail(STATUS_USAGE, "--adopt cannot be combined with --replace.");
+
+        for (size_t i = 0; i < n; i++) {
+                ExitStatus status =
+                                config_files_add(&proposal->files, context, arguments_word(arguments, i));
+
+                if (status != STATUS_DONE)
+                        return status;
+        }
+        proposal->draft.replace = &proposal->files;
+        proposal->text = yaml_emit(
+                        &document_type, proposal->files.document, /* comment= */ NULL, /* flags= */ 0);
+        return STATUS_DONE;
+}
+
+/* Reads the files and asks the daemon what they would change. */
+static ExitStatus proposal_init(Proposal *proposal, Context *context, const Arguments *arguments) {
         _cleanup_(client_error_done) ClientError error = { 0 };
-        _cleanup_(secret_freep) char *text = NULL;
-        Draft draft = { .label = label_of(path), .adopt = arguments_bool(arguments, "adopt") };
+        g_autoptr(GPtrArray) warnings = NULL;
         ExitStatus status;
 
-        status = read_file(context, path, &text);
+        status = proposal_read(proposal, context, arguments);
         if (status != STATUS_DONE)
                 return status;
-        draft.text = text;
-        status = draft_check(context, &draft, &differences, &warnings, &error);
+        proposal->draft.text = proposal->text;
+        status = draft_check(context, &proposal->draft, &proposal->differences, &warnings, &error);
         if (status != STATUS_DONE)
-                return draft_fail(status, &draft, &error);
+                return draft_fail(status, &proposal->draft, &error);
+        warnings_show(warnings, proposal->draft.label);
+        return STATUS_DONE;
+}
 
-        warnings_show(warnings, draft.label);
+static const Flag diff_flags[] = { ADOPT_FLAG, REPLACE_FLAG, {} };
+
+static ExitStatus show_plan(Context *context, const GPtrArray *differences) {
         if (context->json != JSON_OFF)
                 json_print_list(&document_change_type, differences, context->json);
         else if (!context->quiet) {
@@ -244,9 +269,16 @@ static ExitStatus run_diff(Context *context, const Arguments *arguments) {
         return differences->len > 0 ? STATUS_DIFFERENT : STATUS_DONE;
 }
 
+static ExitStatus run_diff(Context *context, const Arguments *arguments) {
+        _cleanup_(proposal_done) Proposal proposal = {};
+        ExitStatus status = proposal_init(&proposal, context, arguments);
+
+        return status == STATUS_DONE ? show_plan(context, proposal.differences) : status;
+}
+
 const Verb verb_config_diff = {
         .name = "config diff",
-        .args = "FILE",
+        .args = "FILE [FILE]",
         .help = "Show what a configuration file would change",
         .more = "If FILE is \"-\", standard input is read. Secrets are compared but not shown.\n"
                 "The exit status is 5 if there are differences.\n",
@@ -262,6 +294,8 @@ static const Flag apply_flags[] = {
                         .type = FLAG_BOOL,
                         .help = "Remove checks, alerts and nodes without asking" },
         ADOPT_FLAG,
+        REPLACE_FLAG,
+        { .name = "dry-run", .type = FLAG_BOOL, .help = "Only show what would change" },
         {},
 };
 
@@ -277,6 +311,10 @@ static ExitStatus confirm(
                 question = g_strdup_printf("Remove %s?", removed);
                 return ask_yes(question) ? STATUS_DONE : fail(STATUS_FAILED, ABORTED_TEXT);
         }
+        if (!yes && draft->replace && list_length(draft->replace->document->checks) == 0)
+                return fail(STATUS_FAILED,
+                                "There is no check in %s. Nothing was changed. To remove %s, use --yes.",
+                                draft->label, removed);
         if (!yes && peer)
                 return fail(STATUS_FAILED,
                                 "%s does not list node %s. Nothing was changed. Add the node to the file, "
@@ -288,49 +326,46 @@ static ExitStatus confirm(
 }
 
 static ExitStatus run_apply(Context *context, const Arguments *arguments) {
-        const char *path = arguments_word(arguments, 0);
-        g_autoptr(GPtrArray) differences = NULL, warnings = NULL;
         _cleanup_(client_error_done) ClientError error = { 0 };
-        _cleanup_(secret_freep) char *text = NULL;
-        Draft draft = { .label = label_of(path), .adopt = arguments_bool(arguments, "adopt") };
+        _cleanup_(proposal_done) Proposal proposal = {};
+        Draft *draft = &proposal.draft;
         uint64_t version = 0;
         ExitStatus status;
 
-        status = read_file(context, path, &text);
+        status = proposal_init(&proposal, context, arguments);
         if (status != STATUS_DONE)
                 return status;
-        draft.text = text;
-        status = draft_check(context, &draft, &differences, &warnings, &error);
-        if (status != STATUS_DONE)
-                return draft_fail(status, &draft, &error);
-        warnings_show(warnings, draft.label);
-        if (differences->len == 0) {
+        if (proposal.differences->len == 0)
                 inform(context, "no changes");
+        if (arguments_bool(arguments, "dry-run"))
+                return show_plan(context, proposal.differences);
+        if (proposal.differences->len == 0) {
                 if (context->json != JSON_OFF)
                         json_print("{}", context->json);
                 return STATUS_DONE;
         }
 
         if (wants_text(context))
-                differences_show(context, differences);
-        status = confirm(context, differences, &draft, arguments_bool(arguments, "yes"));
+                differences_show(context, proposal.differences);
+        status = confirm(context, proposal.differences, draft, arguments_bool(arguments, "yes"));
         if (status != STATUS_DONE)
                 return status;
-        draft_allow_peers(&draft, differences);
-        status = draft_apply(context, &draft, &version, &error);
+        draft_allow_peers(draft, proposal.differences);
+        status = draft_apply(context, draft, &version, &error);
         if (status != STATUS_DONE)
-                return draft_fail(status, &draft, &error);
+                return draft_fail(status, draft, &error);
         inform(context, "cluster version now %" G_GUINT64_FORMAT, version);
-        return STATUS_DONE;
+        return draft->replace ? STATUS_DIFFERENT : STATUS_DONE;
 }
 
 const Verb verb_config_apply = {
         .name = "config apply",
-        .args = "FILE",
+        .args = "FILE [FILE]",
         .help = "Apply a configuration file",
         .more = "If FILE is \"-\", standard input is read. Changes made in the cluster since the\n"
                 "file's \"version:\" are kept. On a terminal, quctl asks before removing anything.\n"
-                "To preview the changes, run \"quctl config diff\".\n",
+                "\nWith --replace, the files or directories list all checks, alerts and windows.\n"
+                "The exit status is then 5 if anything changed. See \"man quptime-git\".\n",
         .flags = apply_flags,
         .method = "ApplyDocument",
         .run = run_apply,

@@ -320,21 +320,6 @@ int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **r
         return 0;
 }
 
-/* ---- import from qu ---- */
-
-int identity_files_adopt(IdentityFiles *files, char **reterr_text) {
-        int r;
-
-        assert(files);
-        assert(files->config);
-
-        r = node_save(files->paths, files->config);
-        if (r < 0)
-                *reterr_text = g_strdup_printf("Cannot write %s/" FILE_NODE ": %s.",
-                                files->paths->config_dir, g_strerror(-r));
-        return r;
-}
-
 /* ---- node.yaml ---- */
 
 int identity_files_update(IdentityFiles *files, const char *name, const char *text) {

@@ -51,9 +51,6 @@ DEFINE_CLEANUP(NewNode, new_node_free);
 /* new_node is consumed on success. The database must already exist. */
 int identity_files_commit_init(IdentityFiles *files, NewNode *new_node, char **reterr_text);
 
-/* Adds the state ID to a node.yaml of qu. */
-int identity_files_adopt(IdentityFiles *files, char **reterr_text);
-
 /* Sets a text field of node.yaml. The running daemon uses the text even if writing fails. */
 int identity_files_update(IdentityFiles *files, const char *name, const char *text);
 

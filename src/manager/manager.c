@@ -185,9 +185,11 @@ int manager_start(Manager *m, char **reterr_text) {
         }
 
         if (!m->files->config->state_id || !*m->files->config->state_id) {
-                r = manager_import_qu(m, reterr_text);
-                if (r < 0)
-                        return r;
+                *reterr_text = g_strdup_printf("%s/" FILE_NODE
+                                               " has no state_id. If these are the files of qu, move them "
+                                               "away and see \"man quptime-import\".",
+                                m->files->paths->config_dir);
+                return -EBADMSG;
         }
         r = identity_files_open_database(m->files, m->event, &store, &durable, reterr_text);
         if (r < 0)

@@ -155,7 +155,8 @@ void manager_document_read(Manager *manager, manager_answer_t done, void *userda
 typedef struct DocumentRequest {
         const char *text;        /* at most DOCUMENT_MAX_BYTES */
         uint64_t base_version;   /* instead of the one in the text; 0: none */
-        bool adopt;              /* import a cluster.yaml of qu */
+        bool adopt;              /* restore a backup */
+        bool replace;            /* config/replace.h */
         bool change_peers;       /* allow changes to peers */
         const char *remove_node; /* the peer that the text may omit, or NULL */
         const char *cause;       /* for the journal */

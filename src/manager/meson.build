@@ -15,7 +15,6 @@ room_sources = files(
         'hold-watch.c',
         'identity-database.c',
         'identity-files.c',
-        'import-qu.c',
         'init.c',
         'invitations.c',
         'invitee.c',

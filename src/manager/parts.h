@@ -20,8 +20,6 @@ int manager_initialize(
                 Manager *manager, const InitOptions *options, bool *ret_made_secret, char **reterr_text);
 /* "quctl init" with the settings of store/environment.h. */
 int manager_init_from_environment(Manager *manager, char **reterr_text);
-/* Creates the database from a cluster.yaml of qu. */
-int manager_import_qu(Manager *manager, char **reterr_text);
 /* Checks whether manager_listen() would succeed with this address. */
 int manager_try_listen(Manager *manager, const TransportIdentity *identity, const char *address,
                 uint16_t port, char **reterr_text);

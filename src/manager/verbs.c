@@ -93,6 +93,7 @@ static void edit(Manager *m, const DocumentRequest *request, bool check_only, ma
                                         .size = strlen(request->text),
                                         .base_version = request->base_version,
                                         .adopt = request->adopt,
+                                        .replace = request->replace,
                                         .presets = presets,
                                         .check_only = check_only,
                                         .change_peers = request->change_peers,

@@ -57,13 +57,6 @@ int decoder_fail_type(Decoder *decoder, const Place *place, const char *wanted) 
                         wanted);
 }
 
-/* Turns the error into a warning. Returns false in strict mode. */
-bool decoder_warn(Decoder *decoder) {
-        if (decoder->warnings)
-                g_ptr_array_add(decoder->warnings, g_steal_pointer(&decoder->text));
-        return decoder->warnings;
-}
-
 size_t decoder_limit(const Decoder *decoder, const Field *field) {
         if (is_shown(decoder))
                 return SIZE_MAX;
@@ -85,12 +78,8 @@ static int decode_text(Decoder *decoder, const Place *place, size_t limit, const
                 return decoder_fail_syntax(decoder, place);
 
         value = scan_text_value(&text, &size);
-        if (size > limit) {
-                r = decoder_fail(decoder, place, "longer than %zu bytes", limit);
-                if (!decoder_warn(decoder))
-                        return r;
-                *g_utf8_find_prev_char(value, value + limit + 1) = '\0';
-        }
+        if (size > limit)
+                return decoder_fail(decoder, place, "longer than %zu bytes", limit);
 
         *ret = g_steal_pointer(&value);
         return 0;

@@ -16,8 +16,7 @@ typedef struct Place {
 typedef struct Decoder {
         unsigned flags; /* CodecFlags */
         Scan scan;
-        char *text;          /* the error message */
-        GPtrArray *warnings; /* of char *; NULL: decode strictly */
+        char *text; /* the error message */
 } Decoder;
 
 static inline bool is_for_users(const Decoder *decoder) {
@@ -34,6 +33,5 @@ int decoder_fail(Decoder *decoder, const Place *place, const char *format, ...) 
 int decoder_fail_syntax(Decoder *decoder, const Place *place);
 int decoder_fail_type(Decoder *decoder, const Place *place, const char *wanted);
 
-bool decoder_warn(Decoder *decoder);
 size_t decoder_limit(const Decoder *decoder, const Field *field);
 int decoder_read_value(Decoder *decoder, const Field *field, const Place *place, void *object);

@@ -7,7 +7,6 @@
 #include <string.h>
 
 #include "config/hand-edit.h"
-#include "config/import-qu.h"
 #include "config/merge.h"
 #include "config/validate.h"
 #include "config/yaml.h"
@@ -45,27 +44,14 @@ static char *next_id(void *userdata) {
         return g_strdup_printf("fuzz-%u", ++*(unsigned *) userdata);
 }
 
-static void check_adoption(const char *text, size_t size) {
-        _cleanup_(document_freep) Document *document = NULL;
-        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
-        unsigned n_ids = 0;
-
-        if (document_adopt_text(text, size, NULL, next_id, &n_ids, &document, warnings, &diagnostic) < 0) {
-                if (!diagnostic)
-                        abort();
-                return;
-        }
-        if (document_validate(document, NULL) < 0)
-                abort();
-}
-
-static void check_hand_edit(const char *text, size_t size) {
+static void check_hand_edit(const char *text, size_t size, bool adopt, bool replace) {
         _cleanup_(document_freep) Document *current = document_new();
         unsigned n_ids = 0;
         const HandEditInput input = {
                 .text = text,
                 .size = size,
+                .adopt = adopt,
+                .replace = replace,
                 .current = current,
                 .next_id = next_id,
                 .userdata = &n_ids,
@@ -85,7 +71,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         check_round_trip(&document_type, text, size, 0);
         check_round_trip(&node_config_type, text, size, 0);
         check_round_trip(&trust_file_type, text, size, 0);
-        check_adoption(text, size);
-        check_hand_edit(text, size);
+        check_hand_edit(text, size, /* adopt= */ false, /* replace= */ true);
+        check_hand_edit(text, size, /* adopt= */ false, /* replace= */ false);
+        check_hand_edit(text, size, /* adopt= */ true, /* replace= */ false);
         return 0;
 }

@@ -23,6 +23,8 @@ foreach t : [
         'faults',
         'credentials',
         'config',
+        'replace',
+        'import',
         'silent_targets',
         'verbs',
         'runner',

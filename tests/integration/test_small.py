@@ -138,8 +138,7 @@ def test_another_id_than_the_clusters_refuses_to_start():
         node.start()
 
 
-def test_a_directory_of_the_original_is_taken_over():
-    """node.yaml without a state id, and a cluster.yaml that today's rules would refuse."""
+def test_a_directory_of_the_original_is_left_alone():
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
         node.stop()
@@ -148,19 +147,10 @@ def test_a_directory_of_the_original_is_taken_over():
         (node.dir / "node.yaml").write_text("\n".join(lines) + "\n")
         shutil.rmtree(node.dir / "state")
         (node.dir / "register.mark").unlink(missing_ok=True)  # which the original does not write
-        (node.dir / "cluster.yaml").write_text(
-            "version: 41\nupdated_by: x\npeers: []\nchecks:\n"
-            "- name: db\n  type: tcp\n  target: 127.0.0.1:1\n  interval: 5s\n  timeout: 30s\n  alert_ids: [gone]\n"
-            "alerts:\n- id: a1\n  name: oncall\n  type: discord\n  discord_webhook: https://example.com/x\n")
-        node.start()
-        wait_for("it leads", lambda: node.status()["master"] == node.node_id)
-        status = node.status()
-        assert [c["name"] for c in status["checks"]] == ["db"] and status["version"] >= 41, status
-        assert "oncall" in node.quctl("alert", "list").stdout
-        assert "timeout" in node.text() and "gone" in node.text(), node.text()
-        node.stop()
-        node.start()
-        assert [c["name"] for c in node.status()["checks"]] == ["db"]
+        (node.dir / "cluster.yaml").write_text("version: 41")
+        node.start(wait=False)
+        assert node.process.wait(20 * harness.PATIENCE) != 0 and "quptime-import" in node.text()
+        assert (node.dir / "cluster.yaml").read_text() == "version: 41"
 
 
 def test_sockets_of_systemd_and_its_notifications():

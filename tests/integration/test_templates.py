@@ -2,7 +2,6 @@
 """Alerts with texts of their own: refused, rendered, sent, and given up for the default text."""
 
 import os
-import shutil
 
 import harness
 from harness import Cluster, HttpTarget, SmtpReceiver, Webhook, wait_for
@@ -92,29 +91,6 @@ def test_what_fails_falls_back():
             for n in cluster.nodes))
     for server in http, smtp, hook:
         server.stop()
-
-
-def test_what_an_original_has_is_kept():
-    with Cluster(1) as cluster:
-        node = cluster.up().nodes[0]
-        node.stop()
-        lines = [line for line in (node.dir / "node.yaml").read_text().splitlines()
-                 if not line.startswith("state_id")]
-        (node.dir / "node.yaml").write_text("\n".join(lines) + "\n")
-        shutil.rmtree(node.dir / "state")
-        (node.dir / "register.mark").unlink(missing_ok=True)
-        (node.dir / "cluster.yaml").write_text(
-            "version: 41\nalerts:\n- name: broken\n  type: telegraph\n- id: a1\n  name: oncall\n  type: discord\n"
-            "  discord_webhook: https://example.com/x\n  body_template: 'a {{lower .Verb}}'\n")
-        node.start()
-        wait_for("it leads", lambda: node.status()["master"] == node.node_id)
-        warning = "cluster.yaml:9:18: alerts[1].body_template: line 1, column 5: function \"lower\" not defined" \
-                  "; the default text is sent until the template is fixed"
-        assert warning in node.text(), node.text()
-        done = node.quctl("alert", "render", "oncall", check=False)
-        assert done.returncode == 1 and 'function "lower" not defined' in done.stderr, done
-        node.quctl("alert", "edit", "oncall", "--default=true")
-        assert node.quctl("alert", "edit", "oncall", "--body", "{{", check=False).returncode == 1
 
 
 if __name__ == "__main__":

@@ -50,8 +50,10 @@ def test_migrating_and_installation():
         for node in hosts.bed.nodes:
             node.run("sh", "-s", input=(ROOT / "units" / "post-install").read_text())
         hosts.run(installation.take("Verify the installation") + Page("README.md").take("Create a cluster"))
-        assert "checks[0].timeout" in hosts.run(page.take("Import checks and alerts"))
+        assert "timeout is out of range" in hosts.run(page.take("Import checks and alerts"))
         assert {mail.sender for mail in hosts.smtp.mails} == {"qu@example.com"}
+        with Page("docs/git.md") as git:
+            assert hosts.run(git.take("Apply a directory")).count('removed  check "website"') == 2
 
 
 def port_is_public(hosts):

@@ -460,21 +460,13 @@ static void test_refused_with_its_place(void) {
 
 static void test_adopted_with_a_warning(void) {
         _cleanup_(document_freep) Document *document = document_new();
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         Alert *alert = fixture_smtp("ops", "a@x.example", true);
-        const Diagnostic *warning;
 
         alert->subject_template = g_strdup("{{if}}");
         document->alerts = object_list_new(&alert_type);
         g_ptr_array_add(document->alerts, fixture_smtp("other", "a@x.example", true));
         g_ptr_array_add(document->alerts, alert);
-        document_templates_warn(document, warnings);
-        g_assert_cmpuint(warnings->len, ==, 1);
-        warning = g_ptr_array_index(warnings, 0);
-        g_assert_cmpstr(warning->field, ==, "alerts[1].subject_template");
-        g_assert_nonnull(strstr(warning->text, "line 1, column 5: missing value for if; the default text"));
-
         g_assert_cmpint(document_templates_validate(document, NULL, &diagnostic), ==, -EINVAL);
         g_assert_cmpstr(diagnostic->field, ==, "alerts[1].subject_template");
         g_assert_cmpint(document_templates_validate(document, document, NULL), ==, 0);

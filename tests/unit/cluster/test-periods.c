@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/limits.h"
 #include "cluster/periods.h"
-#include "config/import-qu.h"
 #include "planner.h"
 
 #define MINUTE(n) (1798761600 * USEC_PER_SEC + USEC_PER_MINUTE * (n)) /* from 2027-01-01T00:00:00Z */
@@ -128,20 +127,6 @@ static void test_whole_configuration(void) {
         assert_refused(planner_apply(&p, document), "maintenance[0].checks: there is no check \"game-0\"");
 }
 
-static void test_backup_keeps_windows(void) {
-        static const char text[] = "maintenance: [{name: a}, {name: b, all: true, schedule: daily UTC}]\n";
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
-        _cleanup_(document_freep) Document *document = NULL;
-        Diagnostic *diagnostic;
-        PLANNER(p);
-
-        g_assert_cmpint(document_adopt_text(text, strlen(text), NULL, planner_id, &p, &document, warnings,
-                                        &diagnostic),
-                        ==, 0);
-        assert_done(planner_apply(&p, document));
-        g_assert_cmpstr(((const Maintenance *) first(&p, RECORD_WINDOW))->name, ==, "b");
-}
-
 static void test_period_without_a_window(void) {
         g_autoptr(GPtrArray) list = NULL;
         PLANNER(p);
@@ -190,7 +175,6 @@ int main(int argc, char **argv) {
                         test_new_schedule_keeps_the_current_occurrence);
         g_test_add_func("/periods/window-follows-its-checks", test_window_follows_its_checks);
         g_test_add_func("/periods/whole-configuration", test_whole_configuration);
-        g_test_add_func("/periods/backup-keeps-windows", test_backup_keeps_windows);
         g_test_add_func("/periods/period-without-a-window", test_period_without_a_window);
         g_test_add_func("/periods/rules-and-limits", test_rules_and_limits);
         return g_test_run();

@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
         ['config-hand-edit', files('test-hand-edit.c'), pure_dep],
-        ['config-import-qu', files('test-import-qu.c'), pure_dep],
         ['config-merge', files('test-merge.c'), pure_dep],
         ['config-settings', files('test-settings.c'), pure_dep],
         ['config-validate', files('test-validate.c'), pure_dep],

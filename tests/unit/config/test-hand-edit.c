@@ -464,8 +464,9 @@ static void test_adopted(void) {
                                    "peers:\n"
                                    "  - {node_id: elsewhere, advertise: 'z:1'}\n"
                                    "checks:\n"
-                                   "  - {name: cache, type: tcp, target: 'c:1', interval: 1s, timeout: 5s}\n"
-                                   "  - {id: c1, name: homepage, type: http, target: 'https://new/'}\n";
+                                   "  - {name: cache, type: tcp, target: 'c:1', interval: 1s}\n"
+                                   "  - {id: c1, name: homepage, type: http, target: 'https://new/'}\n"
+                                   "maintenance: [{name: b, all: true, schedule: daily UTC}]\n";
         g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         _cleanup_(hand_edit_freep) HandEdit *edit = NULL;
         g_autofree char *lines = NULL;
@@ -479,10 +480,10 @@ static void test_adopted(void) {
         g_assert_cmpstr(lines, ==,
                         "~ check \"homepage\": target: \"https://h/\" -> \"https://new/\"\n"
                         "~ check \"homepage\": interval: 1m0s -> (none)\n"
-                        "+ check \"cache\"\n");
+                        "+ check \"cache\"\n"
+                        "+ window \"b\"\n");
         g_assert_null(edit->removed_peer);
-        g_assert_cmpuint(warnings->len, ==, 2);
-        g_assert_cmpuint(((Diagnostic *) warnings->pdata[0])->line, ==, 5);
+        g_assert_cmpuint(warnings->len, ==, 0);
         node_done(&node);
 }
 

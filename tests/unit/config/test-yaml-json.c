@@ -6,6 +6,7 @@
 #include "config/yaml.h"
 #include "model/credential.h"
 #include "model/document.h"
+#include "model/setting.h"
 #include "wire/codec.h"
 
 static char *to_json(const char *text, const ObjectType *type) {
@@ -172,6 +173,14 @@ static void test_documents(void) {
 
                         g_free(peer->node_id); /* it needs one */
                         peer->node_id = g_strdup_printf("n%u", j);
+                }
+                FOREACH (Alert, alert, document->alerts) { /* only presets have settings, with short names */
+                        g_autofree char *url = some_text(rand);
+
+                        g_free(alert->type_name);
+                        alert->type_name = g_strdup(i % 2 ? "smtp" : "slack");
+                        object_clear_field(object_field(&alert_type, "settings"), alert);
+                        alert_set(alert, "url", i % 2 ? NULL : url);
                 }
                 text = yaml_emit(&document_type, document, NULL, YAML_END_MARK);
                 g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, &back,

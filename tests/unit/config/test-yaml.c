@@ -26,14 +26,6 @@ static Document *parse_flags(const char *text, unsigned flags) {
         return parsed(r, text, document, diagnostic);
 }
 
-static Document *parse_leniently(const char *text, GPtrArray *warnings) {
-        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
-        void *document = NULL;
-        int r = yaml_parse_leniently(&document_type, text, strlen(text), warnings, &document, &diagnostic);
-
-        return parsed(r, text, document, diagnostic);
-}
-
 static Document *parse(const char *text) {
         return parse_flags(text, 0);
 }
@@ -268,42 +260,16 @@ static void test_limits(void) {
         g_autofree char *name = g_strnfill(NAME_MAX_BYTES, 'n');
         g_autofree char *good = g_strdup_printf("checks: [{type: tcp, name: %s}]\n", name);
         g_autofree char *bad = g_strdup_printf("checks: [{type: tcp, name: é%s}]\n", name);
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         g_autoptr(GString) peers = g_string_new("peers:\n");
-        _cleanup_(document_freep) Document *document = parse(good), *lax = NULL;
+        _cleanup_(document_freep) Document *document = parse(good);
         const Check *check = document->checks->pdata[0];
 
         g_assert_cmpstr(check->name, ==, name);
         assert_refused(bad, "f:1:28: checks[0].name: longer than 128 bytes");
-        lax = parse_leniently(bad, warnings);
-        check = lax->checks->pdata[0];
-        g_assert_cmpuint(strlen(check->name), ==, NAME_MAX_BYTES);
-        g_assert_cmpuint(warnings->len, ==, 1);
 
         for (unsigned i = 0; i <= PEERS_MAX; i++)
                 g_string_append_printf(peers, "  - {node_id: n%u}\n", i);
         assert_refused(peers->str, "f:1:1: peers: more than 64 entries");
-}
-
-static void test_lax(void) {
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
-        _cleanup_(document_freep) Document *document =
-                        parse_leniently("updated_at: never\n"
-                                        "upstreams: [a]\n"
-                                        "checks:\n"
-                                        "  - {name: a, type: ftp, interval: -1s, ip: -2}\n"
-                                        "  - {name: b, interval: 10ns}\n",
-                                        warnings);
-        Check *a = document->checks->pdata[0], *b = document->checks->pdata[1];
-        g_autofree char *first = diagnostic_to_string(warnings->pdata[1], NULL);
-
-        g_assert_cmpint((int) a->type, ==, -1);
-        g_assert_cmpint((int) b->type, ==, -1);
-        g_assert_cmpuint(a->interval, ==, 0);
-        g_assert_cmpuint(a->ip, ==, 0);
-        g_assert_cmpuint(b->interval, ==, 1);
-        g_assert_cmpuint(warnings->len, ==, 4);
-        g_assert_cmpstr(first, ==, "line 2:12: upstreams: no such field");
 }
 
 static void test_unknown_kept(void) {
@@ -594,14 +560,13 @@ static void test_numbers_round_trip(void) {
 
 static void test_node(void) {
         static const char text[] = "node_id: n1\nbind_port: 9901\ncluster_secret: '0123'\nfuture: 1\n";
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         g_autofree char *again = NULL;
         void *object = NULL;
 
         assert_refused_as(&node_config_type, text, 0, "f:4:9: future: no such field");
-        g_assert_cmpint(yaml_parse_leniently(&node_config_type, text, strlen(text), warnings, &object, NULL),
+        g_assert_cmpint(yaml_parse(&node_config_type, text, strlen(text) - strlen("future: 1\n"), 0, &object,
+                                        NULL),
                         ==, 0);
-        g_assert_cmpuint(warnings->len, ==, 1);
         again = yaml_emit(&node_config_type, object, "quptime: this node", 0);
         g_assert_cmpstr(again, ==,
                         "# quptime: this node\nnode_id: n1\nbind_port: 9901\ncluster_secret: '0123'\n");
@@ -615,17 +580,13 @@ static void test_trust(void) {
                                    "    - node_id: b21c\n"
                                    "      address: bravo:9901\n"
                                    "      fingerprint: sha256:00\n"
-                                   "      public_key_pem: \"\"\n"
                                    "      cert_pem: |\n"
                                    "        PEM\n"
                                    "      added_at: 2026-05-12T15:01:32.5+02:00\n";
-        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
         g_autofree char *again = NULL;
         void *object = NULL;
 
-        g_assert_cmpint(yaml_parse_leniently(&trust_file_type, text, strlen(text), warnings, &object, NULL),
-                        ==, 0);
-        g_assert_cmpuint(warnings->len, ==, 1);
+        g_assert_cmpint(yaml_parse(&trust_file_type, text, strlen(text), 0, &object, NULL), ==, 0);
         again = yaml_emit(&trust_file_type, object, NULL, 0);
         g_assert_cmpstr(again, ==,
                         "entries:\n  - node_id: b21c\n    address: bravo:9901\n    fingerprint: sha256:00\n"
@@ -715,7 +676,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/yaml/refused/many", test_refused_many);
         g_test_add_func("/yaml/refused/fields", test_refused_fields);
         g_test_add_func("/yaml/limits", test_limits);
-        g_test_add_func("/yaml/lax", test_lax);
         g_test_add_func("/yaml/credentials", test_credentials);
         g_test_add_func("/yaml/unknown/kept", test_unknown_kept);
         g_test_add_func("/yaml/unknown/becomes-known", test_unknown_becomes_known);

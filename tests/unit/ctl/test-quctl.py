@@ -1582,8 +1582,6 @@ class Config(Case):
             ("a: [", ":1:"),
         ):
             self.assertIn(says, self.error("config", "check", "-", input=bad, status=1))
-        warned = self.run_quctl("config", "check", "--adopt", "-", input=good.replace("'db:1'", "'db:1', later: 1"))
-        self.assertIn("warning: (standard input):2:", warned.stderr)
 
 
 class Doctor(Case):

@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "ctl/config-files.h"
+
+#include <dirent.h>
+#include <stdio.h>
+
+#include "base/calendar.h"
+#include "base/limits.h"
+#include "config/replace.h"
+#include "config/yaml.h"
+#include "ctl/ask.h"
+#include "ctl/text.h"
+
+#define DIRECTORY_DEPTH_MAX 8
+
+typedef struct File {
+        char *label;
+        char *directory;
+        Tree *tree;
+} File;
+
+typedef struct Origin {
+        const File *file;
+        char path[32]; /* within the file */
+} Origin;
+
+static void file_free(void *p) {
+        File *file = p;
+
+        g_free(file->label);
+        g_free(file->directory);
+        (void) tree_free(file->tree);
+        g_free(file);
+}
+
+void config_files_done(ConfigFiles *files) {
+        files->document = document_free(files->document);
+        g_clear_pointer(&files->files, g_ptr_array_unref);
+        g_clear_pointer(&files->origins, g_hash_table_unref);
+}
+
+static ExitStatus read_text(
+                ConfigFiles *files, Context *context, const char *path, const char *label, char **ret) {
+        int r = read_value(context, path, DOCUMENT_MAX_BYTES, ret);
+
+        if (r < 0)
+                return read_value_fail(r, label, DOCUMENT_MAX_BYTES);
+        /* as a failed command leaves it behind after ">" */
+        if (!(*ret)[strspn(*ret, " \r\n")])
+                return fail(STATUS_FAILED, "%s is empty. Fill it or remove it.", label);
+        files->size += strlen(*ret);
+        if (files->size > DOCUMENT_MAX_BYTES)
+                return read_value_fail(-EFBIG, "the configuration", DOCUMENT_MAX_BYTES);
+        return STATUS_DONE;
+}
+
+/* ---- {file: PATH} ---- */
+
+static ExitStatus include_file(
+                ConfigFiles *files, Context *context, const File *file, const char *name, Tree **at) {
+        g_autofree char *path = g_path_is_absolute(name) ? g_strdup(name)
+                                                         : g_build_filename(file->directory, name, NULL);
+        g_autofree char *label = g_strdup_printf("%s (from %s:%u)", path, file->label, (*at)->line);
+        _cleanup_(secret_freep) char *text = NULL;
+        ExitStatus status = read_text(files, context, path, label, &text);
+        Tree *scalar;
+        size_t n;
+
+        if (status != STATUS_DONE)
+                return status;
+        n = strcspn(text, "\r\n");
+        if (text[n + strspn(text + n, "\r\n")]) /* several lines keep their last line break */
+                n = strlen(text);
+        scalar = g_malloc0(sizeof(Tree) + n + 1);
+        *scalar = (Tree){ .kind = TREE_SCALAR, .line = (*at)->line, .column = (*at)->column };
+        memcpy(scalar->text, text, n);
+        (void) tree_free(*at);
+        *at = scalar;
+        return STATUS_DONE;
+}
+
+static ExitStatus include_files(ConfigFiles *files, Context *context, const File *file, const Tree *tree) {
+        ExitStatus status = STATUS_DONE;
+
+        for (unsigned i = 0; tree && status == STATUS_DONE && i < list_length(tree->items); i++) {
+                Tree **item = (Tree **) &tree->items->pdata[i];
+                const Tree *name = tree_get(*item, "file");
+
+                if (name && name->kind == TREE_SCALAR && tree_n_pairs(*item) == 1)
+                        status = include_file(files, context, file, name->text, item);
+                else
+                        status = include_files(files, context, file, *item);
+        }
+        return status;
+}
+
+/* ---- combining ---- */
+
+static Origin *add_origin(ConfigFiles *files, const File *file, char *path_consumed) {
+        Origin *origin = g_new0(Origin, 1);
+
+        origin->file = file;
+        g_hash_table_insert(files->origins, path_consumed, origin);
+        return origin;
+}
+
+/* The cluster removes such a window, so each run would add it again. */
+static bool is_over(const Maintenance *window) {
+        usec_t earliest = usec_sub((usec_t) g_get_real_time(), maintenance_duration(window));
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        g_autofree char *error = NULL;
+
+        if (window->schedule)
+                return calendar_new(window->schedule, &calendar, &error) >= 0 &&
+                       calendar_next(calendar, earliest) == USEC_INFINITY;
+        return window->start > 0 && window->start <= earliest;
+}
+
+static void add_list(
+                ConfigFiles *files, const File *file, const DocumentList *list, const GPtrArray *objects) {
+        GPtrArray **all = document_list_at(list, files->document);
+
+        *all = *all ?: object_list_new(list->type);
+        for (unsigned i = 0; i < list_length(objects); i++) {
+                Origin *origin;
+
+                if (list->type == &maintenance_type && is_over(objects->pdata[i])) {
+                        warn("%s: the window \"%s\" is over and is ignored.", file->label,
+                                        document_list_label(list, objects->pdata[i]));
+                        continue;
+                }
+                origin = add_origin(files, file, g_strdup_printf("%s[%u]", list->name, (*all)->len));
+                (void) g_snprintf(origin->path, sizeof origin->path, "%s[%u]", list->name, i);
+                g_ptr_array_add(*all, object_copy(list->type, objects->pdata[i]));
+        }
+}
+
+static ExitStatus add_document(ConfigFiles *files, const File *file, const Document *document) {
+        for (size_t i = 0; i < document_type.n_fields; i++) {
+                const Field *field = &document_type.fields[i];
+                Origin *origin = g_hash_table_lookup(files->origins, field->name);
+
+                if (!replace_is_setting(field) || object_field_is_empty(field, document))
+                        continue;
+                if (origin)
+                        return fail(STATUS_FAILED, "Both %s and %s set %s. Remove one of the settings.",
+                                        origin->file->label, file->label, field->name);
+                origin = add_origin(files, file, g_strdup(field->name));
+                (void) g_strlcpy(origin->path, field->name, sizeof origin->path);
+                object_copy_field(field, files->document, document);
+        }
+        for (size_t i = DOCUMENT_CHECKS; i < DOCUMENT_N_LISTS; i++)
+                add_list(files, file, &document_lists[i], document_list_get(&document_lists[i], document));
+        return STATUS_DONE;
+}
+
+/* ---- reading ---- */
+
+static ExitStatus add_file(ConfigFiles *files, Context *context, const char *path) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        _cleanup_(document_freep) Document *document = NULL;
+        _cleanup_(secret_freep) char *text = NULL;
+        g_autofree char *error = NULL;
+        File *file = g_new0(File, 1);
+        ExitStatus status;
+
+        file->label = g_strdup(g_str_equal(path, "-") ? "(standard input)" : path);
+        file->directory = g_path_get_dirname(path);
+        g_ptr_array_add(files->files, file);
+        status = read_text(files, context, path, file->label, &text);
+        if (status == STATUS_DONE && tree_parse(text, strlen(text), &file->tree, &diagnostic) >= 0)
+                status = include_files(files, context, file, file->tree);
+        if (status != STATUS_DONE)
+                return status;
+
+        if (!diagnostic && yaml_decode(&document_type, file->tree, files->size, /* flags= */ 0,
+                                           (void **) &document, &diagnostic) >= 0)
+                return add_document(files, file, document);
+        error = diagnostic_to_string(diagnostic, file->label);
+        return fail(STATUS_FAILED, "%s", error);
+}
+
+static ExitStatus add_directory(
+                ConfigFiles *files, Context *context, const char *directory, unsigned depth) {
+        ExitStatus status = STATUS_DONE;
+        struct dirent **entries;
+        int n;
+
+        if (depth > DIRECTORY_DEPTH_MAX)
+                return fail(STATUS_FAILED, "%s is nested too deeply. Use at most %d levels.", directory,
+                                DIRECTORY_DEPTH_MAX);
+        n = scandir(directory, &entries, /* filter= */ NULL, versionsort);
+        if (n < 0)
+                return fail(STATUS_FAILED, "Cannot read %s: %s.", directory, g_strerror(errno));
+        for (int i = 0; i < n; i++) {
+                g_autofree struct dirent *entry = entries[i];
+                g_autofree char *path = g_build_filename(directory, entry->d_name, NULL);
+
+                if (status != STATUS_DONE || entry->d_name[0] == '.')
+                        continue;
+                if (g_file_test(path, G_FILE_TEST_IS_DIR))
+                        status = add_directory(files, context, path, depth + 1);
+                else if (g_str_has_suffix(path, ".yaml") || g_str_has_suffix(path, ".yml"))
+                        status = add_file(files, context, path);
+        }
+        free(entries);
+        return status;
+}
+
+ExitStatus config_files_add(ConfigFiles *files, Context *context, const char *path) {
+        unsigned n_before = list_length(files->files);
+        ExitStatus status;
+
+        if (!files->document) {
+                files->document = document_new();
+                files->files = g_ptr_array_new_with_free_func(file_free);
+                files->origins = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        }
+        if (!g_file_test(path, G_FILE_TEST_IS_DIR))
+                return add_file(files, context, path);
+        status = add_directory(files, context, path, /* depth= */ 0);
+        if (status == STATUS_DONE && files->files->len == n_before)
+                return fail(STATUS_FAILED, "%s contains no .yaml or .yml file. Nothing was changed.", path);
+        return status;
+}
+
+char *config_files_locate(const ConfigFiles *files, const char *error) {
+        g_autofree char *key = NULL, *text = NULL, *path = NULL;
+        const Origin *origin;
+        const Tree *at;
+        int used = 0;
+
+        (void) sscanf(error, "line %*u:%*u: %n", &used);
+        error += used;
+        key = g_strndup(error, strcspn(error, ".:"));
+        origin = g_hash_table_lookup(files->origins, key);
+        if (!origin)
+                return used > 0 ? g_strdup(error) : NULL;
+        text = g_strconcat(origin->path, error + strlen(key), NULL);
+        path = g_strndup(text, strcspn(text, ":"));
+        at = tree_find(origin->file->tree, path);
+        return g_strdup_printf("%s:%u:%u: %s", origin->file->label, at->line, at->column, text);
+}

@@ -1,0 +1,5 @@
+- {targets: ['127.0.0.1:22'], labels: {module: ssh}}
+- {targets: ['127.0.0.1:25'], labels: {module: mail}}
+- {targets: ['127.0.0.2'], labels: {module: ping}}
+- {targets: ['127.0.0.3'], labels: {module: soa}}
+- {targets: ['127.0.0.1:9'], labels: {module: rpc}}

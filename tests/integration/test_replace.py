@@ -1,0 +1,136 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""quctl config apply --replace."""
+
+import contextlib
+
+import yaml
+
+from harness import Cluster, main, wait_for
+
+CHECKS = """checks:
+  - {name: db, type: tcp, target: '127.0.0.1:1', alert_ids: [chat]}
+  - {name: web, type: http, target: 'http://127.0.0.1:1/', bearer: {file: ../token}, depends_on: [db]}
+"""
+ALERTS = """alerts:
+  - {name: chat, type: discord, url: {file: hook}}
+  - {name: phone, type: slack, url: {credential: phone}}
+maintenance:
+  - {name: weekly, all: true, schedule: Sun 03:00 UTC}
+  - {name: past, all: true, start: '2020-01-01T00:00:00Z'}
+  - {name: past too, all: true, schedule: 2020-01-01 UTC}
+"""
+
+
+class Repository:
+    def __init__(self, node):
+        self.node, self.path = node, node.dir.parent / "repository"
+        for name, text in (("a.yaml", ALERTS), ("sub/checks.yml", CHECKS), ("token", "hunter1\n"),
+                           ("hook", "http://127.0.0.1:1/hunter2\n"), (".github/ci.yaml", "on: push")):
+            self.write(name, text)
+
+    def write(self, name, text):
+        (self.path / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.path / name).write_text(text)
+
+    def apply(self, status, *options, paths=("",)):
+        before = self.node.status()["version"]
+        done = self.node.quctl("config", "apply", "--replace", *options, *(self.path / p for p in paths), check=False)
+        assert done.returncode == status and "hunter" not in done.stdout + done.stderr, done
+        assert self.node.status()["version"] == before + (status == 5 and "--dry-run" not in options)
+        return done.stdout + done.stderr
+
+    def change(self, *options):
+        output = self.apply(5, *options)
+        assert "no changes" in self.apply(0)
+        return output
+
+    def shown(self, key):
+        document = yaml.safe_load(self.node.quctl("config", "show").stdout)
+        return {entry["name"]: entry for entry in document.get(key, [])}
+
+
+@contextlib.contextmanager
+def repository(n=1):
+    with Cluster(n) as cluster:
+        yield Repository(cluster.up().nodes[-1])
+
+
+def test_the_files_decide():
+    with repository() as r:
+        r.node.quctl("check", "add", "tcp", "db", "127.0.0.1:2", "--interval", "7s")
+        r.node.quctl("check", "add", "tcp", "web", "127.0.0.1:2")
+        r.node.quctl("check", "add", "tcp", "stray", "127.0.0.1:2")
+        before = r.shown("checks")
+        assert 'removed  check "stray"' in r.apply(5, "--dry-run")
+        r.change()
+        after = r.shown("checks")
+        assert set(after) == {"db", "web"} and "interval" not in after["db"]
+        assert after["db"]["id"] == before["db"]["id"] and after["web"]["type"] == "http"
+        r.apply(0, "--dry-run", paths=("sub/checks.yml", "a.yaml"))
+
+        r.write("sub/checks.yml", CHECKS.replace("type: tcp", "type: tls"))
+        r.write("a.yaml", ALERTS.replace("discord", "slack").replace("weekly, all: true", "weekly, checks: [db]"))
+        r.change()  # the references survive the new IDs
+
+        r.write("token", "hunter3\n")
+        r.write("hook", "http://127.0.0.1:1/hunter4")
+        r.apply(5, "--dry-run", "--json=short")
+        assert r.change().count("value hidden") == 2
+        wait_for("the secret", lambda: "bearer: hunter3\n" in (r.node.dir / "cluster.yaml").read_text())
+
+        r.write("settings.yaml", "resolvers: [127.0.0.1]")
+        r.change()
+        r.write("settings.yaml", "# nothing")
+        r.apply(0)
+        r.write("export", r.node.quctl("config", "show").stdout)
+        r.apply(0, paths=["export"])
+
+
+def test_nodes_and_windows_of_users_stay():
+    with repository(2) as r:
+        r.write("more.yaml", "checks: [{name: node1, type: node, tags: [infra]}, {name: node2, type: node},\n"
+                             "  {name: old, type: icmp, target: 127.0.0.1, depends_on: [node2]}]")
+        r.change()
+        assert r.shown("checks")["node1"]["tags"] == ["infra"]
+        r.node.quctl("maintenance", "start", "db", "old", "node2", "--for", "1h")
+        r.node.quctl("maintenance", "start", "old", "--for", "1h")
+        r.apply(0)
+        (r.path / "more.yaml").unlink()
+        r.write("a.yaml", ALERTS.partition("maintenance")[0])
+        r.change()
+        assert [len(window["checks"]) for window in r.shown("maintenance").values()] == [2]
+        assert len(r.shown("peers")) == 2 and "node1" not in r.shown("checks")
+        assert "node1" in r.node.quctl("check", "list", "--all").stdout
+
+
+def test_mistakes_change_nothing():
+    with repository() as r:
+        r.change()
+        r.write("a.yaml", ALERTS.replace("phone", "pager") + "election_timeout: 2s")
+        for text, error in (
+                ("", "z.yaml is empty"),
+                ("a: [", "z.yaml:"),
+                ("check: []", 'z.yaml:1:8: check: no such field; did you mean "checks"?'),
+                ("checks:\n- {name: x, type: htp}", 'z.yaml:2:19: checks[0].type: "htp" is not one of'),
+                ("checks:\n- {name: db, type: icmp, target: h}", 'z.yaml:2:10: checks[0].name: "db" is already'),
+                ("checks:\n- {name: x, type: tcp, target: h}", "z.yaml:2:32: checks[0].target: "),
+                ("checks:\n- {name: x, type: node}", "z.yaml:2:10: checks[0].name: there is no such node"),
+                ("alerts:\n- {name: x, type: slack, url: {file: lost}}", "z.yaml:2)"),
+                ("alerts:\n- {name: x, type: slack, url: {file: token}}", "z.yaml:2:31: alerts[0].url: "),
+                ("alerts:\n- {name: x, type: slack, url: {file: hook}, body_template: '{{'}", "z.yaml:2:60: "),
+                ("resolvers: [x]", "z.yaml:1:12: resolvers: "),
+                ("election_timeout: 3s", "z.yaml set election_timeout")):
+            r.write("z.yaml", text)
+            output = r.apply(1)
+            assert error in output, output
+        r.write("empty/README", "")
+        assert "no .yaml" in r.apply(1, "--yes", paths=["a.yaml", "empty"])
+        assert "--replace" in r.node.quctl("config", "apply", r.path, check=False).stderr
+        r.apply(2, "--adopt")
+        assert "use --yes" in r.apply(1, paths=["a.yaml"])
+        r.apply(5, "--yes", paths=["a.yaml"])
+        assert not r.shown("checks")
+
+
+if __name__ == "__main__":
+    main(globals())
