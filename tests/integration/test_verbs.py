@@ -42,7 +42,7 @@ ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() fo
     r'<property name="(\w+)"', (ROOT / "dbus/org.quptime1.Check.xml").read_text())}
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
               "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template", "pending",
-              "lacking", "failing_since", "answer", "endpoint", "revision", "remind"]
+              "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command"]
 
 
 @dataclasses.dataclass
@@ -269,6 +269,44 @@ CHECKS = [
     no(USAGE, "why", "Too few arguments"),
     ok("check remove 'two words'", "removed check two words — " + VERSION),
     no(REFUSED, "check remove 'two words'", 'no check "two words"'),
+]
+
+KINDS = [
+    ok("check add tls mx 127.0.0.1:{closed} --starttls smtp", r"added check mx \(tls\) id=.*\n"),
+    no(REFUSED, "check add tls x example.test", "host:port"),
+    ok("check add unit cron cron.service --nodes {alpha_name}", r"added check cron \(unit\) id=.*\n"),
+    no(REFUSED, "check add unit x cron.service", "--nodes"),
+    ok("check add exec disk 'check_disk -w 10%'", r"added check disk \(exec\) id=.*\n"),
+    no(REFUSED, "check add exec x ../bin/sh", "relative path"),
+    ok("check add beat backup --every 1d", r"added check backup \(beat\) id=.*\n"),
+    no(REFUSED, "check add beat x", "--every"),
+    ok("beat backup --message '12 GB'"),
+    no(REFUSED, "beat mx", "takes no beats"),
+    no(USAGE, "beat backup --start --fail", "cannot be combined"),
+    *(ok(f"-q check remove {name}") for name in ("mx", "cron", "disk", "backup")),
+]
+
+# "database" is down
+HOLDS = [
+    ok("ack database --for 1h", "acknowledged database\n"),
+    no(REFUSED, "ack nobody", '"nobody"'),
+    ok("unack database", "ended the acknowledgement of database\n"),
+    no(REFUSED, "unack nobody", '"nobody"'),
+    ok("maintenance start database --name work", "started maintenance work until .* — " + VERSION),
+    no(REFUSED, "maintenance start nobody", '"nobody"'),
+    ok("maintenance add weekly database --schedule 'Sun 03:00 UTC'",
+       r"Next windows:\n(  Sun .*\n)+added maintenance weekly — " + VERSION),
+    no(USAGE, "maintenance add x database --schedule never", "schedule"),
+    ok("maintenance list", r"(?s)NAME +STATE +FROM +UNTIL +CHECKS .*work +active .*"),
+    ok("--json=short maintenance list", keys=["id", "name", "checks", "tags", "all", "start", "schedule", "duration",
+                                              "reason", "active", "from", "until"]),
+    no(USAGE, "maintenance list all", "Unexpected argument"),
+    ok("maintenance extend work --for 1h", "extended maintenance work until .* — " + VERSION),
+    no(REFUSED, "maintenance extend nobody --for 1h", '"nobody"'),
+    ok("maintenance end work", "ended maintenance work — " + VERSION),
+    no(REFUSED, "maintenance end nobody", '"nobody"'),
+    ok("maintenance remove weekly", "removed maintenance weekly — " + VERSION),
+    no(REFUSED, "maintenance remove weekly", '"weekly"'),
 ]
 
 ALERTS = [
@@ -580,6 +618,9 @@ def test_every_verb():
                 found = json.loads(play.nodes["bravo"].quctl("--json=short", "check", "list").stdout)
                 play.names["database_begin"] = next(one["id"] for one in found if one["name"] == "database")[:12]
                 wait_for("all know it", lambda: all(node.check_state("database") for node in cluster.nodes))
+        play.play(KINDS)
+        cluster.all_see("database", "down")
+        play.play(HOLDS)
         play.play(ALERTS)
         show = play.nodes["alpha"].quctl("config", "show").stdout
         (cluster.base / "document").write_text(show)
