@@ -37,7 +37,6 @@ static bool spawn(Process *process, const ProcessSpec *spec, GError **reterr) {
         g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
         g_auto(GStrv) argv = NULL;
 
-        /* argv[0] keeps the name of a symbolic link: check_imap is check_tcp under another name. */
         g_strv_builder_add(builder, spec->path);
         g_strv_builder_addv(builder, (const char **) spec->argv);
         argv = g_strv_builder_end(builder);

@@ -20,8 +20,14 @@ static bool others_can_write(const struct stat *st) {
                !(S_ISDIR(st->st_mode) && st->st_mode & S_ISVTX);
 }
 
+static char *link_target(const char *path) {
+        g_autofree char *parent = g_path_get_dirname(path), *link = g_file_read_link(path, NULL);
+
+        return link ? g_build_filename(g_path_is_absolute(link) ? "/" : parent, link, NULL) : NULL;
+}
+
 static int verify(const char *path, uid_t owner, unsigned n_links, char **reterr_text) {
-        g_autofree char *parent = g_path_get_dirname(path), *link = NULL, *target = NULL;
+        g_autofree char *parent = g_path_get_dirname(path), *target = NULL;
         struct stat st;
         int r;
 
@@ -35,11 +41,19 @@ static int verify(const char *path, uid_t owner, unsigned n_links, char **reterr
         if (!S_ISLNK(st.st_mode))
                 return 0;
 
-        link = g_file_read_link(path, NULL);
-        if (!link || n_links >= LINKS_MAX)
+        target = link_target(path);
+        if (!target || n_links >= LINKS_MAX)
                 return FAIL(-ELOOP, reterr_text, "cannot follow the symbolic link %s", path);
-        target = g_build_filename(g_path_is_absolute(link) ? "/" : parent, link, NULL);
         return verify(target, owner, n_links + 1, reterr_text);
+}
+
+/* A script gets this path as $0. check_log looks for utils.sh beside it, and check_postgres acts on its
+ * name. So only links that keep the name are followed. */
+static char *path_to_run(const char *verified) {
+        g_autofree char *target = link_target(verified);
+
+        return target && g_str_has_suffix(target, strrchr(verified, '/')) ? path_to_run(target)
+                                                                          : g_strdup(verified);
 }
 
 static int accept_program(
@@ -56,7 +70,7 @@ static int accept_program(
         if (!g_file_test(path, G_FILE_TEST_IS_REGULAR) || access(path, X_OK) < 0)
                 return FAIL(-EACCES, reterr_text, "%s must be a file that all users can execute", path);
 
-        *ret_path = realpath(path, NULL) ?: g_strdup(path);
+        *ret_path = path_to_run(path);
         return 0;
 }
 

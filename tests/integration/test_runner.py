@@ -121,6 +121,18 @@ def test_only_protected_programs_run():
         assert "in quotes" in h.node.quctl("check", "add", "exec", "bad", "link", "-w", check=False).stderr
 
 
+def test_a_linked_script_knows_its_name_and_directory():
+    with host() as h:
+        h.start_runner("checks")
+        library = h.programs / "library"
+        library.mkdir(mode=0o755)
+        h.program("library/check_db", 'echo "$0"; exit 2')
+        (library / "check_db_locks").symlink_to("check_db")
+        (h.programs / "check_db_locks").symlink_to(library / "check_db_locks")
+        h.add("check_db_locks")
+        h.expect("check_db_locks", "down", f"{library}/check_db_locks")
+
+
 def test_no_process_is_left():
     with host() as h:
         h.start_runner("checks")
