@@ -14,6 +14,7 @@
 
 #define NO_CERTIFICATE USEC_INFINITY /* as an end: later than all others */
 #define COMMIT_EVERY_USEC USEC_PER_SEC
+#define MISSING_VOTES_USEC USEC_PER_HOUR /* the wait for them, beyond the life of a vote */
 
 static const Certificate *committed(const CheckVotes *votes) {
         return votes->certificate ? votes->certificate->object : NULL;
@@ -51,8 +52,7 @@ static int compare_ends(const void *a, const void *b) {
         return x < y ? -1 : x > y;
 }
 
-static usec_t agreed_end(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
-        usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
+static usec_t median_end(const CheckVotes *votes, usec_t fresh_after, bool *is_incomplete) {
         const Ballot *ballot = &votes->ballot;
         size_t n = 0, n_voters = ballot_tally(ballot, fresh_after).n, majority = majority_of(n_voters);
         g_autofree usec_t *ends = g_new(usec_t, ballot->n);
@@ -67,9 +67,23 @@ static usec_t agreed_end(const Verdict *verdict, const CheckVotes *votes, usec_t
         qsort(ends, n, sizeof *ends, compare_ends);
         least = ends[n - majority]; /* a majority votes for at least this end, */
         most = ends[majority - 1];  /* and a majority for at most this one */
-        if (least != most && n < n_voters)
-                return committed_end(votes); /* either may be a lie, and the missing votes would decide */
+        *is_incomplete = least != most && n < n_voters;
         return CLAMP(committed_end(votes), least, most);
+}
+
+/* If votes differ, one may be a lie, and the missing votes would decide. But a node may be missing for
+ * weeks, while each region is served a certificate of its own. */
+static usec_t agreed_end(const Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
+        bool is_incomplete = false;
+        usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
+        usec_t end = median_end(votes, fresh_after, &is_incomplete);
+
+        if (!is_incomplete || end == committed_end(votes)) {
+                votes->incomplete_since = 0;
+                return end;
+        }
+        votes->incomplete_since = votes->incomplete_since ?: vote_instant(now_usec, /* age= */ 0);
+        return votes->incomplete_since + MISSING_VOTES_USEC < fresh_after ? end : committed_end(votes);
 }
 
 void certificates_configure(CheckVotes *votes, Record *record) {
@@ -116,7 +130,7 @@ Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec) {
 
         delta = delta_new();
         for (guint i = 0; i < verdict->checks->len && delta->ops->len < TRANSITION_OPS_MAX; i++) {
-                const CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
+                CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
                 usec_t end = agreed_end(verdict, votes, now_usec);
 
                 if (end == committed_end(votes))

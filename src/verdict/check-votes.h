@@ -40,6 +40,7 @@ typedef struct CheckVotes {
         uint64_t probes_since; /* the oldest revision with the current probe settings */
         usec_t known_since;    /* when this node began to gather its votes */
         Ballot ballot;
+        usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
 
         CheckPhase phase;
         usec_t due;

@@ -108,6 +108,17 @@ static void test_one_for_each_region(void) {
         finish();
 }
 
+static void test_regions_without_one_voter(void) {
+        begin(3, 0);
+        g_assert_cmpuint(SERVE(120, 100, 110, SILENT), ==, 0);
+        g_assert_cmpuint(SERVE(10, 100, 110, SILENT), ==, 110);
+        g_assert_cmpuint(SERVE(300, 5, 110, SILENT), ==, 110);
+        g_assert_cmpuint(SERVE(300, 999, 110, SILENT), ==, 110);
+        g_assert_cmpuint(SERVE(150, 200, 210, FAILS), ==, 200);
+        g_assert_cmpuint(n_commits, ==, 2);
+        finish();
+}
+
 static void test_tie(void) {
         begin(4, 0);
         g_assert_cmpuint(SERVE(1, 100, 100, 100, 100), ==, 100);
@@ -162,6 +173,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/certificates/replaced", test_replaced);
         g_test_add_func("/verdict/certificates/long-interval", test_long_interval);
         g_test_add_func("/verdict/certificates/one-for-each-region", test_one_for_each_region);
+        g_test_add_func("/verdict/certificates/regions-without-one-voter", test_regions_without_one_voter);
         g_test_add_func("/verdict/certificates/tie", test_tie);
         g_test_add_func("/verdict/certificates/load-balancer", test_load_balancer);
         g_test_add_func("/verdict/certificates/proposed-until-committed", test_proposed_until_committed);
