@@ -120,6 +120,9 @@
     <!-- Insecure: Whether probes accept a certificate without verifying it. -->
     <property name="Insecure" type="b" access="read"/>
 
+    <!-- IgnoreExpiry: Whether the end of the certificate is neither shown nor announced. -->
+    <property name="IgnoreExpiry" type="b" access="read"/>
+
     <!-- Revision: The configuration version that last changed this check. -->
     <property name="Revision" type="t" access="read"/>
 

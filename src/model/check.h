@@ -73,6 +73,7 @@ typedef struct Check {
         uint64_t ip; /* 4 or 6; 0: both */
         char *ca;    /* PEM; replaces the CA certificates of the node */
         bool insecure;
+        bool ignore_expiry;
         char *client_cert; /* PEM */
         char *client_key;  /* PEM */
         Starttls starttls;

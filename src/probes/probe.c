@@ -172,7 +172,8 @@ ObservationResult probe_verify(
                                 own ?: probe->context->network->authorities, session, host, reterr_detail);
         }
         /* The fallback certificate of a misconfigured server must not pass for a renewal. */
-        if ((trust == TRUST_GOOD || trust == TRUST_EXPIRED) && probe->observation->certificate_end == 0)
+        if ((trust == TRUST_GOOD || trust == TRUST_EXPIRED) && probe->observation->certificate_end == 0 &&
+                        !probe->check->ignore_expiry)
                 probe->observation->certificate_end = session_certificate_end(session);
 
         if (trust == TRUST_UNABLE)

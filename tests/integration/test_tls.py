@@ -97,6 +97,12 @@ def test_certificates():
         assert f"expired, valid until {expired.expires}" in node.quctl("why", "tls-expired").stdout
         assert_metric(node, "quptime_check_certificate_expiry_timestamp_seconds", "tls-good", int(good.end.timestamp()))
 
+        node.quctl("check", "edit", "https-good", "--ignore-expiry")
+        add("ignored", "expired", "--ca", servers.ca, "--ignore-expiry")
+        ignored = {"https-good": "", "tls-ignored": details["expired"], "https-ignored": details["expired"]}
+        checks = expect(node, ignored)
+        assert not any(checks[name]["certificate_expires"] for name in ignored)
+
         # another server is no renewal, which would take twenty probes
         node.quctl("check", "edit", "tls-expired", "--target", f"127.0.0.1:{servers.port('good')}",
                    "--server-name", "other.test")
