@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "model/check.h"
 
 static char *dashed_name(const Field *field) {
         return g_strdelimit(g_strdup(field->name), "_", '-');
@@ -52,6 +53,12 @@ static void add_credential(GArray *flags, const Flag *of) {
         g_array_append_val(flags, flag);
 }
 
+/* With a repeated --body-match, a check would silently test less than the user meant. */
+static bool is_probe_text(const Field *field) {
+        return field->type == FIELD_STRING && field->kinds && !(field->flags & FIELD_REPEATED) &&
+               field == object_field(&check_type, field->name);
+}
+
 static void add_field(GArray *flags, const Field *field, bool is_new) {
         const bool is_file = field->flags & FIELD_FILE, is_secret = field->flags & FIELD_SECRET && !is_file;
         const Flag flag = {
@@ -61,7 +68,8 @@ static void add_field(GArray *flags, const Field *field, bool is_new) {
                 .bits = (is_new && field->flags & FIELD_NEEDED ? FLAG_REQUIRED : 0) |
                         (field->flags & FIELD_REPEATED ? FLAG_REPEATED : 0) | (is_secret ? FLAG_SECRET : 0) |
                         (field->flags & FIELD_NODES ? FLAG_NODES : 0) | (is_file ? FLAG_FILE : 0) |
-                        (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0),
+                        (field->flags & FIELD_ALERTS ? FLAG_ALERTS : 0) |
+                        (is_probe_text(field) ? FLAG_ONCE : 0),
                 .value = field->value,
                 .names = field->names,
                 .standard = is_new ? field->standard : NULL,

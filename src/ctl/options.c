@@ -274,6 +274,11 @@ void arguments_replace_item(Arguments *arguments, const char *name, size_t i, co
 static int option_add(Option *option, const char *text, char **reterr_text) {
         _cleanup_(secret_freep) char *lines = NULL;
 
+        if (option->given && option->flag->bits & FLAG_ONCE) {
+                *reterr_text = g_strdup_printf("--%s cannot be repeated. Use one --%s=%s.",
+                                option->flag->name, option->flag->name, option->flag->value);
+                return -EINVAL;
+        }
         if (option->given && option->flag->type == FLAG_TEXT && option->flag->bits & FLAG_REPEATED)
                 lines = g_strconcat(option->text, "\n", text, NULL);
         return option_set(option, lines ?: text, reterr_text);

@@ -31,6 +31,7 @@ typedef enum FlagBits {
         FLAG_OPTIONAL = 1 << 3, /* the value may be omitted; the text is then "" */
         FLAG_FILE = 1 << 4,     /* names a file, whose content becomes the value; "" stays empty */
         FLAG_REPEATED = 1 << 5, /* each use adds one entry to a list, or one line to a text */
+        FLAG_ONCE = 1 << 6,     /* a second use is an error, instead of replacing the first */
         FLAG_NODES = 1 << 12,   /* a list of nodes, each by ID or name */
 } FlagBits;
 

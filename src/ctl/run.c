@@ -72,6 +72,9 @@ static ExitStatus take_place(Context *context, const Arguments *arguments) {
 
         if ((host && !*host) || (machine && !*machine))
                 return fail(STATUS_USAGE, "%s must not be empty.", host && !*host ? "--host" : "--machine");
+        /* A habit from curl. The header may be a secret, so it is not quoted. */
+        if (host && strstr(host, ": "))
+                return fail(STATUS_USAGE, "-H selects a remote host. For an HTTP header, use --header.");
         if (host) {
                 g_free(context->host);
                 context->host = g_strdup(host);

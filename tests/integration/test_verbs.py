@@ -244,6 +244,8 @@ CHECKS = [
     no(REFUSED, "check add http x http://y/ --expect ok", "--expect: ok is not an HTTP status"),
     no(USAGE, "check add http x http://y/ --ip v4", "--ip must be a number"),
     no(REFUSED, "check add http x http://y/ --expect 99", "100"),
+    no(USAGE, "check add http x http://y/ --body-match a --body-match b", "--body-match cannot be repeated"),
+    no(USAGE, "check add http x http://y/ -H 'Accept: x'", "use --header"),
     ok("check list", r"(?s)ID +NAME +STATE +OK/TOTAL +ALERTS +DETAIL\n.*" + UUID + r" +db .*\(alerts marked \* are attached as defaults\)\n"),
     ok("--no-legend check list", r"(?s)" + UUID + r" +.*"),
     ok("--json=short check list", keys=ALL_CHECK_KEYS),
@@ -289,6 +291,8 @@ KINDS = [
 # "database" is down
 HOLDS = [
     ok("ack database --for 1h", "acknowledged database\n"),
+    ok("--json=short check list", keys=ALL_CHECK_KEYS),
+    Row("--json=short status", UNHEALTHY, keys=STATUS_KEYS),
     no(REFUSED, "ack nobody", '"nobody"'),
     ok("unack database", "ended the acknowledgement of database\n"),
     no(REFUSED, "unack nobody", '"nobody"'),
@@ -351,6 +355,9 @@ ALERTS = [
     ok("--json=short alert types", keys=["name", "title", "docs", "source", "problem", "per_incident", "merges_repeats",
                                          "has_subject", "fields"]),
     no(USAGE, "alert types all", "Unexpected argument"),
+    ok("alert add command pager --command 'page ops' --default", r"added alert pager \(command\) id=.*\n"),
+    no(USAGE, "alert add command x", "--command"),
+    ok("-q alert remove pager"),
     no(USAGE, "alert add slak x", 'Did you mean "slack"'),
     no(USAGE, "alert edit ops --reload-preset", "has no preset"),
     ok("alert test oncall", r"test message for oncall sent: .*204.*\n", at="bravo"),
@@ -581,7 +588,7 @@ def keys_are_documented(play):
     for part in text.split(".TP\n.B ")[1:]:
         verb, _, about = part.partition("\n.PP\n")[0].partition("\n")
         told[verb] = set(re.findall(r"\b[a-z_0-9]+\b", " ".join(re.findall(r"(?m)^\.BR? (.*)", about))))
-    told["check list"] |= set(CHECK_KEYS) | {"name", "default"}
+    told["check list"] |= set(CHECK_KEYS) | {"name", "default", "kind", "until", "reason"}
     told["check list"] |= CHECK_SETTINGS  # quctl(1) refers to quptime-cluster.yaml(5), which is made of the table
     told["check list"] -= {"quptime", "cluster", "yaml", "5"}
     for verb in LISTS - {"config show", "doctor", "monitor"}:
