@@ -87,8 +87,10 @@ static void save(FormDialog *dialog) {
                 return;
         }
 
+        /* The form of a built-in check has no name. */
         done = g_strdup_printf("%s %s %s.", self->row ? "Updated" : "Added", self->type->name,
-                        input_text(form_input(dialog->form, "name")));
+                        form_input(dialog->form, "name") ? input_text(form_input(dialog->form, "name"))
+                                                         : ((const Check *) self->row)->name);
         json = arguments(self);
         form_dialog_call(dialog, self->row ? self->methods->edit : self->methods->add, json, "Saving …",
                         done, /* answered= */ NULL);

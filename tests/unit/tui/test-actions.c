@@ -47,7 +47,8 @@ static char *checks_of(const World *world) {
         return g_strdup_printf(
                         "{\"checks\":[{\"id\":\"c-1\",\"name\":\"%s\",\"type\":\"tcp\",\"target\":\"%s\","
                         "\"revision\":%" G_GUINT64_FORMAT "},{\"id\":\"c-2\",\"name\":\"strange\","
-                        "\"type\":\"of-tomorrow\"}],\"total\":2}",
+                        "\"type\":\"of-tomorrow\"},{\"id\":\"n\",\"name\":\"alpha\",\"type\":\"node\"}],"
+                        "\"total\":3}",
                         world->check_name, world->check_target, world->revision);
 }
 
@@ -371,6 +372,13 @@ static void test_edit(void) {
         press(&world, control('s'));
         assert_said(&world, true, "Updated check db-1.");
         g_assert_cmpstr(world.called, ==, "EditCheck c-1");
+
+        action_find(TAB_CHECKS, 'e')
+                        ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 2));
+        g_assert_false(sees(&world, "Interval"));
+        type(&world, " "); /* selects the first alert */
+        press(&world, control('s'));
+        assert_said(&world, true, "Updated check alpha.");
 
         action_find(TAB_CHECKS, 'e')
                         ->run(&world.action_context, TAB_CHECKS, row(client_checks(world.client), 1));
