@@ -120,7 +120,7 @@ static void edit_row(ActionContext *context, Tab tab, const void *row) {
                 alert_dialog_edit(context, row);
                 return;
         }
-        kind = object_kind(&check_type, row);
+        kind = ((const Check *) row)->newer_type ? NULL : object_kind(&check_type, row);
         if (kind)
                 dialogs_push(context->dialogs, object_dialog_new(context, &check_type, kind, row));
         else

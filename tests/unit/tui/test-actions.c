@@ -47,7 +47,8 @@ static char *checks_of(const World *world) {
         return g_strdup_printf(
                         "{\"checks\":[{\"id\":\"c-1\",\"name\":\"%s\",\"type\":\"tcp\",\"target\":\"%s\","
                         "\"revision\":%" G_GUINT64_FORMAT "},{\"id\":\"c-2\",\"name\":\"strange\","
-                        "\"type\":\"of-tomorrow\"},{\"id\":\"n\",\"name\":\"alpha\",\"type\":\"node\"}],"
+                        "\"type\":\"of-tomorrow\"},{\"id\":\"n\",\"name\":\"alpha\",\"type\":\"node\","
+                        "\"target\":\"a:1\"}],"
                         "\"total\":3}",
                         world->check_name, world->check_target, world->revision);
 }
