@@ -82,8 +82,8 @@ def expectations(node, other):
         "check add http": lambda a: row_of(node, "check", "homepage")["id"] == a[0],
         "check add tcp": lambda a: row_of(node, "check", "mail")["id"] == a[0],
         "check add icmp": lambda a: row_of(node, "check", "router")["id"] == a[0],
-        "check list": lambda a: a[1] == 3 and (
-            same_as_quctl(node, ("check", "list"), a[0], ("id", "name", "type", "target", "revision")) or True),
+        "check list": lambda a: a[1] == 3 + len(node.status()["peers"]) and (
+            same_as_quctl(node, ("check", "list", "--all"), a[0], ("id", "name", "type", "target", "revision")) or True),
         "alert add smtp": lambda a: row_of(node, "alert", "ops")["id"] == a[0],
         "alert add discord": lambda a: row_of(node, "alert", "chat")["id"] == a[0],
         "alert list": lambda a: [row["name"] for row in a[0]] == ["ops", "chat"]

@@ -18,6 +18,9 @@ class Cluster:
         self.bed = b
         self.http = harness.HttpTarget(bed.WORLD, 8080, b.world).start()
         self.smtp = harness.SmtpReceiver(bed.WORLD, 25, b.world).start()
+        for node in b.nodes:  # these tests count a mail for each transition of homepage
+            node.drop_in("quptime.service", f"[Service]\nEnvironment=QUPTIME_TIMING={harness.NO_DELAYS},node-silent=1h\n",
+                         name="timing")
         b.form_cluster()
         last = b.nodes[-1]
         last.quctl("alert", "add", "smtp", "ops", "--host", bed.WORLD, "--port", 25, "--from", "quptime@example.com",

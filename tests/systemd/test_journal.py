@@ -117,7 +117,7 @@ def answers(shared):
         "Which node was master, and when?": (
             [f"{first.name} was elected master"], ["Check homepage"]),
         "Which nodes were unreachable since yesterday?": (
-            [second.node_id], ["Connected to"]),
+            [f"to node {second.name}"], ["Connected to"]),
         "Which checks can this node not probe, and why?": (
             ["Check router", "cannot probe", "again"], ["homepage: up"]),
         "Which attempts to join failed?": (

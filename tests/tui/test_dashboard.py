@@ -38,7 +38,7 @@ def normal(screen):
     """The screen without empty rows and the footer, and with ids, ports and clocks as long as they were, so that
     columns stay columns."""
     screen = re.sub(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "I" * 36, screen)
-    screen = re.sub(r"[0-9a-f]{8}-[0-9a-f-]*…", lambda m: "I" * len(m[0]), screen)
+    screen = re.sub(r"[0-9a-f]{8}[0-9a-f-]*…", lambda m: "I" * len(m[0]), screen)
     screen = re.sub(r"node\d", "nodeN", screen)
     screen = re.sub(r"127\.0\.0\.1:\d{5}", "127.0.0.1:PPPPP", screen)
     screen = re.sub(r"term \d+  ver \d+ .*", "term T  ver V", screen)
@@ -102,11 +102,11 @@ TOP = """
 ├───┤
 """
 CHECKS = TOP + """\
-│ ID                    NAME      STATE   OK/TOTAL  ALERTS  DETAIL             │
-│ IIIIIIIIIIIIIIIIIIII  homepage  ● up    3/3       -                          │
-│ IIIIIIIIIIIIIIIIIIII  db        ● down  0/3       -       connection refused │
-│ IIIIIIIIIIIIIIIIIIII  日本語    ● up    3/3       -                          │
-│ IIIIIIIIIIIIIIIIIIII  café      ● up    3/3       -                          │
+│ ID         NAME      STATE                       OK/TOTAL  ALERTS  DETAIL    │
+│ IIIIIIIII  homepage  ● up                        3/3       -                 │
+│ IIIIIIIII  db        ● down (no alert attached)  0/3       -       connecti… │
+│ IIIIIIIII  日本語    ● up                        3/3       -                 │
+│ IIIIIIIII  café      ● up                        3/3       -                 │
 └───┘
 """
 PEERS = TOP + """\
