@@ -224,11 +224,13 @@ static void put_as(const Incident *old, IncidentPhase phase, usec_t expires, con
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
 
-usec_t certificate_warning(Holds *holds, usec_t expires) {
+/* ACME clients renew when a third of the lifetime is left. So the warnings begin in the last fifth. */
+usec_t certificate_warning(Holds *holds, const Certificate *certificate) {
         static const usec_t days[] = { 1, 3, 7, 14 };
 
-        for (size_t i = 0; i < G_N_ELEMENTS(days); i++) {
-                usec_t due = usec_sub(expires, days[i] * 24 * USEC_PER_HOUR);
+        for (size_t i = 0; certificate && i < G_N_ELEMENTS(days); i++) {
+                usec_t day = MIN(USEC_PER_DAY, (certificate->lifetime ?: USEC_INFINITY) / 5 / 14);
+                usec_t due = usec_sub(certificate->expires, days[i] * day);
 
                 if (!holds_before(holds, due))
                         return due;
@@ -246,7 +248,7 @@ static void update_certificates(Holds *holds, GHashTable *open, const Transition
                 const Incident *old = g_hash_table_lookup(open, records[i]->id);
                 const Check *check;
 
-                if (!old && certificate_warning(holds, expires) == 0)
+                if (!old && certificate_warning(holds, records[i]->object) == 0)
                         continue;
                 check = value_object(holds->value, RECORD_CHECK, records[i]->id);
                 if (!check || check->disabled)

@@ -19,8 +19,8 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
 /* Opens and ends the incidents of certificates and of failing alerts. */
 void incidents_update(Holds *holds, const Transition *by, Delta *delta);
 
-/* When the latest of the warnings at 14, 7, 3 and 1 days became due. 0: none has. */
-usec_t certificate_warning(Holds *holds, usec_t expires);
+/* When the latest of the warnings at 14, 7, 3 and 1 days became due. 0: none has, or certificate is NULL. */
+usec_t certificate_warning(Holds *holds, const Certificate *certificate);
 
 /* A copy with only the fields that messages show. It has no secrets. */
 Check *check_for_message(const Check *check);

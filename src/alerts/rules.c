@@ -32,6 +32,10 @@ static bool is_reminder_due(Holds *holds, const Incident *incident, const Check 
                !holds_period(holds, check, holds->timing->grace);
 }
 
+static usec_t last_warning(Holds *holds, const Check *check) {
+        return certificate_warning(holds, value_object(holds->value, RECORD_CERTIFICATE, check->id));
+}
+
 static RuleResult apply_open(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         bool knows = sent && sent->knows && !sent->repeat;
@@ -46,7 +50,7 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
         if (knows && incident->kind == INCIDENT_OUTAGE)
                 return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);
         /* The master that sent the warning may have had a slower clock than the one that found it due. */
-        if (knows && MAX(sent->down_at, incident->since) >= certificate_warning(holds, incident->expires))
+        if (knows && MAX(sent->down_at, incident->since) >= last_warning(holds, check))
                 return (RuleResult){};
 
         result.hold = holds_find(holds, check, alert, incident->since);
@@ -137,6 +141,10 @@ NoticeItem *rules_send(const Incident *incident, const Check *check, IncidentAle
         if (item->note || event == NOTICE_REMINDER || event == NOTICE_ACKNOWLEDGED ||
                         event == NOTICE_EXPIRING)
                 item->transition->when = notice->created;
+        /* Durations are rounded down, but a warning that is seconds late must not say "13 days". */
+        if (event == NOTICE_EXPIRING && item->until > notice->created)
+                item->transition->when = usec_sub(notice->created,
+                                USEC_PER_MINUTE - 1 - (item->until - notice->created - 1) % USEC_PER_MINUTE);
         if (incident->ack_until > 0 || event == NOTICE_ACKNOWLEDGED) {
                 item->until = incident->ack_until;
                 item->by = g_strdup(incident->ack_by);

@@ -66,6 +66,7 @@ const ObjectType period_type = OBJECT_TYPE(Period, "period", period_fields);
 static const Field certificate_fields[] = {
         FIELD(Certificate, check_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Certificate, expires, FIELD_USEC),
+        FIELD(Certificate, lifetime, FIELD_USEC),
         FIELD(Certificate, shortened, FIELD_BOOL),
 };
 const ObjectType certificate_type = OBJECT_TYPE(Certificate, "certificate", certificate_fields);

@@ -88,6 +88,7 @@ bool period_names(const Period *period, const Check *check);
 typedef struct Certificate {
         char *check_id;
         usec_t expires;
-        bool shortened; /* it replaced one that ends later: the target may serve both */
+        usec_t lifetime; /* how long the latest renewal was valid when it was noticed; 0: none was noticed */
+        bool shortened;  /* it replaced one that ends later: the target may serve both */
 } Certificate;
 DECLARE_OBJECT(Certificate, certificate);

@@ -108,12 +108,15 @@ void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, u
                 verdict->certificates_differ = true;
 }
 
-static void put_certificate(Delta *delta, const CheckVotes *votes, usec_t end) {
+static void put_certificate(Delta *delta, const CheckVotes *votes, usec_t end, usec_t realtime_usec) {
         Certificate *certificate = certificate_new();
 
         certificate->check_id = g_strdup(votes->record->id);
         certificate->expires = end;
         certificate->shortened = committed(votes) && end < committed_end(votes);
+        if (committed(votes))
+                certificate->lifetime = certificate->shortened ? committed(votes)->lifetime
+                                                               : usec_sub(end, realtime_usec);
         delta_put_object(delta, RECORD_CERTIFICATE, certificate);
 }
 
@@ -122,7 +125,7 @@ usec_t verdict_certificates_deadline(const Verdict *verdict) {
         return verdict->leading && verdict->certificates_differ ? verdict->certificates_at : USEC_INFINITY;
 }
 
-Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec) {
+Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec, usec_t realtime_usec) {
         _cleanup_(delta_freep) Delta *delta = NULL;
 
         if (now_usec < verdict_certificates_deadline(verdict))
@@ -138,7 +141,7 @@ Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec) {
                 if (end == NO_CERTIFICATE)
                         delta_delete(delta, RECORD_CERTIFICATE, votes->record->id);
                 else
-                        put_certificate(delta, votes, end);
+                        put_certificate(delta, votes, end, realtime_usec);
         }
         verdict->certificates_at = now_usec + COMMIT_EVERY_USEC;
         verdict->certificates_differ = !delta_is_empty(delta);

@@ -200,7 +200,7 @@ MUTANTS = {
     "a failing alert is reported at once": (
         "alerts/incidents.c", "holds->timing->alert_failing", "0"),
     "EXPIRING again and again": (
-        "alerts/rules.c", "MAX(sent->down_at, incident->since) >= certificate_warning(holds, incident->expires)",
+        "alerts/rules.c", "MAX(sent->down_at, incident->since) >= last_warning(holds, check)",
         "holds->now < sent->down_at + 20 * USEC_PER_SEC"),
     "events are gathered for every service": (
         "alerts/gather.c", "if (alert_is_per_incident(alert))", "if (false)"),

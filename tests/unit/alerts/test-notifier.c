@@ -3,6 +3,7 @@
 /* What the scenarios in tests/notifications/ do not cover: certificates, failing alerts, confirming rounds,
  * wrong clocks and limits. */
 
+#include "alerts/message.h"
 #include "base/limits.h"
 #include "fixture.h"
 #include "wire/codec.h"
@@ -11,6 +12,7 @@
 #define DAY USEC_PER_DAY
 
 static Value *value;
+static char last_text[256];
 
 static void start(unsigned n_checks) {
         (void) value_unref(value);
@@ -25,6 +27,14 @@ static void flip(unsigned i, CheckState to, usec_t when) {
         fixture_apply(&value, incidents_on_transitions(value, &transition, 1, &rule_timing_default, NULL));
 }
 
+static void keep_text(const Notice *notice) {
+        _cleanup_(message_freep) Message *message = NULL;
+        unsigned flags;
+
+        g_assert_cmpint(message_render(value, notice, &message, &flags, NULL), ==, 0);
+        (void) g_strlcpy(last_text, message->body, sizeof last_text);
+}
+
 /* Delivers what is due for "oncall" and compares it. */
 static void expect(usec_t when, const char *expected) {
         g_autoptr(GString) text = g_string_new(NULL);
@@ -35,6 +45,7 @@ static void expect(usec_t when, const char *expected) {
                 FOREACH (const NoticeItem, item, notice->items)
                         g_string_append_printf(text, "%s%s %s", text->len > 0 ? ", " : "",
                                         notice_event_to_string(item->event), item->transition->check->name);
+                keep_text(notice);
                 (void) fixture_outcome(&value, notice, "webhook", ATTEMPT_DELIVERED, when);
         }
         g_assert_cmpstr(text->str, ==, expected);
@@ -242,6 +253,21 @@ static void test_pause_after_failover(void) {
         }
 }
 
+static void test_short_lived_certificate(void) {
+        const usec_t hour = USEC_PER_HOUR;
+
+        start(1);
+        fixture_put(&value, RECORD_CERTIFICATE,
+                        certificate_copy(&(Certificate){ .check_id = (char *) CHECK,
+                                        .expires = WALL + 15 * hour,
+                                        .lifetime = 15 * hour }));
+        expect(WALL + 11 * hour, "");
+        expect(WALL + 12 * hour + SEC, "EXPIRING name-0");
+        g_assert_nonnull(strstr(last_text, "ends in 3 h"));
+        expect(WALL + 13 * hour, "");
+        expect(WALL + 14 * hour, "EXPIRING name-0");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -255,5 +281,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/mass-outage", test_mass_outage);
         g_test_add_func("/alerts/notifier/backlog-is-spaced", test_backlog_is_spaced);
         g_test_add_func("/alerts/notifier/pause-after-failover", test_pause_after_failover);
+        g_test_add_func("/alerts/notifier/short-lived-certificate", test_short_lived_certificate);
         return g_test_run();
 }

@@ -4,7 +4,7 @@
 #include "../fixture.h"
 
 /* Ends of certificates are small numbers here. */
-enum { SILENT = -1, FAILS = -2, PLAIN = 0 };
+enum { SILENT = -1, FAILS = -2, PLAIN = 0, WALL = 30 };
 
 static Verdict *verdict;
 static Value *value;
@@ -45,7 +45,7 @@ static usec_t serve(unsigned n, const int *ends) {
                         now += 10 * USEC_PER_SEC;
                         if (ends[i] != SILENT)
                                 vote(i, ends[i]);
-                        delta = verdict_take_certificates(verdict, now);
+                        delta = verdict_take_certificates(verdict, now, WALL);
                         if (!delta)
                                 continue;
                         n_commits++;
@@ -56,6 +56,22 @@ static usec_t serve(unsigned n, const int *ends) {
         return certificate ? certificate->expires : 0;
 }
 #define SERVE(n, ...) serve(n, (const int[]){ __VA_ARGS__ })
+
+static usec_t lifetime(void) {
+        return ((const Certificate *) value_object(value, RECORD_CERTIFICATE, "check-0000"))->lifetime;
+}
+
+static void test_lifetime(void) {
+        begin(1, 0);
+        (void) SERVE(1, 100);
+        g_assert_cmpuint(lifetime(), ==, 0);
+        (void) SERVE(20, 200);
+        g_assert_cmpuint(lifetime(), ==, 200 - WALL);
+        /* An old certificate that returns must not look short-lived. */
+        g_assert_cmpuint(SERVE(1, 100), ==, 100);
+        g_assert_cmpuint(lifetime(), ==, 200 - WALL);
+        finish();
+}
 
 static void test_one_voter_changes_nothing(void) {
         begin(3, 0);
@@ -156,13 +172,13 @@ static void test_proposed_until_committed(void) {
         begin(1, 0);
         vote(0, 100);
         for (unsigned i = 0; i < 3; i++, now += USEC_PER_SEC) {
-                _cleanup_(delta_freep) Delta *delta = verdict_take_certificates(verdict, now);
+                _cleanup_(delta_freep) Delta *delta = verdict_take_certificates(verdict, now, WALL);
 
                 g_assert_nonnull(delta);
-                g_assert_null(verdict_take_certificates(verdict, now));
+                g_assert_null(verdict_take_certificates(verdict, now, WALL));
         }
         verdict_follow(verdict, now);
-        g_assert_null(verdict_take_certificates(verdict, now));
+        g_assert_null(verdict_take_certificates(verdict, now, WALL));
         finish();
 }
 
@@ -177,5 +193,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/certificates/tie", test_tie);
         g_test_add_func("/verdict/certificates/load-balancer", test_load_balancer);
         g_test_add_func("/verdict/certificates/proposed-until-committed", test_proposed_until_committed);
+        g_test_add_func("/verdict/certificates/lifetime", test_lifetime);
         return g_test_run();
 }
