@@ -68,6 +68,7 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
         }
         draft_finish(draft, delta);
         incidents_on_change(before, after, &by, delta); /* last, so that the end of an incident wins */
+        incidents_on_alert_edits(before, after, &by, delta);
         notices_sweep_templates(after, delta);
         return delta;
 }

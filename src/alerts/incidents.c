@@ -292,6 +292,27 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
         }
 }
 
+void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta) {
+        _cleanup_(value_unrefp) Value *settled = NULL;
+        size_t n;
+        Record *const *records = value_slice(after, RECORD_INCIDENT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Incident *incident = records[i]->object;
+                AlertFailure failure;
+                const Alert *alert;
+
+                if (incident->kind != INCIDENT_ALERT || incident->phase != INCIDENT_OPEN)
+                        continue;
+                alert = value_object(after, RECORD_ALERT, incident->transition->check->id);
+                if (!alert || alert == value_object(before, RECORD_ALERT, alert->id))
+                        continue;
+                settled = settled ?: value_apply(after, delta);
+                if (!alert_failure(settled, alert, &failure) && !failure.is_retrying)
+                        put_as(incident, INCIDENT_CLOSED, /* expires= */ 0, by, delta);
+        }
+}
+
 void incidents_update(Holds *holds, const Transition *by, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);

@@ -16,6 +16,10 @@ Delta *incidents_on_transitions(const Value *value, Transition *const *transitio
 /* Ends the outages of checks that were disabled or removed. `by` names the node, the term and the time. */
 void incidents_on_change(const Value *before, const Value *after, const Transition *by, Delta *delta);
 
+/* An edit clears the failures of an alert. If no notification is left to retry, nothing shows that the alert
+ * works. Then its incident is closed. `delta` already has the effects of the edit on the notifications. */
+void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta);
+
 /* Opens and ends the incidents of certificates and of failing alerts. */
 void incidents_update(Holds *holds, const Transition *by, Delta *delta);
 

@@ -5,10 +5,13 @@
 
 static const struct {
         NoticeEvent begins, ends;
+        const char *closed; /* replaces "was down" */
 } events[] = {
         [INCIDENT_OUTAGE] = { NOTICE_DOWN, NOTICE_RECOVERED },
-        [INCIDENT_CERTIFICATE] = { NOTICE_EXPIRING, NOTICE_RENEWED },
-        [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING },
+        [INCIDENT_CERTIFICATE] = { NOTICE_EXPIRING, NOTICE_RENEWED,
+                        "the expiring certificate is no longer watched" },
+        [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING,
+                        "the failing alert was changed or removed; no delivery has shown that it works" },
 };
 
 static RuleResult send_if(bool is_due, NoticeEvent event) {
@@ -92,6 +95,8 @@ static char *make_note(const Incident *incident, const IncidentAlert *sent, Noti
 
         if (event == NOTICE_REMINDER && sent->ack_ended)
                 return g_strdup("no longer acknowledged");
+        if (event == NOTICE_CLOSED)
+                return g_strdup(events[incident->kind].closed);
         if (event != NOTICE_DOWN)
                 return NULL;
         if (sent->again)

@@ -26,7 +26,8 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "{{.Note}}",
                         .is_of_qu = true },
         [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ",
-                        "no longer watched, was down for {{.For}}\n"
+                        "{{if and .Note (eq .From \"unknown\")}}{{.Note}}" /* not an outage */
+                        "{{else}}no longer watched, was down for {{.For}}{{end}}\n"
                         "{{.Check.Target}}",
                         .is_of_qu = true },
         [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ",

@@ -106,6 +106,7 @@ static void test_certificate_held(void) {
         expect(WALL + 12 * MINUTE, "EXPIRING name-0"); /* once, for three warnings */
         fixture_delete(&value, RECORD_CERTIFICATE, CHECK);
         expect(WALL + 13 * MINUTE, "UNWATCHED name-0");
+        g_assert_nonnull(strstr(last_text, "certificate is no longer watched"));
 }
 
 static void test_failing_alert(void) {
@@ -268,6 +269,26 @@ static void test_short_lived_certificate(void) {
         expect(WALL + 14 * hour, "EXPIRING name-0");
 }
 
+static void test_edit_is_no_delivery(void) {
+        for (int is_final = 0; is_final <= 1; is_final++) {
+                _cleanup_(value_unrefp) Value *before = NULL;
+
+                start(1);
+                fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+                flip(0, CHECK_DOWN, WALL);
+                expect(WALL, "DOWN name-0");
+                (void) fixture_outcome(&value, fixture_find(value, "pager", NOTICE_DOWN), "webhook",
+                                is_final ? ATTEMPT_REFUSED : ATTEMPT_RETRY, WALL);
+                expect(WALL + DAY, "ALERT FAILING pager-name");
+
+                before = value_ref(value);
+                fixture_put(&value, RECORD_ALERT, fixture_discord("pager", false));
+                fixture_apply(&value, alerts_on_change(before, value, "node-0", TERM, WALL + DAY));
+                expect(WALL + DAY, is_final ? "UNWATCHED pager-name" : "");
+                g_assert_null(strstr(last_text, "was down"));
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -282,5 +303,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/backlog-is-spaced", test_backlog_is_spaced);
         g_test_add_func("/alerts/notifier/pause-after-failover", test_pause_after_failover);
         g_test_add_func("/alerts/notifier/short-lived-certificate", test_short_lived_certificate);
+        g_test_add_func("/alerts/notifier/edit-is-no-delivery", test_edit_is_no_delivery);
         return g_test_run();
 }
