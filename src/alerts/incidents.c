@@ -5,15 +5,17 @@
 
 #include "alerts/alerts.h"
 #include "base/limits.h"
+#include "base/text.h"
 
 Check *check_for_message(const Check *check) {
         static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
                 "body_match", "alert_ids", "suppress_alert_ids" };
+        g_autofree char *target = check_target_masked(check);
         Check *copy = check_new();
 
         for (size_t i = 0; i < G_N_ELEMENTS(shown); i++)
                 object_copy_field(object_field(&check_type, shown[i]), copy, check);
-        copy->target = check_target_masked(check);
+        copy->target = text_clean(target, TARGET_MAX_BYTES); /* the mask may be longer than the login */
         return copy;
 }
 

@@ -289,6 +289,24 @@ static void test_edit_is_no_delivery(void) {
         }
 }
 
+static void test_longest_target(void) {
+        Check *check = fixture_check(0, 30 * SEC);
+        const Record *record;
+        Record *decoded;
+
+        start(1);
+        g_free(check->target);
+        check->target = g_strdup_printf(
+                        "http://a@b/%0*d", TARGET_MAX_BYTES - (int) strlen("http://a@b/"), 0);
+        fixture_put(&value, RECORD_CHECK, check);
+        flip(0, CHECK_DOWN, WALL);
+        record = value_find(value, RECORD_INCIDENT, CHECK "-1");
+        g_assert_cmpint(record_decode(RECORD_INCIDENT, record->id, record->body, record->body_size, &decoded,
+                                        NULL),
+                        ==, 0);
+        (void) record_unref(decoded);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -304,5 +322,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/pause-after-failover", test_pause_after_failover);
         g_test_add_func("/alerts/notifier/short-lived-certificate", test_short_lived_certificate);
         g_test_add_func("/alerts/notifier/edit-is-no-delivery", test_edit_is_no_delivery);
+        g_test_add_func("/alerts/notifier/longest-target", test_longest_target);
         return g_test_run();
 }
