@@ -71,6 +71,12 @@ static NoticeItem *find_copy(const Notice *copy, const NoticeItem *item) {
         return NULL;
 }
 
+static void expire(Recipient *recipient, const char *reason) {
+        recipient->state = DELIVERY_GAVE_UP;
+        g_free(recipient->answer);
+        recipient->answer = g_strdup(reason);
+}
+
 static void drop(Backlog *backlog, const Pending *pending) {
         Notice *notice = draft_edit(backlog->draft, pending->record);
         NoticeItem *item = find_copy(notice, pending->item);
@@ -81,11 +87,8 @@ static void drop(Backlog *backlog, const Pending *pending) {
                 return;
         }
         FOREACH (Recipient, recipient, notice->recipients)
-                if (item && recipient->state == DELIVERY_OWED) {
-                        recipient->state = DELIVERY_GAVE_UP;
-                        g_free(recipient->answer);
-                        recipient->answer = g_strdup("replaced by a later notification");
-                }
+                if (item && recipient->state == DELIVERY_OWED)
+                        expire(recipient, "replaced by a later notification");
 }
 
 static bool is_update(NoticeEvent event) {
@@ -131,4 +134,39 @@ void backlog_make_room(Backlog *backlog, const NoticeItem *next) {
         if (kept)
                 kept->collapsed += n_outages;
         g_array_set_size(array, first);
+}
+
+bool backlog_is_full(const Value *value, const Alert *alert, char ***ret_failing) {
+        g_auto(GStrv) addresses = notices_are_too_large(value) ? alert_recipients(alert) : NULL;
+        g_autoptr(GStrvBuilder) failing = g_strv_builder_new();
+        bool is_full = addresses && *addresses;
+        size_t n, n_alerts;
+        Record *const *records = notices_of_alert(value, alert->id, &n);
+
+        (void) value_slice(value, RECORD_ALERT, &n_alerts);
+        for (char **p = addresses; p && *p; p++) {
+                size_t n_bytes = 0;
+                bool fails = false;
+
+                for (size_t i = 0; i < n; i++) {
+                        const Recipient *recipient = notice_recipient(records[i]->object, *p);
+
+                        if (recipient && recipient->state == DELIVERY_OWED) {
+                                n_bytes += records[i]->body_size;
+                                fails = fails || recipient->met > 0;
+                        }
+                }
+                if (n_bytes <= NOTICES_MAX_BYTES / n_alerts)
+                        is_full = false;
+                else if (fails)
+                        g_strv_builder_add(failing, *p);
+        }
+        *ret_failing = g_strv_builder_end(failing);
+        return is_full;
+}
+
+void backlog_skip(Notice *notice, char *const *addresses) {
+        FOREACH (Recipient, recipient, notice->recipients)
+                if (strv_has(addresses, recipient->address))
+                        expire(recipient, "too many pending notifications");
 }

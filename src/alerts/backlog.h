@@ -16,3 +16,10 @@ DEFINE_CLEANUP(Backlog, backlog_free);
  * a reminder before another one, or a whole outage before another DOWN. Dropped outages are counted in
  * NoticeItem.collapsed. A notification with nothing else in it expires. */
 void backlog_make_room(Backlog *backlog, const NoticeItem *next);
+
+/* The recipients whose pending notifications exceed the alert's share of NOTICES_MAX_BYTES. Returns true if
+ * these are all: the alert then gets nothing new, and its events stay due. *ret_failing: those whose
+ * attempts fail; the caller frees. */
+bool backlog_is_full(const Value *value, const Alert *alert, char ***ret_failing);
+/* Lets a new notification expire for these recipients, so that they do not hold back the others. */
+void backlog_skip(Notice *notice, char *const *addresses);

@@ -90,19 +90,25 @@ static NoticeItem *take(
 }
 
 size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draft *draft, Delta *delta) {
-        _cleanup_(backlog_freep) Backlog *backlog = backlog_new(holds->value, alert->id, draft);
+        _cleanup_(backlog_freep) Backlog *backlog = NULL;
+        g_auto(GStrv) failing = NULL;
         _cleanup_(notice_freep) Notice *notice = NULL;
         uint64_t sequence = notices_last_sequence(holds->value, alert->id);
         size_t n, n_bytes = 0;
 
+        if (backlog_is_full(holds->value, alert, &failing))
+                return 0;
+        backlog = backlog_new(holds->value, alert->id, draft);
         g_array_sort(due, compare_due); /* stable */
         for (n = 0; n < MIN(due->len, NOTICE_ITEMS_MAX) && n_bytes < ITEMS_MAX_BYTES; n++) {
                 g_autofree char *text = NULL;
                 NoticeItem *item;
 
-                if (!notice)
+                if (!notice) {
                         notice = notice_begin(alert, ++sequence, term, holds->now,
                                         g_array_index(due, Due, n).record->body);
+                        backlog_skip(notice, failing);
+                }
                 item = take(holds, alert, &g_array_index(due, Due, n), notice, draft);
                 if (!item)
                         continue;

@@ -152,13 +152,23 @@ void notices_sweep_templates(const Value *value, Delta *delta) {
                 delta_delete_unused_templates(delta, value);
 }
 
+bool notices_are_too_large(const Value *value) {
+        size_t n, n_bytes = 0;
+        Record *const *records = value_slice(value, RECORD_NOTICE, &n);
+
+        for (size_t i = 0; i < n; i++)
+                n_bytes += records[i]->body_size;
+        return n_bytes > NOTICES_MAX_BYTES;
+}
+
 void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id) {
         size_t n, n_kept = added_id ? 1 : 0;
+        size_t max = notices_are_too_large(value) ? 1 : NOTICES_FAILED_KEPT;
         Record *const *records = notices_of_alert(value, alert_id, &n);
 
         while (n-- > 0)
                 if (g_strcmp0(records[n]->id, added_id) != 0 && !notice_is_owed(records[n]->object) &&
-                                ++n_kept > NOTICES_FAILED_KEPT)
+                                ++n_kept > max)
                         delta_delete(delta, RECORD_NOTICE, records[n]->id);
 }
 

@@ -43,3 +43,8 @@ void notices_sweep_templates(const Value *value, Delta *delta);
 /* Applies text_clean() to the strings of an object from another node, including those of objects in its
  * lists. */
 void object_clean(const ObjectType *type, void *object);
+
+/* The whole cluster state must fit one message, or a restarted node cannot catch up. Beyond this size of all
+ * notifications, each alert keeps only one that has failed, and its share of pending ones. */
+#define NOTICES_MAX_BYTES (16 * 1024 * 1024)
+bool notices_are_too_large(const Value *value);

@@ -307,6 +307,41 @@ static void test_longest_target(void) {
         (void) record_unref(decoded);
 }
 
+/* Stands for many notifications. */
+static void enlarge(const Notice *notice) {
+        Notice *copy = notice_copy(notice);
+
+        ((NoticeItem *) copy->items->pdata[0])->reason = g_strnfill(NOTICES_MAX_BYTES / 2, 'x');
+        fixture_put(&value, RECORD_NOTICE, copy);
+}
+
+static void test_backlog_in_bytes(void) {
+        const Notice *notice;
+
+        start(2);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+        fixture_put(&value, RECORD_ALERT, fixture_smtp("ops", "good,bad", true));
+        flip(0, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-0");
+        (void) fixture_outcome(
+                        &value, fixture_find(value, "ops", NOTICE_DOWN), "good", ATTEMPT_DELIVERED, WALL);
+        (void) fixture_outcome(&value, fixture_find(value, "ops", NOTICE_DOWN), "bad", ATTEMPT_RETRY, WALL);
+        enlarge(fixture_find(value, "ops", NOTICE_DOWN));
+        enlarge(fixture_find(value, "pager", NOTICE_DOWN));
+
+        flip(1, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-1");
+        notice = fixture_summary(value, "ops", "check-0001").oldest_owed;
+        g_assert_cmpint(notice_recipient(notice, "good")->state, ==, DELIVERY_OWED);
+        g_assert_cmpint(notice_recipient(notice, "bad")->state, ==, DELIVERY_GAVE_UP);
+        g_assert_cmpuint(fixture_summary(value, "pager", "check-0001").n_owed, ==, 0);
+
+        (void) fixture_outcome(&value, fixture_find(value, "pager", NOTICE_DOWN), "webhook",
+                        ATTEMPT_DELIVERED, WALL);
+        expect(WALL, "");
+        g_assert_cmpuint(fixture_summary(value, "pager", "check-0001").n_owed, ==, 1);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -323,5 +358,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/short-lived-certificate", test_short_lived_certificate);
         g_test_add_func("/alerts/notifier/edit-is-no-delivery", test_edit_is_no_delivery);
         g_test_add_func("/alerts/notifier/longest-target", test_longest_target);
+        g_test_add_func("/alerts/notifier/backlog-in-bytes", test_backlog_in_bytes);
         return g_test_run();
 }
