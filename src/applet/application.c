@@ -61,6 +61,8 @@ static void on_transition(void *userdata, const char *check_id, const char *name
         usec_t now_usec = (usec_t) g_get_monotonic_time();
         Notification notification;
 
+        if (board_holds_back(applet->board, check_id, to))
+                return;
         if (notifications_take(applet->notifications, check_id, name, from, to, detail, now_usec,
                             &notification))
                 send_notification(applet, &notification);

@@ -108,7 +108,22 @@ static bool update_row(Board *board, Row *row, const CheckInfo *check, bool afte
         row->pass = board->pass;
         if (after_gap && row->state != from)
                 board->observer->missed(board->userdata, row, from);
+        if (row->is_held && row->state == ROW_DOWN && !row->in_maintenance) {
+                row->is_held = false;
+                board->observer->missed(board->userdata, row, ROW_UP);
+        }
         return reordered;
+}
+
+bool board_holds_back(Board *board, const char *id, RowState to) {
+        Row *row = id ? board_find(board, id) : NULL;
+        bool was_held;
+
+        if (!row)
+                return false;
+        was_held = row->is_held;
+        row->is_held = to == ROW_DOWN && row->in_maintenance;
+        return to == ROW_DOWN ? row->is_held : was_held;
 }
 
 void board_set_checks(Board *board, const GPtrArray *checks, bool after_gap) {

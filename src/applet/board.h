@@ -20,7 +20,7 @@ typedef struct BoardObserver {
         /* the order or the counts of the rows may have changed */
         void (*reordered)(void *userdata);
         void (*summarized)(void *userdata);
-        /* a state changed while there was no connection, so no signal reported it */
+        /* a state changed while there was no connection, or a check is still down after its maintenance */
         void (*missed)(void *userdata, const Row *row, RowState from);
 } BoardObserver;
 
@@ -38,4 +38,6 @@ const Summary *board_summary(const Board *board);
 /* checks: all checks, of CheckInfo. A check keeps its Row, so it stays selected. Checks beyond CHECKS_MAX
  * are ignored. after_gap: call missed() for each changed state. */
 void board_set_checks(Board *board, const GPtrArray *checks, bool after_gap);
+/* Call this for each transition. Returns true if maintenance holds its notification back. */
+bool board_holds_back(Board *board, const char *id, RowState to);
 void board_set_cluster(Board *board, const NodeInfo *node, const GPtrArray *peers); /* of PeerInfo */

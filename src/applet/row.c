@@ -6,6 +6,7 @@
 
 #include "applet/text.h"
 #include "base/cleanup.h"
+#include "base/list.h"
 #include "client/hold-text.h"
 
 G_DEFINE_FINAL_TYPE(Row, row, G_TYPE_OBJECT)
@@ -52,6 +53,10 @@ bool row_update(Row *row, const CheckInfo *check) {
         reordered |= update_text(&row->target, check->check.target);
         reordered |= update_text(&row->detail, check->detail);
         reordered |= update_text(&row->holds, holds);
+        row->in_maintenance = false;
+        FOREACH (const HoldInfo, hold, check->holds)
+                row->in_maintenance |=
+                                hold->kind == HOLD_MAINTENANCE || hold->kind == HOLD_AFTER_MAINTENANCE;
         row->state = state;
         row->since_usec = check->since;
         row->stale_since_usec = check->stale_since;

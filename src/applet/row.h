@@ -34,6 +34,9 @@ struct _Row {
         uint32_t ok;
         uint32_t total;
 
+        bool in_maintenance;
+        bool is_held; /* it went down during maintenance, and the user was not notified */
+
         unsigned pass; /* the last update of the board that contained this check */
 };
 

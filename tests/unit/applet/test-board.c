@@ -70,6 +70,30 @@ static void test_holds(void) {
         g_assert_cmpstr(text, ==, "down (acknowledged by ann, behind the router)");
 }
 
+static void test_maintenance(void) {
+        g_autoptr(GPtrArray) holds = g_ptr_array_new();
+        CheckInfo check = ROW("1", "a", CHECK_UP);
+        _world_ w;
+
+        world_up(&w);
+        g_ptr_array_add(holds, &(HoldInfo){ .kind = HOLD_MAINTENANCE });
+        check.holds = holds;
+        PASS(&w, false, check);
+        g_assert_false(board_holds_back(w.board, "1", ROW_UP)); /* it went down before the window */
+        g_assert_true(board_holds_back(w.board, "1", ROW_DOWN));
+        g_assert_true(board_holds_back(w.board, "1", ROW_UP));
+        g_assert_true(board_holds_back(w.board, "1", ROW_DOWN));
+        check.state = CHECK_DOWN;
+        PASS(&w, false, check);
+        g_assert_cmpuint(w.missed, ==, 0);
+
+        check.holds = NULL;
+        PASS(&w, false, check);
+        PASS(&w, false, check);
+        g_assert_cmpuint(w.missed, ==, 1);
+        g_assert_false(board_holds_back(w.board, "1", ROW_UP));
+}
+
 static void test_passes(void) {
         _world_ w;
 
@@ -277,6 +301,7 @@ static void test_texts(void) {
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/board/passes", test_passes);
+        g_test_add_func("/board/maintenance", test_maintenance);
         g_test_add_func("/board/holds", test_holds);
         g_test_add_func("/board/rows-outlive-the-document", test_rows_outlive_the_document);
         g_test_add_func("/board/signals", test_signals);
