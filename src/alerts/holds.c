@@ -17,6 +17,17 @@ const RuleTiming rule_timing_default = {
         .alert_failing = 10 * USEC_PER_MINUTE,
 };
 
+/* Either may be NULL. */
+static const Period *later_of(const Period *a, const Period *b) {
+        return !a || (b && b->end > a->end) ? b : a;
+}
+
+static void index_period(GHashTable *table, char **keys, const Period *period) {
+        for (char **p = keys; p && *p; p++)
+                (void) g_hash_table_insert(
+                                table, *p, (void *) later_of(g_hash_table_lookup(table, *p), period));
+}
+
 Holds *holds_new(
                 const Value *value, const RuleTiming *timing, const Verdict *verdict, usec_t realtime_usec) {
         Holds *holds = g_new(Holds, 1);
@@ -31,11 +42,19 @@ Holds *holds_new(
                 .until = USEC_INFINITY,
                 .alerts = value_in_order(value, RECORD_ALERT),
                 .periods = g_ptr_array_new(),
+                .period_by_check = g_hash_table_new(g_str_hash, g_str_equal),
+                .period_by_tag = g_hash_table_new(g_str_hash, g_str_equal),
                 .dependencies = { .value = value },
         };
         for (size_t i = 0; i < n; i++)
                 if (!holds_before(holds, ((const Period *) periods[i]->object)->start))
                         g_ptr_array_add(holds->periods, periods[i]->object);
+        FOREACH (const Period, period, holds->periods) {
+                if (period->all)
+                        holds->period_of_all = later_of(holds->period_of_all, period);
+                index_period(holds->period_by_check, period->checks, period);
+                index_period(holds->period_by_tag, period->tags, period);
+        }
         return holds;
 }
 
@@ -45,6 +64,8 @@ Holds *holds_free(Holds *holds) {
 
         g_ptr_array_unref(holds->alerts);
         g_ptr_array_unref(holds->periods);
+        g_hash_table_unref(holds->period_by_check);
+        g_hash_table_unref(holds->period_by_tag);
         dependencies_done(&holds->dependencies);
         g_free(holds);
         return NULL;
@@ -63,11 +84,11 @@ bool holds_within(Holds *holds, usec_t since, usec_t span) {
 }
 
 const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {
-        const Period *last = NULL;
+        const Period *last = later_of(
+                        g_hash_table_lookup(holds->period_by_check, check->id), holds->period_of_all);
 
-        FOREACH (const Period, period, holds->periods)
-                if ((!last || period->end > last->end) && period_names(period, check))
-                        last = period;
+        for (char **p = check->tags; p && *p; p++)
+                last = later_of(last, g_hash_table_lookup(holds->period_by_tag, *p));
         return last && holds_before(holds, usec_add(last->end, longer)) ? last : NULL;
 }
 

@@ -32,6 +32,11 @@ typedef struct Holds {
 
         GPtrArray *alerts;  /* of Alert, in order */
         GPtrArray *periods; /* of Period: those that have begun */
+        /* Of these, the one that ends last: */
+        const Period *period_of_all;
+        GHashTable *period_by_check;
+        GHashTable *period_by_tag;
+
         Dependencies dependencies;
 } Holds;
 

@@ -35,6 +35,8 @@ struct Notifier {
 
         usec_t not_before;
         bool is_committing;
+        bool had_conflict;
+        unsigned first_alert; /* the first one for which the last change had no room */
 };
 
 /* What is due for one alert. */
@@ -42,6 +44,7 @@ typedef struct Batch {
         const Alert *alert;
         GArray *due;        /* of Due */
         bool is_incomplete; /* a DOWN waits for its confirming round */
+        const Record *seen; /* the last incident that was collected */
 } Batch;
 
 /* One pass over the value. */
@@ -53,6 +56,10 @@ typedef struct Pass {
         GPtrArray *batches; /* of Batch, one for each alert */
         Draft *draft;
         Delta *delta;
+        /* The same batches. Most alerts do not concern a given incident. */
+        GPtrArray *defaults;
+        GHashTable *by_id;
+        GHashTable *by_name;
 } Pass;
 
 Notifier *notifier_new(
@@ -141,11 +148,16 @@ static void note_hold(Pass *pass, const Record *record, const Alert *alert, cons
                                 g_strdup(hold->behind->name ?: hold->behind->id);
 }
 
-static void collect_for_alert(Pass *pass, const Record *record, const Check *check, Batch *batch) {
+/* Only the first call for an incident and a batch counts. batch may be NULL. */
+static void collect_for_alert(Pass *pass, const Record *record, const Check *check, Batch *batch,
+                const IncidentAlert *sent) {
         const Incident *incident = draft_get(pass->draft, record);
-        const IncidentAlert *sent = incident_find_alert(incident, batch->alert->id);
-        RuleResult result = rules_apply(pass->holds, incident, check, batch->alert);
+        RuleResult result;
 
+        if (!batch || batch->seen == record)
+                return;
+        batch->seen = record;
+        result = rules_apply(pass->holds, incident, check, batch->alert, sent);
         if (result.action == RULE_FORGET) {
                 IncidentAlert *entry =
                                 has_room(pass) ? gather_entry(pass->draft, record, batch->alert) : NULL;
@@ -171,6 +183,15 @@ static bool is_newer(const Record *incident) {
         return ((const Incident *) incident->object)->newer_kind;
 }
 
+/* A transition that is committed first makes the whole change fail. With many flapping checks, that would
+ * happen every time. */
+static bool may_conflict(Pass *pass, const Check *check) {
+        if (!pass->notifier->had_conflict || !check ||
+                        !verdict_is_proposed(pass->notifier->verdict, check->id))
+                return false;
+        return is_before(pass, pass->now + AGAIN_USEC);
+}
+
 static void collect_incident(Pass *pass, const Record *record) {
         const Incident *incident = record->object;
         const Value *value = pass->holds->value;
@@ -179,17 +200,29 @@ static void collect_incident(Pass *pass, const Record *record) {
                                         ? NULL
                                         : value_object(value, RECORD_CHECK, incident->transition->check->id);
 
+        if (may_conflict(pass, check))
+                return;
         if (incident->ack_until > 0 && !holds_before(pass->holds, incident->ack_until) && has_room(pass))
                 incident_end_acknowledgement(draft_edit(pass->draft, record));
+        incident = draft_get(pass->draft, record);
         for (unsigned i = list_length(incident->alerts); i-- > 0;) {
                 const IncidentAlert *sent = g_ptr_array_index(incident->alerts, i);
+                Batch *batch = g_hash_table_lookup(pass->by_id, sent->alert_id ?: "");
 
-                if (!value_find(value, RECORD_ALERT, sent->alert_id))
+                if (batch)
+                        collect_for_alert(pass, record, check, batch, sent);
+                else
                         (void) incident_alert_free(g_ptr_array_remove_index(
                                         ((Incident *) draft_edit(pass->draft, record))->alerts, i));
         }
-        FOREACH (Batch, batch, pass->batches)
-                collect_for_alert(pass, record, check, batch);
+        FOREACH (Batch, batch, pass->defaults)
+                collect_for_alert(pass, record, check, batch, /* sent= */ NULL);
+        for (char **p = check ? check->alert_ids : NULL; p && *p; p++) {
+                collect_for_alert(
+                                pass, record, check, g_hash_table_lookup(pass->by_id, *p), /* sent= */ NULL);
+                collect_for_alert(pass, record, check, g_hash_table_lookup(pass->by_name, *p),
+                                /* sent= */ NULL);
+        }
 }
 
 static void collect(Pass *pass) {
@@ -206,11 +239,14 @@ static void collect(Pass *pass) {
                 char **ids = ((const CheckStatus *) records[i]->object)->up_alerts;
                 const Check *check = ids && *ids ? value_object(value, RECORD_CHECK, records[i]->id) : NULL;
 
-                if (!check)
+                if (!check || may_conflict(pass, check))
                         continue;
-                FOREACH (Batch, batch, pass->batches)
-                        if (strv_has(ids, batch->alert->id))
+                for (char **p = ids; *p; p++) {
+                        Batch *batch = g_hash_table_lookup(pass->by_id, *p);
+
+                        if (batch)
                                 g_array_append_val(batch->due, ((Due){ NOTICE_UP, records[i], check }));
+                }
         }
 }
 
@@ -246,26 +282,45 @@ static void delete_finished(Pass *pass) {
                         delta_delete(pass->delta, RECORD_PERIOD, period->id);
 }
 
+static void add_batch(Pass *pass, const Alert *alert) {
+        Batch *batch = g_new(Batch, 1);
+
+        *batch = (Batch){ .alert = alert, .due = g_array_new(FALSE, FALSE, sizeof(Due)) };
+        g_ptr_array_add(pass->batches, batch);
+        if (alert->is_default)
+                g_ptr_array_add(pass->defaults, batch);
+        (void) g_hash_table_insert(pass->by_id, alert->id, batch);
+        (void) g_hash_table_insert(pass->by_name, alert->name ?: alert->id, batch);
+}
+
+/* The alerts take turns, so that each one learns of a mass outage early. */
+static void gather_batches(Pass *pass) {
+        unsigned i, n = pass->batches->len, first = pass->notifier->first_alert;
+        size_t n_events = 0;
+
+        for (i = 0; i < n && n_events < TRANSITION_OPS_MAX; i++) {
+                Batch *batch = g_ptr_array_index(pass->batches, (first + i) % n);
+
+                if (may_leave(pass, batch))
+                        n_events += gather(pass->holds, batch->alert, batch->due, pass->term, pass->draft,
+                                        pass->delta);
+        }
+        pass->notifier->first_alert = i < n ? (first + i) % n : 0;
+}
+
 static void run_pass(Pass *pass) {
         const Transition by = {
                 .node_id = pass->notifier->node_id, .term = pass->term, .when = pass->holds->now
         };
-        size_t n_events = 0;
 
         incidents_update(pass->holds, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these incidents */
 
-        FOREACH (const Alert, alert, pass->holds->alerts) {
-                const Batch batch = { .alert = alert, .due = g_array_new(FALSE, FALSE, sizeof(Due)) };
-
-                g_ptr_array_add(pass->batches, g_memdup2(&batch, sizeof batch));
-        }
+        FOREACH (const Alert, alert, pass->holds->alerts)
+                add_batch(pass, alert);
         collect(pass);
-        FOREACH (Batch, batch, pass->batches)
-                if (n_events < TRANSITION_OPS_MAX && may_leave(pass, batch))
-                        n_events += gather(pass->holds, batch->alert, batch->due, pass->term, pass->draft,
-                                        pass->delta);
+        gather_batches(pass);
         delete_finished(pass);
         draft_finish(pass->draft, pass->delta);
 }
@@ -273,7 +328,11 @@ static void run_pass(Pass *pass) {
 static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_usec) {
         g_autoptr(GPtrArray) batches = g_ptr_array_new_with_free_func(batch_free);
         _cleanup_(draft_freep) Draft *draft = draft_new();
-        Pass pass = { notifier, holds, term, now_usec, batches, draft, delta_new() };
+        g_autoptr(GPtrArray) defaults = g_ptr_array_new();
+        g_autoptr(GHashTable) by_id = g_hash_table_new(g_str_hash, g_str_equal);
+        g_autoptr(GHashTable) by_name = g_hash_table_new(g_str_hash, g_str_equal);
+        Pass pass = { notifier, holds, term, now_usec, batches, draft, delta_new(), defaults, by_id,
+                by_name };
         size_t n;
         usec_t pause;
 
@@ -309,6 +368,7 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
 
 void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_usec) {
         notifier->is_committing = false;
+        notifier->had_conflict = outcome == CHANGE_CONFLICT;
         notifier->deadline = now_usec;
         if (outcome != CHANGE_DONE)
                 notifier->not_before = MAX(notifier->not_before,

@@ -73,8 +73,8 @@ static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check
         return 0;
 }
 
-RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
-        const IncidentAlert *sent = incident_find_alert(incident, alert->id);
+RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent) {
         const Notice *down;
 
         if (incident->phase == INCIDENT_OPEN)

@@ -21,8 +21,10 @@ typedef struct RuleResult {
         Hold hold;
 } RuleResult;
 
-/* What is due, apart from IncidentAlert.ack_begun. check: as configured now; NULL: there is none. */
-RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert);
+/* What is due, apart from IncidentAlert.ack_begun. check: as configured now. sent: the alert's entry in the
+ * incident. Both may be NULL. */
+RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent);
 
 /* Makes the item for an event, and notes in `sent` that it goes out with this notification. */
 NoticeItem *rules_send(const Incident *incident, const Check *check, IncidentAlert *sent, NoticeEvent event,

@@ -90,7 +90,3 @@ void incident_end_acknowledgement(Incident *incident) {
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->ack_ended = sent->knows;
 }
-
-bool period_names(const Period *period, const Check *check) {
-        return period->all || strv_has(period->checks, check->id) || strv_overlap(period->tags, check->tags);
-}

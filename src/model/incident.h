@@ -81,9 +81,6 @@ typedef struct Period {
 } Period;
 DECLARE_OBJECT(Period, period);
 
-/* Whether the period applies to the check, at any time. */
-bool period_names(const Period *period, const Check *check);
-
 /* The certificate that a majority of a check's voters is served. */
 typedef struct Certificate {
         char *check_id;

@@ -342,6 +342,50 @@ static void test_backlog_in_bytes(void) {
         g_assert_cmpuint(fixture_summary(value, "pager", "check-0001").n_owed, ==, 1);
 }
 
+static void test_alerts_take_turns(void) {
+        _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+        _cleanup_(outbox_freep) Outbox *outbox = outbox_new(0);
+        _cleanup_(notifier_freep) Notifier *notifier =
+                        notifier_new("node-0", &rule_timing_default, verdict, outbox);
+
+        start(2 * NOTICE_ITEMS_MAX);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("a", true));
+        fixture_put(&value, RECORD_ALERT, fixture_discord("b", true));
+        for (unsigned i = 0; i < 2 * NOTICE_ITEMS_MAX; i++)
+                flip(i, CHECK_DOWN, WALL);
+        for (usec_t now = SEC; now <= 2 * SEC; now += SEC) {
+                fixture_apply(&value, notifier_plan(notifier, value, TERM, now, WALL));
+                notifier_answered(notifier, CHANGE_DONE, now);
+        }
+        g_assert_nonnull(fixture_find(value, "a", NOTICE_DOWN));
+        g_assert_nonnull(fixture_find(value, "b", NOTICE_DOWN));
+        g_assert_nonnull(fixture_find(value, "oncall", NOTICE_DOWN));
+}
+
+/* Among many flapping checks, one is always about to change its state. */
+static void test_conflict(void) {
+        _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+        _cleanup_(outbox_freep) Outbox *outbox = outbox_new(0);
+        _cleanup_(notifier_freep) Notifier *notifier =
+                        notifier_new("node-0", &rule_timing_default, verdict, outbox);
+        usec_t now = SEC;
+
+        start(2);
+        flip(0, CHECK_DOWN, WALL);
+        flip(1, CHECK_DOWN, WALL);
+        verdict_configure(verdict, value, now);
+        verdict_lead(verdict, TERM, now);
+        verdict_confirm(verdict, CHECK, now);
+        for (; !verdict_is_proposed(verdict, CHECK); now += SEC) {
+                g_assert_cmpuint(now, <, 2 * MINUTE);
+                (void) answer_rounds(verdict, OBSERVATION_OK, now);
+        }
+        notifier_answered(notifier, CHANGE_CONFLICT, now);
+        fixture_apply(&value, notifier_plan(notifier, value, TERM, now + SEC, WALL));
+        g_assert_false(incident_is_known(value_incident(value, CHECK)));
+        g_assert_true(incident_is_known(value_incident(value, "check-0001")));
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -359,5 +403,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/edit-is-no-delivery", test_edit_is_no_delivery);
         g_test_add_func("/alerts/notifier/longest-target", test_longest_target);
         g_test_add_func("/alerts/notifier/backlog-in-bytes", test_backlog_in_bytes);
+        g_test_add_func("/alerts/notifier/alerts-take-turns", test_alerts_take_turns);
+        g_test_add_func("/alerts/notifier/conflict", test_conflict);
         return g_test_run();
 }
