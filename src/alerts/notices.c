@@ -6,6 +6,7 @@
 #include "alerts/alerts.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/incident.h"
 
 enum { HASH_CHARS = 16 };
 
@@ -161,14 +162,25 @@ bool notices_are_too_large(const Value *value) {
         return n_bytes > NOTICES_MAX_BYTES;
 }
 
+/* The failed notification is the only sign that a corrected alert still needs this DOWN. */
+static bool begins_open_incident(const Value *value, const Notice *notice) {
+        const Incident *incident = value_object(value, RECORD_INCIDENT, notice_first(notice)->incident);
+        const IncidentAlert *sent = incident ? incident_find_alert(incident, notice->alert_id) : NULL;
+
+        return sent && incident->phase == INCIDENT_OPEN && sent->down_at == notice->created;
+}
+
 void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id) {
         size_t n, n_kept = added_id ? 1 : 0;
         size_t max = notices_are_too_large(value) ? 1 : NOTICES_FAILED_KEPT;
+        const Alert *alert = value_object(value, RECORD_ALERT, alert_id);
+        size_t max_open = max > 1 && alert && alert_is_per_incident(alert) ? NOTICE_ITEMS_MAX : max;
         Record *const *records = notices_of_alert(value, alert_id, &n);
 
         while (n-- > 0)
                 if (g_strcmp0(records[n]->id, added_id) != 0 && !notice_is_owed(records[n]->object) &&
-                                ++n_kept > max)
+                                ++n_kept > max &&
+                                (n_kept > max_open || !begins_open_incident(value, records[n]->object)))
                         delta_delete(delta, RECORD_NOTICE, records[n]->id);
 }
 

@@ -386,6 +386,29 @@ static void test_conflict(void) {
         g_assert_true(incident_is_known(value_incident(value, "check-0001")));
 }
 
+static void test_corrected_pager(void) {
+        const unsigned n_checks = 40;
+        _cleanup_(value_unrefp) Value *before = NULL;
+        Alert *alert = fixture_discord("oncall", true);
+        const Notice *notice;
+
+        start(n_checks);
+        alert->per_incident = true;
+        fixture_put(&value, RECORD_ALERT, alert_copy(alert));
+        for (unsigned i = 0; i < n_checks; i++)
+                flip(i, CHECK_DOWN, WALL);
+        fixture_notify(&value, WALL);
+        while ((notice = fixture_summary(value, "oncall", NULL).oldest_owed))
+                (void) fixture_outcome(&value, notice, "webhook", ATTEMPT_REFUSED, WALL);
+
+        before = value_ref(value);
+        alert->revision++;
+        fixture_put(&value, RECORD_ALERT, alert);
+        fixture_apply(&value, alerts_on_change(before, value, "node-0", TERM, WALL + SEC));
+        fixture_notify(&value, WALL + SEC);
+        g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_owed, ==, n_checks);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -405,5 +428,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/backlog-in-bytes", test_backlog_in_bytes);
         g_test_add_func("/alerts/notifier/alerts-take-turns", test_alerts_take_turns);
         g_test_add_func("/alerts/notifier/conflict", test_conflict);
+        g_test_add_func("/alerts/notifier/corrected-pager", test_corrected_pager);
         return g_test_run();
 }
