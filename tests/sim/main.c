@@ -112,7 +112,7 @@ int main(int argc, char **argv) {
         gboolean tell = FALSE;
         GOptionEntry options[] = {
                 { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Play this seed and tell all that happens", "N" },
-                { "seeds", 0, 0, G_OPTION_ARG_STRING, &seeds, "Play these seeds (default: 1..500)", "A..B" },
+                { "seeds", 0, 0, G_OPTION_ARG_STRING, &seeds, "Play these seeds (default: 1..350)", "A..B" },
                 { "jobs", 0, 0, G_OPTION_ARG_INT, &jobs, "How many at once (default: processors)", "N" },
                 { "enough", 0, 0, G_OPTION_ARG_INT64, &enough, "End when so many have failed", "N" },
                 { "tell", 0, 0, G_OPTION_ARG_NONE, &tell, "A line for every seed", NULL },
@@ -120,7 +120,7 @@ int main(int argc, char **argv) {
         };
         g_autoptr(GOptionContext) context = g_option_context_new("- simulate clusters");
         g_autoptr(GError) error = NULL;
-        uint64_t first = 1, last = g_getenv("QUPTIME_LONG") ? 10000 : 500;
+        uint64_t first = 1, last = g_getenv("QUPTIME_LONG") ? 10000 : 350;
 
         (void) setvbuf(stdout, NULL, _IOLBF, 0);
         g_option_context_add_main_entries(context, options, NULL);

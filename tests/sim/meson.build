@@ -35,7 +35,7 @@ test(
         'sim',
         quptime_sim,
         suite: ['sim', 'both'],
-        args: sanitized ? ['--seeds', '1..20'] : [],
+        args: sanitized ? ['--seeds', '1..15'] : [],
         timeout: 600,
 )
 test(

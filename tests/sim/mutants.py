@@ -345,7 +345,8 @@ class Build:
             subprocess.run(["meson", "setup", work, source], check=True)
         subprocess.run(["ninja", "-C", work, "tests/sim/quptime-sim"], check=True)
         self.flags = subprocess.check_output(
-            ["pkg-config", "--cflags", "--libs", "glib-2.0", "json-glib-1.0", "yaml-0.1"], text=True).split()
+            ["pkg-config", "--cflags", "--libs", "glib-2.0", "json-glib-1.0", "yaml-0.1", "libpcre2-8"],
+            text=True).split()
 
     def link(self, texts):
         copies = [self.work / f"mutant-{i}.c" for i in range(len(texts))]

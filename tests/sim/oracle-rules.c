@@ -170,6 +170,7 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
         pair->is_down_alone = !pair->knows;
         pair->held = pair->overdue = 0;
         pair->ack_told = item->until;
+        pair->ack_ended |= item->until == 0; /* one commit can begin and end an acknowledgement */
         if (item->event == NOTICE_ACKNOWLEDGED)
                 return;
         pair->knows = outage->phase == OUTAGE_DOWN;
