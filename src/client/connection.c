@@ -97,6 +97,20 @@ static int no_daemon(const char *where, int error, ClientError *reterr) {
         }
 }
 
+int client_bus_wait_ready(sd_bus *bus, usec_t timeout_usec) {
+        usec_t end = (usec_t) g_get_monotonic_time() + timeout_usec;
+        int r = 0;
+
+        while ((r >= 0 || r == -EINTR) && sd_bus_is_ready(bus) <= 0) {
+                usec_t now = (usec_t) g_get_monotonic_time();
+
+                r = sd_bus_process(bus, /* ret= */ NULL);
+                if (r == 0)
+                        r = now < end ? sd_bus_wait(bus, end - now) : -ETIMEDOUT;
+        }
+        return r < 0 ? r : 0;
+}
+
 /* Calls the bus driver, which starts no service. */
 static int ask_bus(sd_bus *bus, const char *member, const char *argument, sd_bus_message **ret) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *question = NULL;
@@ -223,7 +237,7 @@ static int open_where(Connection *connection, ClientError *reterr) {
 }
 
 static int choose(Connection *connection, ClientError *reterr) {
-        _cleanup_(sd_bus_flush_close_unrefp) sd_bus *bus = NULL;
+        _cleanup_(sd_bus_close_unrefp) sd_bus *bus = NULL;
         _cleanup_(paths_freep) Paths *paths = NULL;
         g_autofree char *address = NULL;
         int r;
@@ -231,7 +245,8 @@ static int choose(Connection *connection, ClientError *reterr) {
         if (environment(ENV_SOCKET))
                 return open_private(connection, environment(ENV_SOCKET), reterr);
 
-        if (sd_bus_open_system(&bus) >= 0 && client_bus_has_owner(bus, BUS_NAME) > 0)
+        if (sd_bus_open_system(&bus) >= 0 && client_bus_wait_ready(bus, OWNER_TIMEOUT_USEC) >= 0 &&
+                        client_bus_has_owner(bus, BUS_NAME) > 0)
                 return use_bus(connection, TAKE_PTR(bus), reterr);
 
         r = paths_new(&paths);

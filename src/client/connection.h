@@ -23,6 +23,10 @@ int connection_open_again(Connection *connection);
 void connection_close(Connection *connection);
 void connection_done(Connection *connection);
 
+/* Waits for the greeting of the bus. sd_bus_call() and sd_bus_flush() would wait 90 s, whatever the
+ * timeout. */
+int client_bus_wait_ready(sd_bus *bus, usec_t timeout_usec);
+
 /* Both return 1, 0 or -errno, and start no service. */
 int client_bus_has_owner(sd_bus *bus, const char *name);
 int client_bus_can_start(sd_bus *bus, const char *name);

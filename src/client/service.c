@@ -17,6 +17,7 @@
 #define CONTROL_SOCKET "quptime_2dcontrol_2esocket"
 #define REFUSED "refused to start: " /* prefix of STATUS= in quptimed.c */
 #define ANSWER_USEC (5 * USEC_PER_SEC)
+#define GREETING_USEC (2 * USEC_PER_SEC) /* the socket also works without the bus */
 #define START_USEC (15 * USEC_PER_SEC)
 #define LOOK_AGAIN_USEC (50 * USEC_PER_MSEC)
 
@@ -145,13 +146,15 @@ static bool is_control_socket(sd_bus *bus, const char *where) {
 
 /* The bus of the systemd instance that has this socket open, or NULL. */
 static sd_bus *open_bus_behind(const char *where) {
-        _cleanup_(sd_bus_flush_close_unrefp) sd_bus *bus = NULL;
+        _cleanup_(sd_bus_close_unrefp) sd_bus *bus = NULL;
         const char *path = strchr(where, '/') ?: "";
         int r;
 
         if (!g_str_has_prefix(path, "/run/"))
                 return NULL;
         r = g_str_has_prefix(path, "/run/user/") ? sd_bus_open_user(&bus) : sd_bus_open_system(&bus);
+        if (r >= 0)
+                r = client_bus_wait_ready(bus, GREETING_USEC);
         return r >= 0 && is_control_socket(bus, where) ? TAKE_PTR(bus) : NULL;
 }
 

@@ -12,6 +12,7 @@ import re
 import select
 import shutil
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -1028,6 +1029,13 @@ while True:
             ["status", "--machine=a"],
         ):
             self.error(*args, status=2)
+
+    def test_frozen_bus(self):
+        self.daemon()
+        with socket.socket(socket.AF_UNIX) as frozen:
+            frozen.bind(f"{self.dir}/no-system-bus")
+            frozen.listen()
+            self.out(f"--address=/run/..{self.socket}", "check", "list")  # systemd is asked about sockets in /run
 
     def test_agent(self):
         # on a terminal, for who is not root, an agent is started before what may need a password
