@@ -103,6 +103,10 @@ static bool adopt_text(Judge *judge) {
         Diagnostic *diagnostic = NULL;
         Document *edited = judge->edited;
 
+        /* Now, because the unknown fields are replaced below. */
+        diagnostic = newer_find_mistake(edited, input->current, input->current);
+        if (diagnostic)
+                return reject_diagnostic(judge, diagnostic);
         if (document_resolve_secrets(edited, /* base= */ NULL, &diagnostic) < 0) {
                 g_free(diagnostic->text);
                 diagnostic->text = g_strdup("this file is not a backup, because its secrets are hidden; use "

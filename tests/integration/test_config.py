@@ -240,6 +240,10 @@ def test_adopt():
         assert {c["name"] for c in node.status()["checks"]} == {"db", "web", "old"}
         assert len(node.status()["peers"]) == 1 and check(node, "old")["timeout"] == "5s"
 
+        for typo in (BACKUP.replace("checks:", "cheks:"), "checks: [{name: db, type: tcp, target: 'db:1', intervall: 5s}]"):
+            document.write_text(typo)
+            refused(node, 1, "no such field; did you mean", "config", "apply", "--adopt", document)
+
         # its own file has marks, not secrets
         document.write_text(shown(node))
         refused(node, 1, "without --adopt", "config", "apply", "--adopt", document)
