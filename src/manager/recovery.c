@@ -31,7 +31,7 @@ const Peer *recovery_survivor(const Recovery *recovery) {
 
 static int open_files(Recovery *recovery, char **reterr_text) {
         _cleanup_(paths_freep) Paths *paths = NULL;
-        struct stat owner;
+        struct stat owner, directory;
         int r;
 
         r = paths_new(&paths);
@@ -41,6 +41,9 @@ static int open_files(Recovery *recovery, char **reterr_text) {
                 return FAIL(-ENOENT, reterr_text,
                                 "Cannot use %s: %s. Run the command as root, on a node of the cluster.",
                                 paths->database, g_strerror(errno));
+        /* The owner of the directory could link the database to a file of root. */
+        if (stat(paths->state_dir, &directory) >= 0 && directory.st_uid != 0)
+                owner = directory;
         if (geteuid() == 0 && owner.st_uid != 0 &&
                         (setgroups(0, NULL) < 0 || setgid(owner.st_gid) < 0 || setuid(owner.st_uid) < 0 ||
                                         prctl(PR_SET_DUMPABLE, 0) < 0))
