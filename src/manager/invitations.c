@@ -30,6 +30,12 @@ static void make_token(const Manager *m, const char *replaced, JoinToken *token)
         }
 }
 
+static char *stored_key(const JoinKey *token_key) {
+        const JoinKey key = invitation_key(token_key);
+
+        return join_key_to_string(&key);
+}
+
 static void invite(Manager *m, const char *replaced, usec_t duration, Call *call) {
         _cleanup_(invitation_freep) Invitation *invitation = invitation_new();
         const char *secret = m->files->config->cluster_secret;
@@ -38,7 +44,7 @@ static void invite(Manager *m, const char *replaced, usec_t duration, Call *call
 
         make_token(m, replaced, &token);
         invitation->id = invitation_id(&token.key);
-        invitation->key = join_key_to_string(&token.key);
+        invitation->key = stored_key(&token.key);
         invitation->invited_by = g_strdup(manager_node_name(m));
         invitation->expires = now_realtime() + duration;
         call_prepare_answer(call, invitation->id, join_token_encode(&token));
@@ -76,6 +82,16 @@ void manager_node_invite(Manager *m, const char *duration, manager_answer_t done
         manager_node_replace(m, /* old= */ NULL, duration, done, userdata);
 }
 
+/* The proof is not enough: its key is in backups, and a replaced master has seen it. */
+static bool has_token(const JoinRequest *request, const Invitation *invitation) {
+        JoinKey key;
+        g_autofree char *stored =
+                        join_key_from_string(request->token_key, &key) >= 0 ? stored_key(&key) : NULL;
+
+        explicit_bzero(&key, sizeof key);
+        return stored && g_strcmp0(stored, invitation->key) == 0;
+}
+
 /* Decodes a request and fills in its defaults. NULL if it is invalid. */
 static JoinRequest *read_request(const Joiner *joiner, const Invitation *invitation, const char *params) {
         _cleanup_(join_request_freep) JoinRequest *request = NULL;
@@ -101,7 +117,7 @@ void invitations_call(Manager *m, const Joiner *joiner, const char *method, cons
 
         if (strcmp(method, METHOD_JOIN_REQUEST) != 0)
                 transport_call_fail(call, "no such method");
-        else if (!invitation)
+        else if (!invitation || (request && !has_token(request, invitation)))
                 transport_call_fail(call, INVITATION_GONE_TEXT);
         else if (!request)
                 transport_call_fail(call, "The request to join is invalid. Check --advertise and --name.");

@@ -149,6 +149,7 @@ static JoinRequest *make_request(Manager *m, const InitOptions *options) {
         join_key_generate(&key);
         transport_set_join_key(m->transport, &key);
         request->key = join_key_to_string(&key);
+        request->token_key = join_key_to_string(&m->invitee->token.key);
         request->name = g_strdup(options->name);
         request->port = transport_port(m->transport);
         if (text_is_set(options->advertise))

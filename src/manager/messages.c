@@ -62,6 +62,8 @@ static const Field join_consent_fields[] = {
 const ObjectType join_consent_type = OBJECT_TYPE(JoinConsent, "consent", join_consent_fields);
 
 static const Field join_request_fields[] = {
+        FIELD(JoinRequest, token_key, FIELD_STRING, .max = NAME_MAX_BYTES,
+                        .flags = FIELD_REQUIRED | FIELD_SECRET),
         FIELD(JoinRequest, key, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED | FIELD_SECRET),
         FIELD(JoinRequest, name, FIELD_STRING, .max = NODE_NAME_MAX_BYTES),
         FIELD(JoinRequest, advertise, FIELD_STRING, .max = ADVERTISE_MAX_BYTES),

@@ -77,6 +77,7 @@ typedef struct JoinConsent {
 DECLARE_OBJECT(JoinConsent, join_consent);
 
 typedef struct JoinRequest {
+        char *token_key; /* in hex */
         char *key;       /* in hex; the member proves it when it connects back */
         char *name;      /* NULL: that of the invitation, or of the host */
         char *advertise; /* NULL: the address of this connection, with `port` */

@@ -27,6 +27,16 @@ char *invitation_id(const JoinKey *key) {
         return g_strndup(g_checksum_get_string(sum), ID_CHARS);
 }
 
+JoinKey invitation_key(const JoinKey *key) {
+        g_autoptr(GHmac) hmac = g_hmac_new(G_CHECKSUM_SHA256, key->bytes, sizeof key->bytes);
+        JoinKey derived;
+        gsize size = sizeof derived.bytes;
+
+        g_hmac_update(hmac, (const guchar *) "invitation", -1);
+        g_hmac_get_digest(hmac, derived.bytes, &size);
+        return derived;
+}
+
 typedef struct Payload {
         uint8_t bytes[JOIN_TOKEN_MAX_BYTES];
         size_t size;

@@ -41,7 +41,7 @@ int join_token_decode(
 /* The permission for one host to join. */
 typedef struct Invitation {
         char *id;
-        char *key;        /* the token's key in hex */
+        char *key;        /* invitation_key() in hex */
         char *replaces;   /* the name that the host takes over, or NULL */
         char *invited_by; /* the name of a node */
         usec_t expires;   /* CLOCK_REALTIME */
@@ -49,6 +49,8 @@ typedef struct Invitation {
 DECLARE_OBJECT(Invitation, invitation);
 
 char *invitation_id(const JoinKey *key); /* not secret; the caller frees it */
+/* What the cluster stores of a token's key. It suffices for the proofs, but not for the request to join. */
+JoinKey invitation_key(const JoinKey *key);
 
 #define INVITATION_GONE_TEXT                                                                                \
         "The token has expired, was used or was withdrawn. Run \"quctl node invite\" on a node of the "     \

@@ -438,9 +438,10 @@ JoinSession *join_session_start(Transport *transport, const char *address, const
 
 JoinSession *join_session_start_invited(Transport *transport, const JoinToken *token, size_t node,
                 usec_t deadline_usec, join_done_t done, void *userdata) {
+        const JoinKey key = invitation_key(&token->key);
         JoinSession *session = join_session_start(transport, token->nodes[node].address,
-                        &token->nodes[node].fingerprint, /* cluster_id= */ "", &token->key, deadline_usec,
-                        done, userdata);
+                        &token->nodes[node].fingerprint, /* cluster_id= */ "", &key, deadline_usec, done,
+                        userdata);
 
         session->invitation = invitation_id(&token->key);
         return session;

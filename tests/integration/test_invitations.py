@@ -132,13 +132,26 @@ def test_a_token_allows_only_the_request():
     with hosts(1, 1) as (a, host), socket.create_server(("127.0.0.1", 0)) as victim:
         host.init()
         token = invite(a)
-        key, request = payload_of(token)[:32], {"key": "00" * 32, "advertise": "%s:%d" % victim.getsockname()}
+        key = hmac.digest(payload_of(token)[:32], b"invitation", "sha256")
+        request = {"token_key": payload_of(token)[:32].hex(), "key": "00" * 32, "advertise": "%s:%d" % victim.getsockname()}
         # any local user can read the ID of an invitation
         assert b'"wrong":true' in call_with_proof(host, a, token, bytes(32), "join.request", request)
         for method in ("join.offer", "join.adopt"):  # the member is alone and empty, so the secret would capture it
             assert b"no such method" in call_with_proof(host, a, token, key, method, {"cluster_id": "theirs"})
         assert b"is invalid" in call_with_proof(host, a, token, key, "join.request", request | {"key": "00"})
         assert not select.select([victim], [], [], 0)[0] and len(invitations(a)) == 1
+
+
+def test_a_stored_invitation_is_no_token():
+    """It is in backups, and a master receives the invitation that replaces it."""
+    with hosts(1, 1) as (a, thief):
+        token = invite(a)
+        disk = b"".join(path.read_bytes() for path in a.dir.rglob("register.db*"))
+        key = re.search(rb'"key":"([0-9a-f]{64})"', disk)[1].decode()
+        thief.init()
+        answer = call_with_proof(thief, a, token, bytes.fromhex(key), "join.request",
+                                 {"token_key": key, "key": key, "advertise": thief.advertise})
+        assert GONE.encode() in answer and len(invitations(a)) == 1, answer
 
 
 def test_mistakes_leave_the_token_valid():
