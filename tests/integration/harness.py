@@ -44,7 +44,7 @@ class Failure(AssertionError):
 
 
 def is_sanitized():
-    return b"__asan_init" in QUPTIMED.read_bytes()
+    return QUPTIMED.exists() and b"__asan_init" in QUPTIMED.read_bytes()
 
 
 def wait_for(what, condition, seconds=20.0, every=0.05):

@@ -200,7 +200,8 @@ class Bed:
         layer = self.base / "layer"
         layer.mkdir(mode=0o755)
         try:
-            install(layer)
+            if self.environment["TESTBED_LAYER"]:
+                install(layer)
             self.testbed("up", len(self.nodes))
             for node in self.nodes:  # Debian does it when a package is installed, not at boot
                 node.run("journalctl", "--update-catalog")
