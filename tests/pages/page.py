@@ -2,7 +2,8 @@
 """Reads the commands of a page for users.
 
 Commands are in blocks of the language "sh". A comment such as "# on alpha and bravo" names the hosts for the lines
-below it. The line before a block may be "<!-- not run: REASON -->" or "<!-- long test: REASON -->".
+below it. The line before a block may be "<!-- not run: REASON -->", "<!-- long test: REASON -->" or
+"<!-- package test: REASON -->".
 """
 
 import dataclasses
@@ -12,7 +13,7 @@ import re
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGES = ["README.md", *sorted(f"docs/{path.name}" for path in (ROOT / "docs").glob("*.md"))]
 PART = re.compile(r"^#+ (?P<heading>[^\n]+)"
-                  r"|^(<!-- (?P<mark>not run|long test): [^\n]+ -->\n)?```(?P<language>\w*)\n(?P<text>.*?)^```$",
+                  r"|^(<!-- (?P<mark>not run|long test|package test): [^\n]+ -->\n)?```(?P<language>\w*)\n(?P<text>.*?)^```$",
                   re.M | re.S)
 HOSTS = {"every node": ["alpha", "bravo", "charlie"], "any node": ["bravo"]}
 

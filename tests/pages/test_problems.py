@@ -7,7 +7,7 @@ from page import Page
 
 def test_troubleshooting():
     with booted() as hosts, Page("docs/troubleshooting.md") as page:
-        hosts.run(Page("README.md").take("Install"))
+        hosts.run(Page("docs/installation.md").take("Verify the installation"))
         hosts.run(Page("README.md").take("Create a cluster", 2))
         hosts.alpha.quctl("node", "remove", "charlie")
         assert "node reset" in hosts.charlie.quctl("join", hosts.token, check=False).stderr

@@ -18,9 +18,14 @@ alerts:
 """
 
 
+def as_installed():
+    """Starts the service, as the package does."""
+    return Page("docs/installation.md").take("Verify the installation")
+
+
 def test_readme():
     with booted() as hosts, Page("README.md") as page:
-        hosts.run(page.take("Install") + page.take("Create a cluster"))
+        hosts.run(as_installed() + page.take("Create a cluster"))
         hosts.wait_until_healthy()  # bravo and charlie connect to each other shortly after the join
         hosts.run(page.take("Add a check and an alert"))
         assert len(hosts.smtp.subjects("TEST")) == 1
@@ -95,7 +100,7 @@ def deploy_over_wireguard(hosts, page):
     keys = hosts.run(page.take("Over WireGuard", 1)).split()
     replace = {f"{name.upper()}_KEY": key for name, key in zip(NAMES, keys)}
     replace["VPN_ADDRESS"] = {name: f"10.99.0.{number}" for number, name in enumerate(NAMES, 1)}
-    hosts.run(Page("README.md").take("Install"))
+    hosts.run(as_installed())
     hosts.run(page.take("Over WireGuard") + page.take("Listen only on the VPN"), replace=replace)
     hosts.alpha.reboot()
     hosts.wait_until_healthy()

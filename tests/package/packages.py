@@ -1,0 +1,95 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Packages of this checkout, and bare Debian nodes to install them on. tools/check-packages runs these tests."""
+
+import contextlib
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+sys.path[1:1] = [str(ROOT / "tests" / name) for name in ("systemd", "pages")]
+import bed  # noqa: E402
+from bed import WORLD, harness, wait_for  # noqa: E402,F401
+
+WORK = pathlib.Path(os.environ["QUPTIME_WORK"])
+DEBIAN_ROOT = ROOT / "tools" / "debian-root"
+OLD, NEW = "0.0.1", "0.0.2"
+NEW_FIELD = "server_name"
+MAIL = ("--smtp-host", WORLD, "--smtp-port", "25", "--starttls=false", "--smtp-from", "quptime@example.com",
+        "--smtp-to", "ops@example.com")
+
+
+def run(*command, **more):
+    subprocess.run(command, check=True, stdin=subprocess.DEVNULL, stdout=sys.stderr, **more)
+
+
+def output(*command, **more):
+    return subprocess.check_output(command, text=True, stdin=subprocess.DEVNULL, **more).strip()
+
+
+@contextlib.contextmanager
+def checkout():
+    """A copy of the last commit."""
+    with tempfile.TemporaryDirectory(dir=WORK) as place:
+        run("git", "clone", "--quiet", "--shared", ROOT, place)
+        yield pathlib.Path(place)
+
+
+def remove_field(source):
+    for name, pattern, count in (("src/model/check.c", rf" *FIELD\(Check, {NEW_FIELD},.*?\),\n(?= *FIELD|}})", {1}),
+                                 ("man/quptime-cluster.yaml.5.in", rf"@field={NEW_FIELD}\n.*?(?=^@)", {0, 1})):
+        text, n = re.subn(pattern, "", (source / name).read_text(), flags=re.S | re.M)
+        assert n in count, name
+        (source / name).write_text(text)
+
+
+def build(suite, version):
+    """The folder with the packages. OLD lacks NEW_FIELD."""
+    folder = WORK / suite / version
+    if not folder.exists():
+        with checkout() as source:
+            if version == OLD:
+                remove_field(source)
+            run(source / "tools" / "package", "--suite", suite, "--version", version, "--ccache",
+                "--output", source / "build")
+            shutil.copytree(source / "build", folder)
+    return folder
+
+
+@contextlib.contextmanager
+def bare_system(suite):
+    with tempfile.TemporaryDirectory(dir=WORK) as place:
+        root = pathlib.Path(place) / "root"
+        run("cp", "-a", output(DEBIAN_ROOT, f"node-{suite}"), root)
+        yield root
+
+
+@contextlib.contextmanager
+def booted(suite, n, *folders):
+    """Bare nodes with these folders in /srv. They reach no mirror, so the dependencies are in the cache of apt."""
+    with bare_system(suite) as root:
+        run("cp", "-r", *folders, root / "srv")
+        run(DEBIAN_ROOT, root, folders[-1], "sh", "-ec",
+            "apt-get -qq update; apt-get -qq install --download-only ./*_$(dpkg --print-architecture).deb")
+        (root / "etc/apt/apt.conf.d/offline").write_text('Acquire::Retries "0";\n')
+        with bed.Bed(n, TESTBED_LAYER="", TESTBED_BASE=str(root), TESTBED_DISK="2G") as nodes:
+            yield nodes
+
+
+def apt(node, arguments):
+    return node.sh(f"DEBIAN_FRONTEND=noninteractive apt-get -qy {arguments}", timeout=600)
+
+
+def ports(node):
+    """The TCP and UDP ports on which the node listens."""
+    rows = (line.split() for line in node.sh("cd /proc/net; cat tcp tcp6 udp udp6").splitlines())
+    return {int(row[1][-4:], 16) for row in rows if row[3] in ("0A", "07")}
+
+
+def for_each_suite(*functions):
+    return {f"test_{function.__name__}_{suite}": lambda function=function, suite=suite: function(suite)
+            for suite in ("bookworm", "trixie") for function in functions}

@@ -1,0 +1,141 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The packages, built on a bare Debian and installed on booted nodes of the same Debian."""
+
+import concurrent.futures
+import re
+
+from packages import (DEBIAN_ROOT, MAIL, NEW, NEW_FIELD, OLD, WORLD, apt, bare_system, booted, build,
+                      for_each_suite, harness, output, ports, run, wait_for)
+
+
+def install(node, version, packages=("quptime",)):
+    apt(node, "install --reinstall " + " ".join(f"/srv/{version}/{name}_*.deb" for name in packages))
+
+
+def lifecycle(suite):
+    everything = ("quptime", "quptime-http", "quptime-applet")
+    with booted(suite, 1, build(suite, OLD), build(suite, NEW)) as bed:
+        node = bed.nodes[0]
+        install(node, OLD, everything)
+        assert node.is_active() and node.sh(f"stat -c %U /proc/{node.pid()}") == "_quptime"
+        assert "quctl init" in node.quctl("--system", "status", check=False).stderr
+        assert not ports(node) and not node.sh("find /etc/systemd/user -name 'quptime*'")
+        node.reboot()
+        assert node.is_active() and not ports(node)
+        node.init()
+        node.quctl("check", "add", "icmp", "itself", node.address, "--interval", "1s")
+        bed.all_see("itself", "up")
+        node.systemctl("enable", "--now", "quptime-http.socket")
+        node.reboot()
+        assert ports(node) == {9900, 9901}
+
+        services = ("quptime.service", "quptime-http.service", "quptime-runner@checks.service")
+        node.systemctl("start", *services)
+        install(node, NEW, everything)
+        for service in services:
+            assert "deleted" not in node.sh(f"readlink /proc/{node.show('MainPID', service)}/exe"), service
+        assert node.status(socket=True)["node_id"] == node.node_id and ports(node) == {9900, 9901}
+        node.sh("/usr/lib/apt/apt-helper download-file http://127.0.0.1:9900/metrics /tmp/metrics")
+        assert "quptime_initialized 1" in node.sh("cat /tmp/metrics") and NEW in node.sh("quptime-applet --version")
+
+        apt(node, "remove quptime")
+        assert not ports(node) and not node.sh("systemctl list-units --no-legend 'quptime*'")
+        install(node, NEW)
+        assert node.is_active() and node.status()["node_id"] == node.node_id and node.check_state("itself")
+
+        node.systemctl("disable", "--now", "quptime")
+        install(node, NEW)
+        assert not node.is_active()
+
+        node.sh("systemctl enable quptime quptime.socket && systemctl start quptime")
+        apt(node, "purge quptime quptime-http")
+        left = node.sh("find /etc /usr /var/lib /run -name '*quptime*' ! -path '/run/systemd/*' -o -name '*quctl*'")
+        assert not left and not ports(node), left
+        node.reboot()
+        assert node.sh("systemctl is-system-running") == "running"
+
+
+def form_cluster(bed):
+    """One command on each node."""
+    first, *others = bed.nodes
+    first.quctl("init", "--advertise", f"{first.address}:9901")
+    for node in others:
+        node.sh(re.search(r"quctl join \S+", first.quctl("node", "invite").stdout)[0], timeout=120)
+    for node in bed.nodes:
+        node.node_id = node.status()["node_id"]
+
+
+def rolling_upgrade(suite):
+    """One target is down throughout, and another fails at the moment at which each daemon restarts."""
+    with booted(suite, 3, build(suite, OLD), build(suite, NEW)) as bed:
+        for node in bed.nodes:
+            install(node, OLD)
+        form_cluster(bed)
+        smtp = harness.SmtpReceiver(WORLD, 25, bed.world).start()
+        targets = {f"web{i}": harness.HttpTarget(WORLD, 8080 + i, bed.world).start() for i in range(4)}
+        expected = []
+
+        def turn(name, word):
+            targets[name].status = 500 if word == "DOWN" else 200
+            expected.append([word, name])
+            wait_for(f"{word} {name}", lambda: smtp.subjects(f"{word} {name}"), 180)
+
+        def upgrade(node, failing):
+            before = node.pid()
+            with concurrent.futures.ThreadPoolExecutor() as pool:
+                done = pool.submit(install, node, NEW)
+                wait_for("the restart", lambda: done.done() or node.pid() != before, 300, every=0.2)
+                turn(failing, "DOWN")
+                done.result()
+            assert NEW in node.sh(f"/proc/{node.pid()}/exe --version")
+            wait_for("all nodes", lambda: node.quctl("status", "--check=quorum,nodes"), 60)
+
+        def edit_keeps_the_field(editor, interval):
+            editor.quctl("check", "edit", "modern", "--interval", interval)
+            for node in bed.nodes:
+                wait_for(f"the edit and the field on {node.name}", lambda: re.search(
+                    f"(?s)interval: {interval}.*{NEW_FIELD}: \"?kept.example.com",
+                    node.sh("cat /etc/quptime/cluster.yaml")))
+
+        master = bed.settled()
+        first, last = (node for node in bed.nodes if node is not master)
+        master.quctl("alert", "add", "smtp", "ops", *MAIL)
+        for name, target in targets.items():
+            master.quctl("check", "add", "http", name, target.url, "--interval", "3s", "--alerts", "ops")
+        wait_for("UP for each new check", lambda: all(
+            any(name in mail.subject + mail.text for mail in smtp.mails) for name in targets), 60)
+        smtp.mails.clear()
+        turn("web0", "DOWN")
+
+        option = "--" + NEW_FIELD.replace("_", "-")
+        add = ("check", "add", "tls", "modern", f"{WORLD}:1", option, "kept.example.com")
+        assert first.quctl(*add, check=False).returncode == 2
+        upgrade(first, "web1")
+        first.quctl(*add)
+        edit_keeps_the_field(master, "41s")
+        upgrade(master, "web2")
+        edit_keeps_the_field(last, "42s")
+        upgrade(last, "web3")
+        edit_keeps_the_field(last, "43s")
+
+        for name in targets:
+            turn(name, "RECOVERED")
+        print(f"# {smtp.subjects()}")
+        assert [subject.split()[:2] for subject in smtp.subjects()] == expected
+
+
+def lintian(suite):
+    run(DEBIAN_ROOT, f"build-{suite}-{output('dpkg', '--print-architecture')}", build(suite, NEW), "sh", "-ec",
+        "command -v lintian || { apt-get -qq update; apt-get -qq install lintian; };"
+        "lintian --allow-root --fail-on error,warning *.changes")
+
+
+def autopkgtest(suite):
+    with bare_system(suite) as root:
+        run(DEBIAN_ROOT, root, build(suite, NEW), "sh", "-ec",
+            "apt-get -qq update; apt-get -qq install autopkgtest dpkg-dev;"
+            f"QUPTIME_PATIENCE={harness.PATIENCE} autopkgtest *.changes -- null")
+
+
+if __name__ == "__main__":
+    harness.main(for_each_suite(rolling_upgrade, lifecycle, lintian, autopkgtest))
