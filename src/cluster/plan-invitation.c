@@ -66,6 +66,8 @@ bool plan_invite(Plan *plan) {
                                 "%d invitations are already open. Withdraw one with \"quctl node "
                                 "uninvite\".",
                                 INVITATIONS_MAX);
+        g_free(invitation->invited_by); /* the leader knows the origin from the connection */
+        invitation->invited_by = g_strdup(value_node_name(plan->value, plan->change->origin));
         delta_put_object(plan->delta, RECORD_INVITATION, TAKE_PTR(invitation));
         return true;
 }

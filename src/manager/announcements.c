@@ -71,12 +71,16 @@ static void log_member(const char *id, const Peer *old, const Peer *new, const c
                 { "joined", "joined and votes" },
                 { "added", "was added" },
                 { "changed", "was changed" },
+                { "changed", "has a new key" },
+                { "changed", "announced a new key" },
         };
-        int kind = !new                                   ? 0
-                   : !old &&new->joining                  ? 1
-                   : old && old->joining && !new->joining ? 2
-                   : !old                                 ? 3
-                                                          : 4;
+        int kind = !new                                                           ? 0
+                   : !old &&new->joining                                          ? 1
+                   : old && old->joining && !new->joining                         ? 2
+                   : !old                                                         ? 3
+                   : g_strcmp0(old->fingerprint, new->fingerprint) != 0           ? 5
+                   : g_strcmp0(old->next_fingerprint, new->next_fingerprint) != 0 ? 6
+                                                                                  : 4;
 
         journal_event(EVENT_MEMBER,
                         JOURNAL_FIELDS({ JOURNAL_NODE, id }, { JOURNAL_CHANGE, kinds[kind].change },
@@ -323,6 +327,13 @@ static void announce(Manager *m, const DeltaOp *op, const Value *before, const V
                 m->observer->object_changed(m->observer_userdata, RECORD_STATUS, op->id);
 }
 
+static void log_invitation(const Invitation *invitation) {
+        g_autofree char *expires = usec_to_rfc3339(invitation->expires, /* without_fraction= */ true);
+
+        journal_event(EVENT_JOIN, NULL, "Node %s created invitation %s, which expires at %s.",
+                        invitation->invited_by ?: "?", invitation->id, expires);
+}
+
 static void log_op(Announcements *announcements, const DeltaOp *op) {
         const void *old = value_object(announcements->before, op->kind, op->id);
         const void *new = op->record ? op->record->object : NULL;
@@ -334,6 +345,8 @@ static void log_op(Announcements *announcements, const DeltaOp *op) {
                 log_transition(announcements->after, old, new);
         else if (op->kind == RECORD_INCIDENT && new)
                 log_acknowledgement(old, new);
+        else if (op->kind == RECORD_INVITATION && new)
+                log_invitation(new);
         else if (op->kind == RECORD_NOTICE)
                 announce_deliveries(announcements->manager, old, new, announcements->before,
                                 announcements->after);

@@ -45,7 +45,6 @@ static void invite(Manager *m, const char *replaced, usec_t duration, Call *call
         make_token(m, replaced, &token);
         invitation->id = invitation_id(&token.key);
         invitation->key = stored_key(&token.key);
-        invitation->invited_by = g_strdup(manager_node_name(m));
         invitation->expires = now_realtime() + duration;
         call_prepare_answer(call, invitation->id, join_token_encode(&token));
         explicit_bzero(&token, sizeof token);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* "quctl join". The node is initialized as a cluster of one, which a member can then add. After a crash, the
- * node is either a member or still alone and empty, and may then join again. */
+/* "quctl join". The node is initialized as a cluster of one, which a member can then add. After a crash the
+ * same command works again, unless the cluster has already listed the node. */
 
 #include <errno.h>
 #include <string.h>

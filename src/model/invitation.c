@@ -15,7 +15,7 @@ static const Field invitation_fields[] = {
         FIELD(Invitation, key, FIELD_STRING, .max = 2 * JOIN_KEY_BYTES,
                         .flags = FIELD_INTERNAL | FIELD_SECRET),
         FIELD(Invitation, replaces, FIELD_STRING, .max = NODE_NAME_MAX_BYTES),
-        FIELD(Invitation, invited_by, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Invitation, invited_by, FIELD_STRING, .max = 3 * NAME_MAX_BYTES),
         FIELD(Invitation, expires, FIELD_TIME),
 };
 const ObjectType invitation_type = OBJECT_TYPE(Invitation, "invitation", invitation_fields);

@@ -43,7 +43,7 @@ typedef struct Invitation {
         char *id;
         char *key;        /* invitation_key() in hex */
         char *replaces;   /* the name that the host takes over, or NULL */
-        char *invited_by; /* the name of a node */
+        char *invited_by; /* the name of a node, or "ID via ID" */
         usec_t expires;   /* CLOCK_REALTIME */
 } Invitation;
 DECLARE_OBJECT(Invitation, invitation);

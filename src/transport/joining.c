@@ -283,6 +283,12 @@ static void on_refusal(JoinSession *session, const Envelope *envelope) {
 
         if (session->over)
                 connection_end(session->connection, -EREMOTE, "refused");
+        else if (session->invitation && refusal &&
+                        (refusal->kind == REFUSAL_CLUSTER || refusal->kind == REFUSAL_BARRED))
+                fail(session, -EREMOTE,
+                                "An earlier join of this node was interrupted. Run \"quctl node reset\" "
+                                "here. If the cluster still lists this node, remove it. Then create a new "
+                                "token.");
         else
                 fail(session, -EREMOTE, "%s rejected the connection: %s.", session->address,
                                 refusal && refusal->reason ? refusal->reason : "no reason given");

@@ -85,6 +85,7 @@ def test_a_token_outlives_its_node():
         assert f"node4 at {new.advertise}" in new.quctl(*join_words(new, "-"), input=token + "\n").stdout
         assert secret(new) == secret(a) and not invitations(new)
         healthy(a.start(), b, c, new)
+        assert "Node node1 created invitation" in c.text()
         for node in (a, b, c, new):
             shown = node.text() + (node.dir / "cluster.yaml").read_text()
             assert PREFIX not in shown and secret(a) not in shown
@@ -226,6 +227,7 @@ def test_rotate_keys():
             assert node.quctl("fingerprint").stdout.strip() not in node.quctl("node", "rotate-key").stdout
             healthy(a, b)
         b.stop()
+        assert "Node node1 has a new key" in b.text()
         refused(a, ["node", "rotate-key"], "All nodes must be live")
         shutil.copytree(b.dir / "stolen", b.dir / "keys", dirs_exist_ok=True)
         b.start()
