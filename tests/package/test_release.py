@@ -79,7 +79,7 @@ def install(suite):
         script("/srv/release", "--unsigned")
         assert node.is_active() and not node.sh("find /etc/apt -name 'quptime*'")
 
-        node.sh("dpkg --purge quptime && userdel _quptime")
+        node.sh("dpkg --purge quptime && sed -i /^_quptime/d /etc/passwd /etc/group /etc/*shadow")
         with Page("docs/installation.md", "package test") as page:
             node.run("env", "-C", "/srv/release", "sh", "-ec", page.take("From the tarball")[0].text)
         node.init()
