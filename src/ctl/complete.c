@@ -402,7 +402,7 @@ ExitStatus complete_run(char *const *argv) {
         /* The user is typing: return quickly and print no errors. */
         (void) signal(SIGALRM, on_timeout);
         (void) alarm(TIMEOUT_SEC);
-        (void) freopen("/dev/null", "w", stderr);
+        (void) !freopen("/dev/null", "w", stderr);
 
         c.bash = strcmp(argv[0], "bash") == 0;
         c.line = shell_line_new(line, c.bash && breaks ? breaks : "");

@@ -126,7 +126,7 @@ bool pager_close(Context *context) {
                 return false;
 
         (void) fflush(stdout);
-        (void) freopen("/dev/null", "w", stdout); /* the end of its input */
+        (void) !freopen("/dev/null", "w", stdout); /* the end of its input */
         (void) kill(context->pager, SIGCONT);
         while (waitpid(context->pager, NULL, 0) < 0 && errno == EINTR)
                 ;
