@@ -134,7 +134,7 @@ def autopkgtest(suite):
     with bare_system(suite) as root:
         run(DEBIAN_ROOT, root, build(suite, NEW), "sh", "-ec",
             "apt-get -qq update; apt-get -qq install autopkgtest dpkg-dev;"
-            f"QUPTIME_PATIENCE={harness.PATIENCE} autopkgtest *.changes -- null")
+            f"QUPTIME_PATIENCE={harness.PATIENCE} autopkgtest --ignore-restrictions=isolation-machine *.changes -- null")
 
 
 if __name__ == "__main__":

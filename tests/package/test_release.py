@@ -4,6 +4,7 @@
 import functools
 import http.server
 import os
+import re
 import threading
 
 from packages import NEW, ROOT, WORK, WORLD, booted, checkout, for_each_suite, harness, output, ports, run
@@ -36,8 +37,9 @@ def test_the_programs_are_hardened():
         run("tar", "-xf", release() / f"quptime-{NEW}-linux-{arch}.tar.gz", f"--one-top-level={arch}", cwd=WORK)
         for program in ("quptimed", "quctl", "quptime-http", "quptime-applet"):
             text = output("readelf", "-W", "-hld", "--dyn-syms", WORK / arch / "usr/bin" / program)
-            for word in (machine, "NOW PIE", "GNU_RELRO", "__stack_chk_fail", "printf_chk"):
+            for word in (machine, "NOW PIE", "GNU_RELRO", "__stack_chk_fail"):
                 assert word in text, (arch, program, word)
+            assert not re.search(r" v?(f|sn?)?printf@", text), f"{arch}: {program} is not fortified"
 
 
 def serve(bed):
