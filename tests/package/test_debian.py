@@ -125,9 +125,11 @@ def rolling_upgrade(suite):
 
 
 def lintian(suite):
+    # see docs/development/releases.md
+    explained = "" if suite == "bookworm" else "--suppress-tags appstream-metadata-validation-failed"
     run(DEBIAN_ROOT, f"build-{suite}-{output('dpkg', '--print-architecture')}", build(suite, NEW), "sh", "-ec",
         "command -v lintian || { apt-get -qq update; apt-get -qq install lintian; };"
-        "lintian --allow-root --fail-on error,warning *.changes")
+        f"lintian --allow-root --fail-on error,warning {explained} *.changes")
 
 
 def autopkgtest(suite):
