@@ -49,7 +49,8 @@ def is_sanitized():
 
 def wait_for(what, condition, seconds=20.0, every=0.05):
     """The condition's first true value; Failure after `seconds`, with what it said last."""
-    end = time.monotonic() + seconds * PATIENCE
+    begin = time.monotonic()
+    end = begin + seconds * PATIENCE
     last = None
     while True:
         try:
@@ -60,7 +61,8 @@ def wait_for(what, condition, seconds=20.0, every=0.05):
             return last
         if time.monotonic() > end:
             raise Failure(f"{what}: not within {seconds * PATIENCE:.0f} s (last: {last!r})")
-        time.sleep(every)
+        # Most conditions start a program. Asking less often in a long wait leaves the processors to other tests.
+        time.sleep(max(every, min((time.monotonic() - begin) / 4, 10 * every, 0.5)))
 
 
 def free_port(address="127.0.0.1", kind=socket.SOCK_STREAM):
