@@ -187,7 +187,7 @@ def test_the_page_shows_the_real_messages():
     rendered = [subprocess.run([QUCTL, "alert", "render", "--type=slack", "--body=", "--data=-"], input=json.dumps(data),
                                capture_output=True, text=True, check=True).stdout for data in events]
     assert "\n".join(re.findall(r"(?s)```text\n(🔴.*?)```", PAGE)) == "\n".join(rendered), rendered
-    assert set(re.findall(r"`([a-z-]+)`", PAGE.partition("\n## ")[0])) == PRESETS
+    assert set(re.findall(r"`([a-z-]+)`", PAGE.partition("\n## ")[0])) - {"command"} == PRESETS
 
 
 if __name__ == "__main__":
