@@ -433,7 +433,8 @@ static void test_turned_down(void) {
 
         world_up(&w, BUS_NONE);
         client = world_client(&w, w.address);
-        reply = manager_call(&w, client, "AddAlert", "a{sv}", 1, "nane", "s", "hunter2");
+        reply = manager_call(
+                        &w, client, "AddAlert", "a{sv}", 2, "type", "s", "smtp", "nane", "s", "hunter2");
         assert_error(reply, BUS_ERROR_INVALID, "did you mean \"name\"?");
         assert_told("AddAlert: invalid");
         reply = manager_call(&w, client, "ApplyDocument", "sa{sv}", "hunter2", 2, "remove_node", "s", "n-1",
@@ -555,7 +556,7 @@ static void test_gdbus(void) {
         g_assert_cmpstr(value, ==, "(<true>,)\n");
         refusal = world_run(&w,
                         GDBUS("call", THERE, "--method", BUS_INTERFACE_MANAGER ".AddAlert",
-                                        "{'nane': <'x'>}"),
+                                        "{'type': <'smtp'>, 'nane': <'x'>}"),
                         &status);
         g_assert_cmpint(status, !=, 0);
         g_assert_nonnull(strstr(refusal, BUS_ERROR_INVALID));
