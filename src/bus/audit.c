@@ -94,7 +94,11 @@ static void write_entry(const Audit *a, const ManagerAnswer *answer) {
         g_autofree char *version = answer && answer->version > 0
                                                    ? g_strdup_printf("%" G_GUINT64_FORMAT, answer->version)
                                                    : NULL;
-        g_autofree char *text = answer && answer->outcome != CHANGE_DONE ? masked(answer->text) : NULL;
+        /* The error may quote an unknown setting of the alert, and that may be a misplaced secret. */
+        bool is_private = is_alert && answer && answer->outcome == CHANGE_INVALID;
+        g_autofree char *text = answer && answer->outcome != CHANGE_DONE && !is_private
+                                                ? masked(answer->text)
+                                                : NULL;
         const char *outcome = answer ? change_outcome_to_string(answer->outcome) : "unknown";
         ManagerStatus status;
 

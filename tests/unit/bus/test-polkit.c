@@ -508,7 +508,7 @@ static void test_invalid(Fixture *f, gconstpointer data) {
 
                 take(&journal_last_call, NULL);
                 name = call_as(&f->world, SOMEBODY, false, BUS_PATH, BUS_INTERFACE_MANAGER, "EditAlert",
-                                "sa{sv}", "pager", 1, "hunter2", "s", "hunter3");
+                                "sa{sv}", "pager", 2, "hunter2", "s", "hunter3", "default", "s", "hunter4");
                 g_assert_cmpstr(name, ==, BUS_ERROR_INVALID);
                 if (i > 0)
                         continue;
