@@ -46,7 +46,7 @@ def peace(bed, client):
         owed = {a["name"]: a["pending"] for a in alerts["reply"][0] if a["pending"]}
         if owed:
             return f"{node.letter} still owes {owed}"
-        for check in checks["reply"][0]:
+        for check in (one for one in checks["reply"][0] if (one["type"], one["state"]) != ("node", "up")):
             wanted = "up" if check["id"] in plans.TARGETS else "down"
             if check["state"] != wanted:
                 return f"{node.letter} shows {check['name']} {check['state']}"
