@@ -273,6 +273,8 @@ MUTANTS = {
         "core/changes.c", "coordinator_answered(core->coordinator, asked->number, answer->outcome, &instant);", ""),
     "a node is down after a second of silence": (
         "core/probing.c", "core->timing.node_silent", "USEC_PER_SEC"),
+    "a node that has just joined counts as silent": (
+        "core/core.c", "if (adds_peer(before, value))", "if (!value_meta(before))"),
     "NO QUORUM at once": (
         "core/quorum.c", "MAX(timing->no_quorum, rest)", "MAX(USEC_PER_SEC, rest)"),
     "a restart forgets NO QUORUM": (

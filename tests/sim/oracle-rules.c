@@ -98,8 +98,9 @@ static const char *against_down(Sim *sim, const Moment *at, const Outage *outage
         if (pair->knows && !pair->may_forget &&
                         (pair->down->is_pending || alert->revision == pair->down->revision))
                 return "the alert knows already";
-        if (pair->held > USEC_PER_SEC && check->type != CHECK_NODE && !outage->reopened &&
-                        oracle_last_round(sim, check->id) < outage->committed_at)
+        /* Only probes show a round. With Check.nodes, all voters may be away. */
+        if (pair->held > USEC_PER_SEC && !(check->nodes && *check->nodes) && check->type != CHECK_NODE &&
+                        !outage->reopened && oracle_last_round(sim, check->id) < outage->committed_at)
                 return "it was held back, and no round has confirmed it";
         return moment_hold(at, check, alert, outage->since);
 }
