@@ -183,6 +183,8 @@ void self_watch_play(Sim *sim) {
         if (sim->failure || !master || value_n_voters(sim->oracle->newest) < 3)
                 return;
         sim_say(sim, NULL, "---- the cluster watches itself ----");
+        /* A late ping of a dead master would end NO QUORUM, and the messages are counted. */
+        sim->net.is_prompt = true;
         clear_stage(sim, master);
         node = sim_find(sim, value_voter(sim->oracle->newest, sim_random(sim, 2)));
         scenes[sim->seed / 8 % G_N_ELEMENTS(scenes)](sim, node);
