@@ -10,6 +10,7 @@ build_suites = {
         'http-server': ['both'], # its bound of memory holds only without sanitizers
         'manager-power-loss': ['plain'], # only computes; the sanitized build has time for a third of the crash points
         'secrets': ['plain'], # a sanitized quctl needs too long until it hides its arguments
+        'silent_targets': ['plain'], # measures how late probes are
         'strangers': ['both'], # its bounds of memory hold only without sanitizers
         'transport-stranger': ['both'], # the same
         'tui-dashboard': ['both'], # sanitizers catch two of the signals that it sends
