@@ -180,8 +180,9 @@ def test_alert_forms():
             seen(third, "alert", "oncall", smtp_password=None)
 
             # a Discord one; its webhook is a secret, too
-            terminal.keys("a", "o").wait("Choose a service")
-            terminal.keys("z").wait("> zenduty").keys("z").wait("> zulip")
+            terminal.keys("a", "o").wait("> alertmanager")
+            terminal.keys("z").wait("> zenduty")
+            terminal.keys("z").wait("> zulip")
             terminal.keys("d").wait("Add discord alert", "not set", "Body")
             # its messages have no subject, and so it has no field for one
             assert "Subject" not in terminal.screen(), terminal.screen()
