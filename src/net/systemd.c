@@ -134,7 +134,8 @@ int systemd_call(Systemd *s, const char *unit, const char *member, systemd_reply
         s->reply = reply;
         va_start(ap, types);
         r = sd_bus_call_method_asyncv(s->bus, &s->call, SYSTEMD_NAME, path ?: SYSTEMD_PATH,
-                        unit ? PROPERTIES : SYSTEMD_INTERFACE, member, on_reply, s, types, ap);
+                        unit || g_str_equal(member, "Get") ? PROPERTIES : SYSTEMD_INTERFACE, member,
+                        on_reply, s, types, ap);
         va_end(ap);
         return r;
 }

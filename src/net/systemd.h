@@ -24,8 +24,8 @@ DEFINE_CLEANUP(Systemd, systemd_free);
 /* error: NULL on success. May make the next call. */
 typedef void (*systemd_reply_t)(void *userdata, sd_bus_message *reply, const sd_bus_error *error);
 
-/* Calls a method of the manager or, with a unit, of the unit's properties. One call at a time, because the
- * bus limits pending calls. */
+/* Calls a method of the manager or, with a unit, of the unit's properties. "Get" without a unit reads a
+ * property of the manager. One call at a time, because the bus limits pending calls. */
 int systemd_call(Systemd *systemd, const char *unit, const char *member, systemd_reply_t reply,
                 const char *types, ...);
 bool systemd_is_busy(const Systemd *systemd);

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Checks of the kind "unit"."""
 
+import os
+
 import bed
 
 
@@ -61,6 +63,33 @@ def test_timers():
         node.expect_all({name: case[2:] for name, case in cases.items()})
         node.sh("touch /run/mended; systemctl start blocked; systemctl stop good.timer")
         node.expect_all({"fails": ("up", ""), "blocked": ("up", ""), "good": ("down", "inactive")})
+
+
+def test_a_reboot_is_no_outage():
+    """The daemon runs before and after these units. With QUPTIME_LONG=1, the boot never ends."""
+    node = bed.shared().cluster()
+    units = {"gate": "After=quptime.service dbus.service\n[Service]\nType=oneshot\nRemainAfterExit=yes\nTimeoutStopSec=90\n"
+                     "ExecStop=sh -c 'while test -e /run/open; do sleep 0.5; done'\n"
+                     "ExecStart=sh -c 'until test -e /run/open; do sleep 0.5; done'",
+             "late": "After=gate.service\n[Service]\nExecStart=sleep infinity",
+             "rude": "After=gate.service\n[Service]\nExecStart=sleep infinity\nKillSignal=KILL",
+             "broken": "[Service]\nExecStartPre=test -e /run/open\nExecStart=sleep infinity",
+             "forgotten": "[Service]\nExecStart=sleep infinity"}
+    for name, text in units.items():
+        node.sh(f"cat >/etc/systemd/system/{name}.service", input=f"[Unit]\n{text}\n")
+    node.sh("touch /run/open; systemctl add-wants multi-user.target gate late rude broken; systemctl start " + " ".join(units))
+    other = next(one for one in bed.shared().nodes if one is not node)
+    with node.own_checks("unit", {name: f"{name}.service" for name in units}, "--interval", "24h", "--timeout", "1s"):
+        other.expect_all({name: ("up", "") for name in units})
+        node.systemctl("reboot", check=False)
+        other.expect_all({name: ("up", "the host is shutting down") for name in ("late", "rude")})
+        node.sh("rm /run/open", check=False)
+        other.expect_all({name: ("up", "the host is booting") for name in units} | {"broken": ("down", "failed")})
+        if os.environ.get("QUPTIME_LONG"):
+            bed.wait_for("the limit", lambda: other.check_state("late")["state"] == "down", 320, every=10)
+        node.sh("touch /run/open")
+        other.expect_all({"late": ("up", ""), "forgotten": ("down", "inactive")})
+    node.sh("rm /run/open; systemctl disable --now gate late rude broken; systemctl reset-failed")
 
 
 def test_a_silent_bus_is_no_outage():
