@@ -65,8 +65,9 @@ static bool may_join(Plan *plan, const Peer *peer, const Peer *joining) {
                 plan_name_object(plan, &document_lists[DOCUMENT_PEERS], joining); /* the node to wait for */
                 return plan_refuse(plan, CHANGE_REFUSED,
                                 "Node %s at %s is joining, and only one node can join at a time. Try again "
-                                "later. If that node never finishes joining, add it again or remove it.",
-                                peer_name(joining), joining->advertise);
+                                "later. If that node never finishes joining, run \"quctl node remove %s\" "
+                                "on the cluster, and start over.",
+                                peer_name(joining), joining->advertise, peer_name(joining));
         }
         (void) value_slice(plan->value, RECORD_PEER, &n);
         if (n >= PEERS_MAX)

@@ -10,11 +10,14 @@
 #include "base/text.h"
 #include "manager/internal.h"
 #include "manager/invitations.h"
+#include "manager/joining.h"
 #include "manager/parts.h"
 #include "manager/rotation.h"
 #include "wire/codec.h"
 
-#define JOIN_USEC (85 * USEC_PER_SEC) /* less than a client waits */
+#define JOIN_USEC (85 * USEC_PER_SEC)   /* less than a client waits */
+#define CONNECT_USEC (3 * USEC_PER_SEC) /* for the other members, which may be dead */
+#define POLL_USEC (50 * USEC_PER_MSEC)
 
 struct Invitee {
         Manager *manager;
@@ -27,6 +30,7 @@ struct Invitee {
         char *own_cluster_id;
         char *error; /* the best explanation so far */
         usec_t deadline;
+        usec_t joined_at;
         sd_event_source *timer;
 };
 
@@ -74,8 +78,9 @@ static int on_end(sd_event_source *source, uint64_t usec, void *userdata) {
                 call_fail(call, CHANGE_REFUSED, "%s", invitee->error);
         else
                 call_fail(call, CHANGE_UNKNOWN_OUTCOME,
-                                "The cluster did not confirm the join. Check with \"quctl status\" here and "
-                                "on the cluster.");
+                                "The cluster did not confirm the join. Run \"quctl node list\" on the "
+                                "cluster. If this node stays joining, remove it there with \"quctl node "
+                                "remove\". Then create a new token.");
         m->invitee = invitee_free(invitee);
         rotation_offer_secret(m);
         if (undo) /* closes the port, and allows other options next time */
@@ -89,10 +94,26 @@ static void schedule(Invitee *invitee, usec_t when, sd_event_time_handler_t hand
         (void) timer_arm(invitee->manager->event, &invitee->timer, when, TIMER_EXACT, handler, invitee);
 }
 
+/* Answers when "quctl status" would show all nodes as live. */
+static int on_joined(sd_event_source *source, uint64_t usec, void *userdata) {
+        Invitee *invitee = userdata;
+        usec_t now = now_boottime();
+        ManagerStatus status;
+
+        invitee->joined_at = invitee->joined_at ?: now;
+        manager_status(invitee->manager, &status);
+        if ((status.quorum && status.live == status.n_voters) || now >= invitee->joined_at + CONNECT_USEC)
+                return on_end(source, usec, invitee);
+        schedule(invitee, now + POLL_USEC, on_joined);
+        return 0;
+}
+
 void invitee_committed(Invitee *invitee) {
         if (invitee && has_joined(invitee))
-                schedule(invitee, 0, on_end);
+                schedule(invitee, 0, on_joined);
 }
+
+static int dial_next(sd_event_source *source, uint64_t usec, void *userdata);
 
 static void on_answered(void *userdata, int error, const char *result, const char *text) {
         Invitee *invitee = userdata;
@@ -103,10 +124,9 @@ static void on_answered(void *userdata, int error, const char *result, const cha
                 invitee->error = g_strdup(text);
         else if (has_adopted(invitee))
                 return; /* the leader completes the join without that member */
-        schedule(invitee, 0, on_end);
+        schedule(invitee, 0,
+                        error == -EREMOTE && g_str_has_prefix(text, NO_QUORUM_PREFIX) ? dial_next : on_end);
 }
-
-static int dial_next(sd_event_source *source, uint64_t usec, void *userdata);
 
 static void on_authenticated(void *userdata, int error, JoinSession *session, const char *text) {
         Invitee *invitee = userdata;

@@ -364,7 +364,8 @@ static void start_first(Joining *joining) {
                         joining);
         if (!*manager_master(m)) {
                 addition_failed(addition, CHANGE_NO_QUORUM,
-                                "No quorum: not enough nodes can reach each other. Nothing was changed. Run "
+                                NO_QUORUM_PREFIX
+                                ": not enough nodes can reach each other. Nothing was changed. Run "
                                 "\"quctl status\" to see which nodes are missing.");
                 return;
         }

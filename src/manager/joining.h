@@ -15,6 +15,9 @@
 #include "manager/messages.h"
 #include "transport/joining.h"
 
+/* After an error that begins like this, an invited host asks the next member. */
+#define NO_QUORUM_PREFIX "No quorum"
+
 typedef struct Joining Joining;
 
 Joining *joining_new(Manager *manager);

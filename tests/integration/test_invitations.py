@@ -13,6 +13,7 @@ import socket
 import subprocess
 
 import harness
+import netns
 from harness import Cluster, wait_for
 from test_joining import begin, end, set_secret
 
@@ -64,8 +65,8 @@ def healthy(*nodes):
 
 
 @contextlib.contextmanager
-def hosts(members, others=0):
-    with Cluster(members + others) as cluster:
+def hosts(members, others=0, **options):
+    with Cluster(members + others, **options) as cluster:
         first, *rest = [node.start() for node in cluster.nodes]
         first.init()
         for joining in [begin(node, *join_words(node, invite(first))) for node in rest[:members - 1]]:
@@ -89,6 +90,46 @@ def test_a_token_outlives_its_node():
         for node in (a, b, c, new):
             shown = node.text() + (node.dir / "cluster.yaml").read_text()
             assert PREFIX not in shown and secret(a) not in shown
+
+
+def test_a_member_without_quorum_is_skipped():
+    if netns.available():
+        return netns.available()
+    with netns.Network(4) as network, hosts(3, 1, addresses=network.addresses, namespaces=network.names) as (a, b, c, new):
+        token = invite(a)
+        wait_for("the invitation on all nodes", lambda: invitations(b) and invitations(c))
+        for node in (b, c):
+            network.cut(a.namespace, node.namespace)
+        wait_for("another master", lambda: not a.status()["master"] and
+                 all(node.status()["master"] not in ("", a.node_id) for node in (b, c)))
+        new.quctl(*join_words(new, token))
+
+
+def test_a_new_node_is_healthy_at_once():
+    with hosts(1, 3) as (a, *others):
+        for new in others:
+            new.quctl(*join_words(new, invite(a)))
+            new.quctl("status", "--check=quorum,nodes")
+
+
+def test_a_member_crashes_during_the_join():
+    with hosts(1, 1) as (a, new):
+        token = invite(a)
+        wait_for("the log entries", lambda: "called InviteNode" in a.text() and "created invitation" in a.text())
+        # The second entry from now says that the node is joining.
+        tracer = subprocess.Popen(["strace", "-fp", str(a.process.pid), "-o", "/dev/null", "-P", a.log,
+                                   "-e", "inject=write:signal=KILL:when=2"], stderr=subprocess.PIPE, text=True)
+        if "attached" not in tracer.stderr.readline():
+            return "needs permission to trace the daemon"
+        refused(new, join_words(new, token), "quctl node remove")
+        a.kill()
+        tracer.communicate()
+        a.start()
+        wait_for("the leftover", lambda: "(joining)" in a.quctl("node", "list").stdout)
+        wait_for("a master", lambda: a.status()["master"])
+        a.quctl("node", "remove", new.name)
+        new.quctl(*join_words(new, invite(a)))
+        healthy(a, new)
 
 
 def test_dead_tokens_change_nothing():
