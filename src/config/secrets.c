@@ -109,9 +109,7 @@ const Field *secret_redirected_by_merge(const Check *current, const Check *edite
 }
 
 void secret_assume_kept(Check *check) {
-        char *mark = check->target ? strstr(check->target, "://***@") : NULL;
-
-        if (mark)
+        for (char *mark = check->target; mark && (mark = strstr(mark, "://***@"));)
                 memcpy(mark, "://u:p@", strlen("://u:p@"));
         for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
                         field++)
@@ -120,9 +118,23 @@ void secret_assume_kept(Check *check) {
                                         field->flags & FIELD_CREDENTIAL ? credential_mark("kept") : NULL);
 }
 
+/* Any argument may send a password elsewhere, so only an unchanged command keeps it. */
+static int resolve_command(Check *check, const Check *base) {
+        g_autofree char *masked = base ? check_target_masked(base) : NULL;
+
+        if (!check->target || !strstr(check->target, "://***@"))
+                return 0;
+        if (!base || strcmp(masked, check->target) != 0)
+                return -ENOKEY;
+        set_text(&check->target, g_strdup(base->target));
+        return 0;
+}
+
 static int resolve_target(Check *check, const Check *base) {
         size_t begin, length, base_begin, base_length;
 
+        if (check->type == CHECK_EXEC)
+                return resolve_command(check, base);
         if (!user_information(check->target, &begin, &length) || length != strlen("***") ||
                         memcmp(check->target + begin, "***", length) != 0)
                 return 0;
@@ -251,5 +263,5 @@ const char *secret_nothing_kept(const Field *field) {
         if (field->flags & FIELD_SECRET)
                 return "there is no value to keep; enter the secret";
         return "there is no user and password to keep for this scheme, host and port with these connection "
-               "settings; enter them again";
+               "settings, or for this command; enter them again";
 }

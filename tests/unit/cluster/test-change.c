@@ -195,6 +195,15 @@ static void test_secrets_are_kept(Fixture *f, gconstpointer data) {
         g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "web", 0, "{\"target\":\"https://***@a/y\"}"), ==,
                         CHANGE_DONE);
         g_assert_cmpstr(value_check(f->value, "web")->target, ==, "https://u:p@a/y");
+
+        g_assert_cmpint(ADD("check", "{\"name\":\"run\",\"type\":\"exec\",\"target\":\"c x://u:p@a/ "
+                                     "x://v:q@b\"}"),
+                        ==, CHANGE_DONE);
+        g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "run", 0, "{\"target\":\"c x://***@a/ --proxy evil\"}"),
+                        ==, CHANGE_INVALID);
+        g_assert_cmpint(ask(f, CHANGE_EDIT, "check", "run", 0, "{\"target\":\"c x://***@a/ x://***@b\"}"),
+                        ==, CHANGE_DONE);
+        g_assert_cmpstr(value_check(f->value, "run")->target, ==, "c x://u:p@a/ x://v:q@b");
 }
 
 /* Nobody has a password carried to another host or port, or in plain, who cannot read it: not by an edit

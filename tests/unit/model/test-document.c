@@ -102,6 +102,24 @@ static void test_target_masked(void) {
         assert_masked("https://@h", "https://***@h");
 }
 
+static void test_command_masked(void) {
+        static const char *const cases[][2] = {
+                { "c https://h -w @10:20", "c https://h -w @10:20" },
+                { "c 'ldap://h' -D a@b", "c 'ldap://h' -D a@b" },
+                { "c ldap://u:p@h -D a@b", "c ldap://***@h -D a@b" },
+                { "c http://h/ http://u:p@i http://u:p@ss@j", "c http://h/ http://***@i http://***@j" },
+                { "c 'x://u:p w@h' x://u:p\\ w@h", "c 'x://***@h' x://***@h" },
+                { "c \"x://u:p'\\\" w@h\" a@b \\", "c \"x://***@h\" a@b \\" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                Check check = { .type = CHECK_EXEC, .target = (char *) cases[i][0] };
+                g_autofree char *masked = check_target_masked(&check);
+
+                g_assert_cmpstr(masked, ==, cases[i][1]);
+        }
+}
+
 static void test_effective_values(void) {
         Check check = {};
 
@@ -148,6 +166,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/document/effective-alerts", test_effective_alerts);
         g_test_add_func("/document/find", test_find);
         g_test_add_func("/check/target-masked", test_target_masked);
+        g_test_add_func("/check/command-masked", test_command_masked);
         g_test_add_func("/check/effective-values", test_effective_values);
         g_test_add_func("/check/probes-differently", test_probes_differently);
         return g_test_run();
