@@ -415,7 +415,8 @@
       - id, name (s): the object
       - field, from, to (s): the changed field and its values, with secrets shown as ***
 
-      Only the option adopt causes warnings. Each has line (t), column (t), field (s) and text (s). The call needs
+      Unencrypted mail and the option adopt cause warnings.
+      Each has line (t), column (t), field (s) and text (s). The call needs
       authorization because it reveals whether a guessed secret is correct.
 
       Requires the polkit action org.quptime1.configure.

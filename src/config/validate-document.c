@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/list.h"
 #include "base/text.h"
 #include "config/host.h"
 #include "config/node-entries.h"
@@ -241,4 +242,26 @@ int document_validate(const Document *document, Diagnostic **reterr) {
                 return r;
         expanded.checks = checks = node_entries_expand(document, derived);
         return validate_expanded(&expanded, reterr);
+}
+
+static bool is_unencrypted(const Alert *alert) {
+        return alert && alert_kind(alert) == ALERT_SMTP && !alert_smtp_uses_tls(alert) &&
+               !text_is_loopback(alert->smtp_host ?: "");
+}
+
+/* In a file, a missing smtp_starttls means false. Everywhere else its default is true. */
+void document_warn(const Document *document, const Document *before, GPtrArray *warnings) {
+        FOREACH (const Alert, alert, document->alerts) {
+                const Alert *old = document_alert(before, alert->id);
+                bool has_password = text_is_set(alert->smtp_password);
+                char *text;
+
+                if (!is_unencrypted(alert) ||
+                                (is_unencrypted(old) && (!has_password || text_is_set(old->smtp_password))))
+                        continue;
+                text = g_strdup_printf(
+                                "\"%s\" will send %s unencrypted; to encrypt, set \"smtp_starttls: true\"",
+                                alert->name, has_password ? "its password and mail" : "mail");
+                g_ptr_array_add(warnings, diagnostic_new(0, 0, "alerts", text));
+        }
 }

@@ -193,8 +193,10 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
 
         for (unsigned i = 0; i < warnings->len; i++) {
                 const DocumentWarning *row = g_ptr_array_index(warnings, i);
+                g_autofree char *place =
+                                g_strdup_printf(":%u:%u", (unsigned) row->line, (unsigned) row->column);
 
-                warn("%s:%u:%u: %s%s%s", label, (unsigned) row->line, (unsigned) row->column,
-                                row->field ?: "", row->field && *row->field ? ": " : "", row->text);
+                warn("%s%s: %s%s%s", label, row->line > 0 ? place : "", row->field ?: "",
+                                row->field && *row->field ? ": " : "", row->text);
         }
 }

@@ -172,6 +172,7 @@ static Next apply(Edit *edit) {
         }
         if (!edit->context->quiet)
                 differences_show(edit->context, differences);
+        warnings_show(warnings, draft.label);
         if (!confirm(edit, differences, &next))
                 return next;
 

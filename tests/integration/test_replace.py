@@ -55,6 +55,17 @@ def repository(n=1):
         yield Repository(cluster.up().nodes[-1])
 
 
+def test_unencrypted_mail_causes_a_warning():
+    mail = "alerts: [{name: ops, type: smtp, disabled: true, smtp_from: a@b.test, smtp_to: [c@b.test], smtp_host: %s}]"
+    with repository() as r:
+        for rest, warns in (("b.test", True), ("b.test, smtp_starttls: true", False), ("b.test", True),
+                            ("b.test, smtp_port: 25", False), ("b.test, smtp_user: u, smtp_password: hunter3", True),
+                            ("b.test, smtp_port: 465", False), ("127.0.0.1", False)):
+            r.write("mail.yaml", mail % rest)
+            output = r.apply(5)
+            assert ("unencrypted" in output) == warns and ":0:0" not in output, (rest, output)
+
+
 def test_the_files_decide():
     with repository() as r:
         r.node.quctl("check", "add", "tcp", "db", "127.0.0.1:2", "--interval", "7s")
