@@ -18,7 +18,7 @@ static void send_again(const Value *value, const Notice *notice, Draft *draft) {
                 const IncidentAlert *sent =
                                 record ? incident_find_alert(record->object, notice->alert_id) : NULL;
                 bool begins = item->event == NOTICE_DOWN || item->event == NOTICE_EXPIRING ||
-                              item->event == NOTICE_ALERT_FAILING;
+                              item->event == NOTICE_ALERT_FAILING || item->event == NOTICE_CANNOT_PROBE;
 
                 if (begins && sent && sent->knows && sent->down_at == notice->created)
                         incident_find_alert(draft_edit(draft, record), notice->alert_id)->repeat = true;

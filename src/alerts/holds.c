@@ -15,6 +15,7 @@ const RuleTiming rule_timing_default = {
         .reboot = 10 * USEC_PER_MINUTE,
         .heartbeat_url = USEC_PER_MINUTE,
         .alert_failing = 10 * USEC_PER_MINUTE,
+        .cannot_probe = 10 * USEC_PER_MINUTE,
 };
 
 /* Either may be NULL. */

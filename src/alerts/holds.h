@@ -13,6 +13,7 @@ typedef struct RuleTiming {
         usec_t calm;            /* 10 min: an incident reopens if its check goes down again earlier */
         usec_t behind;          /* 1 h: the longest hold by a dependency */
         usec_t alert_failing;   /* 10 min: then an alert that fails is reported */
+        usec_t cannot_probe;    /* 10 min: then a check that too few nodes can probe is reported */
         usec_t node_silent;     /* 1 min: then the other nodes vote that a node is down */
         usec_t no_quorum;       /* 5 min without a master: then a node sends NO QUORUM */
         usec_t no_quorum_again; /* 24 h: then it repeats that */

@@ -7,6 +7,8 @@
 #include "base/limits.h"
 #include "base/text.h"
 
+#define UNPROBED_POLL_USEC (2 * USEC_PER_SEC) /* new votes cause no pass by themselves */
+
 Check *check_for_message(const Check *check) {
         static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
                 "body_match", "alert_ids", "suppress_alert_ids" };
@@ -45,7 +47,7 @@ static char *make_id(const char *subject_id, const char *kind, uint64_t number) 
 
 static Incident *open_incident(const Value *value, IncidentKind kind, const Check *check,
                 const Transition *transition, uint64_t number) {
-        static const char *const kinds[] = { "", "-certificate", "-failing" };
+        static const char *const kinds[] = { "", "-certificate", "-failing", "-unprobed" };
         Incident *incident = incident_new();
 
         /* A check that was removed and restored counts its transitions from 1 again. */
@@ -212,7 +214,7 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
         }
 }
 
-/* ---- certificates and alerts ---- */
+/* ---- other incidents ---- */
 
 /* Puts a copy of the incident in another phase. */
 static void put_as(const Incident *old, IncidentPhase phase, usec_t expires, const Transition *by,
@@ -294,6 +296,44 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
         }
 }
 
+/* A single failed attempt is not reported, even if the interval is long. */
+static void update_unprobed(
+                Holds *holds, GHashTable *open, const Transition *by, usec_t now_usec, Delta *delta) {
+        g_autoptr(GArray) list = verdict_unprobed(holds->verdict);
+        GHashTableIter iter;
+        Incident *incident;
+
+        for (unsigned i = 0; i < list->len && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                const Unprobed *unprobed = &g_array_index(list, Unprobed, i);
+                const Check *check = unprobed->check;
+                usec_t since = usec_sub(holds->now, usec_sub(now_usec, unprobed->since));
+                usec_t wait = MAX(holds->timing->cannot_probe, 2 * check_interval(check));
+                _cleanup_(check_view_freep) CheckView *view = NULL;
+
+                if (g_hash_table_contains(open, check->id) || holds_before(holds, usec_add(since, wait)))
+                        continue;
+                view = verdict_view(holds->verdict, check->id, /* with_votes= */ false, now_usec);
+                incident = open_incident(holds->value, INCIDENT_UNPROBED, check, by, since / USEC_PER_SEC);
+                incident->since = since;
+                set_text(&incident->transition->detail, view->detail);
+                delta_put_object(delta, RECORD_INCIDENT, incident);
+        }
+
+        g_hash_table_iter_init(&iter, open);
+        while (g_hash_table_iter_next(&iter, NULL, (void **) &incident)) {
+                const Check *check =
+                                value_object(holds->value, RECORD_CHECK, incident->transition->check->id);
+
+                if (!check || check->disabled)
+                        continue;
+                g_hash_table_iter_remove(&iter);
+                (void) holds_before(holds, holds->now + UNPROBED_POLL_USEC);
+                if (delta->ops->len < TRANSITION_OPS_MAX &&
+                                verdict_is_probed(holds->verdict, check->id, now_usec))
+                        put_as(incident, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
+        }
+}
+
 void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta) {
         _cleanup_(value_unrefp) Value *settled = NULL;
         size_t n;
@@ -315,11 +355,11 @@ void incidents_on_alert_edits(const Value *before, const Value *after, const Tra
         }
 }
 
-void incidents_update(Holds *holds, const Transition *by, Delta *delta) {
+void incidents_update(Holds *holds, const Transition *by, usec_t now_usec, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
 
-        for (IncidentKind kind = INCIDENT_CERTIFICATE; kind <= INCIDENT_ALERT; kind++) {
+        for (IncidentKind kind = INCIDENT_CERTIFICATE; kind <= INCIDENT_UNPROBED; kind++) {
                 g_autoptr(GHashTable) open = g_hash_table_new(g_str_hash, g_str_equal);
                 GHashTableIter iter;
                 Incident *incident;
@@ -330,7 +370,12 @@ void incidents_update(Holds *holds, const Transition *by, Delta *delta) {
                                         incident->transition->check->id)
                                 (void) g_hash_table_insert(open, incident->transition->check->id, incident);
                 }
-                (kind == INCIDENT_ALERT ? update_alerts : update_certificates)(holds, open, by, delta);
+                if (kind == INCIDENT_CERTIFICATE)
+                        update_certificates(holds, open, by, delta);
+                else if (kind == INCIDENT_ALERT)
+                        update_alerts(holds, open, by, delta);
+                else
+                        update_unprobed(holds, open, by, now_usec, delta);
                 /* The check or alert of the others was disabled or removed. */
                 g_hash_table_iter_init(&iter, open);
                 while (delta->ops->len < TRANSITION_OPS_MAX &&

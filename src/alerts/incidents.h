@@ -20,8 +20,8 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
  * works. Then its incident is closed. `delta` already has the effects of the edit on the notifications. */
 void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta);
 
-/* Opens and ends the incidents of certificates and of failing alerts. */
-void incidents_update(Holds *holds, const Transition *by, Delta *delta);
+/* Opens and ends all incidents other than outages. now_usec: CLOCK_BOOTTIME. */
+void incidents_update(Holds *holds, const Transition *by, usec_t now_usec, Delta *delta);
 
 /* When the latest of the warnings at 14, 7, 3 and 1 days became due. 0: none has, or certificate is NULL. */
 usec_t certificate_warning(Holds *holds, const Certificate *certificate);

@@ -313,7 +313,7 @@ static void run_pass(Pass *pass) {
                 .node_id = pass->notifier->node_id, .term = pass->term, .when = pass->holds->now
         };
 
-        incidents_update(pass->holds, &by, pass->delta);
+        incidents_update(pass->holds, &by, pass->now, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these incidents */
 
@@ -360,6 +360,9 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
                         (notifier->reads_rounds &&
                                         notifier->progress != verdict_progress(notifier->verdict)))
                 notifier->deadline = now_usec;
+        if (verdict_take_new_unprobed(notifier->verdict))
+                notifier->deadline =
+                                MIN(notifier->deadline, usec_add(now_usec, notifier->timing->cannot_probe));
         if (now_usec < notifier_deadline(notifier))
                 return NULL;
         holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);

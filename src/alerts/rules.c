@@ -12,6 +12,8 @@ static const struct {
                         "the expiring certificate is no longer watched" },
         [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING,
                         "the failing alert was changed or removed; no delivery has shown that it works" },
+        [INCIDENT_UNPROBED] = { NOTICE_CANNOT_PROBE, NOTICE_PROBED_AGAIN,
+                        "no longer watched, could not be probed" },
 };
 
 static RuleResult send_if(bool is_due, NoticeEvent event) {
@@ -48,7 +50,7 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
                 return send_if(!knows && alert->is_default &&
                                                 g_strcmp0(alert->id, incident->transition->check->id) != 0,
                                 result.event);
-        if (!check || !alert_applies(alert, check))
+        if (!check || !alert_applies(alert, check) || (knows && incident->kind == INCIDENT_UNPROBED))
                 return (RuleResult){};
         if (knows && incident->kind == INCIDENT_OUTAGE)
                 return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);

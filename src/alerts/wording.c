@@ -53,6 +53,13 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "notifications have not arrived for {{.For}}" },
         [NOTICE_ALERT_WORKING] = { CLASS_RECOVERED, "ALERT WORKING", "🟢 ",
                         "notifications arrive again after {{.For}}" },
+        [NOTICE_CANNOT_PROBE] = { CLASS_DOWN, "CANNOT PROBE", "🟡 ",
+                        "{{.Snapshot.Detail}}\n"
+                        "{{.Check.Target}}\n"
+                        "an outage would not be noticed" },
+        [NOTICE_PROBED_AGAIN] = { CLASS_RECOVERED, "PROBED AGAIN", "🟢 ",
+                        "could not be probed for {{.For}}\n"
+                        "{{.Check.Target}}" },
 };
 
 int notice_event_from_verb(const char *verb) {

@@ -28,6 +28,7 @@ static const struct {
         { "calm", &current.rules.calm },
         { "behind", &current.rules.behind },
         { "alert-failing", &current.rules.alert_failing },
+        { "cannot-probe", &current.rules.cannot_probe },
         { "node-silent", &current.rules.node_silent },
         { "no-quorum", &current.rules.no_quorum },
         { "no-quorum-again", &current.rules.no_quorum_again },

@@ -8,7 +8,8 @@
 typedef enum IncidentKind {
         INCIDENT_OUTAGE,      /* a check is down */
         INCIDENT_CERTIFICATE, /* a check's certificate expires soon */
-        INCIDENT_ALERT        /* an alert fails */
+        INCIDENT_ALERT,       /* an alert fails */
+        INCIDENT_UNPROBED     /* too few nodes can probe a check */
 } IncidentKind;
 
 typedef enum IncidentPhase {

@@ -7,7 +7,7 @@
 
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST", "REMINDER",
                 "ACKNOWLEDGED", "EXPIRING", "RENEWED", "NO QUORUM", "QUORUM", "ALERT FAILING",
-                "ALERT WORKING");
+                "ALERT WORKING", "CANNOT PROBE", "PROBED AGAIN");
 DEFINE_STRTAB(delivery_state, DeliveryState, "pending", "delivered", "refused", "expired");
 
 /* DeliveryState in the database and in replicated records. Changing a name makes existing databases

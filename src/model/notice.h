@@ -20,6 +20,8 @@ typedef enum NoticeEvent {
         NOTICE_QUORUM,
         NOTICE_ALERT_FAILING,
         NOTICE_ALERT_WORKING,
+        NOTICE_CANNOT_PROBE,
+        NOTICE_PROBED_AGAIN,
         _NOTICE_EVENT_MAX
 } NoticeEvent;
 DECLARE_STRTAB(notice_event, NoticeEvent);

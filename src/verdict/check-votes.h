@@ -40,6 +40,8 @@ typedef struct CheckVotes {
         uint64_t probes_since; /* the oldest revision with the current probe settings */
         usec_t known_since;    /* when this node began to gather its votes */
         Ballot ballot;
+        usec_t majority_at;      /* ballot_majority_at() before abstentions replaced those votes */
+        usec_t unprobed_since;   /* see Unprobed; 0: it is not */
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
 
         CheckPhase phase;
@@ -89,6 +91,7 @@ struct Verdict {
         uint64_t n_changes;
         uint64_t n_restarts;
         usec_t led_since;
+        bool has_new_unprobed;
         usec_t no_master_since;   /* when the last view of a master was lost; 0: not yet */
         bool certificates_differ; /* votes may differ from the committed certificates */
         usec_t certificates_at;   /* when to compare them next, at the earliest */
@@ -102,6 +105,8 @@ uint64_t check_votes_transitions(const CheckVotes *votes);
 usec_t vote_instant(usec_t now_usec, usec_t age); /* for BallotSlot.at */
 /* Votes from this instant on are fresh. */
 usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
+/* The nodes abstain until the first beat is due. That is no fault. */
+bool check_votes_awaits_beat(const CheckVotes *votes);
 CheckVotes *verdict_find(const Verdict *verdict, const char *check_id);
 int verdict_voter(const Verdict *verdict, const char *node_id); /* -ENOENT */
 /* the phase with its deadline, USEC_INFINITY: none */

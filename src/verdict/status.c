@@ -31,6 +31,29 @@ GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec) {
         return observations;
 }
 
+GArray *verdict_unprobed(const Verdict *verdict) {
+        GArray *list = g_array_new(FALSE, FALSE, sizeof(Unprobed));
+
+        FOREACH (const CheckVotes, votes, verdict->checks)
+                if (votes->unprobed_since > 0)
+                        g_array_append_val(list, ((Unprobed){ votes->check, votes->unprobed_since }));
+        return list;
+}
+
+bool verdict_take_new_unprobed(Verdict *verdict) {
+        bool has_new = verdict->has_new_unprobed;
+
+        verdict->has_new_unprobed = false;
+        return has_new;
+}
+
+bool verdict_is_probed(const Verdict *verdict, const char *check_id, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        return votes &&
+               ballot_majority_at(&votes->ballot) >= check_votes_fresh_after(verdict, votes, now_usec);
+}
+
 /* ---- why ---- */
 
 static void add_round(GPtrArray *rounds, const RoundPast *round, bool open, usec_t now_usec) {
@@ -120,11 +143,10 @@ static CheckView *view_new(const CheckVotes *votes) {
 static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckView *view, usec_t now_usec) {
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         usec_t began = vote_instant(MAX(votes->known_since, verdict->led_since), 0);
-        usec_t last = MAX(ballot_majority_at(&votes->ballot), began);
+        usec_t last = MAX(ballot_majority_at(&votes->ballot), MAX(votes->majority_at, began));
 
-        view->stale = view->ok + view->not_ok < majority_of(view->total) && last < fresh_after;
-        if (votes->check->type == CHECK_BEAT && view->state == CHECK_UNKNOWN)
-                view->stale = false; /* the nodes abstain until the first beat is due */
+        view->stale = view->ok + view->not_ok < majority_of(view->total) && last < fresh_after &&
+                      !check_votes_awaits_beat(votes);
         view->stale_for = view->stale ? fresh_after - last : 0;
 }
 

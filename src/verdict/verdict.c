@@ -226,6 +226,7 @@ void verdict_lead(Verdict *verdict, uint64_t term, usec_t now_usec) {
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
 
                 votes->limited = false;
+                votes->unprobed_since = 0; /* a follower sees only its own votes */
                 check_votes_changed(verdict, votes, now_usec);
                 check_votes_restart(verdict, votes, now_usec);
         }
@@ -269,6 +270,8 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
                 return;
         }
 
+        if (observation->result == OBSERVATION_ABSTAINED)
+                votes->majority_at = MAX(votes->majority_at, ballot_majority_at(&votes->ballot));
         slot->refuted = contradicts && (slot->refuted || to_refuted);
         if (contradicts && !slot->refuted)
                 votes->first_unrefuted_at = MIN(votes->first_unrefuted_at, now_usec);

@@ -183,7 +183,8 @@ def test_the_page_shows_the_real_messages():
         event("EXPIRING", Until="2026-05-29T04:12:00Z"), event("RENEWED", Until="2026-08-13T04:12:00Z"), event("TEST"),
         {"Gathered": [event("RECOVERED"), *(event("DOWN", name, "no reply") for name in ("switch", "db", "mail"))]},
         event("NO QUORUM", "alpha", "reaches no other node"), event("QUORUM", "alpha"),
-        event("ALERT FAILING", "oncall", "status 404: no_service"), event("ALERT WORKING", "oncall")]
+        event("ALERT FAILING", "oncall", "status 404: no_service"), event("ALERT WORKING", "oncall"),
+        event("CANNOT PROBE", detail="3 abstain: no route"), event("PROBED AGAIN")]
     rendered = [subprocess.run([QUCTL, "alert", "render", "--type=slack", "--body=", "--data=-"], input=json.dumps(data),
                                capture_output=True, text=True, check=True).stdout for data in events]
     assert "\n".join(re.findall(r"(?s)```text\n(🔴.*?)```", PAGE)) == "\n".join(rendered), rendered

@@ -360,7 +360,9 @@ static Core *make_core(const Play *play, JsonObject *scenario) {
                 .committed_seq = 1,
                 .committed = value };
         VerdictTiming timing = verdict_timing_default;
+        RuleTiming rules = rule_timing_default;
 
+        rules.cannot_probe = USEC_INFINITY; /* the probes of a scenario always abstain */
         timing.confirm_delay = 0;
         timing.round_slack = 1000 * USEC_PER_DAY;
         timing.rounds_at_once = UINT_MAX;
@@ -368,6 +370,7 @@ static Core *make_core(const Play *play, JsonObject *scenario) {
                                         .seed = 1,
                                         .incarnation = 1,
                                         .verdict_timing = &timing,
+                                        .rule_timing = &rules,
                                         .durable = &durable },
                         instant(play));
 }

@@ -43,12 +43,13 @@ static Inbox *inbox_of(Sim *sim, const char *alert_id, const char *address) {
 }
 
 static bool is_beginning(NoticeEvent event) {
-        return event == NOTICE_DOWN || event == NOTICE_EXPIRING || event == NOTICE_ALERT_FAILING;
+        return event == NOTICE_DOWN || event == NOTICE_EXPIRING || event == NOTICE_ALERT_FAILING ||
+               event == NOTICE_CANNOT_PROBE;
 }
 
 static bool is_end(NoticeEvent event) {
         return event == NOTICE_RECOVERED || event == NOTICE_CLOSED || event == NOTICE_RENEWED ||
-               event == NOTICE_ALERT_WORKING;
+               event == NOTICE_ALERT_WORKING || event == NOTICE_PROBED_AGAIN;
 }
 
 static void read_item(
@@ -112,6 +113,15 @@ void inboxes_follow(Sim *sim, const Value *before, const Value *after) {
                         g_hash_table_remove_all(inbox->open);
 }
 
+static bool has_no_nodes(const Value *value, const Check *check) {
+        if (!check || !check->nodes)
+                return false;
+        for (size_t i = 0; i < value_n_voters(value); i++)
+                if (peer_is_among(value_peer(value, value_voter(value, i)), check->nodes))
+                        return false;
+        return true;
+}
+
 static bool is_still_true(const Value *value, const NoticeItem *item) {
         const char *id = notice_item_check_id(item);
         const CheckStatus *status = value_object(value, RECORD_STATUS, id);
@@ -120,6 +130,8 @@ static bool is_still_true(const Value *value, const NoticeItem *item) {
 
         if (item->event == NOTICE_EXPIRING)
                 return certificate && certificate->expires <= item->until;
+        if (item->event == NOTICE_CANNOT_PROBE)
+                return has_no_nodes(value, value_object(value, RECORD_CHECK, id));
         if (item->event == NOTICE_ALERT_FAILING)
                 return alert && alert_failure(value, alert, &(AlertFailure){});
         return status && status->state == CHECK_DOWN && strcmp(status->incident, item->incident) == 0;

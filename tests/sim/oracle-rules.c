@@ -135,8 +135,13 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
                                        ? "it is only for the other default alerts"
                        : moment_is_within(at, item->since, at->rules->alert_failing) ? "it is too early"
                                                                                      : NULL;
+        if (item->event == NOTICE_CANNOT_PROBE)
+                return moment_is_within(at, item->since, at->rules->cannot_probe)
+                                       ? "it is too early"
+                                       : moment_hold(at, check, alert, item->since);
         if (!outage)
-                return strstr(item->incident, "-certificate-") || strstr(item->incident, "-failing-")
+                return strstr(item->incident, "-certificate-") || strstr(item->incident, "-failing-") ||
+                                                       strstr(item->incident, "-unprobed-")
                                        ? NULL
                                        : "there is no such outage";
 

@@ -59,8 +59,12 @@ static void carry_out(Host *host, CoreEffect *effect) {
         case CORE_PROBE:
                 host->n_probes++;
                 observation = observation_new();
-                observation->result = host->probes_fail ? OBSERVATION_FAILED : OBSERVATION_OK;
-                observation->detail = g_strdup(host->probes_fail ? "status 404 No such token" : "");
+                observation->result = host->cannot_probe  ? OBSERVATION_ABSTAINED
+                                      : host->probes_fail ? OBSERVATION_FAILED
+                                                          : OBSERVATION_OK;
+                observation->detail = g_strdup(host->cannot_probe  ? "no plug-in"
+                                               : host->probes_fail ? "status 404 No such token"
+                                                                   : "");
                 core_probed(host->core, cluster_now(), effect->number, observation);
                 break;
         case CORE_DELIVER:

@@ -17,6 +17,7 @@ typedef struct Host {
         bool is_prepared, is_announced; /* for a shutdown */
         bool is_cut_off;                /* from the other nodes */
         bool probes_fail;
+        bool cannot_probe;
         bool sending_fails;
         unsigned n_probes;
         unsigned n_attempts;
