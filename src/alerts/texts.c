@@ -192,7 +192,8 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-static MessageContext *write_several(Writer *writer, const GPtrArray *items) {
+/* items: those for the title. lines: all. */
+static MessageContext *write_several(Writer *writer, const GPtrArray *items, const GPtrArray *lines) {
         MessageContext *context = describe(writer, items->pdata[0]);
         TemplateContext *v = message_context_get(context);
         g_autofree char *heading = gather_titles(writer, items, /* with_template= */ false);
@@ -201,7 +202,7 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items) {
         v->incident = v->id;
         v->title = v->summary = message_context_keep(
                         context, gather_titles(writer, items, /* with_template= */ true));
-        v->text = v->message = message_context_keep(context, gather_lines(writer, items, &used_template));
+        v->text = v->message = message_context_keep(context, gather_lines(writer, lines, &used_template));
         if (used_template)
                 v->sign = template_string("");
         else
@@ -210,16 +211,46 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items) {
         return context;
 }
 
+/* A message can end one outage of a check and begin the next. Maps each such end to its DOWN, and back. */
+static GHashTable *find_new_outages(const GPtrArray *items) {
+        g_autoptr(GHashTable) ends = g_hash_table_new(g_str_hash, g_str_equal);
+        GHashTable *pairs = g_hash_table_new(NULL, NULL);
+
+        FOREACH (NoticeItem, item, items) {
+                char *name = item->transition->check->name ?: (char *) "";
+                NoticeItem *end = g_hash_table_lookup(ends, name);
+
+                if (item->event == NOTICE_RECOVERED || item->event == NOTICE_CLOSED)
+                        (void) g_hash_table_insert(ends, name, item);
+                else if (item->event == NOTICE_DOWN && end &&
+                                g_strcmp0(end->incident, item->incident) != 0) {
+                        (void) g_hash_table_remove(ends, name);
+                        (void) g_hash_table_insert(pairs, item, end);
+                        (void) g_hash_table_insert(pairs, end, item);
+                }
+        }
+        return pairs;
+}
+
 MessageContext *texts_render(const Message *message, const TextOptions *options) {
         _cleanup_(writer_done) Writer writer = { .message = message, .options = options };
         const GPtrArray *items = message->notice->items;
         g_autoptr(GPtrArray) sorted = g_ptr_array_new();
+        g_autoptr(GPtrArray) lines = g_ptr_array_new();
+        g_autoptr(GHashTable) pairs = find_new_outages(items);
 
         assert(items && items->len > 0);
 
         for (EventClass wanted = 0; wanted < _CLASS_MAX; wanted++)
-                for (unsigned i = 0; i < items->len; i++)
-                        if (class_of(items->pdata[i]) == wanted)
-                                g_ptr_array_add(sorted, items->pdata[i]);
-        return sorted->len == 1 ? write_one(&writer, sorted->pdata[0]) : write_several(&writer, sorted);
+                FOREACH (NoticeItem, item, items) {
+                        NoticeItem *other = g_hash_table_lookup(pairs, item);
+
+                        if (class_of(item) != wanted || (other && item->event != NOTICE_DOWN))
+                                continue;
+                        if (other) /* the last line about a check is its current state */
+                                g_ptr_array_add(lines, other);
+                        g_ptr_array_add(lines, item);
+                        g_ptr_array_add(sorted, item);
+                }
+        return items->len == 1 ? write_one(&writer, items->pdata[0]) : write_several(&writer, sorted, lines);
 }

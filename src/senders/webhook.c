@@ -189,7 +189,7 @@ static bool prepare(Webhook *webhook) {
                 text = diagnostic_to_string(fault, "not sent: preset");
                 webhook_finish(webhook, SEND_NEEDS_EDIT, 0, text);
         } else if (!webhook->request)
-                webhook_finish(webhook, SEND_DELIVERED, 0, "not sent: the service does not take this event");
+                webhook_finish(webhook, SEND_DELIVERED, 0, ANSWER_NOT_NEEDED);
         else if (http_url_new(webhook->request->url, &webhook->url) < 0)
                 webhook_finish(webhook, SEND_NEEDS_EDIT, 0, "not sent: the webhook URL is invalid");
         else

@@ -289,6 +289,36 @@ static void test_edit_is_no_delivery(void) {
         }
 }
 
+static void test_skipped_event_is_no_delivery(void) {
+        const AttemptOutcome skipped = {
+                .result = ATTEMPT_DELIVERED, .term = TERM, .answer = ANSWER_NOT_NEEDED
+        };
+        DeliveryState state;
+
+        start(2);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+        flip(0, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-0");
+        (void) fixture_outcome(
+                        &value, fixture_find(value, "pager", NOTICE_DOWN), "webhook", ATTEMPT_REFUSED, WALL);
+        flip(1, CHECK_UP, WALL + DAY);
+        expect(WALL + DAY, "ALERT FAILING pager-name, UP name-1");
+        fixture_apply(&value, alerts_on_outcome(value, fixture_find(value, "pager", NOTICE_UP)->id,
+                                              "webhook", &skipped, WALL + DAY, &state));
+        expect(WALL + DAY, "");
+}
+
+static void test_new_outage_comes_last(void) {
+        start(1);
+        flip(0, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-0");
+        flip(0, CHECK_UP, WALL + MINUTE);
+        flip(0, CHECK_DOWN, WALL + 11 * MINUTE);
+        expect(WALL + 11 * MINUTE, "RECOVERED name-0, DOWN name-0");
+        g_assert_true(g_regex_match_simple(
+                        "DOWN name-0\\nRECOVERED name-0: .*\\nDOWN name-0: .*$", last_text, 0, 0));
+}
+
 static void test_longest_target(void) {
         Check *check = fixture_check(0, 30 * SEC);
         const Record *record;
@@ -429,5 +459,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/alerts-take-turns", test_alerts_take_turns);
         g_test_add_func("/alerts/notifier/conflict", test_conflict);
         g_test_add_func("/alerts/notifier/corrected-pager", test_corrected_pager);
+        g_test_add_func("/alerts/notifier/skipped-event", test_skipped_event_is_no_delivery);
+        g_test_add_func("/alerts/notifier/new-outage-comes-last", test_new_outage_comes_last);
         return g_test_run();
 }
