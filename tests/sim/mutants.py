@@ -197,6 +197,10 @@ MUTANTS = {
         "cluster/plan-acknowledge.c", "sent->ack_begun = sent->knows;", ";"),
     "an acknowledgement never ends": (
         "alerts/notifier.c", "incident_end_acknowledgement(draft_edit(pass->draft, record));", ";"),
+    "abstentions are never reported": (
+        "verdict/check-votes.c", "votes->unprobed_since = now_usec;", ";"),
+    "CANNOT PROBE has no end": (
+        "alerts/incidents.c", "verdict_is_probed(holds->verdict, check->id, now_usec)", "false"),
     "a failing alert is reported at once": (
         "alerts/incidents.c", "holds->timing->alert_failing", "0"),
     "EXPIRING again and again": (

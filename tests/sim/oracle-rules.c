@@ -75,18 +75,26 @@ static bool has_recovered(const Moment *at, const Outage *outage, const Check *c
                !moment_is_within(at, outage->up_at, at->rules->grace);
 }
 
-/* The operators use only lists whose times are all multiples of the first. */
+/* How many reminders are planned within this time after a DOWN. The last time of the list repeats. */
+static uint64_t count_reminders(const Alert *alert, usec_t span) {
+        uint64_t n = 0;
+        usec_t time;
+
+        for (char **p = alert->remind; p && *p && usec_from_duration(*p, &time) >= 0; p++)
+                n += p[1] ? span >= time : span / time;
+        return n;
+}
+
 static bool needs_reminder(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
                 const Alert *alert) {
-        usec_t every, first = pair->down->created;
+        usec_t first = pair->down->created;
 
         if (outage->phase != OUTAGE_DOWN || at->now < outage->ack_until ||
                         moment_in_window(at, check, at->rules->grace))
                 return false;
         return pair->ack_ended || outage->ack_until > 0 ||
-               (alert->remind && *alert->remind && usec_from_duration(*alert->remind, &every) >= 0 &&
-                               usec_sub(at->now, first) / every >
-                                               usec_sub(pair->reminded_at, first) / every);
+               count_reminders(alert, usec_sub(at->now, first)) >
+                               count_reminders(alert, usec_sub(pair->reminded_at, first));
 }
 
 /* ---- what may be sent; NULL: no objection ---- */
