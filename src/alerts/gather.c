@@ -46,8 +46,9 @@ static int compare_due(gconstpointer a, gconstpointer b) {
 
         if (rank_of(x) != rank_of(y))
                 return rank_of(x) - rank_of(y);
-        if ((x->event == NOTICE_CANNOT_PROBE) != (y->event == NOTICE_CANNOT_PROBE))
-                return x->event == NOTICE_CANNOT_PROBE ? 1 : -1; /* it must not hide DOWN in the title */
+        if (notice_event_is_about_probing(x->event) != notice_event_is_about_probing(y->event))
+                return notice_event_is_about_probing(x->event) ? 1
+                                                               : -1; /* a group of their own in the title */
         if (has_dependencies(x) != has_dependencies(y))
                 return has_dependencies(x) - has_dependencies(y);
         return g_strcmp0(x->check ? x->check->name : NULL, y->check ? y->check->name : NULL);

@@ -146,6 +146,11 @@ static EventClass class_of(const NoticeItem *item) {
         return wordings[item->event].event_class;
 }
 
+static bool is_same_group(const NoticeItem *a, const NoticeItem *b) {
+        return class_of(a) == class_of(b) &&
+               notice_event_is_about_probing(a->event) == notice_event_is_about_probing(b->event);
+}
+
 /* "DOWN db and 4 more, RECOVERED web" */
 static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_template) {
         GString *title = g_string_new(NULL);
@@ -157,7 +162,7 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
                                 with_template ? own_text(writer, item, context, /* is_subject= */ true)
                                               : NULL;
 
-                while (end < items->len && class_of(items->pdata[end]) == class_of(item))
+                while (end < items->len && is_same_group(items->pdata[end], item))
                         end++;
                 g_string_append(separate(title, ", "), own ?: message_context_get(context)->title.bytes);
                 if (end - i > 1)

@@ -26,6 +26,10 @@ typedef enum NoticeEvent {
 } NoticeEvent;
 DECLARE_STRTAB(notice_event, NoticeEvent);
 
+static inline bool notice_event_is_about_probing(NoticeEvent event) {
+        return event == NOTICE_CANNOT_PROBE || event == NOTICE_PROBED_AGAIN;
+}
+
 typedef struct Transition {
         Check *check; /* as it was then */
         CheckState from;

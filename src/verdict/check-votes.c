@@ -110,8 +110,8 @@ void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         votes->changed_at = now_usec;
         votes->n_fresh = tally.ok + tally.not_ok + tally.abstained;
         if (tally.ok + tally.not_ok >= majority_of(tally.n) || (tally.abstained == 0 && tally.n > 0) ||
-                        votes->check->disabled || votes->check->type == CHECK_NODE ||
-                        check_votes_awaits_beat(votes))
+                        votes->check->disabled || check_votes_state(votes) == CHECK_DOWN ||
+                        votes->check->type == CHECK_NODE || check_votes_awaits_beat(votes))
                 votes->unprobed_since = 0;
         else if (votes->unprobed_since == 0) {
                 votes->unprobed_since = now_usec;

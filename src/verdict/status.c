@@ -51,7 +51,8 @@ bool verdict_is_probed(const Verdict *verdict, const char *check_id, usec_t now_
         const CheckVotes *votes = verdict_find(verdict, check_id);
 
         return votes &&
-               ballot_majority_at(&votes->ballot) >= check_votes_fresh_after(verdict, votes, now_usec);
+               ballot_majority_at(&votes->ballot) >= MAX(check_votes_fresh_after(verdict, votes, now_usec),
+                                                                     vote_instant(verdict->led_since, 0));
 }
 
 /* ---- why ---- */

@@ -216,8 +216,11 @@ void verdict_lead(Verdict *verdict, uint64_t term, usec_t now_usec) {
                 return;
 
         /* A lease may be lost and regained within a term. Round numbers must not repeat then. */
-        if (verdict->term != term)
+        if (verdict->term != term) {
                 verdict->n_rounds = 0;
+                FOREACH (CheckVotes, votes, verdict->checks)
+                        votes->unprobed_since = 0; /* a follower sees only its own votes */
+        }
         verdict->leading = true;
         verdict->term = term;
         verdict->led_since = now_usec;
@@ -226,7 +229,6 @@ void verdict_lead(Verdict *verdict, uint64_t term, usec_t now_usec) {
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
 
                 votes->limited = false;
-                votes->unprobed_since = 0; /* a follower sees only its own votes */
                 check_votes_changed(verdict, votes, now_usec);
                 check_votes_restart(verdict, votes, now_usec);
         }

@@ -92,14 +92,15 @@ uint64_t verdict_progress(const Verdict *verdict);
 /* This node's fresh observations with their ages, for a new master. The caller frees the array. */
 GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec);
 
-/* A check that lacks a majority of votes, and not only because nodes are silent. */
+/* A check that lacks a majority of votes, and not only because nodes are silent. One that is down does not
+ * count. */
 typedef struct Unprobed {
         const Check *check;
         usec_t since;
 } Unprobed;
 GArray *verdict_unprobed(const Verdict *verdict); /* the caller frees the array */
 bool verdict_take_new_unprobed(Verdict *verdict); /* whether one was added since the last call */
-/* Whether a majority has fresh results. A new master does not know yet, and returns false. */
+/* Whether a majority has fresh results from the time of this master. */
 bool verdict_is_probed(const Verdict *verdict, const char *check_id, usec_t now_usec);
 
 /* The progress of the decision on one check, for `quctl why`. Only the master decides. */

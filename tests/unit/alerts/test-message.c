@@ -126,6 +126,16 @@ static void test_a_mail_names_every_check(void) {
         g_assert_cmpstr(lines[1000], ==, "RECOVERED database: was down for 12 min");
 }
 
+static void test_cannot_probe_is_not_counted_as_down(void) {
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_DOWN, "n", WALL);
+        _cleanup_(message_freep) Message *message = NULL;
+
+        (void) notice_add_item(
+                        notice, NOTICE_CANNOT_PROBE, sample_transition(CHECK_HTTP, NOTICE_DOWN, "n", WALL));
+        message = mail_of(notice, NULL);
+        g_assert_cmpstr(message->subject, ==, "DOWN database, CANNOT PROBE homepage");
+}
+
 static void test_unwatched_and_collapsed(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_CLOSED, "n", WALL);
 
@@ -540,5 +550,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/message/templates-adopted", test_adopted_with_a_warning);
         g_test_add_func("/alerts/message/no-alert", test_no_alert_no_message);
         g_test_add_func("/message/test/real-check", test_of_a_real_check);
+        g_test_add_func("/alerts/message/cannot-probe", test_cannot_probe_is_not_counted_as_down);
         return g_test_run();
 }

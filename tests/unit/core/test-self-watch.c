@@ -313,6 +313,16 @@ static void test_cannot_probe_on_one_node(void) {
         cluster_end();
 }
 
+/* PROBED AGAIN would read like the end of the outage. */
+static void test_cannot_probe_while_down(void) {
+        begin_with_check(",'nodes':['c']");
+        cluster.hosts[2].probes_fail = true;
+        assert_mails(MINUTE, "DOWN web");
+        cluster.hosts[2].cannot_probe = true;
+        assert_mails(12 * MINUTE, "");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/self-watch/dead-master", test_dead_master);
@@ -332,5 +342,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/self-watch/heartbeat-liar", test_heartbeat_liar);
         g_test_add_func("/core/self-watch/cannot-probe", test_cannot_probe);
         g_test_add_func("/core/self-watch/cannot-probe-on-one-node", test_cannot_probe_on_one_node);
+        g_test_add_func("/core/self-watch/cannot-probe-while-down", test_cannot_probe_while_down);
         return g_test_run();
 }

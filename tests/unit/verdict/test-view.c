@@ -118,6 +118,30 @@ static void test_stale(void) {
         sim_done(&sim);
 }
 
+static void test_unprobed_and_the_lease(void) {
+        g_autoptr(GArray) before = NULL, after = NULL;
+        const char *id;
+
+        sim_init(&sim, 3, I, CHECK_UP, silence);
+        verdict_lead(sim.verdict, 100, sim.now);
+        sim_vote(&sim, 0, OBSERVATION_ABSTAINED, "no route", 0);
+        before = verdict_unprobed(sim.verdict);
+        g_assert_cmpuint(before->len, ==, 1);
+        id = g_array_index(before, Unprobed, 0).check->id;
+
+        verdict_follow(sim.verdict, sim.now);
+        verdict_lead(sim.verdict, 100, sim.now += SEC);
+        after = verdict_unprobed(sim.verdict);
+        g_assert_cmpmem(before->data, sizeof(Unprobed), after->data, after->len * sizeof(Unprobed));
+
+        sim_vote(&sim, 1, OBSERVATION_OK, "", 0);
+        sim_vote(&sim, 2, OBSERVATION_OK, "", 0);
+        g_assert_true(verdict_is_probed(sim.verdict, id, sim.now));
+        verdict_lead(sim.verdict, 102, sim.now += SEC); /* another master may have had newer votes */
+        g_assert_false(verdict_is_probed(sim.verdict, id, sim.now));
+        sim_done(&sim);
+}
+
 /* What changed, as the master sends it. */
 static GPtrArray *changed(uint64_t *since, size_t max) {
         GPtrArray *views = check_view_list_new();
@@ -319,5 +343,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/view/merge-refuses", test_merge_refuses_what_it_cannot_use);
         g_test_add_func("/verdict/view/own-observations", test_own_observations);
         g_test_add_func("/verdict/view/older-than-the-clock", test_a_vote_older_than_the_clock);
+        g_test_add_func("/verdict/view/unprobed-and-the-lease", test_unprobed_and_the_lease);
         return g_test_run();
 }
