@@ -66,6 +66,19 @@ def host(timing=""):
         cluster.nodes[0].stop()
 
 
+def test_a_missing_plugin_is_reported():
+    with host(",cannot-probe=1s") as h:
+        mail = harness.SmtpReceiver().start()
+        h.cluster.cleanup.callback(mail.stop)
+        h.node.quctl("alert", "add", "smtp", "ops", "--default", "--smtp-host=127.0.0.1", f"--smtp-port={mail.port}",
+                     "--starttls=false", "--smtp-from=q@example.com", "--smtp-to=ops@example.com")
+        h.start_runner("checks")
+        h.add("disk", timeout="1s")
+        assert wait_for("a mail", mail.subjects) == ["CANNOT PROBE disk"]
+        h.program("disk", "echo OK")
+        wait_for("the end", lambda: mail.subjects("PROBED AGAIN disk"))
+
+
 def test_results_of_plugins():
     cases = {
         "ok": ("echo \"OK|'a b'=1.5ms;2\"", "up", ""),
