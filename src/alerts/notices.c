@@ -97,16 +97,6 @@ guint notice_n_recipients(const Notice *notice) {
         return notice->recipients ? notice->recipients->len : 0;
 }
 
-Recipient *notice_recipient(const Notice *notice, const char *address) {
-        for (guint i = 0; notice->recipients && i < notice->recipients->len; i++) {
-                Recipient *recipient = g_ptr_array_index(notice->recipients, i);
-
-                if (g_strcmp0(recipient->address, address) == 0)
-                        return recipient;
-        }
-        return NULL;
-}
-
 const Recipient *notices_find_pending(const Value *value, const char *notice_id, const char *address) {
         const Notice *notice = value_object(value, RECORD_NOTICE, notice_id);
         const Recipient *recipient = notice ? notice_recipient(notice, address) : NULL;

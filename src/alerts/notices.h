@@ -18,7 +18,6 @@ Notice *notice_begin(const Alert *alert, uint64_t sequence, uint64_t term, usec_
 /* A notification of one event that is not committed. NULL: the alert has no recipient. */
 Notice *notice_compose(const Alert *alert, const Transition *transition, NoticeEvent event);
 guint notice_n_recipients(const Notice *notice);
-Recipient *notice_recipient(const Notice *notice, const char *address); /* NULL: none */
 /* NULL: the value has no such notification, or it is not pending for this address. */
 const Recipient *notices_find_pending(const Value *value, const char *notice_id, const char *address);
 void notice_remove_recipient(Notice *notice, guint index);

@@ -108,6 +108,9 @@ void change_attach_plan(const Value *value, Change *change);
  * may be the only one that knows the outcome. It must not change the content or the addresses of a
  * notification. led: the last term in which the node led, or 0. */
 bool change_reports_outcomes(const Value *value, const Change *change, uint64_t led);
+/* A failed attempt may be committed in a later term than it was reported in. Another master may have sent
+ * the message meanwhile. Returns the notifications of the delta that are in doubt for this reason. */
+Delta *change_find_doubts(const Value *before, const Delta *delta, uint64_t term);
 
 /* Converts a delta to a CHANGE_RECORDS that expects the records of `base`. The caller fills in id, cause and
  * asked_at. Templates are named by their content, so they never conflict. */

@@ -166,6 +166,31 @@ bool change_reports_outcomes(const Value *value, const Change *change, uint64_t 
         return true;
 }
 
+Delta *change_find_doubts(const Value *before, const Delta *delta, uint64_t term) {
+        Delta *doubts = delta_new();
+
+        FOREACH (const DeltaOp, op, delta->ops) {
+                const Notice *old = op->kind == RECORD_NOTICE && op->record
+                                                    ? value_object(before, RECORD_NOTICE, op->id)
+                                                    : NULL;
+                const Notice *notice = old && old->term != term ? op->record->object : NULL;
+                Notice *copy = NULL;
+
+                FOREACH (const Recipient, recipient, notice ? notice->recipients : NULL) {
+                        const Recipient *then = notice_recipient(old, recipient->address);
+
+                        if (!then || then->attempts == recipient->attempts ||
+                                        recipient->state == DELIVERY_DELIVERED || recipient->in_doubt)
+                                continue;
+                        copy = copy ?: notice_copy(notice);
+                        notice_recipient(copy, recipient->address)->in_doubt = true;
+                }
+                if (copy)
+                        delta_put_object(doubts, RECORD_NOTICE, copy);
+        }
+        return doubts;
+}
+
 bool plan_records(Plan *plan) {
         const GPtrArray *ops = plan->change->ops;
 

@@ -172,10 +172,11 @@ static Value *apply_with_what_follows(
         _cleanup_(value_unrefp) Value *next = value_apply(value, delta);
         _cleanup_(delta_freep) Delta *more = NULL;
 
-        if (!c->follow || change->kind == CHANGE_RECORDS)
-                return TAKE_PTR(next);
-        more = c->follow(value, next, c->node_id, c->memory.term, change->asked_at);
-        return value_apply(next, more);
+        if (change->kind == CHANGE_RECORDS)
+                more = change_find_doubts(value, delta, c->memory.term);
+        else if (c->follow)
+                more = c->follow(value, next, c->node_id, c->memory.term, change->asked_at);
+        return more && !delta_is_empty(more) ? value_apply(next, more) : TAKE_PTR(next);
 }
 
 /* Replaces *value if the change modifies it. */

@@ -136,3 +136,10 @@ bool notice_is_owed(const Notice *notice) {
         }
         return false;
 }
+
+Recipient *notice_recipient(const Notice *notice, const char *address) {
+        FOREACH (Recipient, recipient, notice->recipients)
+                if (g_strcmp0(recipient->address, address) == 0)
+                        return recipient;
+        return NULL;
+}

@@ -134,3 +134,5 @@ typedef struct Message {
         char *body_template;
 } Message;
 DECLARE_OBJECT(Message, message);
+
+Recipient *notice_recipient(const Notice *notice, const char *address); /* NULL: none */

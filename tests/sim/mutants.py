@@ -197,6 +197,8 @@ MUTANTS = {
         "cluster/plan-acknowledge.c", "sent->ack_begun = sent->knows;", ";"),
     "an acknowledgement never ends": (
         "alerts/notifier.c", "incident_end_acknowledgement(draft_edit(pass->draft, record));", ";"),
+    "a late failure is certain": (
+        "consensus/batch.c", "more = change_find_doubts(value, delta, c->memory.term);", ";"),
     "abstentions are never reported": (
         "verdict/check-votes.c", "votes->unprobed_since = now_usec;", ";"),
     "CANNOT PROBE has no end": (

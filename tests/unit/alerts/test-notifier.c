@@ -319,6 +319,25 @@ static void test_new_outage_comes_last(void) {
                         "DOWN name-0\\nRECOVERED name-0: .*\\nDOWN name-0: .*$", last_text, 0, 0));
 }
 
+static void test_refusal_committed_by_the_next_master(void) {
+        const AttemptOutcome refused = { .result = ATTEMPT_REFUSED, .term = TERM, .answer = "no" };
+
+        for (uint64_t term = TERM; term <= TERM + 1; term++) {
+                Delta *outcome, *doubts;
+                DeliveryState state;
+
+                start(1);
+                fixture_flip(&value, CHECK_DOWN, WALL);
+                outcome = alerts_on_outcome(
+                                value, fixture_notice(value, 0)->id, "webhook", &refused, WALL, &state);
+                doubts = change_find_doubts(value, outcome, term);
+                fixture_apply(&value, outcome);
+                fixture_apply(&value, doubts);
+                flip(0, CHECK_UP, WALL + MINUTE);
+                expect(WALL + MINUTE, term == TERM ? "" : "RECOVERED name-0");
+        }
+}
+
 static void test_longest_target(void) {
         Check *check = fixture_check(0, 30 * SEC);
         const Record *record;
@@ -461,5 +480,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/corrected-pager", test_corrected_pager);
         g_test_add_func("/alerts/notifier/skipped-event", test_skipped_event_is_no_delivery);
         g_test_add_func("/alerts/notifier/new-outage-comes-last", test_new_outage_comes_last);
+        g_test_add_func("/alerts/notifier/late-refusal", test_refusal_committed_by_the_next_master);
         return g_test_run();
 }
