@@ -160,8 +160,7 @@ MUTANTS = {
     "RECOVERED where DOWN was refused for certain": (
         "alerts/rules.c", "|| (down && !notice_may_be_known(down))", ""),
     "DOWN to the default alerts alone": (
-        "alerts/rules.c", "if (!check || !alert_applies(alert, check))",
-        "if (!check || !alert_applies(alert, check) || !alert->is_default)"),
+        "alerts/rules.c", "!alert_applies(alert, check)", "!alert_applies(alert, check) || !alert->is_default"),
     "a DOWN that an edit dropped is forgotten": (
         "alerts/alerts.c", "if (!arrives)", "if (false)"),
     "every edit repeats a pending DOWN": (
