@@ -65,11 +65,15 @@ def wait_for(what, condition, seconds=20.0, every=0.05):
         time.sleep(max(every, min((time.monotonic() - begin) / 4, 10 * every, 0.5)))
 
 
+# Each port is offered once, because its user may bind it much later.
+PORTS = iter(random.sample(range(16384, 32768), 16384))
+
+
 def free_port(address="127.0.0.1", kind=socket.SOCK_STREAM):
     """A port that nobody has, below those that the kernel gives to outgoing connections: one of these could take it
     before the daemon does (ip_local_port_range, 32768 and up)."""
     while True:
-        port = random.randrange(16384, 32768)
+        port = next(PORTS)
         with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, kind) as s, \
                 contextlib.suppress(OSError):
             s.bind((address, port))
