@@ -113,15 +113,6 @@ void inboxes_follow(Sim *sim, const Value *before, const Value *after) {
                         g_hash_table_remove_all(inbox->open);
 }
 
-static bool has_no_nodes(const Value *value, const Check *check) {
-        if (!check || !check->nodes)
-                return false;
-        for (size_t i = 0; i < value_n_voters(value); i++)
-                if (peer_is_among(value_peer(value, value_voter(value, i)), check->nodes))
-                        return false;
-        return true;
-}
-
 static bool is_still_true(const Value *value, const NoticeItem *item) {
         const char *id = notice_item_check_id(item);
         const CheckStatus *status = value_object(value, RECORD_STATUS, id);
@@ -131,7 +122,7 @@ static bool is_still_true(const Value *value, const NoticeItem *item) {
         if (item->event == NOTICE_EXPIRING)
                 return certificate && certificate->expires <= item->until;
         if (item->event == NOTICE_CANNOT_PROBE)
-                return has_no_nodes(value, value_object(value, RECORD_CHECK, id));
+                return oracle_n_voters(value, value_object(value, RECORD_CHECK, id)) == 0;
         if (item->event == NOTICE_ALERT_FAILING)
                 return alert && alert_failure(value, alert, &(AlertFailure){});
         return status && status->state == CHECK_DOWN && strcmp(status->incident, item->incident) == 0;
