@@ -144,7 +144,8 @@ static CheckView *view_new(const CheckVotes *votes) {
 static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckView *view, usec_t now_usec) {
         usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
         usec_t began = vote_instant(MAX(votes->known_since, verdict->led_since), 0);
-        usec_t last = MAX(ballot_majority_at(&votes->ballot), MAX(votes->majority_at, began));
+        usec_t majority_at = ballot_majority_at(&votes->ballot);
+        usec_t last = MAX(majority_at, MAX(votes->majority_at, began));
 
         view->stale = view->ok + view->not_ok < majority_of(view->total) && last < fresh_after &&
                       !check_votes_awaits_beat(votes);

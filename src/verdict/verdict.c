@@ -272,8 +272,11 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
                 return;
         }
 
-        if (observation->result == OBSERVATION_ABSTAINED)
-                votes->majority_at = MAX(votes->majority_at, ballot_majority_at(&votes->ballot));
+        if (observation->result == OBSERVATION_ABSTAINED) {
+                usec_t majority_at = ballot_majority_at(&votes->ballot);
+
+                votes->majority_at = MAX(votes->majority_at, majority_at);
+        }
         slot->refuted = contradicts && (slot->refuted || to_refuted);
         if (contradicts && !slot->refuted)
                 votes->first_unrefuted_at = MIN(votes->first_unrefuted_at, now_usec);
