@@ -170,13 +170,16 @@ Delta *change_find_doubts(const Value *before, const Delta *delta, uint64_t term
         Delta *doubts = delta_new();
 
         FOREACH (const DeltaOp, op, delta->ops) {
-                const Notice *old = op->kind == RECORD_NOTICE && op->record
-                                                    ? value_object(before, RECORD_NOTICE, op->id)
-                                                    : NULL;
-                const Notice *notice = old && old->term != term ? op->record->object : NULL;
+                const Notice *old, *notice;
                 Notice *copy = NULL;
 
-                FOREACH (const Recipient, recipient, notice ? notice->recipients : NULL) {
+                if (op->kind != RECORD_NOTICE || !op->record)
+                        continue;
+                old = value_object(before, RECORD_NOTICE, op->id);
+                if (!old || old->term == term)
+                        continue;
+                notice = op->record->object;
+                FOREACH (const Recipient, recipient, notice->recipients) {
                         const Recipient *then = notice_recipient(old, recipient->address);
 
                         if (!then || then->attempts == recipient->attempts ||
