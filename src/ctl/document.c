@@ -7,6 +7,7 @@
 
 #include "base/names.h"
 #include "base/secret.h"
+#include "config/diagnostic.h"
 #include "ctl/text.h"
 #include "wire/codec.h"
 
@@ -193,10 +194,12 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
 
         for (unsigned i = 0; i < warnings->len; i++) {
                 const DocumentWarning *row = g_ptr_array_index(warnings, i);
-                g_autofree char *place =
-                                g_strdup_printf(":%u:%u", (unsigned) row->line, (unsigned) row->column);
+                const Diagnostic warning = { .line = (unsigned) row->line,
+                        .column = (unsigned) row->column,
+                        .field = row->field && *row->field ? row->field : NULL,
+                        .text = row->text };
+                g_autofree char *text = diagnostic_to_string(&warning, label);
 
-                warn("%s%s: %s%s%s", label, row->line > 0 ? place : "", row->field ?: "",
-                                row->field && *row->field ? ": " : "", row->text);
+                warn("%s", text);
         }
 }
