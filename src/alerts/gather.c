@@ -36,12 +36,36 @@ static int rank_of(const Due *due) {
         return due->event == NOTICE_UP ? 3 : ranks[((const Incident *) due->record->object)->phase];
 }
 
-static bool has_dependencies(const Due *due) {
-        return due->check && due->check->depends_on && *due->check->depends_on;
+/* Maps each check that another check depends on to a number above 0. A check has a higher number than the
+ * checks that depend on it, because it has fewer dependencies. */
+static GHashTable *weigh_causes(Holds *holds) {
+        GHashTable *weights = g_hash_table_new(NULL, NULL);
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++)
+                for (char **p = ((const Check *) records[i]->object)->depends_on; p && *p; p++) {
+                        Check *cause = dependencies_find(&holds->dependencies, *p);
+                        g_autoptr(GPtrArray) further = NULL;
+
+                        if (!cause || g_hash_table_contains(weights, cause))
+                                continue;
+                        further = dependencies_of(&holds->dependencies, cause);
+                        (void) g_hash_table_insert(
+                                        weights, cause, GINT_TO_POINTER(G_MAXINT - (int) further->len));
+                }
+        return weights;
+}
+
+/* A check that has dependencies may be an effect, so it comes last. */
+static int weight_of(const Due *due, GHashTable *weights) {
+        bool has_dependencies = due->check && due->check->depends_on && *due->check->depends_on;
+
+        return GPOINTER_TO_INT(g_hash_table_lookup(weights, due->check)) ?: -(int) has_dependencies;
 }
 
 /* A cause is named before its effects. */
-static int compare_due(gconstpointer a, gconstpointer b) {
+static int compare_due(gconstpointer a, gconstpointer b, gpointer weights) {
         const Due *x = a, *y = b;
 
         if (rank_of(x) != rank_of(y))
@@ -49,9 +73,15 @@ static int compare_due(gconstpointer a, gconstpointer b) {
         if (notice_event_is_about_probing(x->event) != notice_event_is_about_probing(y->event))
                 return notice_event_is_about_probing(x->event) ? 1
                                                                : -1; /* a group of their own in the title */
-        if (has_dependencies(x) != has_dependencies(y))
-                return has_dependencies(x) - has_dependencies(y);
+        if (weight_of(x, weights) != weight_of(y, weights))
+                return weight_of(x, weights) > weight_of(y, weights) ? -1 : 1;
         return g_strcmp0(x->check ? x->check->name : NULL, y->check ? y->check->name : NULL);
+}
+
+static void sort_due(Holds *holds, GArray *due) {
+        g_autoptr(GHashTable) weights = due->len > 1 ? weigh_causes(holds) : NULL;
+
+        g_array_sort_with_data(due, compare_due, weights); /* stable */
 }
 
 /* The first UP is sent now or never. Returns NULL if it is dropped. */
@@ -67,6 +97,7 @@ static NoticeItem *take_up(Holds *holds, const Alert *alert, const Due *due, Dra
 
         item = notice_item_new();
         item->event = NOTICE_UP;
+        item->wording = NOTICE_WORDING;
         item->since = status->first_up;
         item->incident = g_strdup_printf("%s-1", status->check_id);
         item->transition = transition_copy(&(Transition){
@@ -88,7 +119,7 @@ static NoticeItem *take(
                 Holds *holds, const Alert *alert, const Due *due, const Notice *notice, Draft *draft) {
         if (due->event == NOTICE_UP)
                 return take_up(holds, alert, due, draft);
-        return rules_send(draft_edit(draft, due->record), due->check,
+        return rules_send(holds->value, draft_edit(draft, due->record), due->check,
                         gather_entry(draft, due->record, alert), due->event, notice);
 }
 
@@ -102,7 +133,7 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
         if (backlog_is_full(holds->value, alert, &failing))
                 return 0;
         backlog = backlog_new(holds->value, alert->id, draft);
-        g_array_sort(due, compare_due); /* stable */
+        sort_due(holds, due);
         for (n = 0; n < MIN(due->len, NOTICE_ITEMS_MAX) && n_bytes < ITEMS_MAX_BYTES; n++) {
                 g_autofree char *text = NULL;
                 NoticeItem *item;
@@ -118,6 +149,7 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
                 if (!item->transition->node_name)
                         item->transition->node_name =
                                         g_strdup(value_node_name(holds->value, item->transition->node_id));
+                item->host = check_hosts(holds->value, g_array_index(due, Due, n).check);
                 text = codec_encode_text(&notice_item_type, item);
                 n_bytes += strlen(text);
                 backlog_make_room(backlog, item);

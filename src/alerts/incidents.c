@@ -21,6 +21,20 @@ Check *check_for_message(const Check *check) {
         return copy;
 }
 
+char *check_hosts(const Value *value, const Check *check) {
+        g_autoptr(GPtrArray) peers = NULL;
+        g_autoptr(GString) names = NULL;
+
+        if (!check || (check->type != CHECK_UNIT && check->type != CHECK_EXEC))
+                return NULL;
+        peers = value_in_order(value, RECORD_PEER);
+        names = g_string_new(NULL);
+        FOREACH (const Peer, peer, peers)
+                if (!peer->joining && peer_is_among(peer, check->nodes))
+                        g_string_append_printf(names, "%s%s", names->len > 0 ? ", " : "", peer_name(peer));
+        return text_clean(names->str, NAME_MAX_BYTES);
+}
+
 static void set_text(char **member, const char *text) {
         g_free(*member);
         *member = g_strdup(text);
@@ -77,12 +91,21 @@ static void set_state(CheckStatus *status, const Transition *transition) {
         set_text(&status->decided_by, transition->node_id);
 }
 
+static void count_outage(Incident *incident, const Transition *down) {
+        if (!incident_is_counted(incident))
+                return;
+        incident->outages = MAX(incident->outages, 1) + 1;
+        incident->time_up = usec_add(incident->time_up, usec_sub(down->when, incident->transition->when));
+        incident->counted = down->number;
+}
+
 static void went_down(const Value *value, const RuleTiming *timing, const Check *check,
                 const Transition *transition, CheckStatus *status, Delta *delta) {
         const Incident *last = value_incident(value, check->id);
         Incident *incident = last && last->phase == INCIDENT_UP ? incident_copy(last) : NULL;
 
         if (incident && usec_sub(transition->when, incident->transition->when) < timing->calm) {
+                count_outage(incident, transition);
                 set_phase(incident, INCIDENT_OPEN, transition, check);
                 incident->reopened = true;
                 FOREACH (IncidentAlert, sent, incident->alerts) {
@@ -211,6 +234,33 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
                         stop_watching(before, status, !op->record, by, delta);
                 if (!op->record && value_find(after, RECORD_STATUS, op->id))
                         delta_delete(delta, RECORD_STATUS, op->id);
+        }
+}
+
+/* An outage that is found just after a gap may have begun during it. */
+static bool lacks_gap(const Holds *holds, const Incident *incident, usec_t from, usec_t to) {
+        if (incident->kind != INCIDENT_OUTAGE || incident->newer_kind ||
+                        (incident->unwatched && incident->unwatched->to >= to))
+                return false;
+        if (incident->phase > INCIDENT_UP && incident->transition->when < from)
+                return false;
+        return incident->since < usec_add(to, holds->timing->grace);
+}
+
+void incidents_on_gap(Holds *holds, usec_t from, usec_t to, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
+
+        for (size_t i = 0; to > 0 && i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                Incident *incident;
+
+                if (!lacks_gap(holds, records[i]->object, from, to))
+                        continue;
+                incident = incident_copy(records[i]->object);
+                incident->unwatched = incident->unwatched ?: unwatched_copy(&(Unwatched){ .from = from });
+                incident->unwatched->to = to;
+                incident->unwatched->total = usec_add(incident->unwatched->total, usec_sub(to, from));
+                delta_put_object(delta, RECORD_INCIDENT, incident);
         }
 }
 

@@ -20,6 +20,9 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
  * works. Then its incident is closed. `delta` already has the effects of the edit on the notifications. */
 void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta);
 
+/* Notes a time without a master in the outages that it concerns, once. to: 0 if there was none. */
+void incidents_on_gap(Holds *holds, usec_t from, usec_t to, Delta *delta);
+
 /* Opens and ends all incidents other than outages. now_usec: CLOCK_BOOTTIME. */
 void incidents_update(Holds *holds, const Transition *by, usec_t now_usec, Delta *delta);
 
@@ -28,3 +31,6 @@ usec_t certificate_warning(Holds *holds, const Certificate *certificate);
 
 /* A copy with only the fields that messages show. It has no secrets. */
 Check *check_for_message(const Check *check);
+/* NoticeItem.host: the names of the nodes that run a unit or exec check. NULL for other checks, and if the
+ * check is NULL. The caller frees the result. */
+char *check_hosts(const Value *value, const Check *check);

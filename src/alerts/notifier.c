@@ -26,6 +26,7 @@ struct Notifier {
         const Outbox *outbox;
         GHashTable *confirming; /* ID of an incident -> usec_t *, when its round was asked for */
         GHashTable *waiting;    /* ID of an alert -> usec_t *, since when its events wait for such a round */
+        usec_t gap_from, gap_to; /* CLOCK_REALTIME: the last time without a master */
 
         /* The last pass stays valid while these do not change. */
         RecordDigest hash;
@@ -313,6 +314,7 @@ static void run_pass(Pass *pass) {
                 .node_id = pass->notifier->node_id, .term = pass->term, .when = pass->holds->now
         };
 
+        incidents_on_gap(pass->holds, pass->notifier->gap_from, pass->notifier->gap_to, pass->delta);
         incidents_update(pass->holds, &by, pass->now, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these incidents */
@@ -376,6 +378,12 @@ void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_use
         if (outcome != CHANGE_DONE)
                 notifier->not_before = MAX(notifier->not_before,
                                 now_usec + (outcome == CHANGE_CONFLICT ? PAUSE_MIN_USEC : AGAIN_USEC));
+}
+
+void notifier_set_gap(Notifier *notifier, usec_t from, usec_t to) {
+        notifier->gap_from = from;
+        notifier->gap_to = to;
+        notifier->hash = (RecordDigest){}; /* the last pass is outdated */
 }
 
 void notifier_pause(Notifier *notifier) {

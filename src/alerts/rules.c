@@ -11,7 +11,7 @@ static const struct {
         [INCIDENT_CERTIFICATE] = { NOTICE_EXPIRING, NOTICE_RENEWED,
                         "the expiring certificate is no longer watched" },
         [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING,
-                        "the failing alert was changed or removed; no delivery has shown that it works" },
+                        "the failing alert was changed; no delivery has shown that it works" },
         [INCIDENT_UNPROBED] = { NOTICE_CANNOT_PROBE, NOTICE_PROBED_AGAIN,
                         "no longer watched, could not be probed" },
 };
@@ -75,6 +75,19 @@ static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check
         return 0;
 }
 
+/* When the end of the incident may be sent. 0: now. */
+static usec_t recovery_time(Holds *holds, const Incident *incident, const Check *check) {
+        usec_t since = incident->transition->when, delay = recovery_delay(holds, incident, check);
+
+        return holds_within(holds, since, delay) ? usec_add(since, delay) : 0;
+}
+
+usec_t rules_held_recovery(Holds *holds, const Check *check) {
+        const Incident *incident = value_incident(holds->value, check->id);
+
+        return incident && incident_is_known(incident) ? recovery_time(holds, incident, check) : 0;
+}
+
 RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         const Notice *down;
@@ -87,18 +100,26 @@ RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *chec
         down = value_object(holds->value, RECORD_NOTICE, sent->notice_id);
         if (alert->disabled || (down && !notice_may_be_known(down)))
                 return (RuleResult){ .action = RULE_FORGET };
-        return send_if(!holds_within(holds, incident->transition->when,
-                                       recovery_delay(holds, incident, check)),
+        return send_if(recovery_time(holds, incident, check) == 0,
                         incident->phase == INCIDENT_CLOSED ? NOTICE_CLOSED : events[incident->kind].ends);
 }
 
-static char *make_note(const Incident *incident, const IncidentAlert *sent, NoticeEvent event) {
+static const char *why_closed(const Value *value, const Incident *incident) {
+        const Alert *alert = value_object(value, RECORD_ALERT, incident->transition->check->id);
+
+        if (incident->kind == INCIDENT_ALERT && (!alert || alert->disabled))
+                return alert ? "the failing alert was disabled" : "the failing alert was removed";
+        return events[incident->kind].closed;
+}
+
+static char *make_note(
+                const Value *value, const Incident *incident, const IncidentAlert *sent, NoticeEvent event) {
         g_autoptr(GString) note = g_string_new(NULL);
 
         if (event == NOTICE_REMINDER && sent->ack_ended)
                 return g_strdup("no longer acknowledged");
         if (event == NOTICE_CLOSED)
-                return g_strdup(events[incident->kind].closed);
+                return g_strdup(why_closed(value, incident));
         if (event != NOTICE_DOWN)
                 return NULL;
         if (sent->again)
@@ -131,15 +152,42 @@ static void note_sent(
                 sent->down_at = notice->created;
 }
 
-NoticeItem *rules_send(const Incident *incident, const Check *check, IncidentAlert *sent, NoticeEvent event,
-                const Notice *notice) {
+/* Returns NoticeItem.thread. A notification that replaces one that never arrived begins the thread anew. */
+static char *join_thread(IncidentAlert *sent, const Notice *notice) {
+        bool begins = !sent->again && (!sent->knows || sent->repeat);
+        /* An older master sets only notice_id. */
+        char *first = begins ? NULL : g_strdup(sent->thread ?: sent->notice_id);
+
+        g_free(sent->thread);
+        sent->thread = g_strdup(first ?: notice->id);
+        return first;
+}
+
+static void describe_outages(NoticeItem *item, const Incident *incident) {
+        usec_t changed = incident->transition->when;
+
+        item->changed = changed != item->since ? changed : 0;
+        item->unwatched = unwatched_copy(incident->unwatched);
+        item->is_uncounted = !incident_is_counted(incident);
+        if (item->is_uncounted)
+                return;
+        item->outages = incident->outages;
+        item->time_up = incident->time_up;
+        if (incident->phase != INCIDENT_OPEN) /* ACKNOWLEDGED can leave after the outage has ended */
+                item->time_up = usec_add(item->time_up, usec_sub(item->transition->when, changed));
+}
+
+NoticeItem *rules_send(const Value *value, const Incident *incident, const Check *check, IncidentAlert *sent,
+                NoticeEvent event, const Notice *notice) {
         NoticeItem *item = notice_item_new();
 
         item->event = event;
+        item->wording = NOTICE_WORDING;
+        item->thread = join_thread(sent, notice);
         item->incident = g_strdup(incident->id);
         item->since = incident->since;
         item->until = incident->expires;
-        item->note = make_note(incident, sent, event);
+        item->note = make_note(value, incident, sent, event);
         item->transition = transition_copy(incident->transition);
         if (check) { /* it may have been renamed */
                 (void) check_free(item->transition->check);
@@ -157,6 +205,8 @@ NoticeItem *rules_send(const Incident *incident, const Check *check, IncidentAle
                 item->by = g_strdup(incident->ack_by);
                 item->reason = g_strdup(incident->ack_reason);
         }
+        if (incident->kind == INCIDENT_OUTAGE)
+                describe_outages(item, incident);
         note_sent(incident, sent, event, notice);
         return item;
 }

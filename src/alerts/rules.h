@@ -27,8 +27,11 @@ RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *chec
                 const IncidentAlert *sent);
 
 /* Makes the item for an event, and notes in `sent` that it goes out with this notification. */
-NoticeItem *rules_send(const Incident *incident, const Check *check, IncidentAlert *sent, NoticeEvent event,
-                const Notice *notice);
+NoticeItem *rules_send(const Value *value, const Incident *incident, const Check *check, IncidentAlert *sent,
+                NoticeEvent event, const Notice *notice);
+
+/* When the check's RECOVERED, which is held back now, becomes due. 0: none is held back. */
+usec_t rules_held_recovery(Holds *holds, const Check *check);
 
 /* Whether nothing more can become due, so that the record can be deleted. */
 bool rules_is_over(Holds *holds, const Incident *incident);

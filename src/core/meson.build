@@ -6,6 +6,7 @@ room_sources = files(
         'credential-holders.c',
         'deliveries.c',
         'edit.c',
+        'gaps.c',
         'heartbeat-url.c',
         'messages.c',
         'probing.c',

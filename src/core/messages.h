@@ -10,6 +10,7 @@
 #define METHOD_DELIVERED "alert.delivered"     /* to the node that asked: DeliveredParams */
 
 #define METHOD_SHUTDOWN "node.shutdown" /* to the master: ShutdownParams */
+#define METHOD_CONTACT "node.contact"   /* to each new leader: ContactParams */
 
 #define METHOD_HEARTBEAT_CALL "heartbeat.call"     /* from the master: {} */
 #define METHOD_HEARTBEAT_CALLED "heartbeat.called" /* the answer: HeartbeatResult */
@@ -25,6 +26,14 @@ typedef struct ShutdownParams {
         bool active; /* false: the node is back, or its shutdown was cancelled */
 } ShutdownParams;
 DECLARE_OBJECT(ShutdownParams, shutdown_params);
+
+/* When the sender last had a master. */
+typedef struct ContactParams {
+        uint64_t term;      /* of the new leader */
+        uint64_t last_term; /* of that master */
+        usec_t ago;         /* 0: unknown, because the sender was restarted since */
+} ContactParams;
+DECLARE_OBJECT(ContactParams, contact_params);
 
 /* The names of the alerts' credentials that the sender can read. */
 typedef struct CredentialsHeld {

@@ -20,6 +20,7 @@ static const Field incident_alert_fields[] = {
         FIELD(IncidentAlert, ack_ended, FIELD_BOOL),
         FIELD(IncidentAlert, maintenance, FIELD_BOOL),
         FIELD(IncidentAlert, behind, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(IncidentAlert, thread, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(IncidentAlert, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_alert_type = OBJECT_TYPE(IncidentAlert, "alert", incident_alert_fields);
@@ -36,6 +37,10 @@ static const Field incident_fields[] = {
         FIELD(Incident, ack_by, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Incident, ack_reason, FIELD_STRING),
         FIELD(Incident, alerts, FIELD_LIST, .object = &incident_alert_type, .max = ALERTS_MAX),
+        FIELD(Incident, outages, FIELD_UINT),
+        FIELD(Incident, time_up, FIELD_USEC),
+        FIELD(Incident, counted, FIELD_UINT),
+        FIELD(Incident, unwatched, FIELD_OBJECT, .object = &unwatched_type),
         FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);
@@ -83,6 +88,12 @@ bool incident_is_known(const Incident *incident) {
                 if (sent->knows)
                         return true;
         return false;
+}
+
+bool incident_is_counted(const Incident *incident) {
+        uint64_t last_down = incident->transition->number - (incident->phase != INCIDENT_OPEN);
+
+        return !incident->reopened || (incident->outages > 0 && incident->counted == last_down);
 }
 
 void incident_end_acknowledgement(Incident *incident) {

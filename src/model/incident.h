@@ -24,6 +24,7 @@ typedef struct IncidentAlert {
         char *alert_id;
         bool knows;      /* it was sent DOWN, and not yet RECOVERED or CLOSED */
         char *notice_id; /* of that DOWN */
+        char *thread;    /* the ID of its first notification */
         bool repeat;     /* an edit of the alert dropped that DOWN */
         bool again;      /* it was sent RECOVERED */
         usec_t down_at;  /* of its latest DOWN */
@@ -45,7 +46,12 @@ typedef struct Incident {
         usec_t expires;         /* of the certificate */
         Transition *transition; /* the latest one */
         bool reopened;
-        usec_t ack_until; /* 0: not acknowledged */
+        /* Set when it reopens. An older master does not update them: see incident_is_counted(). */
+        uint64_t outages;     /* how often the check went down */
+        usec_t time_up;       /* between these outages */
+        uint64_t counted;     /* the number of the last transition to down that they include */
+        Unwatched *unwatched; /* may be NULL */
+        usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;
         char *ack_reason;
         GPtrArray *alerts; /* of IncidentAlert */
@@ -56,6 +62,8 @@ DECLARE_OBJECT(Incident, incident);
 
 IncidentAlert *incident_find_alert(const Incident *incident, const char *alert_id); /* NULL: none */
 bool incident_is_known(const Incident *incident);                                   /* to any alert */
+/* Whether Incident.outages and Incident.time_up include all outages. */
+bool incident_is_counted(const Incident *incident);
 void incident_end_acknowledgement(Incident *incident);
 
 /* The body of CHANGE_ACKNOWLEDGE. */

@@ -33,6 +33,13 @@ static const Field transition_fields[] = {
 };
 const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transition_fields);
 
+static const Field unwatched_fields[] = {
+        FIELD(Unwatched, from, FIELD_USEC),
+        FIELD(Unwatched, to, FIELD_USEC),
+        FIELD(Unwatched, total, FIELD_USEC),
+};
+const ObjectType unwatched_type = OBJECT_TYPE(Unwatched, "unwatched", unwatched_fields);
+
 static const Field notice_item_fields[] = {
         FIELD(NoticeItem, event, FIELD_ENUM, .names = &notice_event_table,
                         .newer = offsetof(NoticeItem, newer_event), .standard = "TEST",
@@ -46,6 +53,14 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, note, FIELD_STRING),
         FIELD(NoticeItem, collapsed, FIELD_UINT),
         FIELD(NoticeItem, is_test, FIELD_BOOL),
+        FIELD(NoticeItem, wording, FIELD_UINT),
+        FIELD(NoticeItem, thread, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(NoticeItem, host, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(NoticeItem, changed, FIELD_USEC),
+        FIELD(NoticeItem, outages, FIELD_UINT),
+        FIELD(NoticeItem, time_up, FIELD_USEC),
+        FIELD(NoticeItem, is_uncounted, FIELD_BOOL),
+        FIELD(NoticeItem, unwatched, FIELD_OBJECT, .object = &unwatched_type),
         FIELD(NoticeItem, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);
@@ -85,6 +100,7 @@ const ObjectType notice_type = OBJECT_TYPE(Notice, "notice", notice_fields);
 static const Field message_fields[] = {
         FIELD(Message, notice_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Message, message_id, FIELD_STRING, .max = NAME_MAX_BYTES * 2),
+        FIELD(Message, replies_to, FIELD_STRV),
         FIELD(Message, subject, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD(Message, body, FIELD_STRING, .max = TEMPLATE_MAX_BYTES),
         FIELD(Message, date, FIELD_USEC),
@@ -99,6 +115,7 @@ NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *trans
         NoticeItem *item = notice_item_new();
 
         item->event = event;
+        item->wording = NOTICE_WORDING;
         item->transition = transition;
         item->incident = g_strdup_printf(
                         "%s-%" G_GUINT64_FORMAT, transition->check->id ?: "", transition->number);

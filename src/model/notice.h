@@ -48,6 +48,17 @@ typedef struct Transition {
 } Transition;
 DECLARE_OBJECT(Transition, transition);
 
+/* The times without a master that concern an outage. Instants are CLOCK_REALTIME. */
+typedef struct Unwatched {
+        usec_t from;  /* the start of the first */
+        usec_t to;    /* the end of the last */
+        usec_t total; /* less than to - from if there were several */
+} Unwatched;
+DECLARE_OBJECT(Unwatched, unwatched);
+
+/* NoticeItem.wording. An item that an older release made has 0, and keeps the texts of that release. */
+#define NOTICE_WORDING 1
+
 /* One event of one check in a notification. Instants are CLOCK_REALTIME. */
 typedef struct NoticeItem {
         NoticeEvent event;
@@ -60,7 +71,15 @@ typedef struct NoticeItem {
         char *note;         /* "again, after maintenance" */
         uint64_t collapsed; /* later outages that were dropped while the alert was failing */
         bool is_test;       /* the event did not happen */
-        char *newer_event;  /* Field.newer */
+        uint64_t wording;
+        char *thread;      /* the ID of the alert's first notification about the incident; NULL: this one */
+        char *host;        /* the names of the nodes that run a unit or exec check */
+        usec_t changed;    /* when the check last went down or came up; 0: `since` */
+        uint64_t outages;  /* how often it went down since `since`; 0: once */
+        usec_t time_up;    /* between `since` and the event */
+        bool is_uncounted; /* it went down several times, and the last two fields are unknown */
+        Unwatched *unwatched; /* may be NULL */
+        char *newer_event;    /* Field.newer */
         char *extra;
 } NoticeItem;
 DECLARE_OBJECT(NoticeItem, notice_item);
@@ -124,12 +143,13 @@ bool notice_is_owed(const Notice *notice);
 /* What is sent: made by alerts/ from a notice, the same bytes on every node and every try. */
 typedef struct Message {
         char *notice_id;
-        char *message_id; /* mail: from transition and alert, without angle brackets */
-        char *subject;    /* one line, UTF-8 */
-        char *body;       /* UTF-8, lines end with LF */
-        usec_t date;      /* CLOCK_REALTIME of the transition */
-        char *short_id;   /* 25 hexadecimal digits: the template variable .ID */
-        Notice *notice;   /* the source of the texts, with the two templates */
+        char *message_id;  /* mail: from transition and alert, without angle brackets */
+        char **replies_to; /* mail: such IDs of the mails that began its incidents */
+        char *subject;     /* one line, UTF-8 */
+        char *body;        /* UTF-8, lines end with LF */
+        usec_t date;       /* CLOCK_REALTIME of the transition */
+        char *short_id;    /* 25 hexadecimal digits: the template variable .ID */
+        Notice *notice;    /* the source of the texts, with the two templates */
         char *subject_template;
         char *body_template;
 } Message;

@@ -41,6 +41,7 @@ static const struct {
         { METHOD_DELIVER, &deliver_params_type },
         { METHOD_DELIVERED, &delivered_params_type },
         { METHOD_SHUTDOWN, &shutdown_params_type },
+        { METHOD_CONTACT, &contact_params_type },
         { METHOD_HEARTBEAT_CALLED, &heartbeat_result_type },
         { METHOD_HELLO, &hello_type },
         { METHOD_REFUSED, &refusal_type },

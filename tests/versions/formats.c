@@ -50,6 +50,7 @@ static const struct {
         { METHOD_JOIN_ADOPT, &join_offer_type },
         { METHOD_JOIN_REQUEST, &join_request_type },
         { METHOD_SHUTDOWN, &shutdown_params_type },
+        { METHOD_CONTACT, &contact_params_type },
         { METHOD_HEARTBEAT_CALLED, &heartbeat_result_type },
         { METHOD_HEARTBEAT_STATE, &heartbeat_result_type },
         { METHOD_HELLO, &hello_type },
