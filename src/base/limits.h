@@ -36,6 +36,7 @@
 #define TIMEOUT_MIN_USEC (100 * USEC_PER_MSEC)
 #define TIMEOUT_DEFAULT_USEC (10 * USEC_PER_SEC) /* the smaller of this and the interval */
 #define BODY_MATCH_WINDOW_BYTES (1024 * 1024)    /* of a target's answer */
+#define ERROR_PAGE_MAX_BYTES 2048                /* searched for the reason of a status 403 */
 #define REDIRECTS_MAX 10
 #define BODIES_KEPT_MAX_BYTES (64 * 1024 * 1024) /* of all probes together */
 #define REQUEST_DATA_MAX_BYTES 8192
@@ -164,7 +165,13 @@
 #define WEBHOOK_DEADLINE_USEC (15 * USEC_PER_SEC)
 /* Then another node tries. Three repeats of a SYN (1 s, 3 s, 7 s) fit. */
 #define SERVER_CONNECT_USEC (8 * USEC_PER_SEC)
-#define MAIL_DEADLINE_USEC (60 * USEC_PER_SEC)
+#define MAIL_DEADLINE_USEC (60 * USEC_PER_SEC) /* for a free connection, and again until the final dot */
+#define MAIL_REPLY_USEC (10 * USEC_PER_MINUTE) /* after the final dot: RFC 5321 section 4.5.3.2.6 */
+#define MAIL_TEST_USEC (75 * USEC_PER_SEC)     /* of a whole test mail, because a user waits for it */
+#define MAIL_STARTTLS_USEC (15 * USEC_PER_SEC) /* for STARTTLS, if the alert does not require it */
+#define MAIL_CLOSE_USEC (1 * USEC_PER_SEC)     /* for the server to close a connection after QUIT */
+#define MAIL_CONNECTIONS_MAX 3                 /* to one server; Microsoft 365 accepts no more */
+#define MAIL_MECHANISMS_MAX_BYTES 128          /* of a server's list, as an error quotes it */
 
 /* presets */
 #define PRESETS_MAX 64 /* besides the built-in ones */
