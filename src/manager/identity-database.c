@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/names.h"
 #include "manager/identity-files.h"
@@ -32,6 +33,21 @@ static int check_own_id(const IdentityFiles *files, const Value *value, char **r
                                 "knows this node as %s. Change node_id back.",
                                 files->paths->config_dir, files->config->node_id, peer->node_id);
         }
+        return 0;
+}
+
+/* Stored format 0 has the mark in the configuration directory. It counts until the new mark is durable. */
+static int move_old_mark(const Paths *paths, const Durable *durable, char **reterr_text) {
+        g_autofree char *old = paths_config(paths, FILE_MARK);
+        int r;
+
+        if (strcmp(old, paths->mark) == 0 || access(old, F_OK) < 0)
+                return 0;
+        r = mark_check(old, paths->database, durable->state_id, durable->generation, reterr_text);
+        if (r < 0)
+                return r;
+        if (mark_write(paths->mark, durable->state_id, durable->generation) >= 0)
+                (void) unlink(old);
         return 0;
 }
 
@@ -66,6 +82,9 @@ int identity_files_open_database(const IdentityFiles *files, sd_event *event, St
                 return r;
         r = mark_check(files->paths->mark, files->paths->database, durable->state_id, durable->generation,
                         reterr_text);
+        if (r < 0)
+                return r;
+        r = move_old_mark(files->paths, durable, reterr_text);
         if (r < 0)
                 return r;
         identity_files_keep_mark(files, store);

@@ -52,7 +52,8 @@ static int fail_file(int r, const char *advice, char **reterr_text) {
 /* A node.yaml without a state ID comes from qu and gets a new database. That must not happen if quptime has
  * run here, which the mark shows. */
 static int check_state_id(const IdentityFiles *files, char **reterr_text) {
-        const char *mark = files->paths->mark;
+        g_autofree char *old_mark = paths_config(files->paths, FILE_MARK); /* of stored format 0 */
+        const char *mark = access(old_mark, F_OK) >= 0 ? old_mark : files->paths->mark;
 
         if ((files->config->state_id && *files->config->state_id) || access(mark, F_OK) < 0)
                 return 0;
@@ -348,6 +349,7 @@ int identity_files_archive(const Paths *paths, char **ret_where) {
                 DIR_KEYS };
         g_autofree char *when = usec_to_rfc3339(now_realtime(), /* without_fraction= */ false);
         g_autofree char *where = g_strdup_printf("%s/old-%s", paths->config_dir, when);
+        g_autofree char *old_mark = paths_config(paths, FILE_MARK); /* of stored format 0 */
         int r;
 
         r = directory_make(where, 0700);
@@ -366,6 +368,8 @@ int identity_files_archive(const Paths *paths, char **ret_where) {
         if (r >= 0)
                 r = directory_sync(paths->config_dir);
         if (r >= 0 && unlink(paths->mark) < 0 && errno != ENOENT)
+                r = -errno;
+        if (r >= 0 && unlink(old_mark) < 0 && errno != ENOENT)
                 r = -errno;
         if (r >= 0)
                 r = store_archive(paths->database);

@@ -10,6 +10,7 @@
 #include "store/documents.h"
 #include "store/error.h"
 #include "store/file.h"
+#include "store/format0.h"
 #include "store/load.h"
 #include "store/meta.h"
 #include "store/schema.h"
@@ -174,10 +175,59 @@ static int load(Database *database, const char *state_id, Durable **ret, char **
         return r < 0 ? schema_damaged(database->path, why, reterr_text) : 0;
 }
 
+static int write_whole(Database *database, const Value *value, uint64_t term, uint64_t seq, bool commit) {
+        _cleanup_(value_unrefp) Value *empty = value_new_empty();
+        _cleanup_(delta_freep) Delta *delta = delta_between(empty, value);
+
+        return database_write_batch(database, &(ConsensusWrite){ .has_accepted = true,
+                                                              .whole = true,
+                                                              .accepted_term = term,
+                                                              .accepted_seq = seq,
+                                                              .delta = delta,
+                                                              .commit = commit });
+}
+
+static bool convert_value(Value **value) {
+        Value *converted = format0_convert(*value);
+
+        if (!converted)
+                return false;
+        (void) value_unref(*value);
+        *value = converted;
+        return true;
+}
+
+/* One transaction. It keeps the generation, so that the mark still reveals a copy that is one behind. */
+static int convert_format0(Database *database, Durable *durable) {
+        bool changed = convert_value(&durable->committed);
+        int r;
+
+        changed = convert_value(&durable->accepted) || changed;
+        if (!changed)
+                return 0;
+
+        r = database_begin(database);
+        if (r < 0)
+                return r;
+        r = write_whole(database, durable->committed, durable->committed_term, durable->committed_seq,
+                        /* commit= */ true);
+        if (r >= 0)
+                r = write_whole(database, durable->accepted, durable->accepted_term, durable->accepted_seq,
+                                /* commit= */ false);
+        if (r >= 0)
+                r = meta_write(database->db, &database->next);
+        if (r < 0) {
+                database_rollback(database);
+                return r;
+        }
+        database->meta_changed = false;
+        return database_commit(database);
+}
+
 int database_open(const char *path, const char *state_id, Database **ret, Durable **ret_durable,
                 char **reterr_text) {
-
         _cleanup_(database_freep) Database *database = NULL;
+        _cleanup_(durable_freep) Durable *durable = NULL;
         int r;
 
         assert(path);
@@ -196,11 +246,16 @@ int database_open(const char *path, const char *state_id, Database **ret, Durabl
         r = schema_connect(path, &database->db, reterr_text);
         if (r < 0)
                 return r;
-        r = load(database, state_id, ret_durable, reterr_text);
+        r = load(database, state_id, &durable, reterr_text);
         if (r < 0)
                 return r;
+        r = convert_format0(database, durable);
+        if (r < 0)
+                return FAIL(r, reterr_text, "Cannot convert %s to the current format: %s.", path,
+                                g_strerror(-r));
 
         *ret = TAKE_PTR(database);
+        *ret_durable = TAKE_PTR(durable);
         return 0;
 }
 

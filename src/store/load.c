@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "store/error.h"
+#include "store/format0.h"
 #include "store/schema.h"
 
 /* committed mostly equals accepted: a record that both have is decoded once and shared */
@@ -34,6 +35,8 @@ static int load_record(sqlite3_stmt *row, const Value *known, Record **ret, char
         record = find_same(known, kind, id, body, size);
         if (!record) {
                 r = record_decode(kind, id, body, size, &record, &why);
+                if (r < 0 && kind == RECORD_NOTICE)
+                        r = format0_read_notice(id, body, size, &record);
                 if (r < 0)
                         return FAIL(-EBADMSG, reterr_why, "%s %s: %s", kind_name, id, why ?: g_strerror(-r));
         }

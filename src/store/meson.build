@@ -5,6 +5,7 @@ room_sources = files(
         'documents.c',
         'environment.c',
         'file.c',
+        'format0.c',
         'load.c',
         'mark.c',
         'meta.c',
