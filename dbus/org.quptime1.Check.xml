@@ -177,9 +177,9 @@
 
     <!--
       Holds: Why notifications of this check are held back. See quptime-maintenance(7). Each row has:
-      - kind (s): "maintenance", "after-maintenance", "acknowledged", "behind" or "no-alert"
+      - kind (s): "maintenance", "after-maintenance", "acknowledged", "behind", "no-alert" or "recovering"
       - name (s): the window, the user or the dependency, or empty
-      - until (s): when the hold ends, or empty
+      - until (s): when the hold ends, or empty. For "recovering", RECOVERED is sent then if the check stays up.
       - reason (s): the text that a user gave, or empty
     -->
     <property name="Holds" type="aa{sv}" access="read"/>

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "alerts/alerts.h"
 #include "alerts/notices.h"
 #include "base/limits.h"
 #include "model/document.h"
@@ -471,6 +472,25 @@ void explanation_merge(Explanation *explanation, Explanation *other) {
         if (given->deliveries)
                 add_reports(explanation->deliveries, given->deliveries);
         sort_and_cut(explanation->deliveries);
+}
+
+/* Removing or editing an alert takes its notifications out of the cluster state without a report. NO QUORUM
+ * and QUORUM are never in the cluster state. */
+static bool is_cancelled(const DeliveryReport *report, const Value *value) {
+        const Alert *alert = value_object(value, RECORD_ALERT, report->alert_id);
+        int event = notice_event_from_string(report->event);
+
+        if (delivery_state_from_string(report->result) != DELIVERY_OWED)
+                return false;
+        if (!alert || !alert_has_recipient(alert, report->recipient ?: ""))
+                return true;
+        return !report->kept && event != NOTICE_NO_QUORUM && event != NOTICE_QUORUM;
+}
+
+void explanation_drop_cancelled(Explanation *e, const Value *value) {
+        for (guint i = list_length(e->deliveries); i-- > 0;)
+                if (is_cancelled(g_ptr_array_index(e->deliveries, i), value))
+                        (void) delivery_report_free(g_ptr_array_remove_index(e->deliveries, i));
 }
 
 static void set_name(char **name, const Value *value, const char *node_id) {

@@ -122,5 +122,7 @@ Explanation *explanation_new_of(const ExplanationSources *sources);
 /* Merges and consumes another node's explanation of the same check. The master contributes rounds and all
  * votes, other nodes only their own vote. All nodes contribute deliveries. Texts are sanitized first. */
 void explanation_merge(Explanation *explanation, Explanation *other);
+/* After the last merge: drops the deliveries that are remembered as pending, but will not be tried again. */
+void explanation_drop_cancelled(Explanation *explanation, const Value *value);
 /* After the last merge: fills in the names of the nodes. */
 void explanation_name_nodes(Explanation *explanation, const Value *value);

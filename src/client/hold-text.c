@@ -11,8 +11,9 @@ char *local_time_text(usec_t realtime_usec, usec_t now_realtime) {
 }
 
 char *hold_text(const HoldInfo *hold, usec_t now_realtime) {
-        g_autofree char *until =
-                        hold->kind == HOLD_MAINTENANCE ? local_time_text(hold->until, now_realtime) : NULL;
+        g_autofree char *until = hold->kind == HOLD_MAINTENANCE || hold->kind == HOLD_RECOVERING
+                                                 ? local_time_text(hold->until, now_realtime)
+                                                 : NULL;
 
         switch (hold->kind) {
         case HOLD_MAINTENANCE:
@@ -25,6 +26,8 @@ char *hold_text(const HoldInfo *hold, usec_t now_realtime) {
                 return g_strconcat("behind ", hold->name, NULL);
         case HOLD_NO_ALERT:
                 return g_strdup("no alert attached");
+        case HOLD_RECOVERING:
+                return g_strconcat("RECOVERED at ", until, NULL);
         default: /* of a newer daemon */
                 return g_strdup("held back");
         }

@@ -118,6 +118,8 @@ static void add_hold(Page *page, const HoldInfo *hold) {
         line_add(line, COLOR_NOTICE, text);
         if (hold->kind == HOLD_MAINTENANCE)
                 line_printf(line, COLOR_NONE, " (window %s)", hold->name ?: "");
+        else if (hold->kind == HOLD_RECOVERING)
+                line_add(line, COLOR_NONE, ", if the check stays up");
         else if (hold->until > 0)
                 line_printf(line, COLOR_NONE, ", until %s", until);
         if (text_is_set(hold->reason))

@@ -35,7 +35,6 @@ static Explanation *explain_here(Manager *m, const Check *check) {
                         .quorum = status.quorum,
         });
         judgement_done(&judgement);
-        explanation->holds = manager_check_holds(m, check);
         return explanation;
 }
 
@@ -111,6 +110,7 @@ typedef struct Inquiry {
 void explain_inquiry_free(void *p) {
         Inquiry *inquiry = p;
 
+        explanation_drop_cancelled(inquiry->explanation, inquiry->manager->value);
         explanation_name_nodes(inquiry->explanation, inquiry->manager->value);
         call_answer(inquiry->call,
                         &(ManagerAnswer){ .outcome = CHANGE_DONE, .explanation = inquiry->explanation });
@@ -155,6 +155,8 @@ void manager_check_explain(Manager *m, const char *id_or_name, manager_answer_t 
                                 id_or_name);
                 return;
         }
+        /* Peers do not get the holds: an older one would reject a kind that it does not know. */
+        explanation->holds = manager_check_holds(m, check);
         inquiry = g_new0(Inquiry, 1);
         *inquiry = (Inquiry){ .manager = m, .call = call, .explanation = explanation };
         g_ptr_array_add(m->inquiries, inquiry);

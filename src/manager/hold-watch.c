@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "manager/hold-watch.h"
 
+#include "alerts/rules.h"
 #include "cluster/periods.h"
 #include "manager/timing.h"
 #include "wire/codec.h"
@@ -41,6 +42,7 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
         const HoldDescription found = check->disabled ? (HoldDescription){} : holds_describe(holds, check);
         const Period *period = found.hold.maintenance;
         const Incident *incident = found.acknowledged;
+        usec_t recovery = rules_held_recovery(holds, check);
         GPtrArray *list = NULL;
 
         if (period && holds_before(holds, period->end))
@@ -55,6 +57,8 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
                 add(&list, HOLD_BEHIND, found.hold.behind->name, /* until= */ 0, /* reason= */ NULL);
         if (found.no_alert)
                 add(&list, HOLD_NO_ALERT, /* name= */ NULL, /* until= */ 0, /* reason= */ NULL);
+        if (recovery > 0)
+                add(&list, HOLD_RECOVERING, /* name= */ NULL, recovery, /* reason= */ NULL);
         return list;
 }
 

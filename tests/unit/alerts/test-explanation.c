@@ -295,6 +295,23 @@ static void test_deliveries_are_merged(void) {
         g_assert_cmpstr(report->result, ==, "pending");
 }
 
+static void test_cancelled_deliveries_are_dropped(void) {
+        _cleanup_(value_unrefp) Value *value = a_value();
+        _cleanup_(delivery_history_freep) DeliveryHistory *history = delivery_history_new();
+        _cleanup_(explanation_freep) Explanation *e = NULL;
+        Recipient busy = recipient_of(DELIVERY_OWED, 1, "450 busy");
+
+        add(history, "of a removed alert", DELIVERY_OWED, 1, "450 busy", "node-0");
+        add(history, "delivered before that", DELIVERY_DELIVERED, 1, "250 ok", "node-0");
+        delivery_history_add(history, fixture_find(value, "mail", NOTICE_DOWN), &busy, "node-0", WALL);
+        e = explain(value, 0, true, 0, history);
+        g_assert_cmpuint(e->deliveries->len, ==, 6);
+        explanation_drop_cancelled(e, value);
+        g_assert_cmpuint(e->deliveries->len, ==, 5);
+        FOREACH (const DeliveryReport, report, e->deliveries)
+                g_assert_cmpstr(report->notice, !=, "of a removed alert");
+}
+
 static void test_deliveries_are_cut(void) {
         _cleanup_(value_unrefp) Value *value = a_value();
         _cleanup_(delivery_history_freep) DeliveryHistory *history = delivery_history_new();
@@ -424,5 +441,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/explanation/merge/a-full-memory", test_a_full_memory);
         g_test_add_func("/explanation/merge/lies", test_lies_are_made_fit_to_be_shown);
         g_test_add_func("/explanation/merge/another-check", test_another_check_is_not_merged);
+        g_test_add_func("/explanation/cancelled-deliveries", test_cancelled_deliveries_are_dropped);
         return g_test_run();
 }
