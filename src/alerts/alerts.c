@@ -8,6 +8,7 @@
 #include "alerts/sample.h"
 #include "alerts/texts.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "cluster/draft.h"
 
 /* configuration changes */
@@ -129,6 +130,10 @@ Notice *alerts_test_notice(const Value *value, const Alert *alert, const char *t
         transition = sample_transition(CHECK_HTTP, NOTICE_DOWN, node_id, realtime_usec);
         g_free(transition->check->id);
         transition->check->id = g_strdup(test_id);
+        if (!text_is_set(alert->subject_template) && !text_is_set(alert->body_template)) {
+                g_free(transition->check->name);
+                transition->check->name = g_strdup("sample-check");
+        }
         transition->term = term;
         transition->node_name = g_strdup(value_node_name(value, node_id));
         return notice_compose(alert, transition, NOTICE_TEST);
@@ -139,7 +144,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
                 usec_t realtime_usec) {
         _cleanup_(transition_freep) Transition *transition = NULL;
         Notice *notice;
-        uint64_t n = value_n_voters(value);
+        size_t n;
         bool is_up;
 
         assert(value);
@@ -147,6 +152,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         assert(check);
         assert(test_id);
 
+        (void) value_check_rank(value, check, node_id, &n);
         transition = sample_transition(check->type, event, node_id, realtime_usec);
         is_up = transition->to == CHECK_UP;
         (void) check_free(transition->check);
@@ -161,6 +167,7 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
         notice = notice_compose(alert, transition, event);
         if (!notice)
                 return NULL;
+        ((NoticeItem *) notice->items->pdata[0])->host = check_hosts(value, check);
         /* The ID must not collide with a real notification of the check. */
         g_free(notice->id);
         notice->id = g_strdup(test_id);

@@ -86,7 +86,8 @@ Notice *alerts_check_test_notice(const Value *value, const Alert *alert, const C
                 NoticeEvent event, const char *test_id, const char *node_id, uint64_t term,
                 usec_t realtime_usec);
 
-/* For `quctl alert test`: an uncommitted notification that the sample check "homepage" is down. Its ID is
- * derived from test_id, which must be unique. */
+/* For `quctl alert test`: an uncommitted notification that "sample-check" is down. If the alert has a
+ * template, the check is named "homepage", as in qu. The ID is derived from test_id, which must be
+ * unique. */
 Notice *alerts_test_notice(const Value *value, const Alert *alert, const char *test_id, const char *node_id,
                 uint64_t term, usec_t realtime_usec);

@@ -8,6 +8,7 @@ room_sources = files(
         'gather.c',
         'holds.c',
         'incidents.c',
+        'mail-text.c',
         'mentions.c',
         'message.c',
         'notices.c',
@@ -21,5 +22,6 @@ room_sources = files(
         'template-rules.c',
         'template-variables.c',
         'texts.c',
+        'time-text.c',
         'wording.c',
 )

@@ -6,11 +6,13 @@
 
 #include "alerts/template-rules.h"
 #include "alerts/texts.h"
+#include "alerts/wording.h"
 #include "base/limits.h"
 
 enum {
         MESSAGE_ID_CHARS = 32, /* of the hash, before the "@" */
-        SHORT_ID_CHARS = 25    /* Discord's limit for a nonce */
+        REPLIES_MAX = 20,
+        SHORT_ID_CHARS = 25 /* Discord's limit for a nonce */
 };
 
 static char *hash_of(const char *text, int n_chars) {
@@ -29,6 +31,29 @@ static char *make_message_id(const char *cluster_id, const char *notice_id) {
         return g_strdup_printf("%s.quptime@%s", left, right);
 }
 
+static bool begins_incident(NoticeEvent event) {
+        return wordings[event].event_class == CLASS_DOWN || event == NOTICE_EXPIRING;
+}
+
+/* A mail that begins an incident is no reply. Otherwise a collapsed or muted thread could hide it. */
+static char **find_replied(const Notice *notice, const char *cluster_id) {
+        g_autoptr(GPtrArray) ids = g_ptr_array_new_with_free_func(g_free);
+
+        FOREACH (const NoticeItem, item, notice->items) {
+                g_autofree char *id = NULL;
+
+                if (!text_is_set(item->thread) && begins_incident(item->event))
+                        return NULL;
+                if (!text_is_set(item->thread) || ids->len == REPLIES_MAX)
+                        continue;
+                id = make_message_id(cluster_id, item->thread);
+                if (!g_ptr_array_find_with_equal_func(ids, id, g_str_equal, /* index_= */ NULL))
+                        g_ptr_array_add(ids, TAKE_PTR(id));
+        }
+        g_ptr_array_add(ids, NULL);
+        return (char **) g_ptr_array_free(TAKE_PTR(ids), /* free_segment= */ FALSE);
+}
+
 Message *message_make(AlertKind type, const Notice *notice, const char *cluster_id,
                 const char *subject_template, const char *body_template, unsigned *ret_flags,
                 GPtrArray *faults) {
@@ -42,6 +67,7 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
 
         message->notice_id = g_strdup(notice->id);
         message->message_id = make_message_id(cluster_id, notice->id);
+        message->replies_to = find_replied(notice, cluster_id);
         message->short_id = hash_of(notice->id, SHORT_ID_CHARS);
         message->date = notice->created;
         /* without the recipients, which change with each attempt */
@@ -49,8 +75,9 @@ Message *message_make(AlertKind type, const Notice *notice, const char *cluster_
         message->subject_template = g_strdup(subject_template);
         message->body_template = g_strdup(body_template);
 
-        context = texts_render(
-                        message, &(TextOptions){ .names_all = type != ALERT_PRESET, .faults = found });
+        context = texts_render(message, &(TextOptions){ .names_all = type != ALERT_PRESET,
+                                                        .is_mail = type == ALERT_SMTP,
+                                                        .faults = found });
         texts = message_context_get(context);
         message->subject = g_strdup(texts->title.bytes);
         if (type != ALERT_PRESET)

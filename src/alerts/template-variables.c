@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "alerts/time-text.h"
 #include "alerts/wording.h"
 #include "base/limits.h"
 #include "base/text.h"
@@ -53,20 +54,8 @@ static TemplateString keep_time(MessageContext *context, usec_t when) {
                         context, when > 0 ? usec_to_rfc3339(when, /* without_fraction= */ true) : NULL);
 }
 
-/* Each unit is used up to twice the next one. */
 static TemplateString keep_duration(MessageContext *context, usec_t from, usec_t to) {
-        static const struct {
-                usec_t size;
-                const char *name;
-        } units[] = { { USEC_PER_SEC, "s" }, { USEC_PER_MINUTE, "min" }, { USEC_PER_HOUR, "h" },
-                { USEC_PER_DAY, "days" } };
-        usec_t span = from > 0 ? usec_sub(to, from) : 0;
-        size_t i = 0;
-
-        while (i + 1 < G_N_ELEMENTS(units) && span >= 2 * units[i + 1].size)
-                i++;
-        return message_context_keep(context,
-                        g_strdup_printf("%" G_GUINT64_FORMAT " %s", span / units[i].size, units[i].name));
+        return message_context_keep(context, span_text(from > 0 ? usec_sub(to, from) : 0));
 }
 
 static TemplateList keep_list(MessageContext *context, char *const *list) {
@@ -138,6 +127,10 @@ MessageContext *message_context_new(const Message *message, const NoticeItem *it
                 .by = keep_line(context, item->by, NAME_MAX_BYTES),
                 .reason = keep_line(context, item->reason, DETAIL_MAX_BYTES),
                 .note = keep_line(context, item->note, DETAIL_MAX_BYTES),
+                .downtime = message_context_keep(context, downtime_text(item)),
+                .host = keep_line(context, item->host, NAME_MAX_BYTES),
+                .voters = (int64_t) (item->wording > 0 ? transition->total
+                                                       : transition->ok + transition->not_ok),
                 .count = message->notice->items->len,
         };
         context->context.snapshot = (TemplateSnapshot){

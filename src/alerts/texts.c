@@ -3,7 +3,9 @@
 
 #include <assert.h>
 
+#include "alerts/mail-text.h"
 #include "alerts/template-rules.h"
+#include "alerts/time-text.h"
 #include "alerts/wording.h"
 #include "base/limits.h"
 #include "base/text.h"
@@ -20,6 +22,7 @@ typedef struct Writer {
         const TextOptions *options;
         Template *defaults[_NOTICE_EVENT_MAX]; /* parsed on first use */
         bool subject_failed, body_failed;
+        bool is_mail; /* TextOptions.is_mail, unless the message keeps older texts */
 } Writer;
 
 static void writer_done(Writer *writer) {
@@ -45,6 +48,22 @@ static GString *separate(GString *s, const char *separator) {
         return s->len > 0 ? g_string_append(s, separator) : s;
 }
 
+/* Consumes the part, which may be NULL. */
+static void add_part(GString *text, const char *separator, char *part) {
+        if (part)
+                g_string_append(separate(text, separator), part);
+        g_free(part);
+}
+
+/* Appends what only a mail has room for. */
+static char *add_footer(const char *text, const NoticeItem *item, bool with_time) {
+        g_autoptr(GString) footer = g_string_new(NULL);
+
+        add_part(footer, "\n", with_time ? mail_time_text(item) : NULL);
+        add_part(footer, "\n", mail_command_text(item));
+        return g_strconcat(text, footer->len > 0 ? "\n\n" : "", footer->str, NULL);
+}
+
 /* ---- one check ---- */
 
 static char *default_text(Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
@@ -64,6 +83,12 @@ static char *default_text(Writer *writer, const NoticeItem *item, const Template
                 if (*line)
                         g_string_append(separate(text, "\n"), line);
         }
+        if (item->event == NOTICE_DOWN) {
+                g_autofree char *lateness = lateness_text(item, variables->note.bytes);
+
+                add_part(text, "\n", lateness ? text_shorten(lateness, LINE_UNITS) : NULL);
+        }
+        add_part(text, "\n", unwatched_text(item));
         if (item->collapsed > 0)
                 g_string_append_printf(text,
                                 "\n%" G_GUINT64_FORMAT " more outage%s while this alert was failing",
@@ -136,7 +161,9 @@ static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
         if (body) {
                 v->text = v->message = message_context_keep(context, body);
                 v->sign = template_string("");
-        }
+        } else if (writer->is_mail)
+                v->text = message_context_keep(
+                                context, add_footer(v->text.bytes, item, /* with_time= */ true));
         return context;
 }
 
@@ -147,8 +174,19 @@ static EventClass class_of(const NoticeItem *item) {
 }
 
 static bool is_same_group(const NoticeItem *a, const NoticeItem *b) {
+        if (a->wording > 0)
+                return a->event == b->event;
         return class_of(a) == class_of(b) &&
                notice_event_is_about_probing(a->event) == notice_event_is_about_probing(b->event);
+}
+
+/* The most urgent first. Within a class, outages come before the other events. */
+static int compare_items(gconstpointer p, gconstpointer q) {
+        const NoticeItem *a = *(NoticeItem *const *) p, *b = *(NoticeItem *const *) q;
+
+        if (class_of(a) != class_of(b))
+                return (int) class_of(a) - (int) class_of(b);
+        return a->wording > 0 && b->wording > 0 ? (int) a->event - (int) b->event : 0;
 }
 
 /* "DOWN db and 4 more, RECOVERED web" */
@@ -171,6 +209,18 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
         return g_string_free(title, /* free_segment= */ FALSE);
 }
 
+/* "DOWN disk: 2 % free (on alpha, down since 2026-05-12 18:23:05 UTC)" */
+static char *default_line(const Writer *writer, const NoticeItem *item, const TemplateContext *v) {
+        g_autofree char *summary = text_shorten(
+                        v->summary.bytes, writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
+        g_autoptr(GString) remarks = g_string_new(NULL);
+
+        add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);
+        add_part(remarks, ", ", writer->is_mail ? mail_time_text(item) : NULL);
+        add_part(remarks, ", ", unwatched_text(item));
+        return remarks->len > 0 ? g_strdup_printf("%s (%s)", summary, remarks->str) : TAKE_PTR(summary);
+}
+
 static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used_template) {
         const bool names_all = writer->options->names_all;
         const unsigned n = names_all ? items->len : MIN(items->len, GATHERED_LINES);
@@ -186,8 +236,7 @@ static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used
                 if (line)
                         *ret_used_template = true;
                 else
-                        line = text_shorten(message_context_get(context)->summary.bytes,
-                                        names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
+                        line = default_line(writer, items->pdata[i], message_context_get(context));
                 g_string_append(separate(text, "\n"), line);
                 while (text->str[text->len - 1] == '\n')
                         g_string_truncate(text, text->len - 1);
@@ -213,6 +262,9 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items, con
         else
                 v->message = message_context_keep(
                                 context, g_strdup_printf("%s\n%s", heading, v->text.bytes));
+        if (writer->is_mail && !used_template)
+                v->text = message_context_keep(
+                                context, add_footer(v->text.bytes, items->pdata[0], /* with_time= */ false));
         return context;
 }
 
@@ -246,16 +298,17 @@ MessageContext *texts_render(const Message *message, const TextOptions *options)
 
         assert(items && items->len > 0);
 
-        for (EventClass wanted = 0; wanted < _CLASS_MAX; wanted++)
-                FOREACH (NoticeItem, item, items) {
-                        NoticeItem *other = g_hash_table_lookup(pairs, item);
-
-                        if (class_of(item) != wanted || (other && item->event != NOTICE_DOWN))
-                                continue;
-                        if (other) /* the last line about a check is its current state */
-                                g_ptr_array_add(lines, other);
-                        g_ptr_array_add(lines, item);
+        writer.is_mail = options->is_mail && notice_first(message->notice)->wording > 0;
+        FOREACH (NoticeItem, item, items)
+                if (item->event == NOTICE_DOWN || !g_hash_table_contains(pairs, item))
                         g_ptr_array_add(sorted, item);
-                }
+        g_ptr_array_sort(sorted, compare_items); /* stable */
+        FOREACH (NoticeItem, item, sorted) {
+                NoticeItem *end = g_hash_table_lookup(pairs, item);
+
+                if (end) /* the last line about a check is its current state */
+                        g_ptr_array_add(lines, end);
+                g_ptr_array_add(lines, item);
+        }
         return items->len == 1 ? write_one(&writer, items->pdata[0]) : write_several(&writer, sorted, lines);
 }

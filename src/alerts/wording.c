@@ -6,40 +6,31 @@
 DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
                 "test");
 
+#define TARGET "{{.Check.Target}}{{with .Host}} on {{.}}{{end}}"
+
 const Wording wordings[_NOTICE_EVENT_MAX] = {
         [NOTICE_DOWN] = { CLASS_DOWN, "DOWN", "🔴 ",
-                        "{{.Snapshot.Detail}}\n"
-                        "{{.Check.Target}}\n"
-                        "{{.Snapshot.NotOK}} of {{.Snapshot.Reports}} nodes agree\n"
-                        "{{with .Note}}down for {{$.For}}, {{.}}{{end}}",
+                        "{{.Snapshot.Detail}}\n" TARGET "\n"
+                        "{{.Snapshot.NotOK}} of {{.Voters}} nodes agree",
                         .is_of_qu = true },
         [NOTICE_REMINDER] = { CLASS_REMINDER, "STILL DOWN", "🔴 ",
-                        "for {{.For}}{{with .Snapshot.Detail}}, {{.}}{{end}}\n"
-                        "{{.Check.Target}}\n"
+                        "for {{.Downtime}}{{with .Snapshot.Detail}}, {{.}}{{end}}\n" TARGET "\n"
                         "{{.Note}}" },
         [NOTICE_ACKNOWLEDGED] = { CLASS_ACKNOWLEDGED, "ACKNOWLEDGED", "🔵 ",
                         "by {{.By}}{{with .Reason}}, {{.}}{{end}}\n"
-                        "down for {{.For}}, reminders pause" },
+                        "down for {{.Downtime}}, reminders pause" },
         [NOTICE_RECOVERED] = { CLASS_RECOVERED, "RECOVERED", "🟢 ",
-                        "was down for {{.For}}\n"
-                        "{{.Check.Target}}\n"
+                        "was down for {{.Downtime}}\n" TARGET "\n"
                         "{{.Note}}",
                         .is_of_qu = true },
         [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ",
                         "{{if and .Note (eq .From \"unknown\")}}{{.Note}}" /* not an outage */
-                        "{{else}}no longer watched, was down for {{.For}}{{end}}\n"
-                        "{{.Check.Target}}",
+                        "{{else}}no longer watched, was down for {{.Downtime}}{{end}}\n" TARGET,
                         .is_of_qu = true },
-        [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ",
-                        "for the first time\n"
-                        "{{.Check.Target}}",
-                        .is_of_qu = true },
-        [NOTICE_EXPIRING] = { CLASS_EXPIRING, "EXPIRING", "🟡 ",
-                        "certificate ends in {{.For}}\n"
-                        "{{.Check.Target}}" },
+        [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ", "for the first time\n" TARGET, .is_of_qu = true },
+        [NOTICE_EXPIRING] = { CLASS_EXPIRING, "EXPIRING", "🟡 ", "certificate ends in {{.For}}\n" TARGET },
         [NOTICE_RENEWED] = { CLASS_RECOVERED, "RENEWED", "🟢 ",
-                        "certificate renewed until {{.Until}}\n"
-                        "{{.Check.Target}}" },
+                        "certificate renewed until {{.Until}}\n" TARGET },
         [NOTICE_TEST] = { CLASS_TEST, "DOWN", "⚪ ",
                         "only a test, nothing is down\n"
                         "alert {{.Alert}}, sent by {{.Node}}",
@@ -54,12 +45,10 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
         [NOTICE_ALERT_WORKING] = { CLASS_RECOVERED, "ALERT WORKING", "🟢 ",
                         "notifications arrive again after {{.For}}" },
         [NOTICE_CANNOT_PROBE] = { CLASS_DOWN, "CANNOT PROBE", "🟡 ",
-                        "{{.Snapshot.Detail}}\n"
-                        "{{.Check.Target}}\n"
+                        "{{.Snapshot.Detail}}\n" TARGET "\n"
                         "an outage would not be noticed" },
         [NOTICE_PROBED_AGAIN] = { CLASS_RECOVERED, "PROBED AGAIN", "🟢 ",
-                        "could not be probed for {{.For}}\n"
-                        "{{.Check.Target}}" },
+                        "could not be probed for {{.For}}\n" TARGET },
 };
 
 int notice_event_from_verb(const char *verb) {

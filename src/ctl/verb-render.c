@@ -82,12 +82,14 @@ static void rendering_done(Rendering *rendering) {
         (void) notice_free(rendering->notice);
 }
 
-/* Chats show one text. Everything else is previewed like a mail. */
+/* Chats show one text. Other services have a subject and a body, like a command. */
 static AlertKind layout_of(const char *type) {
         _cleanup_(preset_freep) Preset *preset = NULL;
 
         (void) preset_of_alert(&(Alert){ .type_name = (char *) type }, &preset, NULL, NULL);
-        return preset && !preset->has_subject ? ALERT_PRESET : ALERT_SMTP;
+        if (preset)
+                return preset->has_subject ? ALERT_COMMAND : ALERT_PRESET;
+        return alert_kind_from_string(type) == ALERT_COMMAND ? ALERT_COMMAND : ALERT_SMTP;
 }
 
 static ExitStatus read_data(Context *context, const char *path, int event, Notice **ret) {
@@ -136,7 +138,7 @@ static ExitStatus ask_daemon(Context *context, const char *id_or_name, Rendering
 /* ---- printing ---- */
 
 static void print_message(const Message *message, AlertKind type) {
-        if (type == ALERT_SMTP) {
+        if (type != ALERT_PRESET) {
                 (void) printf("Subject: ");
                 text_print_lines(message->subject);
                 (void) printf("\n");
@@ -146,7 +148,7 @@ static void print_message(const Message *message, AlertKind type) {
 
 static void print_json(const Context *context, const Message *message, AlertKind type) {
         g_autofree char *json = client_arguments("body", message->body, "subject",
-                        type == ALERT_SMTP ? message->subject : NULL, NULL);
+                        type != ALERT_PRESET ? message->subject : NULL, NULL);
 
         json_print(json, context->json);
 }

@@ -164,9 +164,31 @@ char *mail_date(usec_t realtime_usec) {
                         months[t.tm_mon], t.tm_year + 1900, t.tm_hour, t.tm_min, t.tm_sec);
 }
 
+/* Ends the line. Not folded and not encoded: an identifier is compared byte by byte. */
+static void append_id(GString *out, const char *id) {
+        g_string_append(out, " <");
+        for (const char *p = id; *p; p++)
+                g_string_append_c(out, g_ascii_isgraph(*p) ? *p : '_');
+        g_string_append(out, ">\r\n");
+}
+
+/* RFC 5322, section 3.6.4. In-Reply-To may name several parents, but References is a single chain. */
+static char *id_headers(const Message *message) {
+        GString *out = g_string_new("Message-ID:");
+
+        append_id(out, message->message_id ?: "");
+        if (message->replies_to && *message->replies_to) {
+                g_string_append(out, "In-Reply-To:");
+                for (char **p = message->replies_to; *p; p++)
+                        append_id(out, *p);
+                g_string_append(out, "References:");
+                append_id(out, *message->replies_to);
+        }
+        return g_string_free(out, FALSE);
+}
+
 char *mail_build(const Alert *alert, const char *recipient, const Message *message) {
-        g_autofree char *from = NULL, *to = NULL, *subject = NULL, *id = NULL, *date = NULL,
-                        *bracketed = NULL, *body = NULL;
+        g_autofree char *from = NULL, *to = NULL, *subject = NULL, *id = NULL, *date = NULL, *body = NULL;
 
         assert(alert);
         assert(recipient);
@@ -178,12 +200,7 @@ char *mail_build(const Alert *alert, const char *recipient, const Message *messa
                 return NULL;
 
         subject = mail_header("Subject", message->subject ?: "");
-        bracketed = g_strdup_printf("<%s>", message->message_id ?: "");
-        /* not folded and not encoded: an identifier is compared byte by byte */
-        for (char *p = bracketed; *p; p++)
-                if (!g_ascii_isgraph(*p))
-                        *p = '_';
-        id = g_strdup_printf("Message-ID: %s\r\n", bracketed);
+        id = id_headers(message);
         date = mail_date(message->date);
         body = mail_quoted_printable(message->body ?: "");
 

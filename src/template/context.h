@@ -58,7 +58,8 @@ typedef struct TemplateContext {
         /* These do not exist in qu. */
         TemplateString event, id, incident, alert, node, since, until, duration, by, reason, note;
         TemplateString sign, title, summary, text, message;
-        int64_t count;
+        TemplateString downtime, host;
+        int64_t count, voters;
 } TemplateContext;
 
 /* the text of a C string; NULL is empty */

@@ -92,6 +92,9 @@ static const DatumField context_fields[] = {
         MEMBER(TemplateContext, "Summary", summary, type_string, .is_silent = true),
         MEMBER(TemplateContext, "Text", text, type_string, .is_silent = true),
         MEMBER(TemplateContext, "Message", message, type_string, .is_silent = true),
+        MEMBER(TemplateContext, "Downtime", downtime, type_string, .is_silent = true),
+        MEMBER(TemplateContext, "Host", host, type_string, .is_silent = true),
+        MEMBER(TemplateContext, "Voters", voters, type_int, .is_silent = true),
         MEMBER(TemplateContext, "Count", count, type_int, .is_silent = true),
 };
 const DatumType type_context = {

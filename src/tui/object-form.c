@@ -443,6 +443,13 @@ bool object_form_rebase(Form *form, const ObjectType *type, const void *row) {
 
 /* ---- preview ---- */
 
+/* Only a mail has a footer. Other kinds with a subject look like a command. */
+static AlertKind layout_of(const ObjectType *type, const char *kind) {
+        if (!has_subject(type))
+                return ALERT_PRESET;
+        return alert_kind_from_string(kind) == ALERT_SMTP ? ALERT_SMTP : ALERT_COMMAND;
+}
+
 char **object_form_preview(const Form *form, const ObjectType *type, const char *kind, const void *row,
                 const char *node_id, usec_t now_realtime) {
         g_autoptr(GPtrArray) faults = diagnostic_list_new();
@@ -455,7 +462,7 @@ char **object_form_preview(const Form *form, const ObjectType *type, const char 
 
         (void) read_object(form, type, kind, row, (void **) &alert, &error);
         notice = sample_event(CHECK_HTTP, NOTICE_DOWN, node_id, now_realtime);
-        message = message_make(has_subject(type) ? ALERT_SMTP : ALERT_PRESET, notice, /* cluster_id= */ NULL,
+        message = message_make(layout_of(type, kind), notice, /* cluster_id= */ NULL,
                         alert->subject_template, alert->body_template, &flags, faults);
         if (has_subject(type))
                 g_string_append_printf(text, "Subject: %s\n\n", message->subject);

@@ -133,7 +133,7 @@ def test_own_preset_is_needed_on_one_node_only():
         assert completions(other, "quctl alert add off") == ["office"]
         assert "--volume: does not match [1-9]" in refusal(other, *add, "--volume", "11")
         other.quctl(*add)
-        text = "TEST homepage: only a test, nothing is down"
+        text = "TEST sample-check: only a test, nothing is down"
         assert tested(master, "desk") == {"/page/1": text, "/page/a%2Fb": text}
         assert completions(master, "quctl alert edit desk --vol") == ["--volume"]
         assert "enter this secret again" in refusal(master, "alert", "edit", "desk", "--server", "http://127.0.0.2")
@@ -180,7 +180,8 @@ def test_the_page_shows_the_real_messages():
     events = [
         event("DOWN"), event("STILL DOWN", When="2026-05-15T08:00:00Z"),
         event("ACKNOWLEDGED", By="ann", Reason="rebooting the host"), event("RECOVERED"), event("UNWATCHED"), event("UP"),
-        event("EXPIRING", Until="2026-05-29T04:12:00Z"), event("RENEWED", Until="2026-08-13T04:12:00Z"), event("TEST"),
+        event("EXPIRING", Until="2026-05-29T04:12:00Z"), event("RENEWED", Until="2026-08-13T04:12:00Z"),
+        event("TEST", "sample-check"),
         {"Gathered": [event("RECOVERED"), *(event("DOWN", name, "no reply") for name in ("switch", "db", "mail"))]},
         event("NO QUORUM", "alpha", "reaches no other node"), event("QUORUM", "alpha"),
         event("ALERT FAILING", "oncall", "status 404: no_service"), event("ALERT WORKING", "oncall"),

@@ -147,6 +147,15 @@ def test_an_acknowledgement_survives_a_failover():
         site.mailed("STILL DOWN", "web")
         site.logged("Check web is no longer acknowledged")
 
+        site.quctl("ack", "web")
+        site.targets["web"].start()
+        site.shows("web", "up (RECOVERED at ")
+        site.mailed("RECOVERED", "web")
+        down, recovered = (next(mail.message for mail in site.smtp.mails if f"{verb} web" in mail.subject)
+                           for verb in ("DOWN", "RECOVERED"))
+        assert recovered["In-Reply-To"].strip() == recovered["References"].strip() == down["Message-ID"]
+        assert not site.node.check_state("web")["holds"]
+
 
 def test_reminders_skip_an_acknowledged_check():
     with running(1) as site:

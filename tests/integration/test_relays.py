@@ -55,7 +55,7 @@ def test_a_master_whose_port_is_blocked_has_others_send():
             tested = master.quctl("alert", "test", "ops")
             assert f"not reached from node {master.name}" in tested.stdout, tested
             wait_for("nothing is owed", lambda: not owed(master))
-            assert smtp.subjects() == ["DOWN homepage", "TEST homepage"], smtp.subjects()
+            assert smtp.subjects() == ["DOWN homepage", "TEST sample-check"], smtp.subjects()
             # only one node may send: what the others reach does not matter
             sender = next(n for n in cluster.nodes if n is not master)
             master.quctl("alert", "edit", "ops", "--senders", sender.node_id)

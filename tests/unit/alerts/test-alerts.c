@@ -1118,7 +1118,7 @@ static void test_a_test_notice(void) {
         notice = alerts_test_notice(value, value_alert(value, "ops"), "some-uuid", "node-1", 3, WALL);
         g_assert_cmpint(notice_first(notice)->event, ==, NOTICE_TEST);
         g_assert_cmpuint(notice->recipients->len, ==, 2);
-        g_assert_cmpstr(notice_first(notice)->transition->check->name, ==, "homepage");
+        g_assert_cmpstr(notice_first(notice)->transition->check->name, ==, "sample-check");
         g_assert_cmpint(notice_first(notice)->transition->to, ==, CHECK_DOWN);
         finish();
 }

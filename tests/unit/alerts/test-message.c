@@ -8,6 +8,10 @@
 #include "alerts/sample.h"
 #include "alerts/template-rules.h"
 #include "base/limits.h"
+#include "wire/codec.h"
+
+#define AT_WALL "2026-05-12 15:01:32 UTC"
+#define WHY "for details, run: quctl why "
 
 static Value *value;
 static unsigned flags;
@@ -61,7 +65,8 @@ static void test_http(void) {
         message = render("ops", NOTICE_DOWN);
         g_assert_cmpstr(message->subject, ==, "DOWN homepage");
         g_assert_cmpstr(message->body, ==,
-                        "status 503 Service Unavailable\nhttps://***@example.com/x\n2 of 3 nodes agree\n");
+                        "status 503 Service Unavailable\nhttps://***@example.com/x\n2 of 3 nodes agree\n"
+                        "\ndown since " AT_WALL "\n" WHY "homepage\n");
         g_assert_cmpuint(message->date, ==, WALL);
         g_assert_cmpuint(flags, ==, 0);
         finish();
@@ -74,14 +79,17 @@ static void test_tcp_and_icmp(void) {
         go_down(CHECK_TCP, "db", "db.example:5432", "connection refused");
         tcp = render("ops", NOTICE_DOWN);
         g_assert_cmpstr(tcp->subject, ==, "DOWN db");
-        g_assert_cmpstr(tcp->body, ==, "connection refused\ndb.example:5432\n2 of 3 nodes agree\n");
+        g_assert_cmpstr(tcp->body, ==,
+                        "connection refused\ndb.example:5432\n2 of 3 nodes agree\n"
+                        "\ndown since " AT_WALL "\n" WHY "db\n");
         finish();
 
         start();
         go_down(CHECK_ICMP, "gateway", "192.0.2.1", "");
         icmp = render("ops", NOTICE_DOWN);
         g_assert_cmpstr(icmp->subject, ==, "DOWN gateway");
-        g_assert_cmpstr(icmp->body, ==, "192.0.2.1\n2 of 3 nodes agree\n");
+        g_assert_cmpstr(icmp->body, ==,
+                        "192.0.2.1\n2 of 3 nodes agree\n\ndown since " AT_WALL "\n" WHY "gateway\n");
         finish();
 }
 
@@ -100,8 +108,12 @@ static void test_recovered_and_up(void) {
         _cleanup_(notice_freep) Notice *recovered = sample_event(CHECK_TCP, NOTICE_RECOVERED, "n", WALL);
         _cleanup_(notice_freep) Notice *up = sample_event(CHECK_TCP, NOTICE_UP, "n", WALL);
 
-        assert_mail(recovered, "RECOVERED database", "was down for 12 min\ndb.example.com:5432\n");
-        assert_mail(up, "UP database", "for the first time\ndb.example.com:5432\n");
+        assert_mail(recovered, "RECOVERED database",
+                        "was down for 12 min\ndb.example.com:5432\n\nup since " AT_WALL "\n" WHY
+                        "database\n");
+        assert_mail(up, "UP database",
+                        "for the first time\ndb.example.com:5432\n\nup since " AT_WALL "\n" WHY
+                        "database\n");
 }
 
 static void test_a_mail_names_every_check(void) {
@@ -122,8 +134,9 @@ static void test_a_mail_names_every_check(void) {
         g_assert_cmpstr(message->subject, ==, "DOWN host-0 and 999 more, RECOVERED database");
         g_assert_cmpuint(g_strv_length(lines), ==, 1001);
         g_assert_cmpstr(lines[19], ==, "DOWN host-19 of 1001");
-        g_assert_cmpstr(lines[20], ==, "DOWN host-20: no reply"); /* the template runs 20 times */
-        g_assert_cmpstr(lines[1000], ==, "RECOVERED database: was down for 12 min");
+        g_assert_cmpstr(lines[20], ==,
+                        "DOWN host-20: no reply (down since " AT_WALL ")"); /* the template runs 20 times */
+        g_assert_cmpstr(lines[1000], ==, "RECOVERED database: was down for 12 min (up since " AT_WALL ")");
 }
 
 static void test_cannot_probe_is_not_counted_as_down(void) {
@@ -136,13 +149,88 @@ static void test_cannot_probe_is_not_counted_as_down(void) {
         g_assert_cmpstr(message->subject, ==, "DOWN database, CANNOT PROBE homepage");
 }
 
+static NoticeItem *add_event(Notice *notice, NoticeEvent event, const char *name, const char *thread) {
+        NoticeItem *item = notice_add_item(notice, event, sample_transition(CHECK_TCP, event, "n", WALL));
+
+        g_free(item->transition->check->name);
+        item->transition->check->name = g_strdup(name);
+        item->thread = g_strdup(thread);
+        return item;
+}
+
+static void test_each_verb_counts_its_own(void) {
+        _cleanup_(notice_freep) Notice *notice = notice_copy(&(Notice){ .id = "n" });
+        _cleanup_(message_freep) Message *ends = NULL, *all = NULL;
+
+        (void) add_event(notice, NOTICE_UP, "new", NULL);
+        (void) add_event(notice, NOTICE_CLOSED, "typo", "first");
+        (void) add_event(notice, NOTICE_RECOVERED, "web", "second");
+        (void) add_event(notice, NOTICE_RECOVERED, "shop", "second");
+        ends = mail_of(notice, NULL);
+        g_assert_cmpstr(ends->subject, ==, "RECOVERED web and 1 more, UNWATCHED typo, UP new");
+        g_assert_cmpuint(g_strv_length(ends->replies_to), ==, 2);
+
+        (void) add_event(notice, NOTICE_ALERT_FAILING, "chat", NULL);
+        (void) add_event(notice, NOTICE_DOWN, "db", NULL);
+        all = mail_of(notice, NULL);
+        g_assert_true(g_str_has_prefix(
+                        all->subject, "DOWN db, ALERT FAILING chat, RECOVERED web and 1 more"));
+        g_assert_null(all->replies_to);
+}
+
+static void assert_says(const Notice *notice, const char *words) {
+        _cleanup_(message_freep) Message *message = mail_of(notice, NULL);
+
+        g_assert_cmpstr(strstr(message->body, words) ? words : message->body, ==, words);
+}
+
+static void test_down_again(void) {
+        _cleanup_(notice_freep) Notice *notice = notice_copy(&(Notice){ .id = "n" });
+        NoticeItem *item = add_event(notice, NOTICE_DOWN, "-it's $(db)", NULL);
+
+        item->since = WALL - USEC_PER_DAY;
+        item->changed = WALL - 3 * USEC_PER_MINUTE;
+        item->outages = 4;
+        item->note = g_strdup("again, held back by maintenance");
+        assert_says(notice, "\ndown again for 3 min, 4 times since 2026-05-11 15:01 UTC, held back by "
+                            "maintenance\n"
+                            "\ndown since 2026-05-12 14:58:32 UTC\n" WHY "-- '-it'\\''s $(db)'\n");
+}
+
+/* A notification that was pending at an upgrade may have arrived already. */
+static void test_older_notices_keep_their_bytes(void) {
+        static const char stored[] =
+                        "{'id':'n','alert_id':'ops','items':[{'event':'UNWATCHED','since':1000000,"
+                        "'transition':{'check':{'name':'a','type':'tcp'},'from':'down','when':61000000}},"
+                        "{'event':'RECOVERED','since':1000000,"
+                        "'transition':{'check':{'name':'b','type':'tcp'},'when':31000000}}]}";
+        g_autofree char *json = g_strdelimit(g_strdup(stored), "'", '"'), *error = NULL;
+        _cleanup_(notice_freep) Notice *bundle = NULL,
+                                       *down = sample_event(CHECK_TCP, NOTICE_DOWN, "n", WALL);
+        NoticeItem *item = down->items->pdata[0];
+
+        (void) codec_decode(&notice_type, json, strlen(json), (void **) &bundle, &error);
+        g_assert_cmpstr(error, ==, NULL);
+        assert_mail(bundle, "UNWATCHED a and 1 more",
+                        "UNWATCHED a: no longer watched, was down for 60 s\nRECOVERED b: was down for 30 "
+                        "s\n");
+
+        item->wording = 0;
+        item->transition->not_ok = 2;
+        item->since = WALL - 5 * USEC_PER_MINUTE;
+        item->note = g_strdup("again");
+        assert_mail(down, "DOWN database",
+                        "connection refused\ndb.example.com:5432\n2 of 2 nodes agree\ndown for 5 min, "
+                        "again\n");
+}
+
 static void test_unwatched_and_collapsed(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_CLOSED, "n", WALL);
 
         ((NoticeItem *) notice->items->pdata[0])->collapsed = 4;
         assert_mail(notice, "UNWATCHED database",
                         "no longer watched, was down for 12 min\ndb.example.com:5432\n"
-                        "4 more outages while this alert was failing\n");
+                        "4 more outages while this alert was failing\n\nat " AT_WALL "\n");
 }
 
 static void test_the_same_bytes_at_every_try(void) {
@@ -210,7 +298,7 @@ static void test_a_long_target_is_cut(void) {
         start();
         go_down(CHECK_HTTP, "long", target, "x");
         message = render("ops", NOTICE_DOWN);
-        g_assert_cmpint(g_utf8_strlen(message->body, -1), <, 250);
+        g_assert_cmpint(g_utf8_strlen(message->body, -1), <, 320);
         g_assert_nonnull(strstr(message->body, "ppp…\n"));
         finish();
 }
@@ -279,8 +367,9 @@ static void test_the_test_message(void) {
         start();
         mail = alerts_test_notice(value, value_alert(value, "ops"), "uuid-1", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, mail, &message, &flags, NULL), ==, 0);
-        g_assert_cmpstr(message->subject, ==, "TEST homepage");
-        g_assert_cmpstr(message->body, ==, "only a test, nothing is down\nalert ops-name, sent by node-1\n");
+        g_assert_cmpstr(message->subject, ==, "TEST sample-check");
+        g_assert_cmpstr(message->body, ==,
+                        "only a test, nothing is down\nalert ops-name, sent by node-1\n\nat " AT_WALL "\n");
         webhook = alerts_test_notice(value, value_alert(value, "oncall"), "uuid-2", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, webhook, &posted, &flags, NULL), ==, 0);
         g_assert_nonnull(strstr(content_of(posted), "only a test"));
@@ -551,5 +640,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/message/no-alert", test_no_alert_no_message);
         g_test_add_func("/message/test/real-check", test_of_a_real_check);
         g_test_add_func("/alerts/message/cannot-probe", test_cannot_probe_is_not_counted_as_down);
+        g_test_add_func("/alerts/message/verbs", test_each_verb_counts_its_own);
+        g_test_add_func("/alerts/message/down-again", test_down_again);
+        g_test_add_func("/alerts/message/older-notices", test_older_notices_keep_their_bytes);
         return g_test_run();
 }

@@ -126,6 +126,50 @@ static void test_failing_alert(void) {
         expect(WALL + DAY, "ALERT WORKING pager-name");
 }
 
+static void test_failing_alert_is_removed(void) {
+        start(1);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+        flip(0, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-0");
+        (void) fixture_outcome(
+                        &value, fixture_find(value, "pager", NOTICE_DOWN), "webhook", ATTEMPT_RETRY, WALL);
+        expect(WALL + 10 * MINUTE, "ALERT FAILING pager-name");
+        fixture_delete(&value, RECORD_ALERT, "pager");
+        expect(WALL + 11 * MINUTE, "UNWATCHED pager-name");
+        g_assert_true(g_str_has_suffix(last_text, "\nthe failing alert was removed"));
+}
+
+/* An older master reopens an incident, and keeps the counts as they were. */
+static void flip_as_older_master(usec_t when) {
+        _cleanup_(incident_freep) Incident *before = incident_copy(value_incident(value, CHECK));
+        Incident *after;
+
+        flip(0, CHECK_DOWN, when);
+        after = incident_copy(value_incident(value, CHECK));
+        after->outages = before->outages;
+        after->time_up = before->time_up;
+        after->counted = before->counted;
+        fixture_put(&value, RECORD_INCIDENT, after);
+}
+
+static void test_outages_under_an_older_master(void) {
+        for (unsigned older = 1; older <= 3; older++) {
+                start(1);
+                flip(0, CHECK_DOWN, WALL);
+                expect(WALL, "DOWN name-0");
+                for (unsigned i = 1; i <= 3; i++) {
+                        flip(0, CHECK_UP, WALL + (2 * i - 1) * MINUTE);
+                        if (i == older)
+                                flip_as_older_master(WALL + 2 * i * MINUTE);
+                        else
+                                flip(0, CHECK_DOWN, WALL + 2 * i * MINUTE);
+                }
+                flip(0, CHECK_UP, WALL + 7 * MINUTE);
+                expect(WALL + 17 * MINUTE, "RECOVERED name-0");
+                g_assert_nonnull(strstr(last_text, "was down for at most 7 min in several outages\n"));
+        }
+}
+
 static void depend_on_second(void) {
         Check *check = fixture_check(0, 30 * SEC);
 
@@ -481,5 +525,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/skipped-event", test_skipped_event_is_no_delivery);
         g_test_add_func("/alerts/notifier/new-outage-comes-last", test_new_outage_comes_last);
         g_test_add_func("/alerts/notifier/late-refusal", test_refusal_committed_by_the_next_master);
+        g_test_add_func("/notifier/failing-alert-is-removed", test_failing_alert_is_removed);
+        g_test_add_func("/notifier/outages-under-an-older-master", test_outages_under_an_older_master);
         return g_test_run();
 }

@@ -103,9 +103,19 @@ static void test_mail(void) {
         g_assert_cmpstr(mail, ==, again);
         g_assert_nonnull(strstr(mail, "Message-ID: <x_y__z@q>\r\n"));
         g_assert_nonnull(strstr(mail, "Date: Thu, 01 Jan 1970 00:00:00 +0000\r\n"));
+        g_assert_null(strstr(mail, "In-Reply-To"));
         g_assert_null(mail_build(&alert, "nobody", &message));
         alert.smtp_from = NULL;
         g_assert_null(mail_build(&alert, "c@d", &message));
+}
+
+static void test_reply(void) {
+        g_autofree char *mail = mail_build(&(Alert){ .smtp_from = (char *) "a@b" }, "c@d",
+                        &(Message){ .message_id = (char *) "3@q",
+                                        .replies_to = (char *[]){ "1@q", "2\r\n@q", NULL } });
+
+        g_assert_nonnull(strstr(mail,
+                        "Message-ID: <3@q>\r\nIn-Reply-To: <1@q>\r\n <2__@q>\r\nReferences: <1@q>\r\nMIME"));
 }
 
 static void test_redact(void) {
@@ -176,6 +186,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/senders/mail/mailboxes", test_mailboxes);
         g_test_add_func("/senders/mail/quoted-printable", test_quoted_printable);
         g_test_add_func("/senders/mail/mail", test_mail);
+        g_test_add_func("/senders/mail/reply", test_reply);
         g_test_add_func("/senders/mail/redact", test_redact);
         g_test_add_func("/senders/mail/redact-url", test_redact_url);
         g_test_add_func("/senders/mail/retry-after", test_retry_after);

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/mail-text.h"
+
+#include <string.h>
+
+#include "alerts/time-text.h"
+#include "base/limits.h"
+#include "base/text.h"
+
+static char *time_after(const char *words, usec_t when) {
+        g_autofree char *moment = moment_text(when);
+
+        return when > 0 ? g_strdup_printf("%s %s", words, moment) : NULL;
+}
+
+/* A message can arrive days late, so this is the time of the cause and not that of the message. */
+char *mail_time_text(const NoticeItem *item) {
+        const Transition *transition = item->transition;
+
+        switch (item->is_test ? NOTICE_TEST : item->event) {
+        case NOTICE_DOWN:
+        case NOTICE_REMINDER:
+        case NOTICE_ACKNOWLEDGED:
+                return time_after(transition->to == CHECK_UP ? "up since" : "down since",
+                                item->changed ?: item->since);
+        case NOTICE_RECOVERED:
+        case NOTICE_UP:
+                return time_after("up since", transition->when);
+        case NOTICE_NO_QUORUM:
+        case NOTICE_ALERT_FAILING:
+        case NOTICE_CANNOT_PROBE:
+                return time_after("since", item->since);
+        default:
+                return time_after("at", transition->when);
+        }
+}
+
+/* The reader may paste the command into a shell. */
+static char *why_command(const char *raw_name) {
+        g_autofree char *name = text_clean(raw_name, NAME_MAX_BYTES), *quoted = g_shell_quote(name);
+        bool is_plain = strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-") == strlen(name);
+
+        if (!*name)
+                return NULL;
+        return g_strdup_printf("for details, run: quctl why %s%s", *name == '-' ? "-- " : "",
+                        is_plain ? name : quoted);
+}
+
+char *mail_command_text(const NoticeItem *item) {
+        switch (item->is_test ? NOTICE_TEST : item->event) {
+        case NOTICE_TEST:
+        case NOTICE_CLOSED: /* the check may be gone */
+                return NULL;
+        case NOTICE_NO_QUORUM:
+        case NOTICE_QUORUM:
+        case NOTICE_ALERT_FAILING:
+        case NOTICE_ALERT_WORKING:
+                return g_strdup("for details, run: quctl doctor");
+        default:
+                return why_command(item->transition->check->name ?: "");
+        }
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/time-text.h"
+
+#include <time.h>
+
+#include "base/text.h"
+
+/* Each unit is used up to twice the next one. */
+char *span_text(usec_t span) {
+        static const struct {
+                usec_t size;
+                const char *name;
+        } units[] = { { USEC_PER_SEC, "s" }, { USEC_PER_MINUTE, "min" }, { USEC_PER_HOUR, "h" },
+                { USEC_PER_DAY, "days" } };
+        size_t i = 0;
+
+        while (i + 1 < G_N_ELEMENTS(units) && span >= 2 * units[i + 1].size)
+                i++;
+        return g_strdup_printf("%" G_GUINT64_FORMAT " %s", span / units[i].size, units[i].name);
+}
+
+static char *format_time(usec_t when, bool with_date) {
+        time_t seconds = (time_t) (when / USEC_PER_SEC);
+        struct tm t = {};
+
+        (void) gmtime_r(&seconds, &t);
+        if (!with_date)
+                return g_strdup_printf("%02d:%02d", t.tm_hour, t.tm_min);
+        return g_strdup_printf("%04d-%02d-%02d %02d:%02d", t.tm_year + 1900, t.tm_mon + 1, t.tm_mday,
+                        t.tm_hour, t.tm_min);
+}
+
+char *moment_text(usec_t when) {
+        g_autofree char *minute = format_time(when, /* with_date= */ true);
+
+        return g_strdup_printf("%s:%02u UTC", minute, (unsigned) (when % USEC_PER_MINUTE / USEC_PER_SEC));
+}
+
+static bool is_on_other_day(const NoticeItem *item, usec_t when) {
+        return when / USEC_PER_DAY != item->transition->when / USEC_PER_DAY;
+}
+
+static usec_t time_until_event(const NoticeItem *item, usec_t from) {
+        return from > 0 ? usec_sub(item->transition->when, from) : 0;
+}
+
+char *downtime_text(const NoticeItem *item) {
+        g_autofree char *span = span_text(usec_sub(time_until_event(item, item->since), item->time_up));
+
+        if (item->is_uncounted)
+                return g_strdup_printf("at most %s in several outages", span);
+        if (item->outages > 1)
+                return g_strdup_printf("%s in %" G_GUINT64_FORMAT " outages", span, item->outages);
+        return TAKE_PTR(span);
+}
+
+static char *count_text(const NoticeItem *item) {
+        if (item->is_uncounted)
+                return g_strdup("several times");
+        if (item->outages <= 3)
+                return g_strdup(item->outages == 2 ? "second time" : "third time");
+        return g_strdup_printf("%" G_GUINT64_FORMAT " times", item->outages);
+}
+
+char *lateness_text(const NoticeItem *item, const char *note) {
+        g_autofree char *span = span_text(time_until_event(item, item->changed ?: item->since));
+        g_autofree char *count = NULL, *since = NULL;
+
+        if (item->outages <= 1 && !item->is_uncounted)
+                return text_is_set(note) ? g_strdup_printf("down for %s, %s", span, note) : NULL;
+
+        count = count_text(item);
+        since = format_time(item->since, is_on_other_day(item, item->since));
+        if (!text_is_set(note) || g_str_equal(note, "again"))
+                return g_strdup_printf("down again, %s since %s UTC", count, since);
+        if (g_str_has_prefix(note, "again, "))
+                note += strlen("again, ");
+        return g_strdup_printf("down again for %s, %s since %s UTC, %s", span, count, since, note);
+}
+
+char *unwatched_text(const NoticeItem *item) {
+        const Unwatched *unwatched = item->unwatched;
+        g_autofree char *from = NULL, *to = NULL, *total = NULL;
+
+        if (!unwatched)
+                return NULL;
+        from = format_time(unwatched->from, is_on_other_day(item, unwatched->from));
+        to = format_time(unwatched->to, is_on_other_day(item, unwatched->from));
+        if (unwatched->total >= usec_sub(unwatched->to, unwatched->from))
+                return g_strdup_printf("not watched from %s to %s UTC", from, to);
+        total = span_text(unwatched->total);
+        return g_strdup_printf("not watched for %s between %s and %s UTC", total, from, to);
+}

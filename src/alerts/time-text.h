@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* How messages give times and durations. Times are in UTC, because every node must send the same bytes. The
+ * caller frees the texts. */
+
+#include "model/notice.h"
+
+char *span_text(usec_t span);   /* "92 s", "12 min", "4 h", "3 days" */
+char *moment_text(usec_t when); /* "2026-05-12 18:23:05 UTC" */
+
+/* How long the check was down in the incident: "12 min", "92 s in 2 outages". */
+char *downtime_text(const NoticeItem *item);
+/* The last line of a DOWN: "down again, second time since 18:23 UTC". note: NoticeItem.note as it is to be
+ * shown. NULL: the outage is new, and the message is not late. */
+char *lateness_text(const NoticeItem *item, const char *note);
+/* "not watched from 18:36 to 18:41 UTC". NULL: the cluster always had a master. */
+char *unwatched_text(const NoticeItem *item);

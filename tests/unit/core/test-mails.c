@@ -1,0 +1,211 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What the mails of a whole cluster say about an outage. */
+
+#include <string.h>
+
+#include "alerts/rules.h"
+#include "cluster.h"
+
+#define CLOCK "\\d\\d:\\d\\d"
+#define MOMENT "2027-01-15 " CLOCK ":\\d\\d UTC"
+
+#define assert_matches(text, pattern)                                                                       \
+        g_assert_cmpstr(g_regex_match_simple(pattern, text, 0, 0) ? (pattern) : (text), ==, pattern)
+
+/* The latest mail whose subject contains the words. */
+static const Message *mail_with(const char *words) {
+        for (unsigned i = cluster.mails->len; i-- > 0;) {
+                const Message *mail = g_ptr_array_index(cluster.mails, i);
+
+                if (strstr(mail->subject, words))
+                        return mail;
+        }
+        g_error("no mail with \"%s\"", words);
+}
+
+static void add_check(const char *name, const char *more) {
+        g_autofree char *body = g_strdup_printf(
+                        "{'name':'%s','type':'tcp','target':'%s:80','interval':'5s'%s}", name, name, more);
+
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
+}
+
+static void play_targets(bool fail, usec_t lasts) {
+        for (size_t i = 0; i < G_N_ELEMENTS(cluster.hosts); i++)
+                cluster.hosts[i].probes_fail = fail;
+        cluster_play(lasts);
+}
+
+static void begin(unsigned n_nodes) {
+        cluster_begin(n_nodes);
+        add_check("web", "");
+        cluster_play(MINUTE);
+}
+
+static const Incident *outage(void) {
+        return value_incident(cluster_value(), value_check(cluster_value(), "web")->id);
+}
+
+static usec_t held_recovery(void) {
+        _cleanup_(holds_freep) Holds *holds =
+                        holds_new(cluster_value(), &rule_timing_default, NULL, cluster_now().realtime);
+
+        return rules_held_recovery(holds, value_check(cluster_value(), "web"));
+}
+
+static void assert_replies(const Message *mail, const Message *first) {
+        g_assert_cmpstrv(mail->replies_to, ((const char *[]){ first->message_id, NULL }));
+}
+
+static void test_time_up_is_not_counted(void) {
+        const Message *first;
+
+        begin(3);
+        play_targets(/* fail= */ true, 30 * SEC);
+        first = mail_with("DOWN web");
+        assert_matches(first->body, "\n[23] of 3 nodes agree\n\ndown since " MOMENT
+                                    "\nfor details, run: quctl why web\n$");
+        g_assert_null(first->replies_to);
+        play_targets(/* fail= */ false, 5 * MINUTE);
+        assert_matches(mail_with("RECOVERED web")->body,
+                        "^was down for (2[5-9]|3[0-5]) s\nweb:80\n\nup since " MOMENT);
+        assert_replies(mail_with("RECOVERED web"), first);
+        g_assert_cmpuint(held_recovery(), ==, 0);
+
+        play_targets(/* fail= */ true, MINUTE);
+        assert_matches(mail_with("DOWN web")->body, "agree\ndown again, second time since " CLOCK " UTC\n");
+        assert_replies(mail_with("DOWN web"), first);
+        g_assert_cmpuint(held_recovery(), ==, 0);
+
+        play_targets(/* fail= */ false, MINUTE);
+        g_assert_cmpuint(held_recovery(), ==, outage()->transition->when + 10 * MINUTE);
+        cluster_play(10 * MINUTE);
+        assert_matches(mail_with("RECOVERED web")->body, "^was down for [89]\\d s in 2 outages\n");
+        assert_replies(mail_with("RECOVERED web"), first);
+        cluster_end();
+}
+
+static void test_every_duration_counts_the_time_down(void) {
+        begin(1);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'remind':['3m']}"));
+        play_targets(/* fail= */ true, MINUTE);
+        play_targets(/* fail= */ false, 8 * MINUTE);
+        play_targets(/* fail= */ true, 200 * SEC);
+        assert_matches(mail_with("STILL DOWN web")->body, "^for 4 min in 2 outages, ");
+        assert_done(cluster_change(
+                        CHANGE_ACKNOWLEDGE, NULL, NULL, "{'all':true,'by':'ann','until':1800010000000000}"));
+        cluster_play(15 * SEC);
+        assert_matches(mail_with("ACKNOWLEDGED web")->body, "\ndown for 4 min in 2 outages, ");
+        assert_done(cluster_change(CHANGE_REMOVE, "check", "web", NULL));
+        cluster_play(15 * SEC);
+        assert_matches(mail_with("UNWATCHED web")->body,
+                        "^no longer watched, was down for 4 min in 2 outages\n");
+        cluster_end();
+}
+
+/* ---- times without a master ---- */
+
+static void assert_gap(usec_t from, usec_t to) {
+        const Unwatched *unwatched = outage()->unwatched;
+
+        g_assert_nonnull(unwatched);
+        g_assert_cmpfloat_with_epsilon((double) unwatched->from, (double) from, 10.0 * SEC);
+        g_assert_cmpfloat_with_epsilon((double) unwatched->to, (double) to, 20.0 * SEC);
+}
+
+static void play_gap(unsigned survivor, usec_t lasts) {
+        host_stop((survivor + 1) % 3);
+        host_stop((survivor + 2) % 3);
+        cluster_play(lasts);
+        host_start((survivor + 1) % 3);
+        host_start((survivor + 2) % 3);
+}
+
+/* The survivor may have been the master or not, and need not become the next one. */
+static void test_gap_in_an_outage(void) {
+        for (unsigned survivor = 0; survivor < 3; survivor++) {
+                usec_t from;
+
+                begin(3);
+                play_targets(/* fail= */ true, MINUTE);
+                from = cluster_now().realtime;
+                play_gap(survivor, 4 * MINUTE);
+                play_targets(/* fail= */ false, MINUTE);
+                assert_gap(from, from + 4 * MINUTE);
+                assert_matches(mail_with("RECOVERED web")->body,
+                                "\nnot watched from " CLOCK " to " CLOCK " UTC\n");
+                cluster_end();
+        }
+}
+
+static void test_gaps_before_and_in_an_outage(void) {
+        begin(3);
+        cluster.hosts[0].probes_fail = cluster.hosts[1].probes_fail = true;
+        play_gap(/* survivor= */ 2, 3 * MINUTE);
+        cluster_play(MINUTE);
+        assert_matches(mail_with("DOWN web")->body, "\nnot watched from " CLOCK " to " CLOCK " UTC\n");
+        play_gap(/* survivor= */ 0, 3 * MINUTE);
+        play_targets(/* fail= */ false, 20 * MINUTE);
+        assert_matches(mail_with("RECOVERED web")->body,
+                        "\nnot watched for 6 min between " CLOCK " and " CLOCK " UTC\n");
+
+        play_targets(/* fail= */ true, MINUTE);
+        g_assert_null(outage()->unwatched);
+        cluster_end();
+}
+
+/* The others went on with their master. */
+static void test_no_gap_for_a_node_that_was_cut_off(void) {
+        begin(3);
+        play_targets(/* fail= */ true, MINUTE);
+        cluster.hosts[1].is_cut_off = true;
+        cluster_play(10 * MINUTE);
+        host_stop(0);
+        cluster.hosts[1].is_cut_off = false;
+        cluster_play(MINUTE);
+        g_assert_true(core_is_master(cluster.hosts[1].core, cluster_now()) ||
+                        core_is_master(cluster.hosts[2].core, cluster_now()));
+        g_assert_null(outage()->unwatched);
+        cluster_end();
+}
+
+/* ---- whom they name ---- */
+
+static void test_a_cause_comes_first(void) {
+        cluster_begin(1);
+        add_check("uplink", "");
+        add_check("gateway", ",'depends_on':['uplink']");
+        add_check("db", ",'depends_on':['gateway']");
+        add_check("api", "");
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'disabled':true}"));
+        play_targets(/* fail= */ true, 61 * MINUTE); /* no dependency holds anything back for longer */
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'disabled':false}"));
+        cluster_play(15 * SEC);
+        assert_matches(mail_with("DOWN uplink and 3 more")->body,
+                        "^DOWN uplink: .* \\(down since " MOMENT
+                        "\\)\nDOWN gateway: .*\nDOWN api: .*\nDOWN db: .*\n\n"
+                        "for details, run: quctl why uplink\n$");
+        cluster_end();
+}
+
+static void test_the_host_of_a_unit(void) {
+        cluster_begin(3);
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'name':'backup','type':'unit','target':'backup.timer','nodes':['b']}"));
+        play_targets(/* fail= */ true, MINUTE);
+        assert_matches(mail_with("DOWN backup")->body, "\nbackup.timer on b\n1 of 1 nodes agree\n");
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/mails/durations/time-up", test_time_up_is_not_counted);
+        g_test_add_func("/mails/durations/every-event", test_every_duration_counts_the_time_down);
+        g_test_add_func("/mails/gaps/in-an-outage", test_gap_in_an_outage);
+        g_test_add_func("/mails/gaps/before-and-in-an-outage", test_gaps_before_and_in_an_outage);
+        g_test_add_func("/mails/gaps/cut-off", test_no_gap_for_a_node_that_was_cut_off);
+        g_test_add_func("/mails/cause-first", test_a_cause_comes_first);
+        g_test_add_func("/mails/host", test_the_host_of_a_unit);
+        return g_test_run();
+}
