@@ -6,11 +6,15 @@
 #include <glib.h>
 
 #include "senders/sender.h"
+#include "senders/smtp-slots.h"
 
 struct SenderContext {
         Network *network; /* borrowed */
         usec_t mail_deadline_usec;
+        usec_t mail_reply_usec;
+        usec_t mail_starttls_usec;
         usec_t webhook_deadline_usec;
+        SmtpSlots *mail_slots;
 
         GQueue running;
         GQueue finished; /* waiting for their done function */

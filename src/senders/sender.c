@@ -135,10 +135,15 @@ int sender_context_new(Network *network, const SenderOptions *options, SenderCon
         context = g_new0(SenderContext, 1);
         context->network = network;
         context->mail_deadline_usec = options->mail_deadline_usec ?: MAIL_DEADLINE_USEC;
+        context->mail_reply_usec = options->mail_reply_usec ?: MAIL_REPLY_USEC;
+        context->mail_starttls_usec = options->mail_starttls_usec ?: MAIL_STARTTLS_USEC;
         context->webhook_deadline_usec = options->webhook_deadline_usec ?: WEBHOOK_DEADLINE_USEC;
         g_queue_init(&context->running);
         g_queue_init(&context->finished);
 
+        r = smtp_slots_new(network->event, &context->mail_slots);
+        if (r < 0)
+                return r;
         r = sd_event_add_defer(network->event, &context->deliver, on_deliver, context);
         if (r < 0)
                 return r;
@@ -163,6 +168,7 @@ SenderContext *sender_context_free(SenderContext *context) {
         while (context->finished.head)
                 (void) sending_free(context->finished.head->data);
 
+        (void) smtp_slots_free(context->mail_slots);
         (void) sd_event_source_disable_unref(context->deliver);
         g_free(context);
         return NULL;

@@ -35,6 +35,8 @@ typedef bool (*send_allowed_t)(void *userdata);
 /* for tests */
 typedef struct SenderOptions {
         usec_t mail_deadline_usec;    /* 0: MAIL_DEADLINE_USEC */
+        usec_t mail_reply_usec;       /* 0: MAIL_REPLY_USEC */
+        usec_t mail_starttls_usec;    /* 0: MAIL_STARTTLS_USEC */
         usec_t webhook_deadline_usec; /* 0: WEBHOOK_DEADLINE_USEC */
 } SenderOptions;
 

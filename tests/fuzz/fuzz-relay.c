@@ -6,6 +6,7 @@
 #include "promise.h"
 #include "senders/redact.h"
 #include "senders/relay-reply.h"
+#include "senders/smtp-offer.h"
 #include "senders/smtp-session.h"
 #include "senders/webhook-answer.h"
 
@@ -60,6 +61,7 @@ static void try_webhook(Input *input) {
 
 static void try_replies(Input input) {
         _cleanup_(relay_reply_freep) RelayReply *reply = relay_reply_new();
+        SmtpOffer offer = {};
 
         while (input.n > 0) {
                 const char *end = memchr(input.p, '\n', input.n);
@@ -67,12 +69,17 @@ static void try_replies(Input input) {
                 unsigned code;
 
                 relay_reply_line(reply, input.p, n);
+                smtp_offer_line(&offer, input.p, n);
                 code = relay_reply_code(reply);
                 PROMISE(code < 1000 && strlen(relay_reply_text(reply)) <= RELAY_ANSWER_MAX_BYTES);
                 input.p += n;
                 input.n -= n;
         }
         check_told(relay_reply_text(reply));
+        check_told(offer.mechanisms);
+        PROMISE(offer.has_auth || !smtp_offer_mechanism(&offer, /* has_tls= */ true));
+        PROMISE(!smtp_offer_mechanism(&offer, /* has_tls= */ true) ==
+                        !smtp_offer_mechanism(&offer, /* has_tls= */ false));
 }
 
 /* what is sent goes out at once; returns the code of the reply that decided, 0: none did */

@@ -23,15 +23,17 @@ static inline char *in_folder(const char *name) {
 static inline void begin(const char *script) {
         static const char *const names[] = { "four.test", NULL };
         Authority ca = authority_new("test authority"), stranger = authority_new("stranger");
-        g_autofree char *good = NULL, *foreign = NULL;
+        g_autofree char *good = NULL, *foreign = NULL, *expired = NULL;
 
         folder = g_dir_make_tmp("senders-XXXXXX", NULL);
         ca_file = in_folder("ca.pem");
         good = in_folder("good.pem");
         foreign = in_folder("foreign.pem");
+        expired = in_folder("expired.pem");
         authority_save(&ca, ca_file);
         authority_issue(&ca, good, names, TRUE, time(NULL) + 3600);
         authority_issue(&stranger, foreign, names, TRUE, time(NULL) + 3600);
+        authority_issue(&ca, expired, names, TRUE, time(NULL) - 60);
         authority_done(&ca);
         authority_done(&stranger);
         helper_start(&server, (const char *const[]){ "/usr/bin/python3", script, folder, NULL });

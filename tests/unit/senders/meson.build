@@ -10,6 +10,7 @@ webhook_test_dep = declare_dependency(
 
 unit_tests += [
         ['senders-smtp-session', files('test-smtp-session.c'), shell_dep],
+        ['senders-smtp-offer', files('test-smtp-offer.c'), shell_dep],
         ['senders-webhook', files('test-webhook.c'), webhook_test_dep],
         ['senders-mail', files('test-mail.c'), shell_dep],
         ['senders-smtp', files('test-smtp.c'), smtp_test_dep],

@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The relays of the mail tests. What becomes of a mail is in its recipient's local part.
 
-    smtp-server.py FOLDER     FOLDER holds good.pem, foreign.pem (key and chain) and gets the mails, mail.N
+    smtp-server.py FOLDER     FOLDER holds good.pem, foreign.pem, expired.pem (key and chain) and gets the mails,
+                              mail.N, and the file `stolen` if a password arrives where none should
 
 Prints one line `NAME PORT …` and serves until standard input closes.
 """
 
 import asyncio
+import hmac
 import logging
 import os
 import select
@@ -57,6 +59,8 @@ class Handler:
             return "250 never seen"
         if local == "hang":
             await asyncio.sleep(3600)
+        if local == "slow":
+            await asyncio.sleep(1.5)
         if local == "flood":
             fd = os.dup(server.transport.get_extra_info("socket").fileno())
             await server.loop.run_in_executor(None, flood, fd)
@@ -94,6 +98,71 @@ class Kerberos(SMTP):
         return AuthResult(success=False, handled=False)
 
 
+class Cyrus(SMTP):
+    """Offers a mechanism that it cannot verify."""
+
+    async def auth_CRAM__MD5(self, server, args):
+        await self.challenge_auth("<1@relay.test>")
+        return AuthResult(success=False, handled=False)
+
+
+class Hashed(SMTP):
+    async def auth_CRAM__MD5(self, server, args):
+        answer = await self.challenge_auth("<1@relay.test>")
+        digest = hmac.new(b"hunter22secret", b"<1@relay.test>", "md5").hexdigest()
+        return AuthResult(success=answer == f"mailbot {digest}".encode(), handled=False)
+
+
+class OAuth(SMTP):
+    async def auth_XOAUTH2(self, server, args):
+        return AuthResult(success=False, handled=False)
+
+
+class RefusesTls(SMTP):
+    async def smtp_STARTTLS(self, arg):
+        await self.push("454 4.7.0 TLS not available")
+
+
+class BreaksTls(SMTP):
+    async def smtp_STARTTLS(self, arg):
+        await self.push("220 go")
+        await self._reader.read(1)
+        await self.push("500 this is not a handshake")
+        self.transport.close()
+
+
+class StallsTls(SMTP):
+    async def smtp_STARTTLS(self, arg):
+        await self.push("220 go")
+        await asyncio.sleep(3600)
+
+
+class LowerCase(SMTP):
+    async def push(self, status):
+        await super().push(status.lower() if status == "250-STARTTLS" else status)
+
+
+class Limited(SMTP):
+    """Takes three connections, as Microsoft 365 does, and is in no hurry to close one."""
+    n_open = 0
+
+    async def _handle_client(self):
+        if Limited.n_open == 3:
+            await self.push("432 4.3.2 too many connections")
+            self.transport.close()
+            return
+        Limited.n_open += 1
+        await super()._handle_client()
+
+    def eof_received(self):
+        return True
+
+    async def smtp_QUIT(self, arg):
+        await asyncio.sleep(0.05)
+        Limited.n_open -= 1
+        await super().smtp_QUIT(arg)
+
+
 def context(name):
     result = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     result.load_cert_chain(f"{folder}/{name}.pem")
@@ -112,7 +181,22 @@ async def main():
         return f"{name} {server.sockets[0].getsockname()[1]}"
 
     auth = {"authenticator": authenticate, "auth_required": True, "auth_require_tls": True}
+    anywhere = dict(auth, auth_require_tls=False)
+    exposed = {"tls_context": context("good"), "authenticator": steal, "auth_require_tls": False}
+    broken = {"refuses": RefusesTls, "breaks": BreaksTls, "stalls": StallsTls}
     print(
+        *[await listen(name, kind, **exposed) for name, kind in broken.items()],
+        await listen("refuses-closed", RefusesTls, tls_context=context("good"), **auth),
+        await listen("refuses-open", RefusesTls, tls_context=context("good")),
+        await listen("lower-case", LowerCase, **exposed),
+        await listen("untrusted", tls_context=context("foreign"), require_starttls=True, **auth),
+        await listen("expired", tls_context=context("expired"), require_starttls=True, **auth),
+        await listen("no-tls", **anywhere),
+        await listen("cyrus", Cyrus, tls_context=context("good"), **auth),
+        await listen("hashed", Hashed, tls_context=context("good"), auth_exclude_mechanism=["PLAIN", "LOGIN"], **auth),
+        await listen("hashed-no-tls", Hashed, **dict(anywhere, authenticator=steal)),
+        await listen("oauth", OAuth, tls_context=context("good"), auth_exclude_mechanism=["PLAIN", "LOGIN"], **auth),
+        await listen("limited", Limited),
         await listen("plain"),
         await listen("starttls", tls_context=context("good"), require_starttls=True, **auth),
         await listen("implicit", tls=context("good"), port=465, authenticator=authenticate, auth_required=True,

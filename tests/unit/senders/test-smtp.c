@@ -11,6 +11,11 @@
 #error "the build names the server"
 #endif
 
+#define NO_GREETING                                                                                         \
+        "timeout after 300ms; the mail server sent no greeting. If this port expects implicit TLS, use "    \
+        "port "                                                                                             \
+        "465 or a port with STARTTLS"
+
 static unsigned n_mails; /* that the relay has taken in all */
 
 static unsigned n_stray_shutdowns; /* of descriptors that may be another's already */
@@ -121,12 +126,103 @@ static void test_security(void) {
         expect_message(&f, &open, "ops@four.test", SEND_NEEDS_EDIT, NULL); /* the relay insists */
         starttls.smtp_password = (char *) "wrong-password";
         expect_message(&f, &starttls, "ops@four.test", SEND_NEEDS_EDIT,
-                        "authentication failed: 535 5.7.8 Authentication credentials invalid");
+                        "authentication failed: 535 5.7.8 Authentication credentials invalid (mechanism: "
+                        "PLAIN; offered: LOGIN PLAIN)");
         fixture_close(&f);
 
         fixture_open_with(&f, "/nonexistent/ca.pem", NULL);
         expect_message(&f, &starttls, "ops@four.test", SEND_UNREACHED,
                         "no trusted certificates on this node (/nonexistent/ca.pem)");
+        fixture_close(&f);
+}
+
+static Alert make_login(const char *host, const char *socket) {
+        Alert alert = make_alert(host, socket);
+
+        alert.smtp_user = (char *) "mailbot";
+        alert.smtp_password = (char *) "hunter22secret";
+        return alert;
+}
+
+static void expect_login(
+                Fixture *f, const char *socket, bool starttls, SendResult result, const char *answer) {
+        Alert alert = make_login("four.test", socket);
+        g_autofree char *stolen = in_folder("stolen");
+
+        alert.smtp_starttls = starttls;
+        expect_message(f, &alert, "ops@four.test", result, answer);
+        g_assert_cmpint(g_access(stolen, F_OK), <, 0);
+}
+
+/* These servers take neither a login nor a mail without TLS. */
+static void test_optional_tls(void) {
+        Alert other_name = make_login("localhost", "starttls");
+        Fixture f;
+
+        fixture_open(&f);
+        expect_login(&f, "untrusted", /* starttls= */ false, SEND_DELIVERED, NULL);
+        expect_login(&f, "expired", /* starttls= */ false, SEND_DELIVERED, NULL);
+        expect_login(&f, "expired", /* starttls= */ true, SEND_UNREACHED, NULL);
+        expect_message(&f, &other_name, "ops@four.test", SEND_DELIVERED, NULL);
+        fixture_close(&f);
+
+        fixture_open_with(&f, "/nonexistent/ca.pem", NULL);
+        expect_login(&f, "starttls", /* starttls= */ false, SEND_DELIVERED, NULL);
+        expect_login(&f, "no-tls", /* starttls= */ false, SEND_DELIVERED, NULL);
+        fixture_close(&f);
+}
+
+static void test_optional_tls_fails(void) {
+        static const char *const sockets[] = { "refuses", "breaks", "lower-case" };
+        Alert stalls = make_alert("four.test", "stalls");
+        Fixture f;
+
+        fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_starttls_usec = 300 * USEC_PER_MSEC });
+        expect_message(&f, &stalls, "ops@four.test", SEND_DELIVERED, NULL);
+        fixture_close(&f);
+
+        fixture_open(&f);
+        for (size_t i = 0; i < G_N_ELEMENTS(sockets); i++) {
+                Alert alert = make_alert("four.test", sockets[i]);
+
+                expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, NULL);
+                expect_message(&f, &alert, "refuse@four.test", SEND_REFUSED, "550 5.1.1 no such user");
+        }
+        expect_login(&f, "refuses", /* starttls= */ false, SEND_UNREACHED,
+                        "TLS: STARTTLS failed: 454 4.7.0 TLS not available; the password is not sent "
+                        "without TLS");
+        expect_login(&f, "refuses", /* starttls= */ true, SEND_UNREACHED,
+                        "TLS: STARTTLS failed: 454 4.7.0 TLS not available");
+        expect_login(&f, "breaks", /* starttls= */ false, SEND_UNREACHED, NULL);
+        expect_login(&f, "lower-case", /* starttls= */ false, SEND_UNREACHED, NULL);
+
+        /* These offer no login without TLS, so the mail goes without the password. */
+        expect_login(&f, "refuses-open", /* starttls= */ false, SEND_DELIVERED, NULL);
+        expect_login(&f, "refuses-open", /* starttls= */ true, SEND_UNREACHED, NULL);
+        expect_login(&f, "refuses-closed", /* starttls= */ false, SEND_UNREACHED,
+                        "TLS: STARTTLS failed: 454 4.7.0 TLS not available; the password is not sent "
+                        "without "
+                        "TLS; without TLS: 530 5.7.0 Authentication required");
+        fixture_close(&f);
+}
+
+static void test_mechanisms(void) {
+        Alert wrong = make_login("four.test", "hashed");
+        Fixture f;
+
+        fixture_open(&f);
+        expect_login(&f, "cyrus", /* starttls= */ true, SEND_DELIVERED, NULL);
+        expect_login(&f, "cyrus", /* starttls= */ false, SEND_DELIVERED, NULL);
+        expect_login(&f, "hashed", /* starttls= */ true, SEND_DELIVERED, NULL);
+        expect_login(&f, "hashed-no-tls", /* starttls= */ false, SEND_DELIVERED, NULL);
+        expect_login(&f, "oauth", /* starttls= */ true, SEND_UNREACHED,
+                        "authentication failed: the mail server offers no login with a password (offered: "
+                        "XOAUTH2); see MAIL in quctl(1)");
+        wrong.smtp_starttls = true;
+        wrong.smtp_password = (char *) "wrong-password";
+        expect_message(&f, &wrong, "ops@four.test", SEND_NEEDS_EDIT,
+                        "authentication failed: 535 5.7.8 Authentication credentials invalid (mechanism: "
+                        "CRAM-MD5; offered: CRAM-MD5)");
         fixture_close(&f);
 }
 
@@ -207,17 +303,88 @@ static void test_network(void) {
                         g_strdup_printf("resolve: no such host (nowhere.test:%u)", port_of(silent));
         Fixture f;
 
-        fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = 300 * USEC_PER_MSEC });
+        fixture_open_with(&f, ca_file,
+                        &(SenderOptions){ .mail_deadline_usec = 300 * USEC_PER_MSEC,
+                                        .mail_reply_usec = 400 * USEC_PER_MSEC });
         alert.smtp_port = port_of(closed);
         expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, refused);
         alert.smtp_port = port_of(silent);
-        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, "timeout after 300ms");
+        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, NO_GREETING);
         alert.smtp_host = (char *) "nowhere.test";
         expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, unknown);
         alert = make_alert("127.0.0.1", "plain");
-        expect_message(&f, &alert, "hang@four.test", SEND_UNKNOWN, "timeout after 300ms");
+        expect_message(&f, &alert, "hang@four.test", SEND_UNKNOWN, "timeout after 400ms");
         fixture_close(&f);
         (void) close_fd(closed);
+}
+
+static void test_slow_reply(void) {
+        Alert alert = make_alert("127.0.0.1", "plain");
+        Fixture f;
+
+        fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = USEC_PER_SEC });
+        expect_message(&f, &alert, "slow@four.test", SEND_DELIVERED, NULL);
+        fixture_close(&f);
+}
+
+static void expect_many(Fixture *f, const Alert *alert, SendResult result, const char *answer) {
+        Message message = make_message();
+        Sent sent[12] = {};
+
+        for (size_t i = 0; i < G_N_ELEMENTS(sent); i++)
+                sent_start(f, alert, "ops@four.test", &message, sent + i);
+        for (size_t i = 0; i < G_N_ELEMENTS(sent); i++) {
+                turn_until(f, &sent[i].done);
+                g_test_message("%s", sent[i].answer);
+                g_assert_cmpint(sent[i].result, ==, result);
+                if (answer)
+                        g_assert_cmpstr(sent[i].answer, ==, answer);
+                n_mails += result == SEND_DELIVERED;
+                sent_clear(sent + i);
+        }
+}
+
+static void test_connections(void) {
+        Alert alert = make_alert("127.0.0.1", "limited");
+        Fixture f;
+
+        fixture_open(&f);
+        expect_many(&f, &alert, SEND_DELIVERED, NULL);
+        fixture_close(&f);
+}
+
+/* The mails that wait do not each wait for a timeout of their own. */
+static void test_connections_to_a_silent_server(void) {
+        _cleanup_(closep) int silent = make_listener(AF_INET, SOCK_STREAM, 16);
+        Alert alert = make_alert("127.0.0.1", "plain");
+        unsigned n = 0;
+        Fixture f;
+
+        alert.smtp_port = port_of(silent);
+        fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = 300 * USEC_PER_MSEC });
+        expect_many(&f, &alert, SEND_UNREACHED, NO_GREETING);
+        fixture_close(&f);
+        for (int fd; (fd = accept(silent, NULL, NULL)) >= 0; n++)
+                (void) close_fd(fd);
+        g_assert_cmpuint(n, ==, MAIL_CONNECTIONS_MAX);
+}
+
+static void test_connections_occupied(void) {
+        Alert alert = make_alert("127.0.0.1", "plain"), other = make_alert("127.0.0.1", "nogoodbye");
+        Sent hanging[MAIL_CONNECTIONS_MAX] = {};
+        Message message = make_message();
+        Fixture f;
+
+        fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = USEC_PER_SEC });
+        for (size_t i = 0; i < G_N_ELEMENTS(hanging); i++)
+                sent_start(&f, &alert, "hang@four.test", &message, hanging + i);
+        expect_message(&f, &other, "ops@four.test", SEND_DELIVERED, NULL);
+        expect_message(&f, &alert, "ops@four.test", SEND_RETRY,
+                        "not sent: earlier mails occupy all connections to the mail server");
+        g_assert_false(hanging[0].done);
+        hanging[0].sending = send_cancel(hanging[0].sending);
+        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, NULL);
+        fixture_close(&f);
 }
 
 /* The lead is lost before the message, or before its end: the relay gets none. */
@@ -308,11 +475,18 @@ int main(int argc, char **argv) {
         begin(SERVER);
         g_test_add_func("/senders/smtp/delivered", test_delivered);
         g_test_add_func("/senders/smtp/security", test_security);
+        g_test_add_func("/senders/smtp/optional-tls", test_optional_tls);
+        g_test_add_func("/senders/smtp/optional-tls-fails", test_optional_tls_fails);
+        g_test_add_func("/senders/smtp/mechanisms", test_mechanisms);
         g_test_add_func("/senders/smtp/kerberos-offered", test_kerberos_offered);
         g_test_add_func("/senders/smtp/costly-tls", test_costly_tls);
         g_test_add_func("/senders/smtp/implicit-tls", test_implicit_tls);
         g_test_add_func("/senders/smtp/refusals", test_refusals);
         g_test_add_func("/senders/smtp/network", test_network);
+        g_test_add_func("/senders/smtp/slow-reply", test_slow_reply);
+        g_test_add_func("/senders/smtp/connections", test_connections);
+        g_test_add_func("/senders/smtp/connections-to-a-silent-server", test_connections_to_a_silent_server);
+        g_test_add_func("/senders/smtp/connections-occupied", test_connections_occupied);
         g_test_add_func("/senders/smtp/not-allowed", test_not_allowed);
         g_test_add_func("/senders/smtp/no-goodbye", test_no_goodbye);
         g_test_add_func("/senders/smtp/flood", test_flood);

@@ -1,0 +1,368 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "senders/smtp-connection.h"
+
+#include <assert.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include "base/limits.h"
+#include "base/text.h"
+#include "model/peer.h"
+#include "net/clock.h"
+#include "senders/relay-reply.h"
+#include "senders/smtp-offer.h"
+
+/* Those that need a password alone. Libcurl prefers Kerberos, which resolves names and asks servers while
+ * the loop waits, and fails without a ticket. */
+#define MECHANISMS_USUAL "AUTH=PLAIN;AUTH=LOGIN"
+#define MECHANISMS_HASHED "AUTH=DIGEST-MD5;AUTH=CRAM-MD5;AUTH=NTLM;" MECHANISMS_USUAL
+
+struct SmtpConnection {
+        SmtpConnectionOptions options;
+        smtp_opened_t opened;
+        void *userdata;
+
+        Dial *dial;
+        Transfer *transfer;
+        sd_event_source *timer; /* of the dial, then of optional STARTTLS */
+        int fd;                 /* a duplicate of libcurl's, which libcurl closes when it likes */
+
+        RelayReply *reply; /* the last one */
+        SmtpOffer plain;   /* before TLS */
+        SmtpOffer secure;
+        bool is_greeted;
+        bool has_tls;          /* a reply came over TLS */
+        char *tls_error;       /* what is wrong with the certificate */
+        bool refuses_starttls; /* although it offered it */
+        bool needs_hashed;
+        bool is_ready;
+};
+
+static bool requires_tls(const SmtpConnection *connection) {
+        return alert_smtp_uses_tls(connection->options.alert);
+}
+
+static bool awaits_tls(const SmtpConnection *connection) {
+        return connection->options.mode != SMTP_MODE_BARE && !connection->has_tls &&
+               connection->plain.is_complete && connection->plain.has_starttls;
+}
+
+static const SmtpOffer *last_offer(const SmtpConnection *connection) {
+        return connection->has_tls ? &connection->secure : &connection->plain;
+}
+
+static int arm(SmtpConnection *connection, usec_t usec, sd_event_time_handler_t handler) {
+        connection->timer = sd_event_source_disable_unref(connection->timer);
+        return sd_event_add_time(connection->options.network->event, &connection->timer, CLOCK_BOOTTIME,
+                        now_boottime() + usec, 10 * USEC_PER_MSEC, handler, connection);
+}
+
+/* ---- failures ---- */
+
+/* Optional STARTTLS must not stop a mail that the server accepts without it. But if the server offers a
+ * login without TLS, the mail would need the password. */
+static bool may_go_bare(const SmtpConnection *connection) {
+        return !requires_tls(connection) && connection->options.mode != SMTP_MODE_BARE &&
+               connection->plain.has_starttls &&
+               !(text_is_set(connection->options.alert->smtp_user) && connection->plain.has_auth);
+}
+
+static SmtpMode next_mode(const SmtpConnection *connection) {
+        if (connection->needs_hashed)
+                return SMTP_MODE_HASHED;
+        return may_go_bare(connection) ? SMTP_MODE_BARE : SMTP_MODE_USUAL;
+}
+
+static void fail(SmtpConnection *connection, SendResult result, const char *text) {
+        connection->opened(connection->userdata, &(SmtpFailure){ result, text, next_mode(connection) });
+}
+
+static void fail_login(SmtpConnection *connection) {
+        const SmtpOffer *offer = last_offer(connection);
+        const SmtpMechanism *mechanism = smtp_offer_mechanism(offer, connection->has_tls);
+        const unsigned status = relay_reply_code(connection->reply);
+        g_autofree char *text = NULL;
+
+        if (!mechanism) {
+                text = g_strdup_printf(
+                                "authentication failed: the mail server offers no login with a password "
+                                "(offered: %s); see MAIL in quctl(1)",
+                                *offer->mechanisms ? offer->mechanisms : "none");
+                return fail(connection, SEND_UNREACHED, text);
+        }
+        text = g_strdup_printf("authentication failed: %s (mechanism: %s; offered: %s)",
+                        relay_reply_text(connection->reply), mechanism->name, offer->mechanisms);
+        fail(connection,
+                        status >= 500   ? SEND_NEEDS_EDIT
+                        : status >= 400 ? SEND_RETRY
+                                        : SEND_UNREACHED,
+                        text);
+}
+
+static void fail_starttls(SmtpConnection *connection, const char *reason) {
+        const bool withholds = connection->options.logs_in && !requires_tls(connection);
+        g_autofree char *text = g_strdup_printf("TLS: STARTTLS failed: %s%s",
+                        g_str_has_prefix(reason, "TLS: ") ? reason + strlen("TLS: ") : reason,
+                        withholds ? "; the password is not sent without TLS" : "");
+
+        fail(connection, SEND_UNREACHED, text);
+}
+
+/* A server that expects TLS from the first byte waits for the client, and the client for its greeting. */
+static char *with_greeting_hint(const SmtpConnection *connection, const char *text) {
+        if (connection->is_greeted || alert_smtp_port(connection->options.alert) == SMTP_PORT_TLS)
+                return g_strdup(text);
+        return g_strdup_printf(
+                        "%s; the mail server sent no greeting. If this port expects implicit TLS, use "
+                        "port 465 or a port with STARTTLS",
+                        text);
+}
+
+static void fail_transfer(SmtpConnection *connection, CURLcode code, const char *error) {
+        g_autofree char *text = transfer_error_text(code, error), *hinted = NULL;
+        const char *reply = relay_reply_text(connection->reply);
+
+        if (code == CURLE_LOGIN_DENIED)
+                return fail_login(connection);
+        if (connection->tls_error)
+                return fail(connection, SEND_UNREACHED, connection->tls_error);
+        if (awaits_tls(connection))
+                return fail_starttls(connection, connection->refuses_starttls ? reply : text);
+        if (code == CURLE_USE_SSL_FAILED)
+                return fail(connection, SEND_UNREACHED,
+                                "TLS: the mail server does not offer STARTTLS; check --smtp-port, or send "
+                                "unencrypted with --smtp-starttls=false");
+        if (relay_reply_code(connection->reply) >= 400)
+                return fail(connection, SEND_RETRY, reply);
+        hinted = with_greeting_hint(connection, text);
+        fail(connection, SEND_UNREACHED, hinted);
+}
+
+/* ---- libcurl's dialogue ---- */
+
+static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
+        SmtpConnection *connection = userdata;
+
+        connection->timer = sd_event_source_disable_unref(connection->timer);
+        if (code != CURLE_OK)
+                return fail_transfer(connection, code, error);
+        if (requires_tls(connection) && !connection->has_tls)
+                return fail(connection, SEND_UNREACHED, "TLS: the certificate was not verified");
+        connection->is_ready = true;
+        connection->opened(connection->userdata, NULL);
+}
+
+static int on_starttls_expired(sd_event_source *source, uint64_t usec, void *userdata) {
+        SmtpConnection *connection = userdata;
+        g_autofree char *limit = usec_to_duration(connection->options.starttls_usec);
+        g_autofree char *text = g_strdup_printf("timeout after %s", limit);
+
+        if (awaits_tls(connection))
+                fail_starttls(connection, text);
+        return 0;
+}
+
+static bool is_trusted(SmtpConnection *connection, gnutls_session_t tls) {
+        return !requires_tls(connection) ||
+               authorities_verify(connection->options.network->authorities, tls,
+                               connection->options.alert->smtp_host, &connection->tls_error) == TRUST_GOOD;
+}
+
+/* Returns whether libcurl may act on the offer. */
+static bool on_offer(SmtpConnection *connection) {
+        const SmtpMechanism *mechanism = smtp_offer_mechanism(last_offer(connection), connection->has_tls);
+
+        if (awaits_tls(connection)) {
+                if (may_go_bare(connection)) /* without the timer, the caller's deadline ends the wait */
+                        (void) arm(connection, connection->options.starttls_usec, on_starttls_expired);
+                return true;
+        }
+        connection->needs_hashed = connection->options.mode == SMTP_MODE_USUAL &&
+                                   connection->options.logs_in &&
+                                   (connection->has_tls || !requires_tls(connection)) && mechanism &&
+                                   mechanism->is_hashed;
+        return !connection->needs_hashed;
+}
+
+/* Returns 0 to end the connection. */
+static size_t on_reply(char *line, size_t size, size_t n, void *userdata) {
+        SmtpConnection *connection = userdata;
+        gnutls_session_t tls = transfer_tls(connection->transfer);
+        SmtpOffer *offer = tls ? &connection->secure : &connection->plain;
+
+        connection->is_greeted = true;
+        if (tls && !connection->has_tls) {
+                if (!is_trusted(connection, tls))
+                        return 0;
+                connection->has_tls = true;
+        }
+        relay_reply_line(connection->reply, line, n);
+
+        /* If STARTTLS is optional, libcurl would log in after a refusal. It sends a password only after the
+         * reply 334, so that reply cannot pass here either. */
+        if (awaits_tls(connection)) {
+                connection->refuses_starttls = n < 3 || memcmp(line, "220", 3) != 0;
+                return connection->refuses_starttls ? 0 : n;
+        }
+        if (offer->is_complete)
+                return n;
+        smtp_offer_line(offer, line, n);
+        return !offer->is_complete || on_offer(connection) ? n : 0;
+}
+
+/* libcurl greets with the path. Without one, it cuts the host name at the first dot. */
+static char *make_url(const SmtpConnection *connection) {
+        const Alert *alert = connection->options.alert;
+        const uint16_t port = (uint16_t) alert_smtp_port(alert);
+        g_autofree char *server = address_join(alert->smtp_host, port);
+        g_autofree char *address = NULL, *name = NULL, *path = NULL;
+        Address own = { .length = sizeof(own.in6) };
+        char host_name[HOST_NAME_MAX + 1] = "";
+
+        (void) gethostname(host_name, sizeof(host_name));
+        if (getsockname(connection->fd, &own.sa, &own.length) >= 0)
+                address = address_to_string(&own);
+        name = smtp_client_name(host_name, address ?: "127.0.0.1");
+        path = g_uri_escape_string(name, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
+        return g_strdup_printf("%s://%s/%s", port == SMTP_PORT_TLS ? "smtps" : "smtp", server, path);
+}
+
+static void set_options(SmtpConnection *connection, CURL *easy) {
+        const SmtpConnectionOptions *options = &connection->options;
+        g_autofree char *url = make_url(connection);
+
+        (void) curl_easy_setopt(easy, CURLOPT_URL, url);
+        (void) curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
+        (void) curl_easy_setopt(easy, CURLOPT_HEADERFUNCTION, on_reply);
+        (void) curl_easy_setopt(easy, CURLOPT_HEADERDATA, connection);
+        if (options->mode == SMTP_MODE_BARE)
+                return;
+
+        (void) curl_easy_setopt(easy, CURLOPT_USE_SSL,
+                        requires_tls(connection) ? (long) CURLUSESSL_ALL : (long) CURLUSESSL_TRY);
+        if (!options->logs_in)
+                return;
+        (void) curl_easy_setopt(easy, CURLOPT_USERNAME, options->alert->smtp_user);
+        (void) curl_easy_setopt(easy, CURLOPT_PASSWORD, options->alert->smtp_password ?: "");
+        (void) curl_easy_setopt(easy, CURLOPT_LOGIN_OPTIONS,
+                        options->mode == SMTP_MODE_HASHED ? MECHANISMS_HASHED : MECHANISMS_USUAL);
+}
+
+/* ---- dialling ---- */
+
+static void fail_dial(SmtpConnection *connection, const DialOutcome *outcome, bool is_silent) {
+        const Alert *alert = connection->options.alert;
+        g_autofree char *server = address_join(alert->smtp_host, (uint16_t) alert_smtp_port(alert));
+        g_autofree char *text = g_strdup_printf("%s (%s)", outcome->detail, server);
+
+        connection->dial = NULL;
+        connection->opened(connection->userdata,
+                        &(SmtpFailure){ SEND_UNREACHED, text, .is_silent = is_silent });
+}
+
+static void on_dialled(void *userdata, const DialOutcome *outcome) {
+        SmtpConnection *connection = userdata;
+        int r;
+
+        if (outcome->result != DIAL_CONNECTED)
+                return fail_dial(connection, outcome, /* is_silent= */ false);
+
+        connection->dial = NULL;
+        connection->timer = sd_event_source_disable_unref(connection->timer);
+        connection->fd = fcntl(*outcome->fd, F_DUPFD_CLOEXEC, 3);
+        if (connection->fd < 0)
+                return fail(connection, SEND_UNREACHED, "no file descriptors left");
+        r = transfer_new(connection->options.network->curl, outcome->address, TAKE_FD(*outcome->fd),
+                        on_transferred, connection, &connection->transfer);
+        if (r >= 0) {
+                transfer_connect_only(connection->transfer);
+                set_options(connection, transfer_easy(connection->transfer));
+                r = transfer_start(connection->transfer);
+        }
+        if (r < 0)
+                fail(connection, SEND_UNREACHED, "out of memory");
+}
+
+static void on_not_dialled(void *userdata, const DialOutcome *outcome) {
+        fail_dial(userdata, outcome, /* is_silent= */ true);
+}
+
+static int on_dial_expired(sd_event_source *source, uint64_t usec, void *userdata) {
+        SmtpConnection *connection = userdata;
+
+        dial_expire(connection->dial, on_not_dialled);
+        return 0;
+}
+
+/* ---- lifecycle ---- */
+
+int smtp_connection_new(const SmtpConnectionOptions *options, smtp_opened_t opened, void *userdata,
+                SmtpConnection **ret) {
+        _cleanup_(smtp_connection_freep) SmtpConnection *connection = NULL;
+        int r;
+
+        assert(options);
+        assert(opened);
+        assert(ret);
+
+        connection = g_new0(SmtpConnection, 1);
+        connection->options = *options;
+        connection->opened = opened;
+        connection->userdata = userdata;
+        connection->fd = -1;
+        connection->reply = relay_reply_new();
+        connection->dial = dial_start(&options->network->dial, options->alert->smtp_host,
+                        alert_smtp_port(options->alert), now_boottime() + SERVER_CONNECT_USEC, 0, on_dialled,
+                        connection);
+        r = arm(connection, SERVER_CONNECT_USEC, on_dial_expired);
+        if (r < 0)
+                return r;
+
+        *ret = TAKE_PTR(connection);
+        return 0;
+}
+
+SmtpConnection *smtp_connection_free(SmtpConnection *connection) {
+        if (!connection)
+                return NULL;
+
+        (void) sd_event_source_disable_unref(connection->timer);
+        (void) dial_cancel(connection->dial);
+        if (connection->transfer &&
+                        !connection->is_ready) /* or libcurl says QUIT and waits for the answer */
+                (void) shutdown(connection->fd, SHUT_RDWR);
+        (void) transfer_free(connection->transfer);
+        (void) close_fd(connection->fd);
+        (void) relay_reply_free(connection->reply);
+        g_free(connection->tls_error);
+        g_free(connection);
+        return NULL;
+}
+
+void smtp_connection_expire(SmtpConnection *connection, const char *timeout) {
+        g_autofree char *text = NULL;
+
+        assert(connection);
+        assert(!connection->is_ready);
+
+        if (connection->dial)
+                return dial_expire(connection->dial, on_not_dialled);
+        if (awaits_tls(connection))
+                return fail_starttls(connection, timeout);
+        text = with_greeting_hint(connection, timeout);
+        connection->opened(connection->userdata,
+                        &(SmtpFailure){ SEND_UNREACHED, text, .is_silent = !connection->is_greeted });
+}
+
+CURL *smtp_connection_easy(const SmtpConnection *connection) {
+        assert(connection);
+        return transfer_easy(connection->transfer);
+}
+
+int smtp_connection_fd(const SmtpConnection *connection) {
+        assert(connection);
+        return connection->fd;
+}
