@@ -112,12 +112,27 @@ const char *requests_objection(const Core *core, Instant now, const Delivery *de
                         core->consensus, now.boottime, delivery->master, delivery->params->term);
 }
 
+/* Whether an earlier attempt of this node waits for the server's reply to the same message. A master asks
+ * again if it lost the connection, or if it is of a version that does not wait as long. */
+static bool awaits_reply(const Core *core, const DeliverParams *params) {
+        FOREACH (const Delivery, other, core->deliveries)
+                if (other->master && other->may_have_arrived &&
+                                strcmp(other->params->notice, params->notice) == 0 &&
+                                strcmp(other->params->recipient, params->recipient) == 0)
+                        return true;
+        return false;
+}
+
 static bool start(Core *core, Instant now, Delivery *delivery) {
         const DeliverParams *params = delivery->params;
         const char *why = requests_objection(core, now, delivery);
         bool is_final = params->term < consensus_term(core->consensus) ||
                         now.boottime >= MIN(delivery->patience, delivery->deadline);
 
+        if (!why && awaits_reply(core, params)) {
+                delivery->patience = delivery->deadline;
+                return false;
+        }
         if (!why && is_known(core, delivery)) {
                 if (params->is_test || is_owed(core, params)) {
                         deliveries_start(core, now, delivery);

@@ -342,6 +342,17 @@ static unsigned count(const Node *node, CoreEffectKind kind) {
         return n;
 }
 
+/* Plays until the master asks node 1 anew. Forgets the effects before that. */
+static void await_request(void) {
+        do {
+                for (unsigned i = 0; i < NODES_MAX; i++)
+                        if (nodes[i].core)
+                                g_ptr_array_set_size(nodes[i].effects, 0);
+                g_assert_cmpuint(now, <, 2 * USEC_PER_HOUR);
+                play(SEC);
+        } while (count(&nodes[1], CORE_DELIVER) == 0);
+}
+
 /* The answer comes after the connection was lost: the message is not sent again. */
 static void test_late_answer(void) {
         const AttemptOutcome delivered = { .result = ATTEMPT_DELIVERED, .answer = "ok" };
@@ -351,6 +362,7 @@ static void test_late_answer(void) {
         hold(0, "");
         hold(1, "mail");
         begin(2, "mail"); /* the check's first up is owed */
+        await_request();
         n = count(&nodes[1], CORE_DELIVER);
         number = last(&nodes[1], CORE_DELIVER)->number;
         g_assert_true(core_may_deliver(nodes[1].core, instant(), number));
@@ -371,6 +383,56 @@ static void test_late_answer(void) {
         finish();
 }
 
+/* Node 1 has sent the last bytes of a mail for the master. Returns the number of that delivery. */
+static uint64_t begin_awaiting_reply(unsigned n) {
+        uint64_t number;
+
+        hold(0, "");
+        for (unsigned i = 1; i < n; i++)
+                hold(i, "mail");
+        begin(n, "mail");
+        await_request();
+        number = last(&nodes[1], CORE_DELIVER)->number;
+        g_assert_true(core_may_deliver(nodes[1].core, instant(), number));
+        return number;
+}
+
+static void end_awaiting_reply(uint64_t number) {
+        core_delivered(nodes[1].core, instant(), number,
+                        &(AttemptOutcome){ .result = ATTEMPT_DELIVERED, .answer = "ok" });
+        play(USEC_PER_MINUTE);
+        g_assert_cmpuint(count(&nodes[1], CORE_DELIVER), ==, 1);
+        g_assert_cmpuint(fixture_n(core_value(nodes[0].core), RECORD_NOTICE), ==, 0);
+        finish();
+}
+
+static void test_slow_reply(void) {
+        const uint64_t number = begin_awaiting_reply(3);
+
+        play(MAIL_REPLY_USEC);
+        g_assert_null(last(&nodes[0], CORE_ATTEMPTED));
+        g_assert_cmpuint(count(&nodes[2], CORE_DELIVER), ==, 0);
+        end_awaiting_reply(number);
+}
+
+static void test_no_reply(void) {
+        (void) begin_awaiting_reply(3);
+        play(MAIL_REPLY_USEC + 2 * USEC_PER_MINUTE);
+        g_assert_cmpuint(count(&nodes[2], CORE_DELIVER), ==, 1);
+        finish();
+}
+
+/* The master gives the attempt up, and asks the same node again and again. */
+static void test_asked_again_before_the_reply(void) {
+        const uint64_t number = begin_awaiting_reply(2);
+
+        core_disconnected(nodes[0].core, instant(), "node-1");
+        core_connected(nodes[0].core, instant(), "node-1");
+        play(5 * USEC_PER_MINUTE);
+        g_assert_cmpuint(count(&nodes[0], CORE_ATTEMPTED), >, 1);
+        end_awaiting_reply(number);
+}
+
 /* The master dies before it gets the answer. The node that sent the message succeeds it. */
 static void test_sender_becomes_master(void) {
         uint64_t number;
@@ -379,9 +441,7 @@ static void test_sender_becomes_master(void) {
         hold(1, "mail");
         hold(2, "mail");
         begin(3, "mail");
-        g_ptr_array_set_size(nodes[1].effects, 0);
-        for (unsigned i = 0; i < 3600 && count(&nodes[1], CORE_DELIVER) == 0; i++)
-                play(SEC);
+        await_request();
         number = last(&nodes[1], CORE_DELIVER)->number;
         g_assert_true(core_may_deliver(nodes[1].core, instant(), number));
         g_ptr_array_set_size(nodes[2].effects, 0);
@@ -573,6 +633,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/deliver/lost-sender", test_lost_sender);
         g_test_add_func("/core/deliver/late-answer", test_late_answer);
         g_test_add_func("/core/deliver/sender-becomes-master", test_sender_becomes_master);
+        g_test_add_func("/core/deliver/slow-reply", test_slow_reply);
+        g_test_add_func("/core/deliver/no-reply", test_no_reply);
+        g_test_add_func("/core/deliver/asked-again-before-the-reply", test_asked_again_before_the_reply);
         g_test_add_func("/core/deliver/nobody", test_nobody);
         g_test_add_func("/core/lies/flood", test_flood);
         g_test_add_func("/core/lies/other-alert", test_other_alert);
