@@ -43,7 +43,8 @@
     <!-- SmtpTo: The recipient addresses. -->
     <property name="SmtpTo" type="as" access="read"/>
 
-    <!-- SmtpStarttls: Whether the connection is encrypted with STARTTLS. -->
+    <!-- SmtpStarttls: Whether STARTTLS and a valid certificate are required. If false, STARTTLS is used
+         without verification if the server offers it. -->
     <property name="SmtpStarttls" type="b" access="read"/>
 
     <!-- Command: The program and arguments of a command alert, or empty. -->

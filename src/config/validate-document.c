@@ -260,7 +260,8 @@ void document_warn(const Document *document, const Document *before, GPtrArray *
                                 (is_unencrypted(old) && (!has_password || text_is_set(old->smtp_password))))
                         continue;
                 text = g_strdup_printf(
-                                "\"%s\" will send %s unencrypted; to encrypt, set \"smtp_starttls: true\"",
+                                "\"%s\" will send %s to an unverified server, and unencrypted if the server "
+                                "offers no STARTTLS; to require TLS, set \"smtp_starttls: true\"",
                                 alert->name, has_password ? "its password and mail" : "mail");
                 g_ptr_array_add(warnings, diagnostic_new(0, 0, "alerts", text));
         }

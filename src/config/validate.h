@@ -24,7 +24,7 @@ int object_validate_nodes(const ObjectType *type, const void *object, const void
 /* Also checks counts, references to alerts, and that IDs and names are unique. */
 int document_validate(const Document *document, Diagnostic **reterr);
 
-/* Adds a Diagnostic for each alert that begins to send mail or a password unencrypted. */
+/* Adds a Diagnostic for each alert that begins to send mail or a password without requiring TLS. */
 void document_warn(const Document *document, const Document *before, GPtrArray *warnings);
 
 /* Follows depends_on from the first n_first checks. -EINVAL: an unknown check, or a cycle. */

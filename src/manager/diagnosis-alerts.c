@@ -219,6 +219,8 @@ void diagnosis_check_alert_settings(const Manager *m, GPtrArray *findings) {
                         finding_add(findings, "encryption", GRADE_WARN,
                                         "run \"quctl alert edit ALERT --smtp-starttls=true\", or use port "
                                         "465",
-                                        "alert %s sends its password without TLS", alert->name);
+                                        "alert %s sends its password to an unverified server, and without "
+                                        "TLS if the server offers no STARTTLS",
+                                        alert->name);
         }
 }
