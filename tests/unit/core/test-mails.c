@@ -6,6 +6,8 @@
 
 #include "alerts/rules.h"
 #include "cluster.h"
+#include "core/messages.h"
+#include "wire/codec.h"
 
 #define CLOCK "\\d\\d:\\d\\d"
 #define MOMENT "2027-01-15 " CLOCK ":\\d\\d UTC"
@@ -170,7 +172,33 @@ static void test_no_gap_for_a_node_that_was_cut_off(void) {
         cluster_end();
 }
 
-/* ---- whom they name ---- */
+static void test_a_late_report_is_ignored(void) {
+        g_autofree char *params = NULL;
+
+        begin(3);
+        play_targets(/* fail= */ true, MINUTE);
+        for (unsigned i = 0; i < 3; i++)
+                host_stop(i);
+        for (unsigned i = 0; i < 3; i++)
+                host_start(i);
+        cluster_play(3 * MINUTE);
+        for (unsigned i = 0; i < 3; i++) {
+                uint64_t term = consensus_term(core_consensus(cluster.hosts[i].core));
+
+                g_free(params);
+                params = codec_encode_text(
+                                &contact_params_type, &(ContactParams){ term, term - 1, USEC_PER_HOUR });
+                g_assert_cmpint(core_receive(cluster.hosts[i].core, cluster_now(),
+                                                cluster.hosts[(i + 1) % 3].id, METHOD_CONTACT, params,
+                                                strlen(params), NULL),
+                                ==, 0);
+        }
+        cluster_play(MINUTE);
+        g_assert_null(outage()->unwatched);
+        cluster_end();
+}
+
+/* ---- the checks and hosts that they name ---- */
 
 static void test_a_cause_comes_first(void) {
         cluster_begin(1);
@@ -205,6 +233,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/gaps/in-an-outage", test_gap_in_an_outage);
         g_test_add_func("/mails/gaps/before-and-in-an-outage", test_gaps_before_and_in_an_outage);
         g_test_add_func("/mails/gaps/cut-off", test_no_gap_for_a_node_that_was_cut_off);
+        g_test_add_func("/mails/gaps/late-report", test_a_late_report_is_ignored);
         g_test_add_func("/mails/cause-first", test_a_cause_comes_first);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         return g_test_run();
