@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['cluster-certificates', files('test-certificates.c'), pure_dep],
         ['cluster-change', files('test-change.c'), pure_dep],
         ['cluster-periods', files('test-periods.c'), pure_dep],
         ['cluster-record', files('test-record.c'), pure_dep],
