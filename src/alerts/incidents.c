@@ -6,6 +6,7 @@
 #include "alerts/alerts.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/beat.h"
 
 #define UNPROBED_POLL_USEC (2 * USEC_PER_SEC) /* new votes cause no pass by themselves */
 
@@ -220,14 +221,28 @@ static void stop_watching(const Value *before, const CheckStatus *old, bool is_r
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
 
+/* Until its first beat is due, a check gets no votes. So no round would end its outage. */
+static bool awaits_first_beat(const Value *before, const Value *after, const Check *check, usec_t now) {
+        const Check *old = value_object(before, RECORD_CHECK, check->id);
+        const Beat *beat = value_object(after, RECORD_BEAT, check->id);
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+
+        if (!beat || beat->number > 0 || !old || !check_probes_differently(old, check))
+                return false;
+        calendar = beat_calendar_new(check);
+        return now <= usec_add(beat_expected(check, calendar, beat->at), beat_grace(check));
+}
+
 void incidents_on_change(const Value *before, const Value *after, const Transition *by, Delta *delta) {
         _cleanup_(delta_freep) Delta *changed = delta_between(before, after);
 
         FOREACH (const DeltaOp, op, changed->ops) {
+                const Check *check = op->record ? op->record->object : NULL;
                 const CheckStatus *status;
 
                 if (op->kind != RECORD_CHECK ||
-                                (op->record && !((const Check *) op->record->object)->disabled))
+                                (check && !check->disabled &&
+                                                !awaits_first_beat(before, after, check, by->when)))
                         continue;
                 status = value_object(before, RECORD_STATUS, op->id);
                 if (status && status->state != CHECK_UNKNOWN)

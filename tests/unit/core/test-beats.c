@@ -270,6 +270,26 @@ static void test_disabled_and_removed(void) {
         finish();
 }
 
+static void test_corrected(void) {
+        static const char *const edits[] = { "{\"every\":\"1h\"}", "{\"grace\":\"1h\"}",
+                "{\"every\":\"0s\",\"schedule\":\"13:00 UTC\"}" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(edits); i++) {
+                begin(EVERY);
+                assert_after(160, CHECK_DOWN);
+                submit(nodes, CHANGE_EDIT, "{\"grace\":\"21s\"}"); /* still overdue */
+                assert_after(1, CHECK_DOWN);
+                g_assert_cmpuint(status()->transitions, ==, 1);
+                submit(nodes, CHANGE_EDIT, edits[i]);
+                assert_after(60, CHECK_UNKNOWN);
+                report(1, FAILURE);
+                assert_after(10, CHECK_DOWN);
+                submit(nodes, CHANGE_EDIT, "{\"grace\":\"2h\"}"); /* excuses no failure */
+                assert_after(1, CHECK_DOWN);
+                finish();
+        }
+}
+
 static void test_lies(void) {
         begin(EVERY);
         submit(nodes + 2, CHANGE_BEAT, "[");
@@ -296,6 +316,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/beats/delayed-beat-is-outdated", test_delayed_beat_is_outdated);
         g_test_add_func("/core/beats/flood", test_flood);
         g_test_add_func("/core/beats/disabled-and-removed", test_disabled_and_removed);
+        g_test_add_func("/core/beats/corrected", test_corrected);
         g_test_add_func("/core/beats/lies", test_lies);
         return g_test_run();
 }
