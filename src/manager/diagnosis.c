@@ -289,7 +289,7 @@ static void ask_resolver(Diagnosis *diagnosis) {
         diagnosis->name = find_name(diagnosis->manager);
         if (diagnosis->name)
                 diagnosis->resolve = resolve_start(diagnosis->manager->network->resolver, diagnosis->name, 0,
-                                /* recent_usec= */ 0, on_resolved, diagnosis);
+                                RESOLVER_TRY_USEC, on_resolved, diagnosis);
 }
 
 /* ---- requests and lifecycle ---- */

@@ -30,6 +30,7 @@ struct Dial {
 
         usec_t began_usec;
         usec_t resolved_usec;
+        usec_t own_delay;
         char *address;
         AddressScope scope; /* of the present address */
         char *failure;      /* the target's first error; takes precedence over `unable` */
@@ -102,6 +103,7 @@ static void dial_finish(Dial *dial, DialResult result, const char *detail) {
                 .address = dial->address ?: "",
                 .resolve = resolved - dial->began_usec,
                 .connect = now - resolved,
+                .own_delay = dial->own_delay,
         };
 
         dial->io = sd_event_source_disable_unref(dial->io); /* before another owns the descriptor */
@@ -208,6 +210,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 
         dial->resolve = NULL;
         dial->resolved_usec = now_boottime();
+        dial->own_delay = answer->own_delay;
         if (answer->result != RESOLVE_FOUND) {
                 dial_finish(dial, answer->result == RESOLVE_FAILED ? DIAL_FAILED : DIAL_UNABLE,
                                 answer->detail);
@@ -220,7 +223,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 }
 
 Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, usec_t deadline_usec,
-                usec_t recent_usec, dial_done_t done, void *userdata) {
+                usec_t patience_usec, dial_done_t done, void *userdata) {
         Dial *dial;
 
         assert(options);
@@ -235,7 +238,7 @@ Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, us
         dial->fd = -1;
         dial->began_usec = now_boottime();
         dial->resolve = resolve_start_in(
-                        options->resolver, options->family, host, port, recent_usec, on_resolved, dial);
+                        options->resolver, options->family, host, port, patience_usec, on_resolved, dial);
         return dial;
 }
 

@@ -22,6 +22,7 @@ typedef struct DialOutcome {
         const char *address; /* the last one tried, numeric, "" for none */
         usec_t resolve;      /* how long both took */
         usec_t connect;
+        usec_t own_delay; /* the part of `resolve` that the resolver may have caused */
 } DialOutcome;
 
 /* outcome: borrowed for the call. The dial is freed after it. */
@@ -36,9 +37,9 @@ typedef struct DialOptions {
 } DialOptions;
 
 /* deadline_usec: CLOCK_BOOTTIME; only divides the time among several addresses, the caller ends a dial by
- * dial_expire(). recent_usec: as for resolve_start(). done is never called from within. */
+ * dial_expire(). patience_usec: as for resolve_start(). done is never called from within. */
 Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, usec_t deadline_usec,
-                usec_t recent_usec, dial_done_t done, void *userdata);
+                usec_t patience_usec, dial_done_t done, void *userdata);
 /* Ends the dial at the caller's deadline. Calls this `done` synchronously, then frees the dial. */
 void dial_expire(Dial *dial, dial_done_t done);
 Dial *dial_cancel(Dial *dial); /* no call-back follows; returns NULL */

@@ -21,6 +21,7 @@
 #define READS_AT_ONCE 256
 #define EDNS_BYTES 1232 /* fits into the smallest packet of IPv6 */
 #define CLASS_IN 1
+#define DNS_PORT 53
 
 struct DnsChannel {
         sd_event *event;
@@ -353,6 +354,32 @@ int dns_channel_send_error(const DnsChannel *channel) {
 
 char *dns_channel_last_server(const DnsChannel *channel) {
         return channel->last_server.length > 0 ? address_to_string(&channel->last_server) : g_strdup("");
+}
+
+size_t dns_channel_servers(const DnsChannel *channel, Address *servers, size_t n_max) {
+        struct ares_addr_port_node *list = NULL;
+        size_t n = 0;
+
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations" /* its successor is not in Debian 12's c-ares */
+        (void) ares_get_servers_ports(channel->ares, &list);
+#pragma GCC diagnostic pop
+        for (const struct ares_addr_port_node *node = list; node && n < n_max; node = node->next) {
+                Address *address = &servers[n++];
+
+                memset(address, 0, sizeof(*address));
+                address->sa.sa_family = (sa_family_t) node->family;
+                if (node->family == AF_INET) {
+                        address->in.sin_addr = node->addr.addr4;
+                        address->length = sizeof(address->in);
+                } else {
+                        memcpy(&address->in6.sin6_addr, &node->addr.addr6, sizeof(address->in6.sin6_addr));
+                        address->length = sizeof(address->in6);
+                }
+                address_set_port(address, (uint16_t) (node->udp_port ?: DNS_PORT));
+        }
+        ares_free_data(list);
+        return n;
 }
 
 unsigned dns_channel_generation(const DnsChannel *channel) {

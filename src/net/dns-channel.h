@@ -38,4 +38,6 @@ bool dns_channel_lacks_descriptors(const DnsChannel *channel);
 /* If no query ever left this node, the last errno. Otherwise 0. */
 int dns_channel_send_error(const DnsChannel *channel);
 char *dns_channel_last_server(const DnsChannel *channel); /* that sent a packet, or ""; caller frees */
+/* Fills in at most n_max servers, in their order. Returns how many. */
+size_t dns_channel_servers(const DnsChannel *channel, Address *servers, size_t n_max);
 unsigned dns_channel_generation(const DnsChannel *channel);

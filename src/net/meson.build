@@ -6,6 +6,7 @@ room_sources = files(
         'detail.c',
         'dial.c',
         'dns-channel.c',
+        'dns-control.c',
         'dns-message.c',
         'http-head.c',
         'http-url.c',

@@ -6,24 +6,22 @@
 #include <string.h>
 
 #include "base/limits.h"
-#include "net/clock.h"
 #include "net/dns-channel.h"
+#include "net/dns-control.h"
 #include "net/dns-message.h"
 
 struct Resolver {
         DnsChannel *channel;
+        DnsControls *controls;
 
         GQueue asking;   /* pending in c-ares, including cancelled lookups */
+        GQueue judged;   /* failed; waiting for the control questions */
         GQueue finished; /* answered, not yet delivered */
         GQueue again;    /* to be asked once more on a new channel */
         sd_event_source *deliver;
         bool dying;
         unsigned n_users;
-
-        struct { /* the two last names that a resolver answered for, the latest first */
-                unsigned hash;
-                usec_t at;
-        } answered[2];
+        bool has_controlled; /* some lookup has had control questions */
 };
 
 struct Resolve {
@@ -32,10 +30,12 @@ struct Resolve {
         char *host;
         uint16_t port;
         int family;
-        usec_t recent_usec;
+        DnsControl *control; /* NULL: none is wanted, or the lookup is finished */
         resolve_done_t done;
         void *userdata;
         bool asking;  /* c-ares will call back */
+        bool judged;  /* the control will call back */
+        bool denied;  /* the name or its address does not exist, says a resolver */
         bool gone;    /* cancelled */
         bool failing; /* a resolver answered SERVFAIL */
         bool refused; /* a resolver answered with another error */
@@ -44,11 +44,13 @@ struct Resolve {
         const char *detail; /* literal */
         Address *addresses;
         size_t n_addresses;
+        usec_t own_delay;
 };
 
 /* ---- one look-up ---- */
 
 static Resolve *resolve_free(Resolve *resolve) {
+        (void) dns_control_free(resolve->control);
         g_free(resolve->host);
         g_free(resolve->addresses);
         g_free(resolve);
@@ -58,45 +60,56 @@ static Resolve *resolve_free(Resolve *resolve) {
 static void resolve_finish(Resolve *resolve, ResolveResult result, const char *detail) {
         Resolver *resolver = resolve->resolver;
 
+        if (resolve->control && result == RESOLVE_FOUND)
+                resolve->own_delay = dns_control_own_delay(resolve->control);
+        resolve->control = dns_control_free(resolve->control);
         resolve->result = result;
         resolve->detail = detail;
         g_queue_push_tail_link(&resolver->finished, &resolve->link);
         (void) sd_event_source_set_enabled(resolver->deliver, SD_EVENT_ONESHOT);
 }
 
-void resolver_note_answer(Resolver *resolver, const char *name) {
-        if (resolver->answered[0].hash != dns_name_hash(name))
-                resolver->answered[1] = resolver->answered[0];
-        resolver->answered[0].hash = dns_name_hash(name);
-        resolver->answered[0].at = now_boottime();
+static void resolve_blame(Resolve *resolve, LookupBlame blame) {
+        resolve->result = blame == LOOKUP_BLAME_NAME ? RESOLVE_FAILED : RESOLVE_UNABLE;
+        if (blame == LOOKUP_BLAME_RESOLVER && resolve->denied)
+                resolve->detail = RESOLVER_DENIES_ALL;
+        else if (blame == LOOKUP_BLAME_RESOLVER && resolve->failing)
+                resolve->detail = RESOLVER_FAILS_ALL;
 }
 
-bool resolver_answered_other(const Resolver *resolver, const char *host, usec_t recent_usec) {
-        unsigned hash = dns_name_hash(host);
-        usec_t at = resolver->answered[0].hash != hash ? resolver->answered[0].at : resolver->answered[1].at;
+static void on_judged(void *userdata, LookupBlame blame) {
+        Resolve *resolve = userdata;
 
-        return at > 0 && now_boottime() - at < recent_usec;
+        resolve->judged = false;
+        g_queue_unlink(&resolve->resolver->judged, &resolve->link);
+        resolve_blame(resolve, blame);
+        resolve_finish(resolve, resolve->result, resolve->detail);
 }
 
-/* Classifies a lookup that got no usable answer. */
-static ResolveResult classify_timeout(const Resolve *resolve, const char **ret_detail) {
-        const Resolver *resolver = resolve->resolver;
+/* result: stands if there are no control questions */
+static void resolve_doubt(
+                Resolve *resolve, LookupSymptom symptom, ResolveResult result, const char *detail) {
+        if (!resolve->control)
+                return resolve_finish(resolve, result, detail);
 
-        if (resolve->failing) {
-                *ret_detail = "resolve: server failure";
-                return RESOLVE_FAILED;
-        }
-        if (resolve->refused) {
-                *ret_detail = "resolver refused to answer";
-                return RESOLVE_UNABLE;
-        }
-        if (dns_channel_lacks_descriptors(resolver->channel)) {
-                *ret_detail = "no file descriptors left";
-                return RESOLVE_UNABLE;
-        }
-        *ret_detail = "no answer from any resolver";
-        return resolver_answered_other(resolver, resolve->host, resolve->recent_usec) ? RESOLVE_FAILED
-                                                                                      : RESOLVE_UNABLE;
+        resolve->detail = detail;
+        resolve->denied = symptom == LOOKUP_DENIED;
+        resolve->judged = true;
+        g_queue_push_tail_link(&resolve->resolver->judged, &resolve->link);
+        dns_control_judge(resolve->control, symptom, on_judged, resolve);
+}
+
+/* Why a lookup without a usable answer cannot count against the name, or NULL. */
+static const char *local_cause(const Resolve *resolve) {
+        if (resolve->failing)
+                return NULL;
+        if (resolve->refused)
+                return "resolver refused to answer";
+        return dns_channel_lacks_descriptors(resolve->resolver->channel) ? "no file descriptors left" : NULL;
+}
+
+static const char *failure_detail(const Resolve *resolve) {
+        return resolve->failing ? "resolve: server failure" : "no answer from any resolver";
 }
 
 static bool is_wanted(const Resolve *resolve, int family) {
@@ -111,33 +124,35 @@ static const char *no_address(const Resolve *resolve) {
 }
 
 static void resolve_conclude(Resolve *resolve, int status) {
-        const char *detail;
-        ResolveResult result;
-
         switch (status) {
         case ARES_SUCCESS:
                 if (resolve->n_addresses > 0)
                         return resolve_finish(resolve, RESOLVE_FOUND, "");
                 return resolve_finish(resolve, RESOLVE_FAILED, no_address(resolve));
         case ARES_ENODATA:
-                return resolve_finish(resolve, RESOLVE_FAILED, no_address(resolve));
+                return resolve_doubt(resolve, LOOKUP_DENIED, RESOLVE_FAILED, no_address(resolve));
         case ARES_ENOTFOUND:
                 /* also what c-ares says when it had no socket left to sort the addresses with */
                 if (dns_channel_lacks_descriptors(resolve->resolver->channel))
                         return resolve_finish(resolve, RESOLVE_UNABLE, "no file descriptors left");
-                return resolve_finish(resolve, RESOLVE_FAILED, "resolve: no such host");
+                return resolve_doubt(resolve, LOOKUP_DENIED, RESOLVE_FAILED, "resolve: no such host");
         case ARES_EBADNAME:
                 return resolve_finish(resolve, RESOLVE_FAILED, "resolve: not a host name");
         case ARES_ESERVFAIL:
-                return resolve_finish(resolve, RESOLVE_FAILED, "resolve: server failure");
+                resolve->failing = true;
+                break;
         case ARES_EREFUSED:
         case ARES_ENOTIMP:
         case ARES_EFORMERR:
-                return resolve_finish(resolve, RESOLVE_UNABLE, "resolver refused to answer");
+                resolve->refused = true;
+                break;
         default:
-                result = classify_timeout(resolve, &detail);
-                return resolve_finish(resolve, result, detail);
+                break;
         }
+        if (local_cause(resolve))
+                return resolve_finish(resolve, RESOLVE_UNABLE, local_cause(resolve));
+        resolve_doubt(resolve, LOOKUP_FAILED, resolve->failing ? RESOLVE_FAILED : RESOLVE_UNABLE,
+                        failure_detail(resolve));
 }
 
 static void resolve_take_addresses(Resolve *resolve, const struct ares_addrinfo *info) {
@@ -171,6 +186,9 @@ static void on_answer(void *userdata, int status, int timeouts, struct ares_addr
         else {
                 if (info)
                         resolve_take_addresses(resolve, info);
+                /* c-ares succeeds with no address at all, and also if the query for one family failed */
+                if (status == ARES_SUCCESS && resolve->n_addresses == 0)
+                        status = resolve->failing ? ARES_ESERVFAIL : ARES_ENODATA;
                 resolve_conclude(resolve, status);
         }
         if (info)
@@ -196,8 +214,10 @@ static void on_packet(void *userdata, const uint8_t *packet, size_t n) {
         if (dns_message_parse(packet, n, &message) < 0)
                 return;
 
+        if (resolver->has_controlled)
+                dns_controls_note(resolver->controls, &message);
         if (message.rcode == DNS_NOERROR || message.rcode == DNS_NXDOMAIN)
-                return resolver_note_answer(resolver, message.name);
+                return;
         for (GList *l = resolver->asking.head; l; l = l->next) {
                 Resolve *resolve = l->data;
 
@@ -234,6 +254,7 @@ static int on_deliver(sd_event_source *source, void *userdata) {
                         .detail = resolve->detail,
                         .addresses = resolve->addresses,
                         .n_addresses = resolve->n_addresses,
+                        .own_delay = resolve->own_delay,
                 };
 
                 resolve->done(resolve->userdata, &answer);
@@ -264,6 +285,7 @@ int resolver_new(sd_event *event, const ResolverOptions *options, Resolver **ret
         r = dns_channel_new(event, options ?: &defaults, &channel_handler, resolver, &resolver->channel);
         if (r < 0)
                 return r;
+        resolver->controls = dns_controls_new(event, resolver->channel, (options ?: &defaults)->make_socket);
 
         *ret = TAKE_PTR(resolver);
         return 0;
@@ -279,6 +301,9 @@ Resolver *resolver_free(Resolver *resolver) {
         (void) dns_channel_free(resolver->channel); /* calls back for all that is asking */
         while ((link = g_queue_pop_head_link(&resolver->finished)))
                 (void) resolve_free(link->data);
+        while ((link = g_queue_pop_head_link(&resolver->judged)))
+                (void) resolve_free(link->data);
+        (void) dns_controls_free(resolver->controls);
         (void) sd_event_source_disable_unref(resolver->deliver);
         g_free(resolver);
         return NULL;
@@ -291,13 +316,13 @@ void resolver_reload(Resolver *resolver) {
         dns_channel_renew(resolver->channel);
 }
 
-Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec_t recent_usec,
+Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec_t patience_usec,
                 resolve_done_t done, void *userdata) {
-        return resolve_start_in(resolver, AF_UNSPEC, host, port, recent_usec, done, userdata);
+        return resolve_start_in(resolver, AF_UNSPEC, host, port, patience_usec, done, userdata);
 }
 
 Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint16_t port,
-                usec_t recent_usec, resolve_done_t done, void *userdata) {
+                usec_t patience_usec, resolve_done_t done, void *userdata) {
         Resolve *resolve;
         Address address;
 
@@ -313,7 +338,6 @@ Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint
         resolve->host = g_strdup(host);
         resolve->port = port;
         resolve->family = family;
-        resolve->recent_usec = recent_usec;
         resolve->done = done;
         resolve->userdata = userdata;
 
@@ -325,6 +349,11 @@ Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint
                 return resolve;
         }
 
+        if (patience_usec > 0) {
+                resolve->control = dns_control_new(resolver->controls, host,
+                                family == AF_INET6 ? DNS_TYPE_AAAA : DNS_TYPE_A, patience_usec);
+                resolver->has_controlled = true;
+        }
         resolve_ask(resolve);
         return resolve;
 }
@@ -335,9 +364,11 @@ Resolve *resolve_cancel(Resolve *resolve) {
 
         if (resolve->asking) {
                 resolve->gone = true; /* c-ares cannot cancel a single query */
+                resolve->control = dns_control_free(resolve->control);
                 return NULL;
         }
-        g_queue_unlink(&resolve->resolver->finished, &resolve->link);
+        g_queue_unlink(resolve->judged ? &resolve->resolver->judged : &resolve->resolver->finished,
+                        &resolve->link);
         return resolve_free(resolve);
 }
 
@@ -347,9 +378,25 @@ ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail) {
         assert(resolve);
         assert(ret_detail);
 
-        result = classify_timeout(resolve, ret_detail);
+        if (resolve->asking) {
+                resolve->detail = local_cause(resolve) ?: failure_detail(resolve);
+                resolve->result = resolve->failing ? RESOLVE_FAILED : RESOLVE_UNABLE;
+        }
+        if (resolve->control && (resolve->judged || !local_cause(resolve)))
+                resolve_blame(resolve, dns_control_expire(resolve->control));
+        else if (resolve->result == RESOLVE_FOUND) {
+                resolve->result = RESOLVE_UNABLE;
+                resolve->detail = RESOLVER_IS_SLOW;
+        }
+        result = resolve->result;
+        *ret_detail = resolve->detail;
         (void) resolve_cancel(resolve);
         return result;
+}
+
+DnsControls *resolver_controls(const Resolver *resolver) {
+        assert(resolver);
+        return resolver->controls;
 }
 
 void resolver_hold(Resolver *resolver) {

@@ -4,8 +4,9 @@
 /* Asynchronous name resolution. Honours /etc/hosts, and repeats pending queries when the configuration
  * changes.
  *
- * NXDOMAIN, SERVFAIL and a name without addresses are failures of the target. A resolver that refuses the
- * query is a local problem. So is a silent resolver, unless it recently answered for another name. */
+ * A resolver that refuses the query is a local problem. For all other failures, control questions decide
+ * (net/dns-control.h). Without them, NXDOMAIN, SERVFAIL and a name without addresses count against the name,
+ * and silence does not. */
 
 #include <systemd/sd-event.h>
 
@@ -13,6 +14,12 @@
 #include "base/usec.h"
 #include "net/address.h"
 
+/* reasons to abstain */
+#define RESOLVER_DENIES_ALL "this node's resolver denies names that exist"
+#define RESOLVER_FAILS_ALL "this node's resolver fails"
+#define RESOLVER_IS_SLOW "this node's resolver is slow"
+
+typedef struct DnsControls DnsControls;
 typedef struct Resolver Resolver;
 typedef struct Resolve Resolve; /* one look-up in flight */
 
@@ -43,25 +50,25 @@ typedef struct ResolveAnswer {
         const char *detail;       /* in words, "" when found */
         const Address *addresses; /* in the order of RFC 6724, at most ADDRESSES_MAX */
         size_t n_addresses;
+        usec_t own_delay; /* see dns_control_own_delay() */
 } ResolveAnswer;
 
 /* answer: borrowed for the call. The look-up is freed after it. */
 typedef void (*resolve_done_t)(void *userdata, const ResolveAnswer *answer);
 
-/* done is never called synchronously. A timeout counts against the target only if a resolver answered for
- * another name within recent_usec. */
-Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec_t recent_usec,
+/* done is never called synchronously. Control questions are sent when the lookup has failed, or has taken
+ * patience_usec. With 0, none is sent. */
+Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec_t patience_usec,
                 resolve_done_t done, void *userdata);
 /* The same, for addresses of one family, or AF_UNSPEC. */
 Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint16_t port,
-                usec_t recent_usec, resolve_done_t done, void *userdata);
+                usec_t patience_usec, resolve_done_t done, void *userdata);
 /* Ends the lookup at the caller's deadline and frees it, without calling done. *ret_detail is static. */
 ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail);
 Resolve *resolve_cancel(Resolve *resolve); /* no call-back follows; NULL is fine; returns NULL */
 
-/* Whether a name server recently answered for a name other than host. */
-bool resolver_answered_other(const Resolver *resolver, const char *host, usec_t recent_usec);
-void resolver_note_answer(Resolver *resolver, const char *name); /* of its servers, on another channel */
+/* For a query to the same servers on another channel. */
+DnsControls *resolver_controls(const Resolver *resolver);
 
 /* Counts the users of a resolver that a Network owns. Without users it is idle. */
 void resolver_hold(Resolver *resolver);

@@ -57,6 +57,8 @@ struct Probe {
 
         char *dns_servers;  /* of the check or the cluster; NULL: of the node */
         Resolver *resolver; /* for these */
+        usec_t patience;    /* of a lookup, see resolve_start() */
+        usec_t own_delay;   /* of all its lookups, see dns_control_own_delay() */
 
         Observation *observation;
         void *work; /* private to the kind */

@@ -9,6 +9,7 @@
 #include "model/dns.h"
 #include "net/clock.h"
 #include "net/dns-channel.h"
+#include "net/dns-control.h"
 #include "net/dns-message.h"
 #include "probes/context.h"
 #include "probes/dns-reply.h"
@@ -18,7 +19,9 @@ typedef struct Dns {
         DnsChannel *channel;
         sd_event_source *end; /* a channel cannot be freed from within its call-back */
         unsigned rcode;       /* of a server that c-ares skipped */
+        DnsControl *control;  /* NULL: the resolvers are the target */
         bool replied;
+        DnsMessage reply;
         char *mismatch;
 } Dns;
 
@@ -41,34 +44,66 @@ static char *name_to_query(const char *target) {
         return g_string_free(g_string_append(s, "ip6.arpa"), /* free_segment= */ FALSE);
 }
 
-static void dns_conclude(Probe *probe) {
-        const Check *check = probe->check;
+/* Whether the query has failed in a way that a broken resolver can cause. */
+static bool is_doubtful(const Dns *dns) {
+        if (!dns->replied)
+                return !dial_error_is_local(dns_channel_send_error(dns->channel));
+        return dns->mismatch && !dns->reply.has_answer;
+}
+
+static bool is_denied(const Dns *dns) {
+        return dns->replied && !dns->reply.is_malformed &&
+               (dns->reply.rcode == DNS_NOERROR || dns->reply.rcode == DNS_NXDOMAIN);
+}
+
+static void dns_finish(Probe *probe, LookupBlame blame) {
         Dns *dns = probe->work;
         const int error = dns_channel_send_error(dns->channel);
-        bool failed = check->resolvers && *check->resolvers;
         g_autofree char *detail = NULL;
 
         g_free(probe->observation->address);
         probe->observation->address = dns_channel_last_server(dns->channel);
         probe->observation->resolve = now_boottime() - probe->began_usec;
-        if (dns->replied)
-                return probe_finish(probe, dns->mismatch ? OBSERVATION_FAILED : OBSERVATION_OK,
-                                dns->mismatch ?: "");
+        if (dns->replied && !dns->mismatch) {
+                probe->own_delay = dns->control ? dns_control_own_delay(dns->control) : 0;
+                return probe_finish(probe, OBSERVATION_OK, "");
+        }
 
-        if (dial_error_is_local(error)) {
+        if (blame == LOOKUP_BLAME_RESOLVER && is_denied(dns))
+                detail = g_strdup(RESOLVER_DENIES_ALL);
+        else if (blame == LOOKUP_BLAME_RESOLVER && dns->rcode == DNS_SERVFAIL)
+                detail = g_strdup(RESOLVER_FAILS_ALL);
+        else if (dns->replied)
+                detail = g_strdup(dns->mismatch);
+        else if (dial_error_is_local(error)) {
                 detail = dial_error_text(error);
-                failed = false;
-        } else if (dns->rcode != DNS_NOERROR) {
-                detail = dns_rcode_mismatch(check, dns->rcode);
-                failed = failed || dns->rcode == DNS_SERVFAIL;
-        } else
-                failed = failed || resolver_answered_other(probe->resolver, dns->name, probe->interval);
-        probe_finish(probe, failed ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
+                blame = LOOKUP_BLAME_RESOLVER;
+        } else if (dns->rcode != DNS_NOERROR)
+                detail = dns_rcode_mismatch(probe->check, dns->rcode);
+        probe_finish(probe, blame == LOOKUP_BLAME_NAME ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED,
                         detail ?: "no answer from any resolver");
 }
 
+static void dns_expired(Probe *probe) {
+        Dns *dns = probe->work;
+
+        dns_finish(probe, dns->control && is_doubtful(dns) ? dns_control_expire(dns->control)
+                                                           : LOOKUP_BLAME_NAME);
+}
+
+static void on_judged(void *userdata, LookupBlame blame) {
+        dns_finish(userdata, blame);
+}
+
 static int on_end(sd_event_source *source, void *userdata) {
-        dns_conclude(userdata);
+        Probe *probe = userdata;
+        Dns *dns = probe->work;
+
+        if (dns->control && is_doubtful(dns))
+                dns_control_judge(dns->control, is_denied(dns) ? LOOKUP_DENIED : LOOKUP_FAILED, on_judged,
+                                probe);
+        else
+                dns_finish(probe, LOOKUP_BLAME_NAME);
         return 0;
 }
 
@@ -79,9 +114,9 @@ static void on_packet(void *userdata, const uint8_t *packet, size_t n) {
 
         if (dns_message_parse(packet, n, &message) < 0)
                 return;
-        if (message.rcode == DNS_NOERROR || message.rcode == DNS_NXDOMAIN)
-                resolver_note_answer(probe->resolver, message.name);
-        else if (dns->rcode != DNS_SERVFAIL)
+        if (dns->control)
+                dns_controls_note(resolver_controls(probe->resolver), &message);
+        if (message.rcode != DNS_NOERROR && message.rcode != DNS_NXDOMAIN && dns->rcode != DNS_SERVFAIL)
                 dns->rcode = message.rcode;
 }
 
@@ -95,6 +130,10 @@ static void on_reply(void *userdata, int status, int timeouts, unsigned char *pa
         if (dns->replied)
                 dns->mismatch = packet ? dns_reply_mismatch(probe->check, packet, (size_t) size)
                                        : g_strdup("not a DNS name");
+        if (packet && dns_message_parse(packet, (size_t) size, &dns->reply) < 0)
+                dns->reply.is_malformed = true;
+        if (status == ARES_EBADNAME)
+                dns->control = dns_control_free(dns->control);
         (void) sd_event_source_set_enabled(dns->end, SD_EVENT_ONESHOT);
 }
 
@@ -122,6 +161,9 @@ static int dns_start(Probe *probe) {
                 r = dns_channel_new(network->event, &options, &handler, probe, &dns->channel);
         if (r < 0)
                 return r;
+        if (!probe->check->resolvers || !*probe->check->resolvers)
+                dns->control = dns_control_new(resolver_controls(probe->resolver), dns->name, type->number,
+                                probe->patience);
         dns_channel_query(dns->channel, dns->name, type->number, on_reply, probe);
         return 0;
 }
@@ -131,6 +173,7 @@ static void dns_cancel(Probe *probe) {
 
         if (!dns)
                 return;
+        (void) dns_control_free(dns->control);
         (void) dns_channel_free(dns->channel);
         (void) sd_event_source_disable_unref(dns->end);
         g_free(dns->mismatch);
@@ -145,7 +188,7 @@ static unsigned dns_cost(const Check *check) {
 
 const ProbeVTable dns_probe = {
         .start = dns_start,
-        .expired = dns_conclude,
+        .expired = dns_expired,
         .cancel = dns_cancel,
         .cost = dns_cost,
 };

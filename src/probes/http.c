@@ -178,7 +178,7 @@ static void http_ask(Http *http) {
 
         options.redirected = http->scope;
         http->dial = dial_start(&options, http->url->host, http->url->port, probe->deadline_usec,
-                        probe->interval, on_dialled, http);
+                        probe->patience, on_dialled, http);
 }
 
 /* ---- the probe ---- */

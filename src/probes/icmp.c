@@ -88,6 +88,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
 
         icmp->resolve = NULL;
         probe->observation->resolve = now_boottime() - probe->began_usec;
+        probe->own_delay = answer->own_delay;
         if (answer->result == RESOLVE_FOUND)
                 icmp_use_addresses(icmp, answer->addresses, answer->n_addresses);
         else
@@ -110,7 +111,7 @@ static int icmp_start(Probe *probe) {
                 return 0;
         }
         icmp->resolve = resolve_start_in(
-                        options.resolver, options.family, host, 0, probe->interval, on_resolved, icmp);
+                        options.resolver, options.family, host, 0, probe->patience, on_resolved, icmp);
         return 0;
 }
 

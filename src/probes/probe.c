@@ -92,6 +92,8 @@ static const char *probe_doubt(const Probe *probe) {
                 return "probe started late";
         if (context->loop_stalled(context->userdata) >= probe->began_usec)
                 return "this node stalled";
+        if (now_boottime() >= probe->deadline_usec && probe->own_delay > probe->timeout / 4 * 3)
+                return RESOLVER_IS_SLOW;
         return NULL;
 }
 
@@ -118,6 +120,8 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
                 detail = slow = slowness(observation->total, limit);
         }
         doubt = result == OBSERVATION_FAILED ? probe_doubt(probe) : NULL;
+        if (slow && observation->total - probe->own_delay <= limit)
+                doubt = RESOLVER_IS_SLOW;
         observation->result = doubt ? OBSERVATION_ABSTAINED : result;
         g_free(observation->detail);
         observation->detail = doubt ? detail_clean_printf("%s: %s", doubt, detail)
@@ -140,7 +144,7 @@ DialOptions probe_dial_options(const Probe *probe) {
 Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata) {
         DialOptions options = probe_dial_options(probe);
 
-        return dial_start(&options, host, port, probe->deadline_usec, probe->interval, done, userdata);
+        return dial_start(&options, host, port, probe->deadline_usec, probe->patience, done, userdata);
 }
 
 void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
@@ -148,6 +152,7 @@ void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
 
         observation->resolve += outcome->resolve;
         observation->connect += outcome->connect;
+        probe->own_delay += outcome->own_delay;
         g_free(observation->address);
         observation->address = g_strdup(outcome->address);
 }
@@ -219,6 +224,9 @@ static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t roun
         probe->dns_servers = dns_servers_of(context, probe->check);
         probe->interval = check_interval(check);
         probe->timeout = check_timeout(check);
+        /* The replies to the control questions must arrive within the limits of the check. */
+        probe->patience = CLAMP(MIN(probe->timeout, check->slower_than ?: USEC_INFINITY) / 4, USEC_PER_MSEC,
+                        RESOLVER_TRY_USEC);
         probe->due_usec = due_usec;
         probe->began_usec = now_boottime();
 

@@ -4,6 +4,7 @@ room_sources = files(
         'certificates.c',
         'check-votes.c',
         'coordinator.c',
+        'lookup.c',
         'messages.c',
         'rounds.c',
         'status.c',

@@ -19,6 +19,18 @@ static void read_records(const uint8_t *data, size_t size, const char *type) {
         PROMISE(some || !plain);
 }
 
+static void ask_again(const DnsMessage *question) {
+        uint8_t packet[DNS_QUERY_MAX_BYTES];
+        int n = dns_query_build(question->name, question->type, 1, packet);
+        DnsMessage again;
+
+        if (n < 0)
+                return;
+        packet[2] |= 0x80; /* a response */
+        PROMISE(dns_message_parse(packet, (size_t) n, &again) == 0);
+        PROMISE(strcmp(again.name, question->name) == 0 && again.type == question->type);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         DnsMessage question;
 
@@ -32,9 +44,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         PROMISE(memchr(question.name, 0, sizeof(question.name)) && question.rcode < 16);
         for (const char *p = question.name; *p; p++)
                 PROMISE(!g_ascii_isupper(*p));
+        PROMISE(!question.has_answer || !question.is_malformed);
         if (*question.name && !g_str_has_suffix(question.name, ".")) {
                 PROMISE(dns_message_is_for(&question, question.name));
-                PROMISE(dns_name_hash(question.name) == dns_name_hash(question.name));
+                ask_again(&question);
         }
         return 0;
 }

@@ -270,7 +270,7 @@ def test_resolvers():
 
         world.quctl("config apply -", input="resolvers: ['{dead}', '{ns}']\n".format_map(world) + world.quctl("config show").stdout)
         names = [world.add(line) for line in lines]
-        world.expect({f"tcp {web} --resolver {{empty}}": "failed: resolve: no such host"})
+        world.expect({f"tcp {web} --resolver {{empty}}": "abstained: this node's resolver denies names that exist"})
         for name in names:
             world.votes(name, UP)
 
@@ -280,6 +280,35 @@ def test_resolvers():
         for name in names:
             world.votes(name, "abstained: no answer from any resolver")
         assert world["dead"] in world.quctl("config show").stdout
+
+
+def test_forwarder():
+    """A forwarder loses its upstream, and keeps its cache and its own zone."""
+    with World() as world, socket.socket(type=socket.SOCK_DGRAM) as silent:
+        silent.bind(("127.0.0.1", world.port("silent")))
+        world.dnsmasq("upstream", "--local=/#/", "--host-record=a.root-servers.net,127.0.0.1,3600",
+                      "--host-record=web.example.org,127.0.0.1")
+        upstream = world.processes[-1]
+        lame = f"--server=/lame.test/127.0.0.1#{world.port('silent')}"
+        world.dnsmasq("forwarder", f"--server=127.0.0.1#{world.port('upstream')}", "--local=/test/", lame)
+        world.dnsmasq("internal", "--local=/test/", lame)
+        world.quctl("cluster edit --resolver {forwarder}")
+        port = world.port("forwarder")
+        names = [world.add(line) for line in (f"tcp web.example.org:{port}", "dns web.example.org")]
+        for name in names:
+            world.votes(name, UP)
+        world.expect({
+            "tcp none.example.org:1": "failed: resolve: no such host",
+            "dns none.example.org": "failed: rcode NXDOMAIN",
+            "tcp www.lame.test:1": "failed: no answer from any resolver",
+            "dns www.lame.test": "failed: no answer from any resolver",
+            "tcp none.test:1 --resolver {internal}": "failed: resolve: no such host",
+            "tcp www.lame.test:1 --resolver {internal}": "failed: no answer from any resolver",
+        })
+        upstream.kill()
+        for name in names:
+            world.votes(name, "abstained: *resolver*")
+            assert json.loads(world.quctl(f"--json=short why {name}").stdout)["state"] != "down"
 
 
 if __name__ == "__main__":

@@ -98,29 +98,70 @@ static inline void black_hole_close(BlackHole *hole) {
 
 /* ---- a DNS server ---- */
 
+typedef enum FakeDnsFault {
+        FAKE_DNS_WORKS,
+        FAKE_DNS_SERVFAIL,
+        FAKE_DNS_REFUSES,
+        FAKE_DNS_GARBAGE,
+        FAKE_DNS_NO_NAMES,
+        FAKE_DNS_NO_DATA,
+        FAKE_DNS_CACHE_ONLY,  /* SERVFAIL but for "six" and the root servers */
+        FAKE_DNS_NO_INTERNET, /* SERVFAIL outside "test" */
+        FAKE_DNS_CLOSED       /* NXDOMAIN outside "test" */
+} FakeDnsFault;
+
 typedef struct FakeDns {
         int fd;
         sd_event_source *source;
         bool silent;
+        FakeDnsFault fault;
+        bool validates; /* sets AD */
         unsigned n_asked;
         char servers[64];
 } FakeDns;
+
+/* The first label that the name is answered as. */
+static inline const char *fake_dns_label(const FakeDns *dns, const char *label, bool is_inside) {
+        bool is_root_server = !is_inside && strcmp(label, "a") == 0;
+
+        switch (dns->fault) {
+        case FAKE_DNS_SERVFAIL:
+                return "broken";
+        case FAKE_DNS_REFUSES:
+                return "refused";
+        case FAKE_DNS_GARBAGE:
+        case FAKE_DNS_NO_DATA:
+                return "empty";
+        case FAKE_DNS_NO_NAMES:
+                return "none";
+        case FAKE_DNS_CACHE_ONLY:
+                return is_root_server || strcmp(label, "six") == 0 ? "both" : "broken";
+        case FAKE_DNS_NO_INTERNET:
+                return is_inside ? label : "broken";
+        case FAKE_DNS_CLOSED:
+                return is_inside ? label : "none";
+        default:
+                return is_root_server ? "four" : label;
+        }
+}
 
 /* The first label says what comes: "four" A 127.0.0.1; "six" AAAA ::1; "both" both; "two" A 127.0.0.2 and
  * 127.0.0.1; "broken" SERVFAIL; "refused" REFUSED; "empty" no data; "mute" nothing; all else NXDOMAIN. */
 static inline size_t fake_dns_answer(FakeDns *dns, uint8_t *packet, size_t n) {
         static const uint8_t four[] = { 127, 0, 0, 1 }, other[] = { 127, 0, 0, 2 };
         static const uint8_t six[16] = { [15] = 1 };
-        char label[64] = "";
+        char first[64] = "";
+        const char *label;
         size_t at = 12, end;
         unsigned type, answers = 0;
         uint8_t rcode = 0;
 
-        memcpy(label, packet + at + 1, packet[at]);
+        memcpy(first, packet + at + 1, packet[at]);
         while (packet[at])
                 at += packet[at] + 1u;
         type = packet[at + 2];
         end = at + 5;
+        label = fake_dns_label(dns, first, memmem(packet, at, "\4test", 5));
         (void) n;
 
 #define RECORD(the_type, data)                                                                              \
@@ -156,8 +197,8 @@ static inline size_t fake_dns_answer(FakeDns *dns, uint8_t *packet, size_t n) {
 #undef RECORD
 
         packet[2] = 0x81;
-        packet[3] = (uint8_t) (0x80 | rcode);
-        packet[7] = (uint8_t) answers;
+        packet[3] = (uint8_t) (0x80 | (dns->validates ? 0x20 : 0) | rcode);
+        packet[7] = dns->fault == FAKE_DNS_GARBAGE ? 9 : (uint8_t) answers;
         packet[8] = packet[9] = packet[10] = packet[11] = 0;
         return end;
 }

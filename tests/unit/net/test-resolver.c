@@ -4,8 +4,11 @@
 #include <errno.h>
 #include <glib/gstdio.h>
 
+#include "base/limits.h"
 #include "net/dns-message.h"
 #include "support.h"
+
+#define PATIENCE_USEC (200 * USEC_PER_MSEC)
 
 typedef struct Fixture {
         sd_event *event;
@@ -54,7 +57,7 @@ static void fixture_close(Fixture *f) {
 }
 
 static void ask(Fixture *f, const char *host, Heard *heard) {
-        (void) resolve_start(f->resolver, host, 0, 30 * USEC_PER_SEC, on_done, heard);
+        (void) resolve_start(f->resolver, host, 0, PATIENCE_USEC, on_done, heard);
         g_assert_false(heard->done);
         run_until(f->event, &heard->done);
 }
@@ -128,6 +131,7 @@ static void test_no_resolver(void) {
         fixture_close(&f);
 }
 
+/* Without control questions, silence never counts against the name. */
 static void test_silence(void) {
         Fixture f;
         Heard heard = {};
@@ -135,41 +139,26 @@ static void test_silence(void) {
         const char *detail;
 
         fixture_open(&f);
-
-        /* a silent resolver is ours */
-        resolve = resolve_start(f.resolver, "mute.test", 0, 30 * USEC_PER_SEC, on_done, &heard);
-        run_for(f.event, 50 * USEC_PER_MSEC);
+        resolve = resolve_start(f.resolver, "mute.test", 0, 0, on_done, &heard);
+        check_answer(&f, "four.test", RESOLVE_FOUND, "", 1);
         g_assert_cmpint(resolve_expire(resolve, &detail), ==, RESOLVE_UNABLE);
         g_assert_cmpstr(detail, ==, "no answer from any resolver");
-
-        /* unless it answered for another name */
-        check_answer(&f, "four.test", RESOLVE_FOUND, "", 1);
-        resolve = resolve_start(f.resolver, "mute.test", 0, 30 * USEC_PER_SEC, on_done, &heard);
-        run_for(f.event, 50 * USEC_PER_MSEC);
-        g_assert_cmpint(resolve_expire(resolve, &detail), ==, RESOLVE_FAILED);
-
-        /* within the interval */
-        resolve = resolve_start(f.resolver, "mute.test", 0, 20 * USEC_PER_MSEC, on_done, &heard);
-        run_for(f.event, 50 * USEC_PER_MSEC);
-        g_assert_cmpint(resolve_expire(resolve, &detail), ==, RESOLVE_UNABLE);
-
         g_assert_false(heard.done);
         fixture_close(&f);
 }
 
-/* What the same name was once answered says nothing about a silence now. */
-static void test_silence_same_name(void) {
+static void test_control_traffic(void) {
         Fixture f;
-        Heard heard = {};
-        Resolve *resolve;
-        const char *detail;
 
         fixture_open(&f);
-        check_answer(&f, "four.test", RESOLVE_FOUND, "", 1);
-        f.dns.silent = true;
-        resolve = resolve_start(f.resolver, "FOUR.test", 0, 30 * USEC_PER_SEC, on_done, &heard);
-        run_for(f.event, 50 * USEC_PER_MSEC);
-        g_assert_cmpint(resolve_expire(resolve, &detail), ==, RESOLVE_UNABLE);
+        for (unsigned i = 0; i < 20; i++)
+                check_answer(&f, "four.test", RESOLVE_FOUND, "", 1);
+        g_assert_cmpuint(f.dns.n_asked, <=, 20 * 2 + 2);
+
+        f.dns.n_asked = 0;
+        f.dns.fault = FAKE_DNS_SERVFAIL;
+        check_answer(&f, "four.a.b.c.d.e.test", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
+        g_assert_cmpuint(f.dns.n_asked, <=, 2 * RESOLVER_ROUNDS + 2);
         fixture_close(&f);
 }
 
@@ -316,7 +305,6 @@ static void test_question(void) {
         g_assert_true(dns_message_is_for(&question, "a")); /* with the search domain "b" */
         g_assert_false(dns_message_is_for(&question, "a.c"));
         g_assert_false(dns_message_is_for(&question, "a.b.c"));
-        g_assert_cmpuint(dns_name_hash("a.b"), ==, dns_name_hash("A.B."));
         for (size_t n = 0; n < 17; n++)
                 g_assert_cmpint(dns_message_parse(packet, n, &question), ==, -EBADMSG);
 }
@@ -364,7 +352,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/net/resolver/hosts-file", test_hosts_file);
         g_test_add_func("/net/resolver/no-resolver", test_no_resolver);
         g_test_add_func("/net/resolver/silence", test_silence);
-        g_test_add_func("/net/resolver/silence-same-name", test_silence_same_name);
+        g_test_add_func("/net/resolver/control-traffic", test_control_traffic);
         g_test_add_func("/net/resolver/failover", test_failover);
         g_test_add_func("/net/resolver/cancel", test_cancel);
         g_test_add_func("/net/resolver/no-descriptors", test_no_descriptors);

@@ -31,7 +31,7 @@ static void expect_name(Fixture *f, const char *name, ObservationResult result, 
         Check check = make_check(CHECK_DNS, name);
 
         if (g_str_has_prefix(name, "mute"))
-                check.timeout = TIMEOUT_MIN_USEC;
+                check.timeout = 4 * TIMEOUT_MIN_USEC;
         expect(f, &check, result, detail);
 }
 
@@ -42,7 +42,9 @@ static void test_resolver_of_node(void) {
 
         fixture_open(&f, NULL);
         watched_start(&f, &check, &cancelled);
+        f.dns.silent = true;
         expect_name(&f, "mute.test", OBSERVATION_ABSTAINED, "no answer from any resolver");
+        f.dns.silent = false;
         expect_name(&f, "refused.test", OBSERVATION_ABSTAINED, "rcode REFUSED");
         expect_name(&f, "broken.test", OBSERVATION_FAILED, "rcode SERVFAIL");
         (void) probe_cancel(cancelled.probe);

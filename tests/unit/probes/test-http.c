@@ -158,6 +158,7 @@ static void test_timeouts(void) {
         check.target = nowhere;
         expect(&f, &check, OBSERVATION_FAILED, "timeout after 250ms");
         check.target = (char *) "http://mute.test/";
+        f.dns.silent = true;
         expect(&f, &check, OBSERVATION_ABSTAINED, "no answer from any resolver");
         check.target = slow;
         check.body_match = (char *) "never";

@@ -83,6 +83,7 @@ static void test_silent_resolver(void) {
         Fixture f;
 
         fixture_open(&f, NULL);
+        f.dns.silent = true;
         check.timeout = 150 * USEC_PER_MSEC;
         expect(&f, &check, OBSERVATION_ABSTAINED, "no answer from any resolver");
         fixture_close(&f);

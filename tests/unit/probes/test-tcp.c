@@ -113,15 +113,14 @@ static void test_names(void) {
 }
 
 static void test_silent_resolver(void) {
-        Check check = make_check(CHECK_TCP, "mute.test:80"),
-              other = make_check(CHECK_TCP, "nowhere.test:80");
+        Check check = make_check(CHECK_TCP, "mute.test:80");
         Fixture f;
 
-        check.timeout = 200 * USEC_PER_MSEC;
+        check.timeout = 400 * USEC_PER_MSEC;
         fixture_open(&f, NULL);
-        expect(&f, &check, OBSERVATION_ABSTAINED, "no answer from any resolver");
-        expect(&f, &other, OBSERVATION_FAILED, "resolve: no such host");
         expect(&f, &check, OBSERVATION_FAILED, "no answer from any resolver");
+        f.dns.silent = true;
+        expect(&f, &check, OBSERVATION_ABSTAINED, "no answer from any resolver");
         fixture_close(&f);
 }
 

@@ -1,0 +1,393 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "net/dns-control.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <glib.h>
+#include <string.h>
+#include <sys/epoll.h>
+
+#include "net/clock.h"
+
+/* A resolver cannot derive a denial in this zone from its cache, because the zone uses the opt-out of NSEC3
+ * (RFC 8198 section 5.2). */
+#define FRESH_DOMAIN "com"
+#define KNOWN_NAME "a.root-servers.net"
+
+#define SENDS_MAX 3
+#define WAIT_USEC (2500 * USEC_PER_MSEC) /* for replies; less than DIAGNOSIS_USEC */
+#define TIMER_ACCURACY_USEC USEC_PER_MSEC
+
+struct DnsControls {
+        sd_event *event;
+        DnsChannel *channel;
+        int (*make_socket)(int family, int type, int protocol);
+
+        Address servers[RESOLVERS_MAX];
+        LookupReach reach[RESOLVERS_MAX];
+        size_t n_servers;
+        char *found[2]; /* the last two names that had an IPv4 address, the latest first */
+
+        DnsControl *survey; /* learns `reach` while the servers work */
+        bool is_surveyed;
+};
+
+typedef struct Server {
+        DnsControl *control;
+        Address address;
+        int fd;
+        sd_event_source *io;
+} Server;
+
+struct DnsControl {
+        DnsControls *controls;
+        char *names[_LOOKUP_QUESTION_MAX]; /* NULL: not asked */
+        unsigned type;                     /* of LOOKUP_NAME */
+        uint16_t first_id;
+
+        Server servers[RESOLVERS_MAX];
+        LookupEvidence evidence;
+        LookupSymptom symptom;
+
+        sd_event_source *timer;
+        usec_t began_usec, patience_usec;
+        usec_t asked_usec; /* 0: not yet */
+        unsigned n_sends;
+
+        dns_control_done_t done; /* NULL: the lookup goes on */
+        void *userdata;
+};
+
+/* ---- questions ---- */
+
+static unsigned type_of(const DnsControl *control, size_t question) {
+        if (question == LOOKUP_NAME)
+                return control->type;
+        return question == LOOKUP_ROOT ? DNS_TYPE_NS : DNS_TYPE_A;
+}
+
+static void add_question(DnsControl *control, size_t question, char *name_consumed) {
+        g_free(control->names[question]);
+        control->names[question] = name_consumed;
+        for (size_t i = 0; i < control->evidence.n_servers; i++)
+                control->evidence.servers[i].replies[question] = LOOKUP_SILENT;
+}
+
+static char *random_name(const char *domain) {
+        return g_strdup_printf("quptime-%08x%08x.%s", g_random_int(), g_random_int(), domain);
+}
+
+/* Only when needed, because these questions reach the name servers of the target. */
+static void add_siblings(DnsControl *control) {
+        const char *dot = strchr(control->names[LOOKUP_NAME], '.');
+        bool is_needed = false;
+
+        if (control->symptom != LOOKUP_FAILED || !control->names[LOOKUP_FRESH] ||
+                        control->names[LOOKUP_SIBLING])
+                return;
+        for (size_t i = 0; i < control->evidence.n_servers; i++) {
+                const LookupServer *server = &control->evidence.servers[i];
+
+                if (lookup_server_works(server))
+                        return;
+                if (server->reach != LOOKUP_REACH_INTERNET &&
+                                (control->n_sends > 1 || server->replies[LOOKUP_FRESH] != LOOKUP_SILENT))
+                        is_needed = true;
+        }
+        for (size_t question = LOOKUP_SIBLING; is_needed && dot && question <= LOOKUP_SIBLING_LAST;
+                        question++, dot = strchr(dot + 1, '.'))
+                add_question(control, question, random_name(dot + 1));
+}
+
+static void add_questions_for_denial(DnsControl *control) {
+        char *const *found = control->controls->found;
+        const char *other = g_strcmp0(found[0], control->names[LOOKUP_NAME]) != 0 ? found[0] : found[1];
+
+        add_question(control, LOOKUP_KNOWN, g_strdup(KNOWN_NAME));
+        add_question(control, LOOKUP_ROOT, g_strdup(""));
+        if (other)
+                add_question(control, LOOKUP_OTHER, g_strdup(other));
+}
+
+/* ---- servers ---- */
+
+static LookupServer *evidence_of(const Server *server) {
+        return &server->control->evidence.servers[server - server->control->servers];
+}
+
+static void server_fail(Server *server) {
+        LookupReply *replies = evidence_of(server)->replies;
+
+        for (size_t question = 0; question < _LOOKUP_QUESTION_MAX; question++)
+                if (replies[question] == LOOKUP_SILENT)
+                        replies[question] = LOOKUP_REFUSED;
+}
+
+static void server_send(Server *server, size_t question) {
+        const DnsControl *control = server->control;
+        uint8_t packet[DNS_QUERY_MAX_BYTES];
+        int n = dns_query_build(control->names[question], type_of(control, question),
+                        (uint16_t) (control->first_id + question), packet);
+
+        if (n < 0)
+                evidence_of(server)->replies[question] = LOOKUP_REFUSED;
+        else if (server->fd < 0 || (send(server->fd, packet, (size_t) n, 0) < 0 && errno != EAGAIN))
+                server_fail(server);
+}
+
+/* Sends the unanswered questions from `first` on. */
+static void send_questions(DnsControl *control, size_t first) {
+        for (size_t i = 0; i < control->evidence.n_servers; i++)
+                for (size_t question = first; question < _LOOKUP_QUESTION_MAX; question++)
+                        if (control->evidence.servers[i].replies[question] == LOOKUP_SILENT)
+                                server_send(&control->servers[i], question);
+}
+
+static LookupReply read_reply(const DnsControl *control, size_t question, const uint8_t *packet, size_t n) {
+        DnsMessage message;
+
+        if (dns_message_parse(packet, n, &message) < 0 ||
+                        strcmp(message.name, control->names[question]) != 0)
+                return LOOKUP_GARBAGE;
+        if (message.rcode != DNS_NOERROR && message.rcode != DNS_NXDOMAIN)
+                return message.rcode == DNS_SERVFAIL ? LOOKUP_SERVFAIL : LOOKUP_REFUSED;
+        if (message.is_malformed)
+                return LOOKUP_GARBAGE;
+        /* A validated denial may come from cached NSEC records (RFC 8198). */
+        if (message.is_validated && question >= LOOKUP_SIBLING && question <= LOOKUP_SIBLING_LAST)
+                return LOOKUP_REFUSED;
+        if (message.rcode == DNS_NXDOMAIN)
+                return LOOKUP_NO_NAME;
+        return message.has_answer ? LOOKUP_FOUND : LOOKUP_NO_DATA;
+}
+
+static void server_take(Server *server, const uint8_t *packet, size_t n) {
+        DnsControl *control = server->control;
+        DnsControls *controls = control->controls;
+        LookupServer *evidence = evidence_of(server);
+        size_t question = (uint16_t) ((packet[0] << 8 | packet[1]) - control->first_id);
+        size_t i = (size_t) (server - control->servers);
+
+        if (question >= _LOOKUP_QUESTION_MAX || evidence->replies[question] != LOOKUP_SILENT)
+                return;
+        evidence->replies[question] = read_reply(control, question, packet, n);
+        if (lookup_server_reach(evidence) != evidence->reach &&
+                        memcmp(&controls->servers[i], &server->address, sizeof(Address)) == 0)
+                controls->reach[i] = lookup_server_reach(evidence);
+}
+
+/* ---- steps ---- */
+
+static void arm(DnsControl *control, usec_t at) {
+        (void) sd_event_source_set_time(control->timer, at);
+        (void) sd_event_source_set_enabled(control->timer, SD_EVENT_ONESHOT);
+}
+
+/* May free the control. */
+static void conclude(DnsControl *control) {
+        bool had_siblings = control->names[LOOKUP_SIBLING];
+        dns_control_done_t done = control->done;
+        LookupBlame blame;
+
+        add_siblings(control);
+        if (!had_siblings && control->names[LOOKUP_SIBLING])
+                send_questions(control, LOOKUP_SIBLING);
+        blame = lookup_blame(&control->evidence, control->symptom,
+                        now_boottime() >= control->asked_usec + WAIT_USEC);
+        if (!done || blame == LOOKUP_BLAME_OPEN)
+                return;
+        control->done = NULL;
+        done(control->userdata, blame);
+}
+
+static int on_readable(sd_event_source *source, int fd, uint32_t events, void *userdata) {
+        Server *server = userdata;
+        uint8_t packet[4096]; /* some servers exceed the 512 bytes of a query without EDNS */
+        ssize_t n = recv(fd, packet, sizeof(packet), 0);
+
+        if (n >= 2)
+                server_take(server, packet, (size_t) n);
+        else if (n < 0 && errno != EAGAIN)
+                server_fail(server);
+        conclude(server->control);
+        return 0;
+}
+
+static void server_open(Server *server) {
+        const DnsControls *controls = server->control->controls;
+        const Address *address = &server->address;
+
+        server->fd = controls->make_socket(
+                        address->sa.sa_family, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+        if (server->fd < 0)
+                return;
+        if (connect(server->fd, &address->sa, address->length) < 0 ||
+                        sd_event_add_io(controls->event, &server->io, server->fd, EPOLLIN, on_readable,
+                                        server) < 0)
+                server->fd = close_fd(server->fd);
+}
+
+/* resolv.conf may have changed. */
+static void follow_servers(DnsControls *controls) {
+        Address servers[RESOLVERS_MAX] = {};
+
+        controls->n_servers = dns_channel_servers(controls->channel, servers, RESOLVERS_MAX);
+        if (memcmp(controls->servers, servers, sizeof(servers)) == 0)
+                return;
+        memcpy(controls->servers, servers, sizeof(servers));
+        memset(controls->reach, 0, sizeof(controls->reach));
+        controls->is_surveyed = false;
+}
+
+static void open_servers(DnsControl *control) {
+        DnsControls *controls = control->controls;
+
+        follow_servers(controls);
+        control->first_id = (uint16_t) g_random_int();
+        control->evidence.n_servers = controls->n_servers;
+        for (size_t i = 0; i < controls->n_servers; i++) {
+                control->servers[i] = (Server){ .control = control, .address = controls->servers[i] };
+                control->evidence.servers[i].reach = controls->reach[i];
+                control->evidence.servers[i].replies[LOOKUP_NAME] = LOOKUP_SILENT;
+                server_open(&control->servers[i]);
+        }
+        control->asked_usec = now_boottime();
+}
+
+static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
+        DnsControl *control = userdata;
+        usec_t end;
+
+        if (control->asked_usec == 0) {
+                open_servers(control);
+                add_question(control, LOOKUP_FRESH, random_name(FRESH_DOMAIN));
+        }
+        if (control->n_sends++ < SENDS_MAX)
+                send_questions(control, LOOKUP_NAME);
+
+        end = control->asked_usec + WAIT_USEC;
+        if (control->n_sends < SENDS_MAX)
+                arm(control, MIN(now_boottime() + control->n_sends * control->patience_usec, end));
+        else if (now_boottime() < end)
+                arm(control, end);
+        conclude(control);
+        return 0;
+}
+
+/* ---- one lookup ---- */
+
+DnsControl *dns_control_new(DnsControls *controls, const char *name, unsigned type, usec_t patience_usec) {
+        DnsControl *control = g_new0(DnsControl, 1);
+
+        assert(controls);
+        assert(name);
+
+        control->controls = controls;
+        control->names[LOOKUP_NAME] =
+                        g_ascii_strdown(name, (gssize) strlen(name) - g_str_has_suffix(name, "."));
+        control->type = type;
+        control->began_usec = now_boottime();
+        control->patience_usec = patience_usec;
+        /* Without a timer there is no evidence when the caller's deadline comes. */
+        (void) sd_event_add_time(controls->event, &control->timer, CLOCK_BOOTTIME,
+                        control->began_usec + patience_usec, TIMER_ACCURACY_USEC, on_timer, control);
+        return control;
+}
+
+DnsControl *dns_control_free(DnsControl *control) {
+        if (!control)
+                return NULL;
+
+        for (size_t i = 0; i < control->evidence.n_servers; i++) {
+                (void) sd_event_source_disable_unref(control->servers[i].io);
+                (void) close_fd(control->servers[i].fd);
+        }
+        for (size_t question = 0; question < _LOOKUP_QUESTION_MAX; question++)
+                g_free(control->names[question]);
+        (void) sd_event_source_disable_unref(control->timer);
+        g_free(control);
+        return NULL;
+}
+
+void dns_control_judge(DnsControl *control, LookupSymptom symptom, dns_control_done_t done, void *userdata) {
+        assert(control);
+        assert(done);
+
+        control->symptom = symptom;
+        control->done = done;
+        control->userdata = userdata;
+        if (symptom == LOOKUP_DENIED) {
+                if (control->asked_usec == 0)
+                        open_servers(control);
+                add_questions_for_denial(control);
+                control->asked_usec = now_boottime();
+                control->n_sends = 0;
+        }
+        arm(control, 0);
+}
+
+LookupBlame dns_control_expire(const DnsControl *control) {
+        assert(control);
+        return lookup_blame(&control->evidence, control->symptom, /* is_final= */ true);
+}
+
+usec_t dns_control_own_delay(const DnsControl *control) {
+        assert(control);
+        return lookup_server_works(&control->evidence.servers[0]) ? 0 : now_boottime() - control->began_usec;
+}
+
+/* ---- the servers of a channel ---- */
+
+DnsControls *dns_controls_new(sd_event *event, DnsChannel *channel, int (*make_socket)(int, int, int)) {
+        DnsControls *controls = g_new0(DnsControls, 1);
+
+        controls->event = event;
+        controls->channel = channel;
+        controls->make_socket = make_socket ?: socket;
+        return controls;
+}
+
+DnsControls *dns_controls_free(DnsControls *controls) {
+        if (!controls)
+                return NULL;
+
+        (void) dns_control_free(controls->survey);
+        g_free(controls->found[0]);
+        g_free(controls->found[1]);
+        g_free(controls);
+        return NULL;
+}
+
+static void on_surveyed(void *userdata, LookupBlame blame) {
+        DnsControls *controls = userdata;
+
+        controls->survey = dns_control_free(controls->survey);
+}
+
+static void survey(DnsControls *controls, const DnsMessage *found) {
+        DnsControl *control = dns_control_new(controls, found->name, found->type, RESOLVER_TRY_USEC);
+
+        open_servers(control);
+        add_question(control, LOOKUP_KNOWN, g_strdup(KNOWN_NAME));
+        control->symptom = LOOKUP_DENIED; /* waits for all replies, since the name is found */
+        control->done = on_surveyed;
+        control->userdata = controls;
+        arm(control, 0);
+        controls->survey = control;
+        controls->is_surveyed = true;
+}
+
+void dns_controls_note(DnsControls *controls, const DnsMessage *message) {
+        assert(controls);
+        assert(message);
+
+        if (message->rcode != DNS_NOERROR || !message->has_answer)
+                return;
+        if (!controls->is_surveyed && !controls->survey)
+                survey(controls, message);
+        if (message->type != DNS_TYPE_A || g_strcmp0(controls->found[0], message->name) == 0)
+                return;
+        g_free(controls->found[1]);
+        controls->found[1] = controls->found[0];
+        controls->found[0] = g_strdup(message->name);
+}

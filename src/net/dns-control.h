@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Asks the control questions that verdict/lookup.h judges. They bypass c-ares, which hides which server
+ * replied what.
+ *
+ * A lookup that succeeds in time causes none, except for two questions after the first success. Any other
+ * lookup causes at most _LOOKUP_QUESTION_MAX questions to each server, each sent at most six times. */
+
+#include "net/dns-channel.h"
+#include "net/dns-message.h"
+#include "verdict/lookup.h"
+
+/* DnsControls has what is known about the servers of one channel. DnsControl accompanies one lookup. */
+typedef struct DnsControl DnsControl;
+
+/* channel: borrowed. make_socket: NULL for socket(2). */
+DnsControls *dns_controls_new(sd_event *event, DnsChannel *channel, int (*make_socket)(int, int, int));
+DnsControls *dns_controls_free(DnsControls *controls); /* after all its DnsControl objects */
+/* One of the servers has sent this reply to a probe. */
+void dns_controls_note(DnsControls *controls, const DnsMessage *message);
+
+/* The function may free the control. */
+typedef void (*dns_control_done_t)(void *userdata, LookupBlame blame);
+
+/* Call it when the lookup begins. The questions are sent after patience_usec, unless it has ended. */
+DnsControl *dns_control_new(DnsControls *controls, const char *name, unsigned type, usec_t patience_usec);
+DnsControl *dns_control_free(DnsControl *control); /* NULL is fine */
+
+/* The lookup has ended badly. done is called once, within seconds, and never from within. */
+void dns_control_judge(DnsControl *control, LookupSymptom symptom, dns_control_done_t done, void *userdata);
+/* The blame by the replies so far. A lookup that has not ended counts as failed. */
+LookupBlame dns_control_expire(const DnsControl *control);
+/* The time since the lookup began, or 0 if the first server has shown that it is faster. */
+usec_t dns_control_own_delay(const DnsControl *control);

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "verdict/lookup.h"
+
+#include <assert.h>
+
+static bool is_denial(LookupReply reply) {
+        return reply == LOOKUP_NO_NAME || reply == LOOKUP_NO_DATA;
+}
+
+static bool is_answer(LookupReply reply) {
+        return reply == LOOKUP_FOUND || is_denial(reply);
+}
+
+static bool awaits_reply(const LookupEvidence *evidence) {
+        for (size_t i = 0; i < evidence->n_servers; i++)
+                for (size_t question = 0; question < _LOOKUP_QUESTION_MAX; question++)
+                        if (evidence->servers[i].replies[question] == LOOKUP_SILENT)
+                                return true;
+        return false;
+}
+
+LookupReach lookup_server_reach(const LookupServer *server) {
+        assert(server);
+
+        if (server->replies[LOOKUP_KNOWN] == LOOKUP_FOUND)
+                return LOOKUP_REACH_INTERNET;
+        if (server->reach == LOOKUP_REACH_UNKNOWN && server->replies[LOOKUP_NAME] == LOOKUP_FOUND &&
+                        is_denial(server->replies[LOOKUP_KNOWN]))
+                return LOOKUP_REACH_CLOSED;
+        return server->reach;
+}
+
+bool lookup_server_works(const LookupServer *server) {
+        assert(server);
+
+        if (is_answer(server->replies[LOOKUP_FRESH]))
+                return true;
+        /* A forwarder that has lost the internet still serves its own zones, whose aliases may lead
+         * there. */
+        if (server->reach == LOOKUP_REACH_INTERNET)
+                return false;
+        for (size_t question = LOOKUP_SIBLING; question <= LOOKUP_SIBLING_LAST; question++)
+                if (is_answer(server->replies[question]))
+                        return true;
+        return false;
+}
+
+/* A failure counts if a resolver that works has it, too. */
+static LookupBlame blame_failure(const LookupEvidence *evidence, bool is_final) {
+        bool is_confirmed = false;
+
+        for (size_t i = 0; i < evidence->n_servers; i++) {
+                const LookupServer *server = &evidence->servers[i];
+                LookupReply name = server->replies[LOOKUP_NAME];
+
+                if (name == LOOKUP_FOUND || name == LOOKUP_NO_DATA)
+                        return LOOKUP_BLAME_RESOLVER;
+                if (name != LOOKUP_REFUSED && (name != LOOKUP_SILENT || is_final))
+                        is_confirmed = is_confirmed || lookup_server_works(server);
+        }
+        if (is_confirmed)
+                return LOOKUP_BLAME_NAME;
+        return is_final ? LOOKUP_BLAME_RESOLVER : LOOKUP_BLAME_OPEN;
+}
+
+/* Whether a resolver that denies the name treats any other name differently. */
+static bool is_credible(const LookupServer *server, bool is_final) {
+        const LookupReply *replies = server->replies;
+
+        if (replies[LOOKUP_ROOT] == LOOKUP_FOUND || replies[LOOKUP_OTHER] == LOOKUP_FOUND)
+                return true;
+        if (server->reach == LOOKUP_REACH_CLOSED && replies[LOOKUP_OTHER] == LOOKUP_NOT_ASKED)
+                return true;
+        if (replies[LOOKUP_KNOWN] == LOOKUP_SILENT)
+                return is_final;
+        return replies[LOOKUP_KNOWN] != replies[LOOKUP_NAME] && replies[LOOKUP_KNOWN] != LOOKUP_GARBAGE;
+}
+
+/* A denial is an answer, so it counts unless the control questions discredit it. */
+static LookupBlame blame_denial(const LookupEvidence *evidence, bool is_final) {
+        bool is_discredited = false;
+
+        for (size_t i = 0; i < evidence->n_servers; i++) {
+                const LookupServer *server = &evidence->servers[i];
+                LookupReply name = server->replies[LOOKUP_NAME];
+
+                if (is_denial(name) && is_credible(server, is_final))
+                        return LOOKUP_BLAME_NAME;
+                is_discredited = is_discredited || is_answer(name) || name == LOOKUP_GARBAGE;
+        }
+        if (!is_final)
+                return LOOKUP_BLAME_OPEN;
+        return is_discredited ? LOOKUP_BLAME_RESOLVER : LOOKUP_BLAME_NAME;
+}
+
+LookupBlame lookup_blame(const LookupEvidence *evidence, LookupSymptom symptom, bool is_final) {
+        assert(evidence);
+
+        is_final = is_final || !awaits_reply(evidence);
+        return symptom == LOOKUP_DENIED ? blame_denial(evidence, is_final)
+                                        : blame_failure(evidence, is_final);
+}
