@@ -14,6 +14,7 @@ room_sources = files(
         'plan-peer.c',
         'plan-records.c',
         'plan-references.c',
+        'plan-replacement.c',
         'plan-window.c',
         'record.c',
         'value.c',

@@ -9,23 +9,33 @@
 #include "cluster/plan.h"
 #include "model/node-check.h"
 
-/* The new name, if the reference was the name of a node and no longer is. Otherwise NULL. */
-static const char *renamed_to(const Plan *plan, const Value *after, const char *reference) {
+typedef struct Renaming {
+        const Value *after;
+        const char *replaced_id; /* NULL: the nodes that the plan renames */
+        const char *name;        /* of the node that takes over */
+} Renaming;
+
+/* The new name, if the reference meant a node and no longer does. Otherwise NULL. */
+static const char *renamed_to(const Plan *plan, const Renaming *renaming, const char *reference) {
+        const Value *after = renaming->after;
         const Peer *peer = value_peer(after, value_node_id(plan->value, reference));
 
+        if (renaming->replaced_id)
+                return strcmp(reference, renaming->replaced_id) == 0 ? renaming->name : NULL;
         return peer && !value_peer(after, value_node_id(after, reference)) ? peer_name(peer) : NULL;
 }
 
-static void follow_renames(Plan *plan, const Value *after, const DocumentList *list, const Field *field) {
+static void follow_renames(
+                Plan *plan, const Renaming *renaming, const DocumentList *list, const Field *field) {
         size_t n;
-        Record *const *records = value_slice(after, record_kind_of(list->type), &n);
+        Record *const *records = value_slice(renaming->after, record_kind_of(list->type), &n);
 
         for (size_t i = 0; i < n; i++) {
                 char *const *references = *FIELD_AT(char **const, field, records[i]->object);
                 void *copy = NULL;
 
                 for (size_t k = 0; references && references[k]; k++) {
-                        const char *name = renamed_to(plan, after, references[k]);
+                        const char *name = renamed_to(plan, renaming, references[k]);
                         char **changed;
 
                         if (!name)
@@ -49,16 +59,19 @@ static bool changes(const Plan *plan, RecordKind kind) {
         return false;
 }
 
-static void follow_references(Plan *plan) {
-        _cleanup_(value_unrefp) Value *after = NULL;
+static void follow_references(Plan *plan, Renaming renaming) {
+        _cleanup_(value_unrefp) Value *after = value_apply(plan->value, plan->delta);
 
-        if (!changes(plan, RECORD_PEER))
-                return;
-        after = value_apply(plan->value, plan->delta);
+        renaming.after = after;
         for (const DocumentList *list = document_lists; list < document_lists + DOCUMENT_N_LISTS; list++)
                 for (size_t i = 0; i < list->type->n_fields; i++)
                         if (list->type->fields[i].flags & FIELD_NODES)
-                                follow_renames(plan, after, list, &list->type->fields[i]);
+                                follow_renames(plan, &renaming, list, &list->type->fields[i]);
+}
+
+void plan_follow_replaced(Plan *plan, const char *node_id, const char *name) {
+        if (node_id)
+                follow_references(plan, (Renaming){ .replaced_id = node_id, .name = name });
 }
 
 /* ---- the checks of nodes ---- */
@@ -155,9 +168,12 @@ static void follow_checks(Plan *plan) {
 void plan_follow_nodes(Plan *plan) {
         unsigned n_ops = plan->delta->ops->len;
 
-        follow_references(plan);
+        if (changes(plan, RECORD_PEER))
+                follow_references(plan, (Renaming){});
         if (changes(plan, RECORD_PEER) || changes(plan, RECORD_CHECK))
                 follow_checks(plan);
         if (plan->delta->ops->len > n_ops)
                 plan_update_references(plan);
+        if (changes(plan, RECORD_PEER))
+                plan_replacements(plan);
 }

@@ -65,6 +65,10 @@ bool plan_add_peer(Plan *plan, Peer *peer_consumed);
 /* Adds what follows from the planned change for the objects that refer to nodes, and for the checks of
  * nodes. */
 void plan_follow_nodes(Plan *plan);
+/* Keeps what referred to a removed node, and passes it on to a new voter of the same name. */
+void plan_replacements(Plan *plan);
+/* Replaces the ID of a removed node by the name of its successor, in all lists of nodes. */
+void plan_follow_replaced(Plan *plan, const char *node_id, const char *name);
 /* Plans the entries for the checks of nodes and removes them from the document. A missing entry is an
  * unedited one. */
 void plan_node_entries(Plan *plan, Document *document);

@@ -9,11 +9,12 @@
 #include "cluster/change.h"
 #include "config/newer.h"
 #include "model/document-list.h"
+#include "model/replacement.h"
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
                 "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
-                "newer");
+                "replacement", "newer");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -62,6 +63,7 @@ static const struct {
         [RECORD_CERTIFICATE] = { &certificate_type, offsetof(Certificate, check_id) },
         [RECORD_BEAT] = { &beat_type, offsetof(Beat, check_id) },
         [RECORD_INVITATION] = { &invitation_type, offsetof(Invitation, id) },
+        [RECORD_REPLACEMENT] = { &replacement_type, offsetof(Replacement, name) },
 };
 
 const ObjectType *record_object_type(RecordKind kind) {

@@ -29,6 +29,7 @@ typedef enum RecordKind {
         RECORD_WINDOW,      /* Maintenance, by id */
         RECORD_BEAT,        /* Beat, by check_id */
         RECORD_INVITATION,  /* Invitation, by id */
+        RECORD_REPLACEMENT, /* Replacement, by name */
         RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
         _RECORD_KIND_MAX
 } RecordKind;

@@ -20,6 +20,7 @@ room_sources = files(
         'observation.c',
         'peer.c',
         'plugin-output.c',
+        'replacement.c',
         'run.c',
         'preset.c',
         'setting.c',
