@@ -402,6 +402,7 @@ usec_t consensus_election_timeout(const Consensus *c) {
 
 void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerLife *ret) {
         const LivePeer *peer = liveness_find(&c->liveness, node);
+        const Peering *peering = peering_find(c, node);
         bool self = strcmp(node, c->node_id) == 0;
 
         *ret = (PeerLife){
@@ -410,6 +411,7 @@ void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerL
                               : peer ? peer->last_heard
                                      : 0,
                 .problem = view_problem(c, now, node),
+                .problem_since = peering ? peering->problem_since : 0,
                 .hosts = view_two_hosts(c, now, node),
         };
 }

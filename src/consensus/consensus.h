@@ -83,13 +83,16 @@ uint64_t consensus_committed_term(const Consensus *c);
 uint64_t consensus_committed_seq(const Consensus *c);
 usec_t consensus_election_timeout(const Consensus *c); /* the current E */
 bool consensus_disk_failed(const Consensus *c);        /* writes fail or hang */
+/* A peer rejects this node as removed. After a recovery, too few peers may be left to confirm that. */
+bool consensus_is_rejected(const Consensus *c, usec_t now);
 
 /* The liveness of a node, as this node sees it. */
 typedef struct PeerLife {
-        bool live;           /* a message arrived within dead_after; always true for this node */
-        usec_t last_heard;   /* CLOCK_BOOTTIME; 0: never */
-        PeerProblem problem; /* why it does not count though it is live */
-        const char *hosts;   /* of PEER_PROBLEM_TWO_HOSTS; borrowed until the next step */
+        bool live;            /* a message arrived within dead_after; always true for this node */
+        usec_t last_heard;    /* CLOCK_BOOTTIME; 0: never */
+        PeerProblem problem;  /* why it does not count though it is live */
+        usec_t problem_since; /* CLOCK_BOOTTIME, without a break; 0: not yet noted */
+        const char *hosts;    /* of PEER_PROBLEM_TWO_HOSTS; borrowed until the next step */
 } PeerLife;
 void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerLife *ret);
 /* Returns NULL if this node may act for a peer that claims to lead in `term`, otherwise the reason. The peer

@@ -232,6 +232,11 @@ void lease_step(Consensus *c) {
                 election_step_down(c);
                 return;
         }
+        /* It can commit nothing, but its pings would keep the others from electing a leader that can. */
+        if (storage_hangs(c) && value_n_voters(c->memory.accepted.value) > 2) {
+                election_step_down(c);
+                return;
+        }
         if (c->now >= c->ping_next || !c->commit_announced)
                 lease_ping_all(c);
         view_refute(c, c->known_committed);

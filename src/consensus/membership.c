@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Promotion, handover and removal. A joining peer becomes a voter once it is live and has the current value
- * on disk. The leader hands over if a smaller node ID has been live for a while, or before its own removal.
- * It steps down before it sends the handover, and never leads again in that term. */
+ * on disk, and is withdrawn if that takes too long. The leader hands over if a smaller node ID has been live
+ * for a while, or before its own removal. It steps down before it sends the handover, and never leads again
+ * in that term. */
 
 #include <string.h>
 
@@ -31,21 +32,42 @@ bool membership_leave(Consensus *c) {
         return false;
 }
 
-static void promote(Consensus *c, const Peer *peer) {
-        Change change = { .kind = CHANGE_PROMOTE };
-        g_autofree char *id = NULL;
+static void propose(Consensus *c, ChangeKind kind, const Peer *peer, const char *cause) {
+        g_autofree char *id = g_strdup_printf("%s %s %" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT,
+                        change_kind_to_string(kind), peer->node_id, c->memory.accepted.at.term,
+                        c->memory.accepted.at.seq);
+        const Change change = {
+                .id = id,
+                .kind = kind,
+                .target = peer->node_id,
+                .cause = (char *) cause,
+                .origin = c->node_id,
+                /* not earlier than the peer's admission */
+                .asked_at = value_meta(c->memory.accepted.value)->updated_at,
+        };
 
-        if (!peer->joining || !is_current(c, peer->node_id))
-                return;
-        id = g_strdup_printf("promote %s %" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT, peer->node_id,
-                        c->memory.accepted.at.term, c->memory.accepted.at.seq);
-        change.id = id;
-        change.target = peer->node_id;
-        change.cause = (char *) "joined";
-        change.origin = c->node_id;
-        /* not earlier than the peer's admission */
-        change.asked_at = value_meta(c->memory.accepted.value)->updated_at;
         batch_enqueue(c, &change, NULL);
+}
+
+/* The node that began the join undoes it after timing.join, unless that node has crashed. */
+static bool is_abandoned(Consensus *c, const Peer *peer) {
+        Peering *peering = peering_get(c, peer->node_id);
+
+        if (peering->join_since == 0 || peering->join_revision != peer->revision) {
+                peering->join_revision = peer->revision;
+                peering->join_since = c->now;
+        }
+        return c->now - peering->join_since > 2 * c->timing.join &&
+               c->now - c->lead_since > c->timing.dead_after;
+}
+
+static void finish_join(Consensus *c, const Peer *peer) {
+        if (!peer->joining)
+                return;
+        if (is_current(c, peer->node_id))
+                propose(c, CHANGE_PROMOTE, peer, "joined");
+        else if (is_abandoned(c, peer))
+                propose(c, CHANGE_WITHDRAW, peer, "abandoned join");
 }
 
 static bool may_lead(const Consensus *c, const char *node_id) {
@@ -102,7 +124,7 @@ void membership_step(Consensus *c) {
         if (!replication_is_ready(c) || !g_queue_is_empty(&c->queue) || !consensus_acts(c, c->now))
                 return;
 
-        consensus_each_peer(c, promote);
+        consensus_each_peer(c, finish_join);
         if (!g_queue_is_empty(&c->queue))
                 return;
 
@@ -178,6 +200,14 @@ void membership_receive_removed(Consensus *c, const char *from, const Removed *r
         effect->seq = removed->version;
         effect->gained = c->removed;
         consensus_emit(c, effect, /* immediate= */ true);
+}
+
+/* A peer that still sends heartbeats to this node does not mean it. */
+bool consensus_is_rejected(const Consensus *c, usec_t now) {
+        FOREACH (const Peering, peering, c->peerings)
+                if (peering->says_removed && !liveness_last_said(&c->liveness, now, peering->node_id))
+                        return true;
+        return false;
 }
 
 bool membership_answer_barred(Consensus *c, const char *from) {

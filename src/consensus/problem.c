@@ -5,6 +5,17 @@
 
 DEFINE_STRTAB(peer_problem, PeerProblem, "", "disk", "rolled-back", "two-hosts");
 
+const char *peer_problem_summary(PeerProblem problem) {
+        static const char *const summaries[_PEER_PROBLEM_MAX] = {
+                [PEER_PROBLEM_NONE] = "",
+                [PEER_PROBLEM_DISK] = "disk full or failing",
+                [PEER_PROBLEM_ROLLED_BACK] = "old state, confirmed changes were lost",
+                [PEER_PROBLEM_TWO_HOSTS] = "two hosts use one identity",
+        };
+
+        return summaries[problem];
+}
+
 void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hosts, char **ret_text,
                 char **ret_remedy) {
         assert(peer);

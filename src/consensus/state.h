@@ -63,10 +63,13 @@ typedef struct Peering {
         Stamp echo_durable;   /* its durable value at that time */
         usec_t handover_next; /* earliest next handover to it */
         unsigned handover_failures;
-        usec_t served_at;      /* when it was last sent a value it fetched */
-        usec_t implausible_at; /* when an implausible message was last reported; 0: never */
-        uint64_t led;          /* the last term in which this node followed it; 0: none */
-        bool says_removed;     /* it reported that this node was removed */
+        usec_t served_at;       /* when it was last sent a value it fetched */
+        usec_t implausible_at;  /* when an implausible message was last reported; 0: never */
+        uint64_t led;           /* the last term in which this node followed it; 0: none */
+        usec_t problem_since;   /* when this node first saw it with a problem; 0: it has none */
+        uint64_t join_revision; /* of its record while it is joining */
+        usec_t join_since;      /* when this node, as leader, first saw that revision */
+        bool says_removed;      /* it reported that this node was removed */
 } Peering;
 
 /* A change at the leader. */
@@ -210,6 +213,7 @@ void storage_step(Consensus *c); /* ends each step: starts a write, holds or emi
 void storage_persisted(Consensus *c, uint64_t number, int error);
 void storage_release(Consensus *c); /* drops the held effects */
 bool storage_has_term(const Consensus *c);
+bool storage_hangs(const Consensus *c); /* for so long that another node should lead */
 usec_t storage_deadline(const Consensus *c);
 
 /* plausibility.c: reports an implausible message and returns false. binds: this node may adopt its

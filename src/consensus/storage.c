@@ -15,6 +15,7 @@
 #include "consensus/state.h"
 
 #define STUCK_USEC (10 * USEC_PER_SEC) /* a write that takes longer is reported as a failure */
+#define HANGS_USEC (30 * USEC_PER_SEC)
 
 void stamped_set(Stamped *stamped, Stamp at, Value *value) {
         Value *old = stamped->value;
@@ -45,6 +46,10 @@ bool hard_equal(const Hard *a, const Hard *b) {
 
 bool consensus_disk_failed(const Consensus *c) {
         return c->disk_failed || (c->flight_write.number > 0 && c->now - c->flight_since > STUCK_USEC);
+}
+
+bool storage_hangs(const Consensus *c) {
+        return c->flight_write.number > 0 && c->now - c->flight_since > HANGS_USEC;
 }
 
 bool storage_has_term(const Consensus *c) {

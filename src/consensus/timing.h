@@ -14,6 +14,7 @@ typedef struct ClusterTiming {
         usec_t dead_after;  /* of silence */
         usec_t settle;      /* continuous uptime before a smaller node ID gets a handover */
         usec_t fetch_again; /* between two requests for a committed value */
+        usec_t join;        /* how long a node may take to join */
 } ClusterTiming;
 
 #define CLUSTER_TIMING_DEFAULT                                                                              \
@@ -24,5 +25,6 @@ typedef struct ClusterTiming {
                         .heartbeat = 1 * USEC_PER_SEC,                                                      \
                         .dead_after = 4 * USEC_PER_SEC,                                                     \
                         .settle = 2 * USEC_PER_MINUTE,                                                      \
+                        .join = USEC_PER_MINUTE,                                                            \
                         .fetch_again = 1 * USEC_PER_SEC,                                                    \
         })

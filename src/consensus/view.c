@@ -165,15 +165,27 @@ static void look_for_two_hosts(Consensus *c, const Peer *peer) {
         }
 }
 
+static void note_problem(Consensus *c, const Peer *peer) {
+        Peering *peering = peering_get(c, peer->node_id);
+
+        peering->problem_since =
+                        view_problem(c, c->now, peer->node_id) ? peering->problem_since ?: c->now : 0;
+}
+
+static void look_at(Consensus *c, const Peer *peer) {
+        look_for_two_hosts(c, peer);
+        note_problem(c, peer);
+}
+
 /* Runs once per heartbeat, before the election step. */
 void view_identities_step(Consensus *c) {
         const Peer *self = value_peer(c->memory.accepted.value, c->node_id);
 
         if (c->now < c->heartbeat_next)
                 return;
-        consensus_each_peer(c, look_for_two_hosts);
+        consensus_each_peer(c, look_at);
         if (self)
-                look_for_two_hosts(c, self);
+                look_at(c, self);
 }
 
 void view_heartbeat(Consensus *c, const char *from, Heartbeat *heartbeat_consumed) {

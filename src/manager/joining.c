@@ -178,7 +178,7 @@ static void roll_back(Addition *addition) {
         manager_change(addition->joining->manager,
                         peer_change(may_have_adopted ? CHANGE_REMOVE : CHANGE_WITHDRAW, addition->node_id,
                                         NULL),
-                        now_boottime() + timing()->invite, /* done= */ NULL, NULL);
+                        now_boottime() + timing()->cluster.join, /* done= */ NULL, NULL);
 }
 
 static void addition_failed(Addition *addition, ChangeOutcome outcome, const char *text) {
@@ -359,7 +359,7 @@ static void start_first(Joining *joining) {
         if (!addition || addition->deadline > 0) /* already started */
                 return;
 
-        addition->deadline = now_boottime() + timing()->invite;
+        addition->deadline = now_boottime() + timing()->cluster.join;
         (void) timer_arm(m->event, &joining->deadline, addition->deadline, TIMER_RELAXED, on_deadline,
                         joining);
         if (!*manager_master(m)) {

@@ -34,7 +34,7 @@ static const struct {
         { "no-quorum-again", &current.rules.no_quorum_again },
         { "reboot", &current.rules.reboot },
         { "heartbeat-url", &current.rules.heartbeat_url },
-        { "invite", &current.invite },
+        { "invite", &current.cluster.join },
 };
 
 const Timing *timing(void) {
@@ -44,7 +44,6 @@ const Timing *timing(void) {
                         .cluster = CLUSTER_TIMING_DEFAULT,
                         .verdict = verdict_timing_default,
                         .rules = rule_timing_default,
-                        .invite = USEC_PER_MINUTE,
                 };
                 is_set = true;
         }

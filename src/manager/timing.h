@@ -12,7 +12,6 @@ typedef struct Timing {
         ClusterTiming cluster;
         VerdictTiming verdict;
         RuleTiming rules;
-        usec_t invite; /* the timeout of "quctl node add" */
         usec_t master_target;
 } Timing;
 
