@@ -21,12 +21,12 @@
 #include "manager/node-journal.h"
 #include "manager/peers.h"
 #include "manager/prober.h"
+#include "manager/quorum-file.h"
 #include "manager/random.h"
 #include "manager/rotation.h"
 #include "manager/targets.h"
 #include "manager/test-messages.h"
 #include "manager/timing.h"
-#include "store/file.h"
 #include "transport/transport.h"
 
 #define TURN_USEC (10 * USEC_PER_MSEC)
@@ -66,49 +66,6 @@ static void start_write(Manager *m, ConsensusWrite *write_consumed) {
         *writing = (Writing){ .manager = m, .number = write_consumed->number };
         peers_allow_next_keys(m);
         store_submit(m->store, write_consumed, on_written, writing);
-}
-
-/* ---- what the core keeps outside the cluster state ---- */
-
-typedef struct Keeping {
-        char *path, *text;
-        int error;
-} Keeping;
-
-static char *kept_path(const Manager *m) {
-        return g_build_filename(m->files->paths->state_dir, FILE_QUORUM, NULL);
-}
-
-static char *read_kept(const Manager *m) {
-        g_autofree char *path = kept_path(m);
-        char *text;
-        size_t size;
-
-        return file_read(path, DOCUMENT_MAX_BYTES, &text, &size) < 0 ? NULL : text;
-}
-
-static void write_kept(void *userdata) {
-        Keeping *keeping = userdata;
-
-        keeping->error = file_replace(keeping->path, keeping->text, strlen(keeping->text), 0600);
-}
-
-static void on_kept(void *userdata, int error) {
-        g_autofree Keeping *keeping = userdata;
-
-        if (keeping->error < 0)
-                journal_event(EVENT_WARNING, NULL,
-                                "Cannot write %s: %s. After a restart, a notification about the quorum may "
-                                "be repeated or missing.",
-                                keeping->path, g_strerror(-keeping->error));
-        g_free(keeping->path);
-        g_free(keeping->text);
-}
-
-static void keep(Manager *m, char *text_consumed) {
-        const Keeping keeping = { kept_path(m), text_consumed };
-
-        store_run(m->store, write_kept, on_kept, g_memdup2(&keeping, sizeof keeping));
 }
 
 /* ---- commits ---- */
@@ -181,7 +138,7 @@ static void run_effect(Manager *m, CoreEffect *effect) {
                 m->inhibitor_fd = close_fd(m->inhibitor_fd);
                 return;
         case CORE_KEEP:
-                keep(m, TAKE_PTR(effect->text));
+                quorum_file_write(m, TAKE_PTR(effect->text));
                 return;
         case CORE_QUORUM_ATTEMPTED:
                 announce_deliveries(m, /* old= */ NULL, effect->notice->object, m->value, m->value);
@@ -272,12 +229,13 @@ void core_loop_defer(Manager *m) {
 /* ---- lifecycle ---- */
 
 void core_loop_start(Manager *m, Store *store, const Durable *durable) {
-        g_autofree char *kept = read_kept(m);
+        g_autofree char *kept = NULL;
 
         assert(m);
         assert(!m->core);
 
         m->store = store;
+        kept = quorum_file_open(m);
         m->core = core_new(&(CoreSetup){ .node_id = manager_node_id(m),
                                            .seed = random_uint64(),
                                            .incarnation = m->incarnation,

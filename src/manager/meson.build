@@ -29,6 +29,7 @@ room_sources = files(
         'peers.c',
         'poll.c',
         'prober.c',
+        'quorum-file.c',
         'quota.c',
         'random.c',
         'reach.c',
