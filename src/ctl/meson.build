@@ -11,6 +11,7 @@ room_sources = files(
         'fields.c',
         'id-prefix.c',
         'json.c',
+        'live-node.c',
         'options.c',
         'pager.c',
         'presets.c',

@@ -4,18 +4,24 @@
 #include "config/host.h"
 #include "ctl/call.h"
 #include "ctl/json.h"
+#include "ctl/live-node.h"
 #include "ctl/pager.h"
 #include "ctl/table.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
 #include "model/invitation.h"
 
-static const Flag invite_flags[] = {
-        { .name = "for",
-                        .type = FLAG_TEXT,
-                        .value = "DURATION",
-                        .standard = "1h",
-                        .help = "Set how long the token is valid" },
+#define FLAG_FOR                                                                                            \
+        {                                                                                                   \
+                .name = "for", .type = FLAG_TEXT, .value = "DURATION", .standard = "1h",                    \
+                .help = "Set how long the token is valid"                                                   \
+        }
+
+static const Flag invite_flags[] = { FLAG_FOR, {} };
+
+static const Flag replace_flags[] = {
+        FLAG_FOR,
+        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Remove a live node without asking" },
         {},
 };
 
@@ -38,7 +44,9 @@ static ExitStatus run_invite(Context *context, const Arguments *arguments) {
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
-        status = daemon_call(context, context->verb->method, json, &answer);
+        status = old ? live_node_confirm(context, arguments) : STATUS_DONE;
+        if (status == STATUS_DONE)
+                status = daemon_call(context, context->verb->method, json, &answer);
         if (status != STATUS_DONE || context->json != JSON_OFF)
                 return status;
 
@@ -67,8 +75,9 @@ const Verb verb_node_replace = {
         .name = "node replace",
         .args = "ID|NAME",
         .help = "Remove a node and invite a host in its place",
-        .more = "The node is removed at once, and all other invitations are withdrawn.\n",
-        .flags = invite_flags,
+        .more = "The node is removed at once, and all other invitations are withdrawn.\n"
+                "The new node takes over its name, dependencies, windows and settings.\n",
+        .flags = replace_flags,
         .listed_by = "ListPeers",
         .method = "ReplaceNode",
         .run = run_invite,

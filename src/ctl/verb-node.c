@@ -5,6 +5,7 @@
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/json.h"
+#include "ctl/live-node.h"
 #include "ctl/pager.h"
 #include "ctl/show.h"
 #include "ctl/text.h"
@@ -147,12 +148,19 @@ const Verb verb_node_edit = {
         .run = change_edit,
 };
 
+static const Flag node_remove_flags[] = {
+        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Remove a live node without asking" },
+        {},
+};
+
 static ExitStatus run_remove(Context *context, const Arguments *arguments) {
         g_autofree char *json = client_arguments("node_id", arguments_word(arguments, 0), NULL);
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
-        status = daemon_call(context, "RemoveNode", json, &answer);
+        status = live_node_confirm(context, arguments);
+        if (status == STATUS_DONE)
+                status = daemon_call(context, "RemoveNode", json, &answer);
         if (status != STATUS_DONE)
                 return status;
         inform(context, "removed %s (cluster version now %" G_GUINT64_FORMAT ")",
@@ -165,6 +173,8 @@ const Verb verb_node_remove = {
         .name = "node remove",
         .args = "ID|NAME",
         .help = "Remove a node and block its key",
+        .more = "In a terminal, the command asks before it removes a live node.\n",
+        .flags = node_remove_flags,
         .listed_by = "ListPeers",
         .method = "RemoveNode",
         .run = run_remove,
@@ -198,7 +208,7 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
                 inform(context,
                                 "If the node is still listed in a cluster, run \"quctl node remove %s\" on "
                                 "another node.",
-                                node->name);
+                                node->node_id);
         }
         return status;
 }
