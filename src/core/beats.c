@@ -247,6 +247,13 @@ void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
 
 /* ---- votes ---- */
 
+bool beats_is_waiting(const Core *core, const char *check_id) {
+        const BeatWatch *watch = g_tree_lookup(core->beats->watches, check_id);
+        const Beat *beat = watch ? watch->next.beat ?: watch->sending.beat : NULL;
+
+        return beat && !beat->failed;
+}
+
 /* When the last beat was, by this node's clock. */
 static usec_t last_beat_at(const BeatWatch *watch, Instant now) {
         usec_t latest = usec_sub(now.realtime, usec_add(now.boottime - watch->seen_at, watch->last->delay));

@@ -16,4 +16,5 @@ room_sources = files(
         'shutdown.c',
         'target-plan.c',
         'test-messages.c',
+        'unconfirmed.c',
 )

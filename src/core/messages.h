@@ -23,7 +23,8 @@ DECLARE_OBJECT(HeartbeatResult, heartbeat_result);
 
 /* It is always about the sender, and the master chooses the duration. */
 typedef struct ShutdownParams {
-        bool active; /* false: the node is back, or its shutdown was cancelled */
+        bool active;         /* false: the node is back, or its shutdown was cancelled */
+        usec_t announced_at; /* CLOCK_REALTIME of the sender; the same in each repeat */
 } ShutdownParams;
 DECLARE_OBJECT(ShutdownParams, shutdown_params);
 

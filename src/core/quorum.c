@@ -9,10 +9,13 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "core/state.h"
+#include "core/unconfirmed.h"
 #include "wire/codec.h"
 
 #define PENDING_MAX 1024
 #define SENDING_MAX 16
+#define NAMES_SHOWN_MAX 5
+#define LOOK_USEC (2 * USEC_PER_SEC) /* between two looks at the failing checks */
 
 /* One notification to one recipient. After a restart it is due at once. */
 typedef struct Pending {
@@ -28,10 +31,14 @@ struct Quorum {
         usec_t reported_at; /* CLOCK_REALTIME */
         char **alerts;      /* IDs of those that get QUORUM */
         GPtrArray *pending; /* in order */
+        char **checks;      /* IDs of failing checks that were reported */
 
         /* not stored; CLOCK_BOOTTIME */
         usec_t lost_at; /* USEC_INFINITY: there is a master */
         usec_t report_at;
+        usec_t update_at; /* the earliest report of further failing checks */
+        usec_t look_at;
+        Unconfirmed *unconfirmed; /* NULL: there is a master */
         usec_t send_at;
         bool changed;
 };
@@ -48,6 +55,7 @@ static const Field quorum_fields[] = {
         FIELD(Quorum, reported_at, FIELD_TIME),
         FIELD(Quorum, alerts, FIELD_STRV, .max = ALERTS_MAX),
         FIELD(Quorum, pending, FIELD_LIST, .object = &pending_type, .max = PENDING_MAX),
+        FIELD(Quorum, checks, FIELD_STRV, .max = CHECKS_MAX),
 };
 const ObjectType quorum_type = OBJECT_TYPE(Quorum, "quorum", quorum_fields);
 
@@ -61,25 +69,51 @@ Quorum *quorum_new(const char *node_id, const char *kept) {
                 quorum->node_id = g_strdup(node_id);
         }
         quorum->pending = quorum->pending ?: object_list_new(&pending_type);
-        quorum->lost_at = quorum->report_at = USEC_INFINITY;
+        quorum->lost_at = quorum->report_at = quorum->look_at = USEC_INFINITY;
         quorum->send_at = quorum->pending->len > 0 ? 0 : USEC_INFINITY;
         return quorum;
 }
 
 Quorum *quorum_free(Quorum *quorum) {
+        if (quorum)
+                (void) unconfirmed_free(quorum->unconfirmed);
         return object_free(&quorum_type, quorum);
 }
 
 /* ---- what to say ---- */
 
-/* "a", "a and b", "a, b and c" */
+/* "a", "a and b", "a, b and c", "a, b, c, d and 3 more" */
 static void append_names(GString *text, const char *prefix, const GPtrArray *names) {
-        for (unsigned i = 0; i < names->len; i++)
+        unsigned n = names->len > NAMES_SHOWN_MAX ? NAMES_SHOWN_MAX - 1 : names->len;
+
+        for (unsigned i = 0; i < n; i++)
                 g_string_append_printf(text, "%s%s",
                                 i == 0               ? prefix
                                 : i + 1 < names->len ? ", "
                                                      : " and ",
                                 (const char *) g_ptr_array_index(names, i));
+        if (n < names->len)
+                g_string_append_printf(text, " and %u more", names->len - n);
+}
+
+static PeerProblem problem_of(const Core *core, Instant now, const char *node_id) {
+        PeerLife life;
+
+        consensus_peer_life(core->consensus, now.boottime, node_id, &life);
+        return life.problem;
+}
+
+static void append_uncounted(GString *text, const Core *core, Instant now, PeerProblem problem) {
+        g_autoptr(GPtrArray) peers = value_in_order(core->value, RECORD_PEER), names = g_ptr_array_new();
+
+        FOREACH (const Peer, peer, peers)
+                if (!peer->joining && problem_of(core, now, peer->node_id) == problem)
+                        g_ptr_array_add(names, (char *) peer_name(peer));
+        if (names->len == 0)
+                return;
+        append_names(text, text->len > 0 ? "; " : "", names);
+        g_string_append_printf(text, " %s not count: %s", names->len == 1 ? "does" : "do",
+                        peer_problem_summary(problem));
 }
 
 static Transition *describe(const Core *core, Instant now, bool is_lost) {
@@ -98,8 +132,8 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
         }
         append_names(text, "reaches ", heard);
         append_names(text, heard->len > 0 ? ", not " : "cannot reach ", silent);
-        if (consensus_disk_failed(core->consensus))
-                g_string_append_printf(text, "%scannot write to its disk", text->len > 0 ? "; " : "");
+        for (PeerProblem problem = PEER_PROBLEM_NONE + 1; problem < _PEER_PROBLEM_MAX; problem++)
+                append_uncounted(text, core, now, problem);
         detail = text_clean(is_lost ? text->str : "", DETAIL_MAX_BYTES);
         return transition_copy(&(Transition){
                         .check = &(Check){ .id = core->node_id, .name = name, .type = CHECK_NODE },
@@ -120,6 +154,13 @@ static bool is_to(const Pending *pending, const char *alert_id, const char *addr
                g_strcmp0(pending->recipient->address, address) == 0;
 }
 
+static bool is_about(const Pending *pending, NoticeEvent event) {
+        FOREACH (const NoticeItem, item, pending->notice->items)
+                if (item->event == event)
+                        return true;
+        return false;
+}
+
 /* A new incident begins. The recipient may know of the oldest pending one, so that stays up to its
  * QUORUM. */
 static void drop_superseded(Quorum *quorum, const char *alert_id, const char *address) {
@@ -133,12 +174,26 @@ static void drop_superseded(Quorum *quorum, const char *alert_id, const char *ad
                 if (has_ended)
                         (void) object_free(&pending_type, g_ptr_array_remove_index(quorum->pending, i--));
                 else
-                        FOREACH (const NoticeItem, item, pending->notice->items)
-                                has_ended = item->event == NOTICE_QUORUM;
+                        has_ended = is_about(pending, NOTICE_QUORUM);
         }
 }
 
-static void enqueue(Quorum *quorum, const Alert *alert, const Transition *transition, NoticeEvent event) {
+/* A newer NO QUORUM replaces one that waits behind another, so that updates do not pile up. */
+static void drop_outdated(Quorum *quorum, const char *alert_id, const char *address) {
+        Pending *last = NULL;
+        unsigned n = 0;
+
+        FOREACH (Pending, pending, quorum->pending)
+                if (is_to(pending, alert_id, address)) {
+                        last = pending;
+                        n = is_about(pending, NOTICE_NO_QUORUM) ? n + 1 : 0;
+                }
+        if (n > 1 && g_ptr_array_remove(quorum->pending, last))
+                (void) object_free(&pending_type, last);
+}
+
+static void enqueue(Quorum *quorum, const Alert *alert, const Transition *transition, NoticeEvent event,
+                const char *note) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
         NoticeItem *item;
         Notice bare;
@@ -150,18 +205,50 @@ static void enqueue(Quorum *quorum, const Alert *alert, const Transition *transi
         item->incident = g_strdup_printf(
                         "quorum-%.8s-%" G_GUINT64_FORMAT, quorum->node_id, quorum->since / USEC_PER_SEC);
         item->since = quorum->since;
+        item->note = g_strdup(note);
         bare = *notice;
         bare.recipients = NULL;
         FOREACH (Recipient, recipient, notice->recipients) {
                 if (event == NOTICE_NO_QUORUM && quorum->reported_at == 0)
                         drop_superseded(quorum, alert->id, recipient->address);
+                else if (event == NOTICE_NO_QUORUM)
+                        drop_outdated(quorum, alert->id, recipient->address);
                 if (quorum->pending->len < PENDING_MAX)
                         g_ptr_array_add(quorum->pending,
                                         object_copy(&pending_type, &(Pending){ &bare, recipient }));
         }
 }
 
-static void report(Core *core, Instant now, bool is_lost) {
+typedef enum Report {
+        REPORT_LOST,   /* the first NO QUORUM, or its daily repeat */
+        REPORT_UPDATE, /* NO QUORUM again, for the alerts of checks that have begun to fail */
+        REPORT_BACK
+} Report;
+
+static bool can_send(const Core *core, const Alert *alert) {
+        return !alert->disabled && !value_find(core->value, RECORD_ALERT, alert->id)->newer &&
+               peer_is_among(value_peer(core->value, core->node_id), alert->senders);
+}
+
+/* Returns whether the alert is notified. Only its failing checks concern an alert that is not a default. */
+static bool report_to(Core *core, const Alert *alert, const Transition *transition, Report kind) {
+        Quorum *quorum = core->quorum;
+        g_autofree char *note =
+                        kind == REPORT_BACK ? NULL : unconfirmed_describe(quorum->unconfirmed, alert);
+        bool is_due = strv_has(quorum->alerts, alert->id);
+
+        if (kind == REPORT_LOST)
+                is_due = is_due || (can_send(core, alert) && (alert->is_default || note));
+        else if (kind == REPORT_UPDATE)
+                is_due = can_send(core, alert) && unconfirmed_has_new(quorum->unconfirmed, alert);
+        if (is_due)
+                enqueue(quorum, alert, transition, kind == REPORT_BACK ? NOTICE_QUORUM : NOTICE_NO_QUORUM,
+                                note);
+        return is_due;
+}
+
+static void report(Core *core, Instant now, Report kind) {
+        const bool is_lost = kind != REPORT_BACK;
         _cleanup_(transition_freep) Transition *transition = describe(core, now, is_lost);
         g_autoptr(GPtrArray) alerts = value_in_order(core->value, RECORD_ALERT);
         g_autoptr(GStrvBuilder) notified = g_strv_builder_new();
@@ -170,60 +257,100 @@ static void report(Core *core, Instant now, bool is_lost) {
 
         effect->gained = !is_lost;
         effect->text = g_strdup(transition->detail);
-        FOREACH (const Alert, alert, alerts) {
-                bool applies = is_lost && alert->is_default && !alert->disabled &&
-                               !value_find(core->value, RECORD_ALERT, alert->id)->newer &&
-                               peer_is_among(value_peer(core->value, core->node_id), alert->senders);
-
-                if (!applies && !strv_has(quorum->alerts, alert->id))
-                        continue;
-                enqueue(quorum, alert, transition, is_lost ? NOTICE_NO_QUORUM : NOTICE_QUORUM);
-                g_strv_builder_add(notified, alert->id);
-        }
+        FOREACH (const Alert, alert, alerts)
+                if (report_to(core, alert, transition, kind) || strv_has(quorum->alerts, alert->id))
+                        g_strv_builder_add(notified, alert->id);
         g_strfreev(quorum->alerts);
         quorum->alerts = is_lost ? g_strv_builder_end(notified) : NULL;
+        g_strfreev(quorum->checks);
+        quorum->checks = is_lost ? unconfirmed_take(quorum->unconfirmed) : NULL;
+        quorum->update_at = usec_add(now.boottime, core->timing.node_silent);
+        quorum->send_at = 0;
+        quorum->changed = true;
+        if (kind == REPORT_UPDATE)
+                return;
         quorum->reported_at = is_lost ? now.realtime : 0;
         FOREACH (Pending, pending, quorum->pending) /* the network may be back, too */
                 pending->due = 0;
-        quorum->send_at = 0;
-        quorum->changed = true;
 }
 
 /* ---- when to say it ---- */
 
-static bool has_master(const Core *core, Instant now) {
+/* A master keeps its lease while disks hang, although it can commit nothing. */
+static bool has_quorum(const Core *core, Instant now) {
         const char *leader = consensus_leader(core->consensus);
+        size_t n = value_n_voters(core->value), n_counting = 0, n_problems = 0;
 
-        return strcmp(leader, core->node_id) == 0 ? core_is_master(core, now) : *leader != '\0';
+        if (strcmp(leader, core->node_id) == 0 ? !core_is_master(core, now) : *leader == '\0')
+                return false;
+        for (size_t i = 0; i < n; i++) {
+                const char *voter = value_voter(core->value, i);
+                PeerLife life;
+
+                consensus_peer_life(core->consensus, now.boottime, voter, &life);
+                n_problems += life.problem != PEER_PROBLEM_NONE;
+                /* The master may reach a node that this node does not. */
+                n_counting += life.problem == PEER_PROBLEM_NONE &&
+                              (life.live || strcmp(leader, core->node_id) != 0);
+        }
+        return n_problems == 0 || n_counting * 2 > n;
+}
+
+/* Only a cluster with a master can have removed this node. */
+static bool is_outside(const Core *core, Instant now) {
+        return core->removed || consensus_is_rejected(core->consensus, now.boottime) ||
+               value_voter_rank(core->value, core->node_id) < 0;
+}
+
+static void end_loss(Core *core, Instant now) {
+        Quorum *quorum = core->quorum;
+
+        if (quorum->since > 0)
+                report(core, now, REPORT_BACK);
+        quorum->since = 0;
+        quorum->lost_at = quorum->report_at = quorum->look_at = USEC_INFINITY;
+        quorum->unconfirmed = unconfirmed_free(quorum->unconfirmed);
+}
+
+/* After a restart, the incident may be open already. */
+static void begin_loss(Core *core, Instant now) {
+        const RuleTiming *timing = &core->timing;
+        Quorum *quorum = core->quorum;
+        usec_t rest = quorum->since > 0 ? usec_sub(timing->no_quorum_again,
+                                                          usec_sub(now.realtime, quorum->reported_at))
+                                        : 0;
+
+        quorum->lost_at = now.boottime;
+        quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum, rest));
+        quorum->update_at = usec_add(now.boottime, timing->no_quorum);
+        quorum->look_at = usec_add(now.boottime, timing->no_quorum / 4); /* not in every election */
+        quorum->unconfirmed = unconfirmed_new(quorum->checks);
+}
+
+static void follow_loss(Core *core, Instant now) {
+        Quorum *quorum = core->quorum;
+
+        unconfirmed_look(quorum->unconfirmed, core, now);
+        quorum->look_at = now.boottime + LOOK_USEC;
+        if (now.boottime >= quorum->report_at) {
+                if (quorum->since == 0)
+                        quorum->since = MAX(usec_sub(now.realtime, now.boottime - quorum->lost_at), 1);
+                quorum->report_at = usec_add(now.boottime, MAX(core->timing.no_quorum_again, USEC_PER_SEC));
+                report(core, now, REPORT_LOST);
+        } else if (quorum->since > 0 && now.boottime >= quorum->update_at &&
+                        unconfirmed_has_new(quorum->unconfirmed, /* alert= */ NULL))
+                report(core, now, REPORT_UPDATE);
 }
 
 static void watch(Core *core, Instant now) {
-        const RuleTiming *timing = &core->timing;
-        Quorum *quorum = core->quorum;
+        const Quorum *quorum = core->quorum;
 
-        /* Only a cluster with a master can have removed this node. */
-        if (has_master(core, now) || core->removed || value_voter_rank(core->value, core->node_id) < 0) {
-                if (quorum->since > 0)
-                        report(core, now, /* is_lost= */ false);
-                quorum->since = 0;
-                quorum->lost_at = quorum->report_at = USEC_INFINITY;
-        } else if (quorum->lost_at == USEC_INFINITY) {
-                /* After a restart, the incident may be open already. */
-                usec_t rest = quorum->since > 0
-                                              ? usec_sub(timing->no_quorum_again,
-                                                                usec_sub(now.realtime, quorum->reported_at))
-                                              : 0;
-
-                quorum->lost_at = now.boottime;
-                quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum, rest));
-        } else if (now.boottime >= quorum->report_at) {
-                quorum->since = quorum->since
-                                                ?: MAX(usec_sub(now.realtime,
-                                                                       now.boottime - quorum->lost_at),
-                                                                   1);
-                quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum_again, USEC_PER_SEC));
-                report(core, now, /* is_lost= */ true);
-        }
+        if (has_quorum(core, now) || is_outside(core, now))
+                end_loss(core, now);
+        else if (quorum->lost_at == USEC_INFINITY)
+                begin_loss(core, now);
+        else if (now.boottime >= MIN(quorum->report_at, quorum->look_at))
+                follow_loss(core, now);
 }
 
 /* ---- sending ---- */
@@ -338,5 +465,5 @@ void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOut
 }
 
 usec_t quorum_deadline(const Quorum *quorum) {
-        return MIN(quorum->report_at, quorum->send_at);
+        return MIN(MIN(quorum->report_at, quorum->look_at), quorum->send_at);
 }

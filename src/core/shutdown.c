@@ -12,6 +12,7 @@
 #define ASK_USEC (250 * USEC_PER_MSEC)
 #define ASK_LATER_USEC (5 * USEC_PER_SEC)
 #define GRANT_USEC USEC_PER_SEC /* between two commits for one node */
+#define LOOP_REBOOTS 3          /* in a row fail the check of the node */
 #define ID_PREFIX "reboot-"
 
 static const Period *find_period(const Core *core, Instant now, const char *node_id) {
@@ -21,6 +22,17 @@ static const Period *find_period(const Core *core, Instant now, const char *node
         (void) g_snprintf(id, sizeof id, ID_PREFIX "%s", value_node_name(core->value, node_id));
         period = value_object(core->value, RECORD_PERIOD, id);
         return period && period->end > now.realtime ? period : NULL;
+}
+
+/* The announced reboots in a row, up to now. A wrong clock must not make the row last. */
+static uint64_t count_reboots(const Core *core, Instant now, const CheckStatus *status) {
+        if (!status || status->reboot_at > usec_add(now.realtime, USEC_PER_MINUTE))
+                return 0;
+        return now.realtime < usec_add(status->reboot_at, core->timing.calm) ? status->reboots : 0;
+}
+
+bool shutdown_is_looping(const Core *core, Instant now, const char *node_id) {
+        return count_reboots(core, now, value_object(core->value, RECORD_STATUS, node_id)) >= LOOP_REBOOTS;
 }
 
 /* ---- the master ---- */
@@ -35,26 +47,48 @@ static Period *new_period(const Core *core, Instant now, const Peer *peer) {
                         .reason = (char *) "announced shutdown" });
 }
 
-/* A period is never extended, and a node that is down gets none. So a node cannot postpone its DOWN for
- * ever. */
-static void grant(Core *core, Instant now, const char *node_id, bool active) {
-        const CheckStatus *status = value_object(core->value, RECORD_STATUS, node_id);
-        const Period *running = find_period(core, now, node_id);
-        int rank = value_voter_rank(core->value, node_id);
-        _cleanup_(delta_freep) Delta *delta = NULL;
-        Period *period;
+/* A period is never extended. A node gets none if it is down, or has just rebooted. So a node cannot
+ * postpone its DOWN for ever. */
+static void begin_reboot(
+                const Core *core, Instant now, CheckStatus *status, usec_t announced_at, Delta *delta) {
+        uint64_t n = count_reboots(core, now, status);
 
-        if (!core_is_master(core, now) || rank < 0 || rank >= PEERS_MAX ||
+        if (n > 0 && announced_at <= status->reboot_announced)
+                return; /* a repeat of the request */
+        if (n == 0 && !find_period(core, now, status->check_id) && status->state != CHECK_DOWN)
+                delta_put_object(delta, RECORD_PERIOD,
+                                new_period(core, now, value_peer(core->value, status->check_id)));
+        status->reboots = MIN(n + 1, LOOP_REBOOTS);
+        status->reboot_at = now.realtime;
+        status->reboot_announced = announced_at;
+}
+
+static void end_reboot(const Core *core, Instant now, CheckStatus *status, Delta *delta) {
+        Period *period = period_copy(find_period(core, now, status->check_id));
+
+        if (!period)
+                return;
+        period->end = status->reboot_at = now.realtime;
+        delta_put_object(delta, RECORD_PERIOD, period);
+}
+
+static void grant(Core *core, Instant now, const char *node_id, const ShutdownParams *params) {
+        const CheckStatus *old = value_object(core->value, RECORD_STATUS, node_id);
+        _cleanup_(check_status_freep) CheckStatus *status = check_status_copy(old);
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        int rank = value_voter_rank(core->value, node_id);
+
+        if (!status || !core_is_master(core, now) || rank < 0 || rank >= PEERS_MAX ||
                         now.boottime < core->shutdown.granted_at[rank] + GRANT_USEC)
                 return;
-        if (active ? running || !status || status->state == CHECK_DOWN : !running)
+        if (params->active)
+                begin_reboot(core, now, status, params->announced_at, delta);
+        else
+                end_reboot(core, now, status, delta);
+        if (!check_status_equal(status, old))
+                delta_put_object(delta, RECORD_STATUS, TAKE_PTR(status));
+        if (delta_is_empty(delta))
                 return;
-
-        period = active ? new_period(core, now, value_peer(core->value, node_id)) : period_copy(running);
-        if (!active)
-                period->end = now.realtime;
-        delta = delta_new();
-        delta_put_object(delta, RECORD_PERIOD, period);
         core->shutdown.granted_at[rank] = now.boottime;
         changes_submit_own(core, now, change_from_delta(core->value, delta), "shutdown", ASKER_NONE, 0);
 }
@@ -65,7 +99,7 @@ int shutdown_receive(
         int r = codec_decode(&shutdown_params_type, params, size, (void **) &decoded, reterr);
 
         if (r >= 0)
-                grant(core, now, from, decoded->active);
+                grant(core, now, from, decoded);
         return r;
 }
 
@@ -74,19 +108,20 @@ int shutdown_receive(
 void core_prepare_shutdown(Core *core, Instant now, bool active) {
         core_happened(core, now);
         consensus_resign(core->consensus, active);
+        if (active && !core->shutdown.active)
+                core->shutdown.announced_at = now.realtime;
         core->shutdown.active = active;
         core->shutdown.prepared_by = active ? now.boottime + PREPARE_USEC : 0;
         core->shutdown.ask_at = 0;
 }
 
 static void ask(Core *core, Instant now, const char *leader) {
-        bool active = core->shutdown.active;
+        const ShutdownParams params = { core->shutdown.active, core->shutdown.announced_at };
 
         if (strcmp(leader, core->node_id) == 0)
-                grant(core, now, leader, active);
+                grant(core, now, leader, &params);
         else if (*leader)
-                (void) core_send(core, leader, METHOD_SHUTDOWN, &shutdown_params_type,
-                                &(ShutdownParams){ active });
+                (void) core_send(core, leader, METHOD_SHUTDOWN, &shutdown_params_type, &params);
 }
 
 static bool prepare(Core *core, Instant now) {
@@ -96,7 +131,8 @@ static bool prepare(Core *core, Instant now) {
         bool has_handed_over = is_alone || (*leader && strcmp(leader, core->node_id) != 0);
         Shutdown *shutdown = &core->shutdown;
 
-        if ((is_known && has_handed_over) || now.boottime >= shutdown->prepared_by) {
+        /* It asks even if the period of its last reboot still runs, so that the master can count. */
+        if ((is_known && has_handed_over && shutdown->ask_at > 0) || now.boottime >= shutdown->prepared_by) {
                 shutdown->prepared_by = 0;
                 core_emit(core, CORE_PREPARED)->gained = is_known;
                 return true;

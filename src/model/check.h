@@ -123,6 +123,10 @@ typedef struct CheckStatus {
         char *incident;   /* the ID of its latest outage, whose record may be gone */
         usec_t first_up;  /* when it came up, while up_alerts is not empty */
         char **up_alerts; /* IDs of the alerts to which UP is due */
+        /* of the check of a node: core/shutdown.c */
+        uint64_t reboots;        /* announced in a row */
+        usec_t reboot_at;        /* when the last one began or ended, by the master's clock */
+        usec_t reboot_announced; /* by the node's clock; tells a new announcement from a repeat */
         char *extra;
 } CheckStatus;
 DECLARE_OBJECT(CheckStatus, check_status);

@@ -277,7 +277,13 @@ MUTANTS = {
     "answers to its own changes do not reach the verdict": (
         "core/changes.c", "coordinator_answered(core->coordinator, asked->number, answer->outcome, &instant);", ""),
     "a node is down after a second of silence": (
-        "core/probing.c", "core->timing.node_silent", "USEC_PER_SEC"),
+        "core/probing.c", "silent = core->timing.node_silent", "silent = USEC_PER_SEC"),
+    "a node that does not count stays up": (
+        "core/probing.c", "if (life->problem == PEER_PROBLEM_NONE)", "if (true)"),
+    "a loop of reboots stays up": (
+        "core/probing.c", "shutdown_is_looping(core, now, effect->check->id)", "false"),
+    "a leader whose disk hangs stays": (
+        "consensus/lease.c", "storage_hangs(c) &&", "false &&"),
     "a node that has just joined counts as silent": (
         "core/core.c", "if (adds_peer(before, value))", "if (!value_meta(before))"),
     "NO QUORUM at once": (

@@ -9,6 +9,7 @@
 #include "wire/codec.h"
 
 #define DECIDE_USEC (25 * USEC_PER_SEC) /* an election, the interval of a node check, and two rounds */
+#define LATE_USEC (35 * USEC_PER_SEC)   /* the latest message, and how long a heartbeat counts */
 
 /* ---- oracles ---- */
 
@@ -23,12 +24,26 @@ void self_watch_hears(Sim *sim, SimNode *node, int from) {
                 node->missed_at[from] = sim->now;
 }
 
+static bool has_bad_disk(const Sim *sim, const SimNode *node) {
+        return node && node->disk_failed_at > 0 && sim->now < node->disk_failed_at + LATE_USEC + DECIDE_USEC;
+}
+
+static bool is_looping(const Sim *sim, const SimNode *node) {
+        return node->n_reboots >= 3 &&
+               sim->now < node->rebooted_at + sim->rules.calm + sim->skew + LATE_USEC + DECIDE_USEC;
+}
+
 /* The core casts these votes itself, so only the network shows whether they were right. */
 void self_watch_decides(Sim *sim, const Value *value, const CheckStatus *status) {
         const SimNode *subject = sim_find(sim, status->check_id);
         size_t n = 0;
 
         if (!subject || status->state != CHECK_DOWN)
+                return;
+        if ((g_strrstr(status->detail ?: "", "does not count") && !has_bad_disk(sim, subject)) ||
+                        (g_strrstr(status->detail ?: "", "reboots") && !is_looping(sim, subject)))
+                sim_fail(sim, "n%d is declared down for a false reason: %s", subject->index, status->detail);
+        if (has_bad_disk(sim, subject) || is_looping(sim, subject))
                 return;
         for (size_t i = 0; i < value_n_voters(value); i++) {
                 const SimNode *voter = sim_find(sim, value_voter(value, i));
@@ -41,10 +56,31 @@ void self_watch_decides(Sim *sim, const Value *value, const CheckStatus *status)
                 sim_fail(sim, "n%d is declared down, and only %zu nodes missed it", subject->index, n);
 }
 
+/* Whether bad disks may be the reason why the master can commit nothing. */
+static bool lacks_disks(const Sim *sim, const SimNode *node) {
+        const Value *value = core_value(node->core);
+        size_t n = value_n_voters(value), n_bad = 0, n_good = 0;
+
+        for (size_t i = 0; i < n; i++) {
+                PeerLife life;
+
+                consensus_peer_life(
+                                node_consensus(node), sim_clock(sim, node), value_voter(value, i), &life);
+                if (has_bad_disk(sim, sim_find((Sim *) sim, value_voter(value, i))))
+                        n_bad++;
+                else
+                        n_good += life.live;
+        }
+        return n_bad > 0 && n_good * 2 <= n;
+}
+
 void self_watch_turn_ended(Sim *sim, SimNode *node) {
         const char *leader = consensus_leader(node_consensus(node));
+        bool has_master = strcmp(leader, node->id) == 0 ? node_acts(sim, node) : *leader != '\0';
 
-        if (strcmp(leader, node->id) == 0 ? node_acts(sim, node) : *leader != '\0')
+        if (consensus_disk_failed(node_consensus(node)))
+                node->disk_failed_at = sim->now;
+        if (has_master && !lacks_disks(sim, node))
                 node->seen.had_master = sim_clock(sim, node);
 }
 
@@ -71,6 +107,8 @@ void self_watch_accepts(Sim *sim, const SimAttempt *attempt) {
 static void announce(Sim *sim, SimNode *node) {
         sim_say(sim, node, "is told that its host shuts down");
         node->seen.shuts_down = true;
+        node->n_reboots++;
+        node->rebooted_at = sim->now;
         core_prepare_shutdown(node->core, node_now(sim, node), /* active= */ true);
         node_carry_out(sim, node);
 }
@@ -78,7 +116,8 @@ static void announce(Sim *sim, SimNode *node) {
 void self_watch_reboot(Sim *sim) {
         SimNode *node = operators_someone(sim);
 
-        if (node)
+        /* After a loop, the node must be up by the time that the cluster has to rest. */
+        if (node && (node->n_reboots < 2 || (sim->rules.calm < USEC_PER_MINUTE && sim->skew == 0)))
                 announce(sim, node);
 }
 
@@ -117,6 +156,38 @@ static void stay_away(Sim *sim, SimNode *node) {
         pass(sim, away + DECIDE_USEC + 2 * sim->rules.gather);
         expect(sim, node, NOTICE_DOWN, 1, "a node is switched off");
         expect(sim, node, NOTICE_RECOVERED, 1, "a node is switched on");
+}
+
+/* Too short for any node to miss it. */
+static void reboot_in_a_loop(Sim *sim, SimNode *node) {
+        usec_t end = sim->now + sim->rules.reboot + sim->rules.grace + 2 * DECIDE_USEC;
+
+        while (sim->now < end && !sim->failure) {
+                announce(sim, node);
+                pass(sim, 3 * USEC_PER_SEC);
+                faults_restart(sim, node, USEC_PER_SEC);
+                pass(sim, sim->rules.calm / 4);
+        }
+        expect(sim, node, NOTICE_DOWN, 1, "a loop of reboots");
+        pass(sim, 2 * sim->rules.calm + sim->rules.reboot + sim->rules.grace + DECIDE_USEC);
+        expect(sim, node, NOTICE_RECOVERED, 1, "the end of a loop of reboots");
+}
+
+/* A node notices a bad disk when it writes. */
+static void break_disk(Sim *sim, SimNode *node) {
+        usec_t span = sim->rules.node_silent + 3 * DECIDE_USEC + 2 * sim->rules.gather;
+        Change *change = operators_change(sim, CHANGE_EDIT, "alert");
+
+        *(sim_chance(sim, 50) ? &node->disk.broken_until : &node->disk.stuck_until) = sim->now + span;
+        node->disk.stuck_values = false;
+        change->target = g_strdup(sim->witness);
+        change->body = g_strdup("{\"smtp_from\":\"monitor@example.com\"}");
+        operators_submit(sim, node, change);
+        pass(sim, span);
+        expect(sim, node, NOTICE_DOWN, 1, "a disk fails");
+        pass(sim, 16 * consensus_election_timeout(node_consensus(node)) + DECIDE_USEC +
+                                        2 * sim->rules.gather);
+        expect(sim, node, NOTICE_RECOVERED, 1, "a disk works again");
 }
 
 static void remain_alone(Sim *sim, SimNode *node) {
@@ -176,8 +247,8 @@ static void clear_stage(Sim *sim, SimNode *master) {
 }
 
 void self_watch_play(Sim *sim) {
-        static void (*const scenes[])(
-                        Sim *, SimNode *) = { reboot_in_time, stay_away, remain_alone, lose_uplink };
+        static void (*const scenes[])(Sim *, SimNode *) = { reboot_in_time, stay_away, remain_alone,
+                lose_uplink, reboot_in_a_loop, break_disk };
         SimNode *master = faults_leader(sim), *node;
 
         if (sim->failure || !master || value_n_voters(sim->oracle->newest) < 3)

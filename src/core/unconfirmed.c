@@ -1,0 +1,171 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "core/unconfirmed.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "core/state.h"
+
+#define LIST_MAX_BYTES 180 /* with "and N more", it fits one line of a default text */
+#define REASON_MAX_BYTES 60
+#define REASONS_UP_TO 2 /* checks; a longer list needs the room for names */
+#define STORED_MAX 256
+
+/* A check that has failed recently. Instants are CLOCK_BOOTTIME. */
+typedef struct Failure {
+        usec_t since;   /* when the first of the failed probes in a row was seen; 0: it does not fail */
+        usec_t seen_at; /* when it was last seen failing */
+        bool is_repeated;
+        bool is_reported;
+        /* while it is listed */
+        Record *check;
+        char *reason;
+} Failure;
+
+struct Unconfirmed {
+        GHashTable *failures; /* ID of a check -> Failure */
+        GPtrArray *listed;    /* of Failure, borrowed, by ID */
+};
+
+static void failure_free(void *p) {
+        Failure *failure = p;
+
+        (void) record_unref(failure->check);
+        g_free(failure->reason);
+        g_free(failure);
+}
+
+static Failure *failure_get(Unconfirmed *unconfirmed, const char *check_id) {
+        Failure *failure = g_hash_table_lookup(unconfirmed->failures, check_id);
+
+        if (!failure) {
+                failure = g_new0(Failure, 1);
+                (void) g_hash_table_insert(unconfirmed->failures, g_strdup(check_id), failure);
+        }
+        return failure;
+}
+
+Unconfirmed *unconfirmed_new(char *const *reported) {
+        Unconfirmed *unconfirmed = g_new(Unconfirmed, 1);
+
+        unconfirmed->failures = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, failure_free);
+        unconfirmed->listed = g_ptr_array_new();
+        for (; reported && *reported; reported++)
+                failure_get(unconfirmed, *reported)->is_reported = true;
+        return unconfirmed;
+}
+
+Unconfirmed *unconfirmed_free(Unconfirmed *unconfirmed) {
+        if (!unconfirmed)
+                return NULL;
+
+        g_ptr_array_unref(unconfirmed->listed);
+        g_hash_table_unref(unconfirmed->failures);
+        g_free(unconfirmed);
+        return NULL;
+}
+
+/* ---- looking ---- */
+
+/* A single failed probe is often a lost packet, so a second one follows at once. */
+static void see_failed(Unconfirmed *unconfirmed, Core *core, Instant now, Record *check,
+                const Observation *observation) {
+        Failure *failure = failure_get(unconfirmed, check->id);
+
+        if (failure->since == 0) {
+                failure->since = now.boottime;
+                core_hasten(core, now, check->id);
+        }
+        failure->is_repeated = usec_sub(now.boottime, observation->age) > failure->since;
+        failure->seen_at = now.boottime;
+        (void) record_unref(failure->check);
+        failure->check = record_ref(check);
+        g_free(failure->reason);
+        failure->reason = text_clean(observation->detail ?: "", REASON_MAX_BYTES);
+        g_ptr_array_add(unconfirmed->listed, failure);
+}
+
+/* A flapping check is reported once. */
+static void see_passed(Unconfirmed *unconfirmed, const Core *core, Instant now, const char *check_id) {
+        Failure *failure = g_hash_table_lookup(unconfirmed->failures, check_id);
+
+        if (!failure)
+                return;
+        failure->since = 0;
+        failure->seen_at = failure->seen_at ?: now.boottime;
+        if (!failure->is_reported || now.boottime > usec_add(failure->seen_at, core->timing.calm))
+                (void) g_hash_table_remove(unconfirmed->failures, check_id);
+}
+
+void unconfirmed_look(Unconfirmed *unconfirmed, Core *core, Instant now) {
+        g_autoptr(GPtrArray) observations = verdict_own_observations(core_verdict(core), now.boottime);
+        _cleanup_(holds_freep) Holds *holds =
+                        holds_new(core->value, &core->timing, /* verdict= */ NULL, now.realtime);
+
+        g_ptr_array_set_size(unconfirmed->listed, 0);
+        FOREACH (const Observation, observation, observations) {
+                Record *record = (Record *) value_find(core->value, RECORD_CHECK, observation->check_id);
+                const Check *check = record ? record->object : NULL;
+
+                /* The cause names the missing nodes. A beat that waits for the quorum is not overdue. */
+                if (!check || check->disabled || check->type == CHECK_NODE ||
+                                beats_is_waiting(core, check->id))
+                        continue;
+                if (observation->result == OBSERVATION_OK)
+                        see_passed(unconfirmed, core, now, check->id);
+                else if (observation->result == OBSERVATION_FAILED &&
+                                !holds_find(holds, check, &(Alert){ .disabled = true }, now.realtime)
+                                                 .maintenance)
+                        see_failed(unconfirmed, core, now, record, observation);
+        }
+}
+
+char **unconfirmed_take(Unconfirmed *unconfirmed) {
+        g_autoptr(GStrvBuilder) ids = g_strv_builder_new();
+
+        for (unsigned i = 0; i < unconfirmed->listed->len; i++) {
+                Failure *failure = g_ptr_array_index(unconfirmed->listed, i);
+
+                failure->is_reported = failure->is_reported || failure->is_repeated;
+                if (failure->is_reported && i < STORED_MAX)
+                        g_strv_builder_add(ids, failure->check->id);
+        }
+        return g_strv_builder_end(ids);
+}
+
+/* ---- questions ---- */
+
+static bool concerns(const Failure *failure, const Alert *alert) {
+        return failure->is_repeated && (!alert || alert_applies(alert, failure->check->object));
+}
+
+bool unconfirmed_has_new(const Unconfirmed *unconfirmed, const Alert *alert) {
+        FOREACH (const Failure, failure, unconfirmed->listed)
+                if (!failure->is_reported && concerns(failure, alert))
+                        return true;
+        return false;
+}
+
+char *unconfirmed_describe(const Unconfirmed *unconfirmed, const Alert *alert) {
+        g_autoptr(GString) text = g_string_new("failing here, unconfirmed: ");
+        g_autoptr(GPtrArray) failures = g_ptr_array_new();
+        unsigned n = 0;
+
+        for (int is_reported = 0; is_reported <= 1; is_reported++)
+                FOREACH (Failure, failure, unconfirmed->listed)
+                        if (failure->is_reported == is_reported && concerns(failure, alert))
+                                g_ptr_array_add(failures, failure);
+        FOREACH (const Failure, failure, failures) {
+                const char *name = ((const Check *) failure->check->object)->name ?: failure->check->id;
+                g_autofree char *entry = failures->len <= REASONS_UP_TO && *failure->reason
+                                                         ? g_strdup_printf("%s (%s)", name, failure->reason)
+                                                         : g_strdup(name);
+
+                if (n > 0 && text->len + strlen(entry) > LIST_MAX_BYTES)
+                        break;
+                g_string_append_printf(text, "%s%s", n++ > 0 ? ", " : "", entry);
+        }
+        if (n < failures->len)
+                g_string_append_printf(text, " and %u more", failures->len - n);
+        return n > 0 ? g_strdup(text->str) : NULL;
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Internal to core/: the checks that fail on this node while there is no quorum to confirm that. NO QUORUM
+ * lists them. */
+
+#include "core/core.h"
+
+typedef struct Unconfirmed Unconfirmed;
+
+/* reported: IDs of the checks that were listed before a restart; may be NULL */
+Unconfirmed *unconfirmed_new(char *const *reported);
+Unconfirmed *unconfirmed_free(Unconfirmed *unconfirmed);
+
+/* Reads this node's latest results. Call it before the questions, and again after each event. */
+void unconfirmed_look(Unconfirmed *unconfirmed, Core *core, Instant now);
+/* Marks all failing checks as reported. Returns IDs for unconfirmed_new(); the caller frees them. */
+char **unconfirmed_take(Unconfirmed *unconfirmed);
+
+/* Whether a check has failed twice in a row, and is not yet reported. alert: NULL for any check. */
+bool unconfirmed_has_new(const Unconfirmed *unconfirmed, const Alert *alert);
+/* One line about the failing checks of the alert, new ones first. NULL: there are none. */
+char *unconfirmed_describe(const Unconfirmed *unconfirmed, const Alert *alert);
