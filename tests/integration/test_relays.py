@@ -8,6 +8,7 @@ import time
 
 import harness
 import netns
+import postfix
 from harness import Cluster, HttpTarget, SmtpReceiver, Webhook, wait_for
 
 FAST = ("--interval", "1s", "--timeout", "1s")
@@ -198,6 +199,46 @@ def test_a_webhook_that_answers_429_is_obeyed():
         assert len(hook.requests) == 3
     hook.stop()
     http.stop()
+
+
+class NamedNode(harness.Node):
+    """A node on a host with this name, which trusts this CA."""
+
+    def __init__(self, base, host_name, ca):
+        super().__init__(base, host_name.split(".")[0])
+        self.host_name, self.ca = host_name, ca
+
+    def _inside(self, command):
+        script = 'hostname "$1"; mount --bind "$2" /etc/ssl/certs/ca-certificates.crt; shift 2; exec "$@"'
+        return ["unshare", "--mount", "--uts", "sh", "-ec", script, "sh", self.host_name, self.ca, *command]
+
+
+def test_postfix():
+    if why := postfix.unavailable():
+        return why
+    recipients = ",".join(f"ops{i}@example.test" for i in range(10))
+    for host_name, helo in ("mon1.example.org", "mon1.example.org"), ("mon2", "[127.0.0.1]"):
+        with postfix.Postfix() as server, Cluster(1) as cluster:
+            node = cluster.nodes[0] = NamedNode(cluster.nodes[0].dir.parent, host_name, server.ca)
+            cluster.up()
+            node.quctl("alert", "add", "smtp", "ops", "--host", "localhost", "--port", server.port,
+                       "--from", "quptime@example.test", "--to", recipients,
+                       "--user", postfix.USER, "--password", postfix.PASSWORD)
+            assert node.quctl("alert", "test", "ops").stdout.count("250 2.0.0 Ok: queued") == 10
+            wait_for("the log has all mails", lambda: len(server.lines(f"helo=<{helo}>")) == 10)
+            assert len(server.lines("sasl_method=PLAIN")) == 10, server.lines("")
+
+            # the certificate is not valid for the address
+            node.quctl("alert", "edit", "ops", "--host", "127.0.0.1", "--starttls=false", "--to", "ops@example.test",
+                       "--password", postfix.PASSWORD)
+            node.quctl("alert", "test", "ops")
+            wait_for("all sessions had TLS", lambda: len(server.lines("starttls=1 auth=1")) == 11)
+
+            node.quctl("alert", "edit", "ops", "--password", "wrong horse")
+            done = node.quctl("alert", "test", "ops", check=False)
+            for part in "authentication failed: 535", "(mechanism: PLAIN; offered: ", "DIGEST-MD5":
+                assert part in done.stdout + done.stderr, done
+    return None
 
 
 if __name__ == "__main__":
