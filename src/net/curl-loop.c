@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "base/usec.h"
+#include "net/guards.h"
 
 struct CurlLoop {
         sd_event *event;
@@ -23,6 +24,7 @@ struct Transfer {
         struct curl_slist *connect_to;
         bool started;
         bool connect_only;
+        bool wants_another_connection;
         transfer_done_t done;
         void *userdata;
         char error[CURL_ERROR_SIZE];
@@ -156,6 +158,7 @@ CurlLoop *curl_loop_free(CurlLoop *loop) {
 static curl_socket_t on_open_socket(void *userdata, curlsocktype purpose, struct curl_sockaddr *address) {
         Transfer *transfer = userdata;
 
+        transfer->wants_another_connection = transfer->fd < 0;
         return TAKE_FD(transfer->fd);
 }
 
@@ -257,6 +260,11 @@ gnutls_session_t transfer_tls(Transfer *transfer) {
         return tls ? tls->internals : NULL;
 }
 
+bool transfer_wants_another_connection(const Transfer *transfer) {
+        assert(transfer);
+        return transfer->wants_another_connection;
+}
+
 void transfer_connect_only(Transfer *transfer) {
         assert(transfer);
 
@@ -305,6 +313,8 @@ static char *after_colon(const char *error) {
 char *transfer_error_text(CURLcode code, const char *error) {
         g_autofree char *text = after_colon(error && *error ? error : curl_easy_strerror(code));
 
+        if (renegotiation_is_error(error))
+                return g_strdup("TLS: the server asks for renegotiation, which quptime does not support");
         switch (code) {
         case CURLE_GOT_NOTHING:
                 return g_strdup("connection closed without a response");

@@ -40,5 +40,9 @@ DEFINE_CLEANUP(Transfer, transfer_free);
 /* Borrowed; NULL: the connection has no TLS, or not yet. Also from within libcurl's call-backs. */
 gnutls_session_t transfer_tls(Transfer *transfer);
 
+/* Within the done function: libcurl would have repeated the request on a new connection. It does so if a
+ * server refuses a request over HTTP/2 without processing it, as with HTTP_1_1_REQUIRED. */
+bool transfer_wants_another_connection(const Transfer *transfer);
+
 /* Describes an error for users. The caller frees. */
 char *transfer_error_text(CURLcode code, const char *error);

@@ -12,6 +12,9 @@
 #include <gmp.h>
 
 #include "base/limits.h"
+#include "net/guards.h"
+
+static _Thread_local uint64_t n_calls;
 
 /* RSA, DSA and Diffie-Hellman with another side's numbers all end here. Zero is never a valid result for
  * them: the signature is wrong, or the key exchange fails. */
@@ -19,8 +22,13 @@ void mpz_powm(mpz_ptr result, mpz_srcptr base, mpz_srcptr exponent, mpz_srcptr m
         void (*next)(mpz_ptr, mpz_srcptr, mpz_srcptr, mpz_srcptr) = dlsym(RTLD_NEXT, "__gmpz_powm");
         double bits = (double) mpz_sizeinbase(modulus, 2);
 
+        n_calls++;
         if (bits * bits * (double) mpz_sizeinbase(exponent, 2) > POWER_COST_MAX)
                 mpz_set_ui(result, 0);
         else
                 next(result, base, exponent, modulus);
+}
+
+uint64_t key_cost_n_calls(void) {
+        return n_calls;
 }

@@ -9,11 +9,30 @@
 
 #include <dlfcn.h>
 #include <gnutls/gnutls.h>
+#include <string.h>
 #include <sys/types.h>
+
+#include "net/guards.h"
+
+/* GnuTLS itself returns this error only from a handshake. */
+#define REFUSED GNUTLS_E_UNSAFE_RENEGOTIATION_DENIED
+
+static _Thread_local uint64_t n_refused;
 
 ssize_t gnutls_record_recv(gnutls_session_t session, void *bytes, size_t size) {
         ssize_t (*next)(gnutls_session_t, void *, size_t) = dlsym(RTLD_NEXT, "gnutls_record_recv");
         ssize_t n = next(session, bytes, size);
 
-        return n == GNUTLS_E_REHANDSHAKE ? GNUTLS_E_UNEXPECTED_HANDSHAKE_PACKET : n;
+        if (n != GNUTLS_E_REHANDSHAKE)
+                return n;
+        n_refused++;
+        return REFUSED;
+}
+
+uint64_t renegotiation_n_refused(void) {
+        return n_refused;
+}
+
+bool renegotiation_is_error(const char *error) {
+        return error && strstr(error, gnutls_strerror(REFUSED));
 }

@@ -12,6 +12,9 @@
 #include "probes/stream-search.h"
 #include "wire/json-path.h"
 
+/* in the default error page of Apache */
+#define POST_HANDSHAKE_REFUSAL "Cannot perform Post-Handshake Authentication"
+
 struct HttpResponse {
         const Check *check;
         HttpHead head;
@@ -22,6 +25,8 @@ struct HttpResponse {
         size_t *kept_bytes;
         bool is_cut; /* the body is longer than the window */
         bool lacks_memory;
+        StreamSearch *refusal; /* only over TLS 1.3 */
+        bool is_refused;
 };
 
 static bool expects_json(const Check *check) {
@@ -44,6 +49,7 @@ HttpResponse *http_response_free(HttpResponse *response) {
                 return NULL;
         http_head_clear(&response->head);
         (void) stream_search_free(response->match);
+        (void) stream_search_free(response->refusal);
         if (response->body) {
                 *response->kept_bytes -= response->body->len;
                 (void) g_string_free(response->body, /* free_segment= */ TRUE);
@@ -60,21 +66,42 @@ unsigned http_response_status(const HttpResponse *response) {
         return response->head.status;
 }
 
+void http_response_over_tls13(HttpResponse *response) {
+        assert(!response->refusal);
+        response->refusal = stream_search_new(POST_HANDSHAKE_REFUSAL);
+}
+
+bool http_response_reads_error_page(const HttpResponse *response) {
+        return response->refusal && response->head.is_complete && response->head.status == 403 &&
+               !is_expected(response);
+}
+
 bool http_response_header(HttpResponse *response, const char *line, size_t n) {
         assert(response);
 
         if (!http_head_line(&response->head, line, n))
                 return false;
-        return !response->head.is_complete || ((response->match || response->body) && is_expected(response));
+        return !response->head.is_complete || http_response_reads_error_page(response) ||
+               ((response->match || response->body) && is_expected(response));
 }
 
 /* ---- the body ---- */
+
+static bool read_error_page(HttpResponse *response, const char *piece, size_t n) {
+        const size_t window = MIN(n, ERROR_PAGE_MAX_BYTES - response->body_bytes);
+
+        response->body_bytes += window;
+        response->is_refused = stream_search_feed(response->refusal, piece, window);
+        return !response->is_refused && response->body_bytes < ERROR_PAGE_MAX_BYTES;
+}
 
 bool http_response_body(HttpResponse *response, const char *piece, size_t n) {
         size_t window;
 
         assert(response);
 
+        if (http_response_reads_error_page(response))
+                return read_error_page(response, piece, n);
         if (!response->match && !response->body)
                 return false;
         window = MIN(n, BODY_MATCH_WINDOW_BYTES - response->body_bytes);
@@ -166,6 +193,11 @@ ResponseVerdict http_response_judge(const HttpResponse *response, bool whole, ch
         }
         if (!response->head.is_complete)
                 return RESPONSE_BROKEN;
+        if (response->is_refused)
+                return because(RESPONSE_UNABLE,
+                                "TLS: the server asks for post-handshake authentication, the renegotiation "
+                                "of TLS 1.3, which quptime does not support",
+                                ret_detail);
         if (!is_expected(response)) {
                 if (response->check->follow == FOLLOW_ON && is_redirect(response->head.status) &&
                                 response->head.value && *response->head.value) {

@@ -16,6 +16,11 @@ HttpResponse *http_response_new(const Check *check, size_t *kept_bytes);
 HttpResponse *http_response_free(HttpResponse *response);
 DEFINE_CLEANUP(HttpResponse, http_response_free);
 
+/* Before the first header. A status 403 may then mean that the server wanted post-handshake authentication
+ * (RFC 8446 section 4.6.2), which libcurl cannot do with GnuTLS. Only the error page says so. */
+void http_response_over_tls13(HttpResponse *response);
+bool http_response_reads_error_page(const HttpResponse *response);
+
 /* These return false if the rest of the response is not needed. */
 bool http_response_header(HttpResponse *response, const char *line, size_t n); /* with its line end */
 bool http_response_body(HttpResponse *response, const char *piece, size_t n);

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "net/clock.h"
 #include "net/curl-loop.h"
+#include "net/guards.h"
 #include "net/http-url.h"
 #include "probes/context.h"
 #include "probes/http-response.h"
@@ -19,6 +20,7 @@ typedef struct Http {
         HttpUrl *url;
         ProbeRequest *request;
         unsigned n_redirects;
+        bool avoids_http2;  /* a server has refused a request over it */
         AddressScope scope; /* of the address that answered last */
 
         Dial *dial;
@@ -64,8 +66,13 @@ static void http_redirect(Http *http, const char *location) {
 static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
         Http *http = userdata;
         g_autofree char *detail = NULL, *text = NULL;
+        const bool was_refused = transfer_wants_another_connection(http->transfer);
 
         http->transfer = NULL;
+        if (was_refused && !http->avoids_http2) {
+                http->avoids_http2 = true;
+                return http_ask(http);
+        }
         if (code == CURLE_SSL_CONNECT_ERROR && !http->unable)
                 http->unable = probe_request_key_problem(http->request);
         if (http->unable)
@@ -86,7 +93,11 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 break;
         }
         text = transfer_error_text(code, error);
-        http_finish(http, OBSERVATION_FAILED, text);
+        /* the server may be healthy, and this node cannot find out */
+        http_finish(http,
+                        http->verified && renegotiation_is_error(error) ? OBSERVATION_ABSTAINED
+                                                                        : OBSERVATION_FAILED,
+                        text);
 }
 
 /* Called after the handshake and before the request is sent. */
@@ -100,6 +111,8 @@ static int on_connected(void *userdata, char *to, char *from, int to_port, int f
                                 &http->failure)) {
                 case OBSERVATION_OK:
                         http->verified = true;
+                        if (gnutls_protocol_get_version(transfer_tls(http->transfer)) == GNUTLS_TLS1_3)
+                                http_response_over_tls13(http->response);
                         break;
                 case OBSERVATION_ABSTAINED:
                         http->unable = TAKE_PTR(http->failure);
@@ -158,6 +171,9 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                         on_transferred, http, &http->transfer);
         if (r >= 0) {
                 transfer_set_url(http->transfer, http->url);
+                if (http->avoids_http2)
+                        (void) curl_easy_setopt(transfer_easy(http->transfer), CURLOPT_HTTP_VERSION,
+                                        (long) CURL_HTTP_VERSION_1_1);
                 set_call_backs(http, transfer_easy(http->transfer));
                 r = probe_request_apply(http->request, transfer_easy(http->transfer));
         }
@@ -219,6 +235,10 @@ static void http_expired(Probe *probe) {
 
         if (http->dial)
                 return dial_expire(http->dial, on_dial_expired);
+        if (http->response && http_response_reads_error_page(http->response)) {
+                g_clear_pointer(&detail, g_free);
+                (void) http_response_judge(http->response, /* whole= */ false, &detail);
+        }
         http_finish(http, OBSERVATION_FAILED, detail);
 }
 

@@ -49,6 +49,7 @@ static ResponseVerdict judge(const HttpResponse *answer, bool whole, const char 
 
         switch (verdict) {
         case RESPONSE_FAILED:
+        case RESPONSE_UNABLE:
                 PROMISE(detail && *detail);
                 clean = detail_clean(detail, strlen(detail));
                 promise_clean(clean, DETAIL_MAX_BYTES);
@@ -69,6 +70,7 @@ static ResponseVerdict receive(Input input, const Check *check, const char *from
         _cleanup_(http_response_freep) HttpResponse *answer = http_response_new(check, &kept_bytes);
         bool more = true;
 
+        http_response_over_tls13(answer);
         (void) judge(answer, false, from);
         while (more && input.n > 0) {
                 const char *end = memchr(input.p, '\n', input.n);

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Checks of type tls, and the certificates of https checks, against nginx, Dovecot, OpenLDAP and PostgreSQL."""
+"""Checks of type tls, and the certificates of https checks, against nginx, Apache, Dovecot, OpenLDAP and PostgreSQL."""
 
 import json
 import signal
@@ -121,6 +121,27 @@ def test_client_certificate():
         node.quctl("check", "edit", "strict", "--client-cert", servers.dir / "client.crt",
                    "--client-key", servers.dir / "client.key")
         expect(node, {"strict": ""})
+
+
+def test_client_certificate_after_the_request():
+    sites = {f"{name}{suffix}": f"SSLProtocol {version}\nProtocols {protocols}"
+             for name, version in (("old", "TLSv1.2"), ("new", "TLSv1.3"))
+             for suffix, protocols in (("", "http/1.1"), ("-h2", "h2 http/1.1"))}
+    with Servers() as servers, Cluster(1, timing=TIMING) as cluster:
+        servers.issue("good")
+        servers.issue("client", "client.test")
+        servers.apache("good", *sites.items())
+        node = cluster.up().nodes[0]
+        for site in sites:
+            for path in "open", "denied", "require", "optional":
+                node.quctl("check", "add", "http", f"{site}-{path}", f"https://localhost:{servers.port(site)}/{path}",
+                           "--ca", servers.ca, "--client-cert", servers.dir / "client.crt",
+                           "--client-key", servers.dir / "client.key")
+        expect(node, {f"{site}-open": "" for site in sites} | {f"{site}-denied": "status 403" for site in sites})
+        for name in (f"{site}-{path}" for site in sites for path in ("require", "optional")):
+            vote, = wait_for(f"the vote on {name}", lambda: [
+                vote for vote in json.loads(node.quctl("--json=short", "why", name).stdout)["votes"] if vote["detail"]])
+            assert vote["result"] == "abstained" and "renegotiation" in vote["detail"], (name, vote)
 
 
 def test_expiring_and_renewed_once_each():

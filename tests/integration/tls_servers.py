@@ -107,6 +107,40 @@ class Servers(contextlib.ExitStack):
             daemon off; master_process off; pid {self.dir}/nginx.pid; events {{}}
             http {{ access_log off; ssl_protocols TLSv1.2 TLSv1.3; {paths} {blocks} }}"""))
 
+    def apache(self, file, *sites):
+        """Each site is (name of the port, more directives). Below /require and /optional, it asks for a client
+        certificate, and so only after the request. /denied is forbidden to all."""
+        modules = "".join(f"LoadModule {name}_module /usr/lib/apache2/modules/mod_{name}.so\n"
+                          for name in ("mpm_event", "authz_core", "ssl", "http2", "alias"))
+        hosts = "".join(f"""
+            Listen 127.0.0.1:{self.port(port)}
+            <VirtualHost *:{self.port(port)}>
+            SSLEngine on
+            {more}
+            </VirtualHost>""" for port, more in sites)
+        self.write("page", "welcome")
+        self.run(sites[0][0], "/usr/sbin/apache2", "-X", "-d", self.dir, "-f", self.write("apache.conf", f"""{modules}
+            ServerName localhost
+            PidFile apache.pid
+            DefaultRuntimeDir .
+            ErrorLog apache.log
+            SSLCertificateFile {file}.crt
+            SSLCertificateKeyFile {file}.key
+            SSLCACertificateFile {self.ca}
+            SSLVerifyDepth 2
+            AliasMatch . {self.dir}/page
+            <Location /require>
+            SSLVerifyClient require
+            </Location>
+            <Location /optional>
+            SSLVerifyClient optional
+            </Location>
+            <Location /denied>
+            Require all denied
+            </Location>
+            {hosts}
+            """))
+
     def dovecot(self, file):
         version = subprocess.check_output(["/usr/sbin/dovecot", "--version"], text=True).split()[0].split("-")[0]
         if version.startswith("2.3."):

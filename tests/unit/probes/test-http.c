@@ -287,7 +287,8 @@ static void test_another_handshake(void) {
         fixture_open(&f, &options);
         evil_start(&evil, &kind, /* is_mail= */ false);
         target = g_strdup_printf("https://127.0.0.1:%u/", evil.port);
-        expect_url(&f, target, OBSERVATION_FAILED, "an unexpected TLS handshake packet was received");
+        expect_url(&f, target, OBSERVATION_ABSTAINED,
+                        "TLS: the server asks for renegotiation, which quptime does not support");
         evil_stop(&evil);
         fixture_close(&f);
 }
