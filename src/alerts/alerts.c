@@ -5,6 +5,7 @@
 
 #include "alerts/incidents.h"
 #include "alerts/notices.h"
+#include "alerts/replaced.h"
 #include "alerts/sample.h"
 #include "alerts/texts.h"
 #include "base/limits.h"
@@ -69,6 +70,7 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
         }
         draft_finish(draft, delta);
         incidents_on_change(before, after, &by, delta); /* last, so that the end of an incident wins */
+        replaced_on_change(before, after, &by, delta);
         incidents_on_alert_edits(before, after, &by, delta);
         notices_sweep_templates(after, delta);
         return delta;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "alerts/replaced.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "model/beat.h"
@@ -424,6 +425,7 @@ void incidents_update(Holds *holds, const Transition *by, usec_t now_usec, Delta
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
 
+        replaced_update(holds, by, delta);
         for (IncidentKind kind = INCIDENT_CERTIFICATE; kind <= INCIDENT_UNPROBED; kind++) {
                 g_autoptr(GHashTable) open = g_hash_table_new(g_str_hash, g_str_equal);
                 GHashTableIter iter;

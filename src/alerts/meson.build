@@ -15,6 +15,7 @@ room_sources = files(
         'notifier.c',
         'outbox.c',
         'preset-variables.c',
+        'replaced.c',
         'request.c',
         'retry.c',
         'rules.c',
