@@ -37,7 +37,9 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         .is_of_qu = true },
         [NOTICE_NO_QUORUM] = { CLASS_DOWN, "NO QUORUM", "🔴 ",
                         "{{.Snapshot.Detail}}\n"
-                        "no word about checks until this ends" },
+                        "{{with .Note}}{{.}}\noutages are not reported as DOWN until this ends"
+                        /* made by an older release */
+                        "{{else}}no word about checks until this ends{{end}}" },
         [NOTICE_QUORUM] = { CLASS_RECOVERED, "QUORUM", "🟢 ", "back after {{.For}}" },
         [NOTICE_ALERT_FAILING] = { CLASS_DOWN, "ALERT FAILING", "🔴 ",
                         "{{.Snapshot.Detail}}\n"

@@ -247,13 +247,6 @@ void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
 
 /* ---- votes ---- */
 
-bool beats_is_waiting(const Core *core, const char *check_id) {
-        const BeatWatch *watch = g_tree_lookup(core->beats->watches, check_id);
-        const Beat *beat = watch ? watch->next.beat ?: watch->sending.beat : NULL;
-
-        return beat && !beat->failed;
-}
-
 /* When the last beat was, by this node's clock. */
 static usec_t last_beat_at(const BeatWatch *watch, Instant now) {
         usec_t latest = usec_sub(now.realtime, usec_add(now.boottime - watch->seen_at, watch->last->delay));
@@ -292,6 +285,28 @@ static ObservationResult judge(const BeatWatch *watch, Instant now, char **ret_d
         }
         *ret_detail = g_strdup(beat->number == 0 ? "waiting for the first beat" : "");
         return beat->number == 0 ? OBSERVATION_ABSTAINED : OBSERVATION_OK;
+}
+
+void beats_judge_waiting(const Core *core, Instant now, Observation *observation) {
+        const BeatWatch *watch = g_tree_lookup(core->beats->watches, observation->check_id);
+        const Report *report;
+        BeatWatch local;
+        Beat beat;
+
+        if (!watch)
+                return;
+        report = watch->next.beat && watch->next.beat->at > 0 ? &watch->next : &watch->sending;
+        if (!report->beat || report->beat->at == 0)
+                return;
+        beat = *report->beat;
+        beat.number++;
+        beat.delay = 0;
+        local = *watch;
+        local.last = &beat;
+        local.seen_at = report->taken_at;
+        local.witnessed = true;
+        g_free(observation->detail);
+        observation->result = judge(&local, now, &observation->detail);
 }
 
 bool beats_probe(Core *core, Instant now, const CoreEffect *effect) {

@@ -205,7 +205,7 @@ static void enqueue(Quorum *quorum, const Alert *alert, const Transition *transi
         item->incident = g_strdup_printf(
                         "quorum-%.8s-%" G_GUINT64_FORMAT, quorum->node_id, quorum->since / USEC_PER_SEC);
         item->since = quorum->since;
-        item->note = g_strdup(note);
+        item->note = event == NOTICE_NO_QUORUM ? g_strdup(note ?: "no failing checks to report") : NULL;
         bare = *notice;
         bare.recipients = NULL;
         FOREACH (Recipient, recipient, notice->recipients) {

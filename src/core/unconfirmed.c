@@ -103,14 +103,13 @@ void unconfirmed_look(Unconfirmed *unconfirmed, Core *core, Instant now) {
                         holds_new(core->value, &core->timing, /* verdict= */ NULL, now.realtime);
 
         g_ptr_array_set_size(unconfirmed->listed, 0);
-        FOREACH (const Observation, observation, observations) {
+        FOREACH (Observation, observation, observations) {
                 Record *record = (Record *) value_find(core->value, RECORD_CHECK, observation->check_id);
                 const Check *check = record ? record->object : NULL;
 
-                /* The cause names the missing nodes. A beat that waits for the quorum is not overdue. */
-                if (!check || check->disabled || check->type == CHECK_NODE ||
-                                beats_is_waiting(core, check->id))
+                if (!check || check->disabled || check->type == CHECK_NODE) /* the cause names the nodes */
                         continue;
+                beats_judge_waiting(core, now, observation);
                 if (observation->result == OBSERVATION_OK)
                         see_passed(unconfirmed, core, now, check->id);
                 else if (observation->result == OBSERVATION_FAILED &&
