@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "cluster.h"
 
+#include <errno.h>
 #include <string.h>
 
 #include "config/yaml.h"
@@ -46,26 +47,32 @@ static void deliver(Host *host, CoreEffect *effect) {
                                         .answer = "" });
 }
 
-static void carry_out(Host *host, CoreEffect *effect) {
-        Observation *observation;
+static Observation *observe(const Host *host, const Check *check) {
+        bool fails = host->probes_fail || (host->failing && g_strcmp0(host->failing, check->name) == 0);
+        Observation *observation = observation_new();
 
+        observation->result = host->cannot_probe ? OBSERVATION_ABSTAINED
+                              : fails            ? OBSERVATION_FAILED
+                                                 : OBSERVATION_OK;
+        observation->detail = g_strdup(host->cannot_probe ? "no plug-in"
+                                       : fails            ? "status 404 No such token"
+                                                          : "");
+        return observation;
+}
+
+static void carry_out(Host *host, CoreEffect *effect) {
         switch (effect->kind) {
         case CORE_WRITE:
-                core_written(host->core, cluster_now(), effect->number, 0);
+                if (!host->disk_hangs)
+                        core_written(host->core, cluster_now(), effect->number,
+                                        host->disk_is_full ? -ENOSPC : 0);
                 break;
         case CORE_SEND:
                 send(host, effect);
                 break;
         case CORE_PROBE:
                 host->n_probes++;
-                observation = observation_new();
-                observation->result = host->cannot_probe  ? OBSERVATION_ABSTAINED
-                                      : host->probes_fail ? OBSERVATION_FAILED
-                                                          : OBSERVATION_OK;
-                observation->detail = g_strdup(host->cannot_probe  ? "no plug-in"
-                                               : host->probes_fail ? "status 404 No such token"
-                                                                   : "");
-                core_probed(host->core, cluster_now(), effect->number, observation);
+                core_probed(host->core, cluster_now(), effect->number, observe(host, effect->check->object));
                 break;
         case CORE_DELIVER:
                 deliver(host, effect);
@@ -111,6 +118,16 @@ void cluster_play(usec_t lasts) {
                 if (next > end)
                         return;
         }
+}
+
+char *cluster_play_for_mails(usec_t lasts) {
+        GString *text = g_string_new(NULL);
+
+        g_ptr_array_set_size(cluster.mails, 0);
+        cluster_play(lasts);
+        FOREACH (const Message, mail, cluster.mails)
+                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", mail->subject);
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
 /* ---- hosts ---- */
@@ -234,6 +251,7 @@ ChangeOutcome cluster_change(
         change->kind = kind;
         change->object_kind = g_strdup(object_kind);
         change->target = g_strdup(target);
+        change->secret = kind == CHANGE_INVITE ? cluster_secret_encode(&(JoinKey){}) : NULL;
         change->body = g_strdelimit(g_strdup(body ?: ""), "'", '"');
         core_submit(first_core(), cluster_now(), change, cluster.now + 2 * SEC);
         return await_answer();

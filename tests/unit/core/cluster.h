@@ -17,6 +17,8 @@ typedef struct Host {
         bool is_prepared, is_announced; /* for a shutdown */
         bool is_cut_off;                /* from the other nodes */
         bool probes_fail;
+        const char *failing; /* the name of one check whose probes fail */
+        bool disk_is_full, disk_hangs;
         bool cannot_probe;
         bool sending_fails;
         unsigned n_probes;
@@ -36,6 +38,7 @@ void cluster_begin(unsigned n);
 void cluster_end(void);
 void cluster_add(unsigned i, const char *name);
 void cluster_play(usec_t lasts);
+char *cluster_play_for_mails(usec_t lasts);
 Instant cluster_now(void);
 const Value *cluster_value(void); /* of the first node that runs, which also takes the changes */
 CheckState cluster_state(const char *check);
@@ -50,4 +53,17 @@ void host_stop(unsigned i);
 #define assert_refused(outcome, words)                                                                      \
         g_assert_cmpstr((outcome) != CHANGE_DONE && strstr(cluster.refusal, words) ? words                  \
                                                                                    : cluster.refusal,       \
+                        ==, words)
+
+/* The subjects of the mails that arrive in this time. */
+#define assert_mails(lasts, expected)                                                                       \
+        do {                                                                                                \
+                g_autofree char *subjects = cluster_play_for_mails(lasts);                                  \
+                g_assert_cmpstr(subjects, ==, expected);                                                    \
+        } while (false)
+
+#define assert_mail_says(index, words)                                                                      \
+        g_assert_cmpstr(strstr(((const Message *) cluster.mails->pdata[index])->body, words)                \
+                                        ? words                                                             \
+                                        : ((const Message *) cluster.mails->pdata[index])->body,            \
                         ==, words)

@@ -3,6 +3,8 @@ unit_tests += [
         ['core-beats', files('test-beats.c'), pure_dep],
         ['core-core', files('test-core.c'), pure_dep],
         ['core-mails', files('test-mails.c', 'cluster.c'), pure_dep],
+        ['core-members', files('test-members.c', 'cluster.c'), pure_dep],
+        ['core-no-quorum', files('test-no-quorum.c', 'cluster.c'), pure_dep],
         ['core-nodes', files('test-nodes.c', 'cluster.c'), pure_dep],
         ['core-self-watch', files('test-self-watch.c', 'cluster.c'), pure_dep],
         ['core-edit', files('test-edit.c'), pure_dep],

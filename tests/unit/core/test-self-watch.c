@@ -7,23 +7,6 @@
 #include "cluster.h"
 #include "core/messages.h"
 
-/* The subjects of the mails that arrive in this time. */
-#define assert_mails(lasts, expected)                                                                       \
-        do {                                                                                                \
-                g_autofree char *subjects = play_for_mails(lasts);                                          \
-                g_assert_cmpstr(subjects, ==, expected);                                                    \
-        } while (false)
-
-static char *play_for_mails(usec_t lasts) {
-        GString *text = g_string_new(NULL);
-
-        g_ptr_array_set_size(cluster.mails, 0);
-        cluster_play(lasts);
-        FOREACH (const Message, mail, cluster.mails)
-                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", mail->subject);
-        return g_string_free(text, /* free_segment= */ FALSE);
-}
-
 static const Message *first_mail(void) {
         return g_ptr_array_index(cluster.mails, 0);
 }
@@ -194,6 +177,48 @@ static void test_reboot_has_an_end(void) {
         cluster_end();
 }
 
+static void reboot(unsigned i, usec_t away, usec_t stays) {
+        core_prepare_shutdown(cluster.hosts[i].core, cluster_now(), /* active= */ true);
+        cluster_play(3 * SEC);
+        host_stop(i);
+        cluster_play(away);
+        host_start(i);
+        cluster_play(stays);
+}
+
+static void test_rolling_reboots(void) {
+        cluster_begin(3);
+        for (unsigned i = 0; i < 3; i++)
+                reboot(i, 3 * MINUTE, 30 * SEC);
+        cluster_play(4 * MINUTE);
+        reboot(0, 3 * MINUTE, 3 * MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 0);
+        cluster_end();
+}
+
+static void test_loop_of_reboots(void) {
+        cluster_begin(3);
+        reboot(0, 3 * MINUTE, 3 * MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 0);
+        for (unsigned i = 0; i < 4; i++)
+                reboot(0, 3 * MINUTE, 3 * MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 1);
+        g_assert_cmpstr(first_mail()->subject, ==, "DOWN a");
+        assert_mails(16 * MINUTE, "RECOVERED a");
+        cluster_end();
+}
+
+/* The node is never silent for a minute. */
+static void test_loop_of_quick_reboots(void) {
+        cluster_begin(3);
+        for (unsigned i = 0; i < 16; i++)
+                reboot(2, 20 * SEC, 30 * SEC);
+        g_assert_cmpuint(cluster.mails->len, ==, 1);
+        assert_mail_says(0, "node reboots repeatedly\n");
+        assert_mails(11 * MINUTE, "RECOVERED c");
+        cluster_end();
+}
+
 static void test_cancelled_shutdown(void) {
         cluster_begin(3);
         announce(0);
@@ -336,6 +361,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/self-watch/cut-off", test_cut_off);
         g_test_add_func("/core/self-watch/reboot", test_reboot);
         g_test_add_func("/core/self-watch/reboot-has-an-end", test_reboot_has_an_end);
+        g_test_add_func("/core/self-watch/rolling-reboots", test_rolling_reboots);
+        g_test_add_func("/core/self-watch/loop-of-reboots", test_loop_of_reboots);
+        g_test_add_func("/core/self-watch/loop-of-quick-reboots", test_loop_of_quick_reboots);
         g_test_add_func("/core/self-watch/cancelled-shutdown", test_cancelled_shutdown);
         g_test_add_func("/core/self-watch/shutdown-without-master", test_shutdown_without_master);
         g_test_add_func("/core/self-watch/heartbeat", test_heartbeat);

@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What NO QUORUM says: its cause, and the checks that fail on the node. The durations are the real ones. */
+
+#include <string.h>
+
+#include "cluster.h"
+
+static void add_check(const char *name, const char *more) {
+        g_autofree char *body = g_strdup_printf("{'name':'%s','type':'tcp','target':'x:1'%s}", name, more);
+
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
+}
+
+static void lose_second_node(void) {
+        cluster_play(MINUTE);
+        host_stop(1);
+}
+
+/* ---- the cause ---- */
+
+static void test_full_disk_alone(void) {
+        cluster_begin(1);
+        add_check("web", "");
+        cluster_play(MINUTE);
+        cluster.hosts[0].disk_is_full = cluster.hosts[0].probes_fail = true;
+        assert_mails(6 * MINUTE, "NO QUORUM a");
+        assert_mail_says(0, "a does not count: disk full or failing\n"
+                            "failing here, unconfirmed: web (status 404 No such token)\n"
+                            "outages are not reported as DOWN until this ends\n");
+        cluster.hosts[0].disk_is_full = false;
+        assert_mails(2 * MINUTE, "QUORUM a; DOWN web");
+        cluster_end();
+}
+
+static void test_two_full_disks(void) {
+        cluster_begin(3);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'senders':['c']}"));
+        cluster.hosts[0].disk_is_full = cluster.hosts[1].disk_is_full = true;
+        (void) cluster_change(CHANGE_EDIT, "check", "a", "{'tags':['x']}");
+        assert_mails(6 * MINUTE, "NO QUORUM c");
+        assert_mail_says(0, "reaches a and b; a and b do not count: disk full or failing\nno failing checks "
+                            "to report\n");
+        cluster_end();
+}
+
+/* The master keeps its lease, but commits nothing. */
+static void test_hung_disk_of_two(const void *index) {
+        cluster_begin(2);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'senders':['a']}"));
+        cluster.hosts[GPOINTER_TO_UINT(index)].disk_hangs = true;
+        (void) cluster_change(CHANGE_EDIT, "check", "a", "{'tags':['x']}");
+        assert_mails(6 * MINUTE, "NO QUORUM a");
+        assert_mail_says(0, index ? "b does not count" : "a does not count");
+        cluster_end();
+}
+
+static void test_lost_in_a_recovery(void) {
+        cluster_begin(3);
+        host_stop(0);
+        host_stop(2);
+        core_barred(cluster.hosts[1].core, cluster_now(), "id-0", "cluster", 99);
+        assert_mails(10 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_false_claim_of_removal(void) {
+        cluster_begin(5);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'senders':['b']}"));
+        for (unsigned i = 2; i < 5; i++)
+                host_stop(i);
+        core_barred(cluster.hosts[1].core, cluster_now(), "id-0", "cluster", 99);
+        assert_mails(6 * MINUTE, "NO QUORUM b");
+        cluster_end();
+}
+
+/* ---- failing checks ---- */
+
+static void test_later_failure(void) {
+        cluster_begin(2);
+        add_check("web", "");
+        add_check("db", "");
+        lose_second_node();
+        assert_mails(6 * MINUTE, "NO QUORUM a");
+        cluster.hosts[0].failing = "web";
+        assert_mails(MINUTE, "NO QUORUM a");
+        assert_mail_says(0, "cannot reach b\nfailing here, unconfirmed: web (status 404 No such token)\n");
+        host_stop(0);
+        host_start(0);
+        assert_mails(10 * MINUTE, "");
+        cluster.hosts[0].probes_fail = true;
+        assert_mails(MINUTE, "NO QUORUM a");
+        assert_mail_says(0, "unconfirmed: db (status 404 No such token), web (");
+        cluster_end();
+}
+
+static void test_flapping(void) {
+        cluster_begin(2);
+        add_check("web", "");
+        lose_second_node();
+        assert_mails(6 * MINUTE, "NO QUORUM a");
+        for (unsigned i = 0; i < 20; i++) {
+                cluster.hosts[0].probes_fail = i % 2 == 0;
+                assert_mails(2 * MINUTE, i == 0 ? "NO QUORUM a" : "");
+        }
+        cluster_play(10 * MINUTE);
+        cluster.hosts[0].probes_fail = true;
+        assert_mails(MINUTE, "NO QUORUM a");
+        cluster_end();
+}
+
+static void test_single_failed_probe(void) {
+        cluster_begin(2);
+        add_check("web", "");
+        lose_second_node();
+        assert_mails(6 * MINUTE, "NO QUORUM a");
+        cluster.hosts[0].probes_fail = true;
+        for (cluster.hosts[0].n_probes = 0; cluster.hosts[0].n_probes == 0;)
+                cluster_play(SEC / 10);
+        cluster.hosts[0].probes_fail = false;
+        assert_mails(2 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_window(void) {
+        cluster_begin(2);
+        add_check("web", "");
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['web'],'duration':'10m'}"));
+        lose_second_node();
+        cluster.hosts[0].probes_fail = true;
+        assert_mails(10 * MINUTE, "NO QUORUM a");
+        assert_mail_says(0, "no failing checks to report");
+        assert_mails(2 * MINUTE, "NO QUORUM a");
+        assert_mail_says(0, "unconfirmed: web");
+        cluster_end();
+}
+
+static void test_alert_of_the_check(void) {
+        cluster_begin(2);
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'default':false}"));
+        add_check("web", ",'alert_ids':['ops']");
+        add_check("db", "");
+        lose_second_node();
+        cluster.hosts[0].failing = "db";
+        assert_mails(7 * MINUTE, "");
+        cluster.hosts[0].probes_fail = true;
+        assert_mails(MINUTE, "NO QUORUM a");
+        assert_mail_says(0, "unconfirmed: web (status 404 No such token)\n");
+        cluster.hosts[0].probes_fail = false;
+        cluster_play(MINUTE);
+        host_start(1);
+        assert_mails(MINUTE, "QUORUM a");
+        cluster_end();
+}
+
+/* The updates neither grow with the checks nor pile up while they cannot be sent. */
+static void test_bounds(void) {
+        char names[12][40];
+
+        cluster_begin(2);
+        for (unsigned i = 0; i < G_N_ELEMENTS(names); i++) {
+                (void) g_snprintf(names[i], sizeof names[i], "%030u", i);
+                add_check(names[i], "");
+        }
+        lose_second_node();
+        cluster.hosts[0].sending_fails = true;
+        cluster_play(6 * MINUTE);
+        for (unsigned i = 0; i < 4; i++) {
+                cluster.hosts[0].failing = names[i];
+                cluster_play(90 * SEC);
+        }
+        cluster.hosts[0].probes_fail = true;
+        cluster_play(2 * MINUTE);
+        cluster.hosts[0].sending_fails = false;
+        assert_mails(20 * MINUTE, "NO QUORUM a; NO QUORUM a");
+        assert_mail_says(1, " and 8 more\n");
+        cluster_end();
+}
+
+static void beat(const char *id, const char *failed) {
+        g_autofree char *body = g_strdup_printf("{'check_id':'%s','at':%" G_GUINT64_FORMAT ",'failed':%s}",
+                        id, cluster_now().realtime, failed);
+
+        (void) cluster_change(CHANGE_BEAT, NULL, id, body);
+}
+
+static void test_beat_that_waits_for_the_quorum(void) {
+        cluster_begin(2);
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'id':'ran','name':'ran','type':'beat','every':'4m','grace':'1m'}"));
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'name':'late','type':'beat','every':'2m','grace':'1m'}"));
+        lose_second_node();
+        cluster_play(3 * MINUTE);
+        beat("ran", "false");
+        assert_mails(4 * MINUTE, "NO QUORUM a");
+        assert_mail_says(0, "unconfirmed: late (no beat within 3m0s)\n");
+        beat("ran", "true");
+        assert_mails(40 * SEC, "NO QUORUM a");
+        assert_mail_says(0, "unconfirmed: ran (the job failed), late");
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/core/no-quorum/full-disk-alone", test_full_disk_alone);
+        g_test_add_func("/core/no-quorum/two-full-disks", test_two_full_disks);
+        g_test_add_data_func("/core/no-quorum/hung-disk-of-the-master", GUINT_TO_POINTER(0),
+                        test_hung_disk_of_two);
+        g_test_add_data_func("/core/no-quorum/hung-disk-of-the-follower", GUINT_TO_POINTER(1),
+                        test_hung_disk_of_two);
+        g_test_add_func("/core/no-quorum/lost-in-a-recovery", test_lost_in_a_recovery);
+        g_test_add_func("/core/no-quorum/false-claim-of-removal", test_false_claim_of_removal);
+        g_test_add_func("/core/no-quorum/later-failure", test_later_failure);
+        g_test_add_func("/core/no-quorum/flapping", test_flapping);
+        g_test_add_func("/core/no-quorum/single-failed-probe", test_single_failed_probe);
+        g_test_add_func("/core/no-quorum/window", test_window);
+        g_test_add_func("/core/no-quorum/alert-of-the-check", test_alert_of_the_check);
+        g_test_add_func("/core/no-quorum/bounds", test_bounds);
+        g_test_add_func("/core/no-quorum/beat-that-waits-for-the-quorum",
+                        test_beat_that_waits_for_the_quorum);
+        return g_test_run();
+}
