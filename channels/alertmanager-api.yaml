@@ -1,5 +1,5 @@
-# Feeds an Alertmanager of yours. It forgets an alert that is not repeated within its resolve_timeout (5 minutes):
-# give this alert `remind: 3m`, and one alert to each instance of a highly available pair.
+# Feeds an Alertmanager of yours. It forgets all alerts when it restarts: give this alert reminders, and add one
+# alert for each instance of a highly available pair.
 title: Alertmanager
 docs: https://prometheus.io/docs/alerting/latest/alerts_api/
 fields:
@@ -9,18 +9,39 @@ fields:
 url: "{{.server}}/api/v2/alerts"
 headers: {Authorization: "{{.authorization}}"}
 json:
-  - labels: # all of them together are the alert's identity
-      alertname: "{{.Check.Name}}"
-      instance: "{{.Check.Target}}"
-      severity: "{{.severity}}"
+  - labels: # all of them together are the alert's identity, so none may change during an incident
+      alertname: "{{.Opening.Name}}"
+      instance: "{{.Opening.Target}}"
+      incident: "{{.Incident}}"
+      severity: '{{if eq .Opening.Event "expiring"}}warning{{else}}{{.Opening.Severity}}{{end}}'
       job: quptime
-    annotations:
-      summary: "{{.Summary}}"
-      description: "{{.Text}}"
+    annotations: {summary: "{{.Summary}}", description: "{{.Text}}"}
     startsAt: "{{or .Since .When}}"
-    endsAt: '{{if eq .Event "recovered"}}{{.When}}{{end}}'
+    endsAt: '{{or .TestEnd "2200-01-01T00:00:00Z"}}' # without an end, it resolves after resolve_timeout
 events:
   up: none
   acknowledged: none
+  # If an end is in the future by Alertmanager's clock, the distant end remains. The first entry removes the distant
+  # end whatever the clocks say, because a period without length is never merged. The second sets the true end.
+  recovered:
+    json:
+      - labels:
+          alertname: "{{.Opening.Name}}"
+          instance: "{{.Opening.Target}}"
+          incident: "{{.Incident}}"
+          severity: '{{if eq .Opening.Event "expiring"}}warning{{else}}{{.Opening.Severity}}{{end}}'
+          job: quptime
+        annotations: {summary: "{{.Summary}}", description: "{{.Text}}"}
+        startsAt: "{{or .Since .When}}"
+        endsAt: "{{or .TestEnd .Since .When}}"
+      - labels:
+          alertname: "{{.Opening.Name}}"
+          instance: "{{.Opening.Target}}"
+          incident: "{{.Incident}}"
+          severity: '{{if eq .Opening.Event "expiring"}}warning{{else}}{{.Opening.Severity}}{{end}}'
+          job: quptime
+        annotations: {summary: "{{.Summary}}", description: "{{.Text}}"}
+        startsAt: "{{or .Since .When}}"
+        endsAt: "{{or .TestEnd .When}}"
 per_incident: true
 repeat: merged

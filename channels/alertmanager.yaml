@@ -14,11 +14,12 @@ json:
   truncatedAlerts: 0
   status: '{{if eq .Event "recovered"}}resolved{{else}}firing{{end}}'
   receiver: "{{.Alert}}"
-  groupLabels: {alertname: "{{.Check.Name}}"}
+  groupLabels: {alertname: "{{.Opening.Name}}"}
   commonLabels:
-    alertname: "{{.Check.Name}}"
-    instance: "{{.Check.Target}}"
-    severity: "{{.severity}}"
+    alertname: "{{.Opening.Name}}"
+    instance: "{{.Opening.Target}}"
+    incident: "{{.Incident}}"
+    severity: '{{if eq .Opening.Event "expiring"}}warning{{else}}{{.Opening.Severity}}{{end}}'
   commonAnnotations:
     summary: "{{.Summary}}"
     description: "{{.Text}}"
@@ -26,9 +27,10 @@ json:
   alerts:
     - status: '{{if eq .Event "recovered"}}resolved{{else}}firing{{end}}'
       labels:
-        alertname: "{{.Check.Name}}"
-        instance: "{{.Check.Target}}"
-        severity: "{{.severity}}"
+        alertname: "{{.Opening.Name}}"
+        instance: "{{.Opening.Target}}"
+        incident: "{{.Incident}}"
+        severity: '{{if eq .Opening.Event "expiring"}}warning{{else}}{{.Opening.Severity}}{{end}}'
       annotations:
         summary: "{{.Summary}}"
         description: "{{.Text}}"

@@ -2,12 +2,10 @@ title: Discord
 docs: https://docs.discord.com/developers/resources/webhook#execute-webhook
 fields:
   url: {help: "Channel's webhook, https://discord.com/api/webhooks/…", secret: true}
-url: "{{.url}}"
+url: "{{.url}}?wait=true" # otherwise Discord answers before it has saved the message
 json:
   content: "{{.Sign}}{{.Message}}{{if .Sign}}\n-# notice {{.ID}}{{end}}"
   allowed_mentions: "{{.Mentions}}"
-  nonce: "{{.ID}}"
-  enforce_nonce: true
 limits: {content: 2000}
 escape: {"@everyone": "@\u200beveryone", "@here": "@\u200bhere", "<@": "<@\u200b", "](": "]\u200b("}
-repeat: merged
+repeat: visible

@@ -1,5 +1,6 @@
-title: Grafana OnCall
-docs: https://grafana.com/docs/oncall/latest/configure/integrations/references/webhook/
+# The open-source edition of Grafana OnCall is archived. Grafana Cloud IRM takes the same request.
+title: Grafana Cloud IRM, Grafana OnCall
+docs: https://grafana.com/docs/grafana-cloud/alerting-and-irm/irm/configure/integrations/webhooks/incoming-webhooks/oncall-webhooks
 fields:
   url: {help: Formatted Webhook's address, secret: true}
 url: "{{.url}}"
@@ -12,5 +13,6 @@ events:
   up: none
   acknowledged: none
   recovered: {json: {state: ok}}
+escape: {"](": "]\u200b(", "<": "<\u200b"} # its default templates pass the message on to Slack
 per_incident: true
 repeat: merged

@@ -11,5 +11,8 @@ json:
   title: "{{.Sign}}{{.Title}}"
   message: "{{.Text}}"
   data: {tag: "{{.ID}}", ttl: 0, priority: high} # a repeat replaces the first; a sleeping phone wakes up
-escape: {"{": "{\u200b"} # older versions run templates that stand in a message
+# Older versions run templates that stand in a message, and Android reads it as HTML.
+escape: {"{": "{\u200b", "<": "<\u200b"}
+results:
+  - {status: 400, is: retry} # also during a start, until the service is loaded
 repeat: merged

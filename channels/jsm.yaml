@@ -24,5 +24,8 @@ events:
     url: https://api.atlassian.com/jsm/ops/integration/v2/alerts/{{.Incident}}/close?identifierType=alias
     json: {source: quptime, note: "{{.Summary}}"}
 limits: {message: 130, description: 15000, entity: 512}
+escape: {"<": "<\u200b"} # texts may be read as HTML
+results:
+  - {status: 402, is: blocked} # the plan does not allow it
 per_incident: true
 repeat: merged

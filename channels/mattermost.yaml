@@ -8,4 +8,10 @@ json:
   text: "{{.Sign}}{{.Message}}"
   channel: "{{.channel}}"
 limits: {text: 16383}
-escape: {"@": "@\u200b", "](": "]\u200b("}
+# <!channel> is a mention. <url|text> is a link even with an invisible character, so | becomes a similar sign.
+escape: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
+results:
+  - {status: 400, text: incoming_webhook.decode.app_error, is: failed}
+  - {status: 400, text: incoming_webhook.parse.app_error, is: failed}
+  - {status: 400, text: incoming_webhook.text.app_error, is: failed}
+  - {status: 400, is: retry} # also if the database fails

@@ -30,13 +30,36 @@ preset_files = files(
         'zenduty.yaml',
         'zulip.yaml',
 )
+# Never edit these: see "Corrected presets" in docs/development/compatibility.md.
+released_preset_files = files(
+        'released/alertmanager-api.yaml',
+        'released/alertmanager.yaml',
+        'released/discord.yaml',
+        'released/grafana-oncall.yaml',
+        'released/homeassistant.yaml',
+        'released/incidentio.yaml',
+        'released/jsm.yaml',
+        'released/mattermost.yaml',
+        'released/nextcloud-talk.yaml',
+        'released/opsgenie.yaml',
+        'released/rocketchat.yaml',
+        'released/seven.yaml',
+        'released/signal.yaml',
+        'released/slack.yaml',
+        'released/teams.yaml',
+        'released/twilio.yaml',
+        'released/vonage.yaml',
+        'released/webex.yaml',
+        'released/webhook.yaml',
+        'released/zulip.yaml',
+)
 preset_dir = get_option('prefix') / get_option('datadir') / 'quptime' / 'channels'
 install_data(preset_files, install_dir: preset_dir)
 
 # The programs contain the presets, too: pure code reads no files, and a build works before it is installed.
 built_in_presets = custom_target(
         output: 'built-in-presets.c',
-        input: preset_files,
+        input: preset_files + released_preset_files,
         command: [find_program('/usr/bin/python3'), files('embed.py'), preset_dir, '@INPUT@'],
         capture: true,
 )

@@ -25,5 +25,8 @@ events:
     url: "{{.server}}/v2/alerts/{{.Incident}}/close?identifierType=alias"
     json: {source: quptime, note: "{{.Summary}}"}
 limits: {message: 130, description: 15000, entity: 512}
+escape: {"<": "<\u200b"} # texts may be read as HTML
+results:
+  - {status: 402, is: blocked} # the plan does not allow it
 per_incident: true
 repeat: merged

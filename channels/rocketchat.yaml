@@ -9,4 +9,8 @@ json:
   text: "{{.Sign}}{{.Message}}"
   channel: "{{.channel}}"
 limits: {text: 5000}
-escape: {"@": "@\u200b", "](": "]\u200b("}
+# <url|text> is a link even with an invisible character, so | becomes a similar sign.
+escape: {"@": "@\u200b", "](": "]\u200b(", "<": "<\u200b", "|": "\u2223"}
+results:
+  - {status: 400, text: error-message-size-exceeded, is: failed}
+  - {status: 400, is: retry} # any exception while it posts

@@ -11,3 +11,9 @@ json:
   recipients: ["{{.to}}"]
   message: "{{.Sign}}{{.Message}}"
   text_mode: normal
+results: # a 201 lists the recipients that failed
+  - {status: 400, is: retry} # any failure to send, also of the network
+  - {status: 201, text: NETWORK_FAILURE, is: retry}
+  - {status: 201, text: RATE_LIMIT_FAILURE, is: retry}
+  - {status: 201, text: '"errors"', to: 'group\..+', is: delivered} # the other members have it, and need RECOVERED
+  - {status: 201, text: '"errors"', is: failed}

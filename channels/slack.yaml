@@ -7,3 +7,5 @@ json:
   text: "{{.Sign}}{{.Message}}"
 limits: {text: 35000}
 escape: {"&": "&amp;", "<": "&lt;", ">": "&gt;"}
+results:
+  - {status: 410, is: blocked} # the channel is archived

@@ -12,3 +12,4 @@ form:
   To: "{{.to}}"
   Body: "{{.Summary}}"
 limits: {Body: 160} # one SMS, or three where there are other letters than English has
+sms: true

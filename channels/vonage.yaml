@@ -15,4 +15,14 @@ form:
   text: "{{.Summary}}"
   type: "{{.encoding}}"
 limits: {text: 160}
+sms: true
 answer: {messages: [{status: "0"}]}
+results:
+  - {json: {messages: [{status: "1"}]}, is: retry} # throttled
+  - {json: {messages: [{status: "5"}]}, is: retry} # internal error
+  - {json: {messages: [{status: "10"}]}, is: retry} # too many connections
+  - {json: {messages: [{status: "4"}]}, is: blocked} # wrong key or secret
+  - {json: {messages: [{status: "8"}]}, is: blocked} # account suspended
+  - {json: {messages: [{status: "9"}]}, is: blocked} # no credit
+  - {json: {messages: [{status: "11"}]}, is: blocked} # account without this API
+  - {json: {messages: [{status: "15"}]}, is: blocked} # sender not allowed

@@ -9,3 +9,5 @@ json:
   roomId: "{{.room}}"
   text: "{{.Sign}}{{.Message}}"
 limits: {text: 2479} # 7,439 bytes
+results:
+  - {status: 423, is: retry} # locked for a while

@@ -14,3 +14,5 @@ form:
   content: "{{.Sign}}{{.Message}}"
 limits: {topic: 60, content: 10000}
 escape: {"@": "@\u200b", "](": "]\u200b("}
+results:
+  - {status: 400, json: {code: STREAM_DOES_NOT_EXIST}, is: blocked}

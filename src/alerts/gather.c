@@ -6,6 +6,7 @@
 #include "alerts/backlog.h"
 #include "alerts/incidents.h"
 #include "alerts/notices.h"
+#include "alerts/opening.h"
 #include "alerts/rules.h"
 #include "base/limits.h"
 #include "wire/codec.h"
@@ -97,6 +98,7 @@ static NoticeItem *take_up(Holds *holds, const Alert *alert, const Due *due, Dra
 
         item = notice_item_new();
         item->event = NOTICE_UP;
+        item->is_corrected = true;
         item->wording = NOTICE_WORDING;
         item->since = status->first_up;
         item->incident = g_strdup_printf("%s-1", status->check_id);
@@ -117,10 +119,18 @@ static NoticeItem *take_up(Holds *holds, const Alert *alert, const Due *due, Dra
 
 static NoticeItem *take(
                 Holds *holds, const Alert *alert, const Due *due, const Notice *notice, Draft *draft) {
+        IncidentAlert *sent;
+        NoticeItem *item;
+        bool is_first;
+
         if (due->event == NOTICE_UP)
                 return take_up(holds, alert, due, draft);
-        return rules_send(holds->value, draft_edit(draft, due->record), due->check,
-                        gather_entry(draft, due->record, alert), due->event, notice);
+        sent = gather_entry(draft, due->record, alert);
+        is_first = !sent->knows;
+        item = rules_send(
+                        holds->value, draft_edit(draft, due->record), due->check, sent, due->event, notice);
+        opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
+        return item;
 }
 
 size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draft *draft, Delta *delta) {

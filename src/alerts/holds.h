@@ -27,6 +27,7 @@ typedef struct Holds {
         const RuleTiming *timing;
         const Verdict *verdict; /* NULL: rounds hold nothing back */
         usec_t now;             /* CLOCK_REALTIME */
+        bool has_older_nodes;   /* see opening_apply() */
         /* When the answers given so far can change without a commit: */
         usec_t until;     /* at this instant, */
         bool until_round; /* and whenever a round opens or closes */

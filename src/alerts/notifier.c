@@ -37,6 +37,7 @@ struct Notifier {
         usec_t not_before;
         bool is_committing;
         bool had_conflict;
+        bool has_older_nodes;
         unsigned first_alert; /* the first one for which the last change had no room */
 };
 
@@ -368,6 +369,7 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
         if (now_usec < notifier_deadline(notifier))
                 return NULL;
         holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
+        holds->has_older_nodes = notifier->has_older_nodes;
         return plan(notifier, holds, term, now_usec);
 }
 
@@ -384,6 +386,10 @@ void notifier_set_gap(Notifier *notifier, usec_t from, usec_t to) {
         notifier->gap_from = from;
         notifier->gap_to = to;
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
+}
+
+void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes) {
+        notifier->has_older_nodes = has_older_nodes;
 }
 
 void notifier_pause(Notifier *notifier) {

@@ -26,6 +26,9 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
 void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_usec);
 /* The cluster had no master between these instants of CLOCK_REALTIME. */
 void notifier_set_gap(Notifier *notifier, usec_t from, usec_t to);
+/* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
+ * on. */
+void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);
 /* This node is not master. */
 void notifier_pause(Notifier *notifier);
 

@@ -1,10 +1,38 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/preset-variables.h"
 
+#include "alerts/opening.h"
 #include "alerts/texts.h"
 
 /* leaves room for what a preset writes around a text */
 #define TEXT_MAX_BYTES (TEMPLATE_OUTPUT_MAX_BYTES - 1024)
+/* longer than Alertmanager's default group_wait, which is 30 s */
+#define TEST_LASTS_USEC USEC_PER_MINUTE
+
+static const DatumField opening_fields[] = {
+        { .name = "Name", .type = &type_string, .offset = offsetof(TemplateOpening, name) },
+        { .name = "Target", .type = &type_string, .offset = offsetof(TemplateOpening, target) },
+        { .name = "Event", .type = &type_string, .offset = offsetof(TemplateOpening, event) },
+        { .name = "Severity", .type = &type_string, .offset = offsetof(TemplateOpening, severity) },
+};
+static const DatumType type_opening = {
+        .name = "alerts.Opening",
+        .kind = KIND_STRUCT,
+        .fields = opening_fields,
+        .n_fields = G_N_ELEMENTS(opening_fields),
+};
+
+/* The templates of an alert do not have these. */
+static const DatumField incident_fields[] = {
+        { .name = "Opening",
+                        .type = &type_opening,
+                        .offset = offsetof(PresetVariables, opening),
+                        .is_silent = true },
+        { .name = "TestEnd",
+                        .type = &type_string,
+                        .offset = offsetof(PresetVariables, test_end),
+                        .is_silent = true },
+};
 
 static void fit(PresetVariables *variables, TemplateString *text, const char *line_end) {
         GString *s = g_string_new(NULL);
@@ -39,14 +67,44 @@ static void add_message(PresetVariables *variables, const Message *message, cons
         fit(variables, &variables->message.message, line_end);
 }
 
+static TemplateString keep(PresetVariables *variables, const char *text) {
+        return message_context_keep(variables->storage, g_strdup(text));
+}
+
+static void add_incident(PresetVariables *variables, const Preset *preset, const Alert *alert,
+                const NoticeItem *item) {
+        _cleanup_(opening_freep) Opening *opening = opening_copy(item->opening) ?: opening_of(alert, item);
+        const PresetField *severity = preset_field(preset, SETTING_SEVERITY);
+        const bool is_test = item->is_test || item->event == NOTICE_TEST;
+
+        variables->opening = (TemplateOpening){
+                .name = keep(variables, opening->name),
+                .target = keep(variables, opening->target),
+                .event = template_string(is_test                ? "test"
+                                         : opening->is_expiring ? "expiring"
+                                                                : "down"),
+                .severity = keep(variables, opening->severity
+                                                            ?: severity ? severity->standard
+                                                                        : NULL),
+        };
+        if (is_test)
+                variables->test_end = message_context_keep(variables->storage,
+                                usec_to_rfc3339(usec_add(item->transition->when, TEST_LASTS_USEC),
+                                                /* without_fraction= */ true));
+}
+
 PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
                 const Message *message, const Tree *escape) {
         PresetVariables *variables = g_new0(PresetVariables, 1);
-        DatumField *fields = g_new0(DatumField, type_context.n_fields + preset->fields->len);
+        DatumField *fields = g_new0(DatumField,
+                        type_context.n_fields + G_N_ELEMENTS(incident_fields) + preset->fields->len);
 
         add_message(variables, message, escape);
+        add_incident(variables, preset, alert, notice_first(message->notice));
         variables->type = type_context;
         variables->type.fields = memcpy(fields, type_context.fields, type_context.n_fields * sizeof *fields);
+        for (size_t i = 0; i < G_N_ELEMENTS(incident_fields); i++)
+                fields[variables->type.n_fields++] = incident_fields[i];
         for (unsigned i = 0; i < preset->fields->len; i++) {
                 const PresetField *field = preset->fields->pdata[i];
                 const char *value = g_str_equal(field->name, SETTING_TO) ? recipient

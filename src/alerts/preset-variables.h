@@ -8,8 +8,14 @@
 #include "config/preset.h"
 #include "template/datum.h"
 
+typedef struct TemplateOpening {
+        TemplateString name, target, event, severity;
+} TemplateOpening;
+
 typedef struct PresetVariables {
         TemplateContext message; /* first, so that the offsets of its fields remain valid */
+        TemplateOpening opening;
+        TemplateString test_end;
         union {
                 TemplateString text;
                 int64_t number;

@@ -6,6 +6,7 @@
 #include "alerts/mentions.h"
 #include "alerts/preset-variables.h"
 #include "alerts/sample.h"
+#include "alerts/sms.h"
 #include "alerts/texts.h"
 #include "alerts/wording.h"
 #include "base/list.h"
@@ -26,6 +27,7 @@ typedef struct Layers {
 typedef struct Builder {
         HttpRequest *request;
         const Preset *preset;
+        const Tree *tree; /* of the preset */
         const Alert *alert;
         const char *recipient;
         const Message *message;
@@ -39,6 +41,7 @@ HttpRequest *http_request_free(HttpRequest *request) {
         if (!request)
                 return NULL;
         g_free(request->method);
+        g_free(request->recipient);
         (void) secret_free(request->url);
         (void) secret_free(request->body);
         g_ptr_array_unref(request->headers);
@@ -60,7 +63,7 @@ static const Tree *top(Layers layers) {
 }
 
 static Layers part(const Builder *builder, const char *key) {
-        return (Layers){ key, tree_get(builder->request->preset, key), tree_get(builder->event, key) };
+        return (Layers){ key, tree_get(builder->tree, key), tree_get(builder->event, key) };
 }
 
 /* The members of two mappings, as an array of Layers. */
@@ -118,7 +121,8 @@ static char *render(Builder *builder, const Tree *at, const char *source) {
 
 /* NULL: the template is empty, so the member is left out. key: selects the limit; may be NULL. */
 static char *render_leaf(Builder *builder, const Tree *leaf, const char *key) {
-        const Tree *limit = key ? tree_get(tree_get(builder->request->preset, "limits"), key) : NULL;
+        const Tree *limit = key ? tree_get(tree_get(builder->tree, "limits"), key) : NULL;
+        const Tree *sms = tree_get(builder->tree, "sms");
         _cleanup_(secret_freep) char *text = NULL;
 
         if (!strstr(leaf->text, "{{"))
@@ -126,7 +130,11 @@ static char *render_leaf(Builder *builder, const Tree *leaf, const char *key) {
         text = render(builder, leaf, leaf->text);
         if (!*text)
                 return NULL;
-        return limit ? text_shorten(text, g_ascii_strtoull(limit->text, NULL, 10)) : TAKE_PTR(text);
+        if (!limit)
+                return TAKE_PTR(text);
+        if (sms && g_str_equal(sms->text, "true"))
+                return sms_shorten(text, g_ascii_strtoull(limit->text, NULL, 10));
+        return text_shorten(text, g_ascii_strtoull(limit->text, NULL, 10));
 }
 
 /* ---- the body ---- */
@@ -267,6 +275,29 @@ static void build_method(Builder *builder) {
                 fail(builder, method, "the method must be POST, PUT, PATCH or DELETE", NULL);
 }
 
+static bool has_parameter(char *const *parameters, const char *wanted) {
+        const size_t n = strcspn(wanted, "=");
+
+        for (char *const *p = parameters; *p; p++)
+                if (strcspn(*p, "=") == n && strncmp(*p, wanted, n) == 0)
+                        return true;
+        return false;
+}
+
+/* Both have a query. A parameter of the preset replaces the one of the same name in the user's URL. */
+static char *join_queries(const char *base, const char *query) {
+        const char *mark = strchr(base, '?');
+        g_auto(GStrv) given = g_strsplit(mark + 1, "&", -1), added = g_strsplit(query, "&", -1);
+        GString *url = g_string_new_len(base, mark + 1 - base);
+
+        for (char **p = given; *p; p++) {
+                if (**p && !has_parameter(added, *p))
+                        g_string_append_printf(url, "%s&", *p);
+                explicit_bzero(*p, strlen(*p));
+        }
+        return g_string_free(g_string_append(url, query), /* free_segment= */ FALSE);
+}
+
 static void build_url(Builder *builder) {
         const Tree *url = top(part(builder, "url"));
         const PresetField *field = preset_url_base(builder->preset, url->text);
@@ -280,7 +311,10 @@ static void build_url(Builder *builder) {
         rest = render(builder, url, field ? strstr(url->text, "}}") + 2 : url->text);
         while (*rest == '/' && n > 0 && base[n - 1] == '/')
                 n--;
-        builder->request->url = g_strdup_printf("%.*s%s", (int) n, base, rest);
+        if (*rest == '?' && strchr(base, '?'))
+                builder->request->url = join_queries(base, rest + 1);
+        else
+                builder->request->url = g_strdup_printf("%.*s%s", (int) n, base, rest);
 }
 
 /* ---- the whole ---- */
@@ -316,10 +350,10 @@ static void use_variables(Builder *builder, const Tree *escape) {
 }
 
 static void build(Builder *builder) {
-        const Tree *escape = tree_get(builder->request->preset, "escape");
+        const Tree *escape = tree_get(builder->tree, "escape");
 
         use_variables(builder, escape);
-        builder->event = event_of(builder->request->preset, builder->variables->message.event.bytes);
+        builder->event = event_of(builder->tree, builder->variables->message.event.bytes);
         set_header(builder->request, "Content-Type", build_body(builder));
         if (escape)
                 use_variables(builder, /* escape= */ NULL);
@@ -353,6 +387,7 @@ int http_request_new(const Alert *alert, const char *recipient, const Message *m
         _cleanup_(http_request_freep) HttpRequest *request = g_new0(HttpRequest, 1);
         _cleanup_(notice_freep) Notice *outage = message ? NULL : sample(NOTICE_DOWN);
         _cleanup_(preset_freep) Preset *preset = NULL;
+        _cleanup_(tree_freep) Tree *uncorrected = NULL;
         g_autoptr(GPtrArray) items = NULL;
         Message sent = message ? *message : (Message){ .notice = outage, .short_id = SAMPLE_ID };
         Notice notice = *sent.notice;
@@ -363,14 +398,21 @@ int http_request_new(const Alert *alert, const char *recipient, const Message *m
                 .steps_left = PRESET_STEPS_MAX };
         int r;
 
+        request->recipient = g_strdup(recipient);
         request->headers = g_ptr_array_new_with_free_func(secret_free_item);
         request->secrets = g_ptr_array_new_with_free_func(secret_free_item);
         r = preset_of_alert(alert, &preset, &request->preset, reterr);
+        /* A correction must not change the bytes of an older message, or the identity of its incident. */
+        if (r >= 0 && !notice_first(sent.notice)->is_corrected) {
+                preset = preset_free(preset);
+                r = preset_of_alert_uncorrected(alert, &preset, &uncorrected, reterr);
+        }
         if (r < 0)
                 return r;
 
         builder.preset = preset;
-        notice.items = items = items_to_send(request->preset, sent.notice);
+        builder.tree = uncorrected ?: request->preset;
+        notice.items = items = items_to_send(builder.tree, sent.notice);
         sent.notice = &notice;
         if (items->len > 0)
                 build(&builder);

@@ -13,7 +13,8 @@ typedef struct HttpRequest {
         GPtrArray *headers; /* "Name: value" */
         char *body;
         GPtrArray *secrets; /* the forms in which a server might echo them */
-        Tree *preset;
+        char *recipient;
+        Tree *preset; /* for judging the answer */
 } HttpRequest;
 HttpRequest *http_request_free(HttpRequest *request);
 DEFINE_CLEANUP(HttpRequest, http_request_free);

@@ -180,6 +180,8 @@
 #define PRESET_FIELDS_MAX 16
 #define PRESET_ESCAPES_MAX 32
 #define PRESET_ESCAPE_MAX_BYTES 16 /* a text, and its replacement */
+#define PRESET_RESULTS_MAX 32
+#define OPENING_SEVERITY_MAX_BYTES 64 /* an Opening must fit STATE_EXTRA_MAX_BYTES */
 #define PRESET_PATTERN_STEPS_MAX 10000
 #define PRESET_STEPS_MAX 60000 /* of all templates of one request */
 #define PRESET_RECIPIENT_MAX_BYTES 256

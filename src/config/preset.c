@@ -11,7 +11,8 @@
 #define LOWER "abcdefghijklmnopqrstuvwxyz"
 #define REQUEST_KEYS "url, method, headers, basic, json, form"
 #define PRESET_KEYS                                                                                         \
-        "title, docs, fields, " REQUEST_KEYS ", events, limits, escape, answer, per_incident, repeat"
+        "title, docs, fields, " REQUEST_KEYS                                                                \
+        ", events, limits, escape, answer, results, sms, per_incident, repeat"
 
 typedef struct Reader {
         Preset *preset;
@@ -240,10 +241,45 @@ static bool read_escape(Reader *reader, const char *name, const Tree *tree) {
                                PRESET_ESCAPE_MAX_BYTES);
 }
 
+/* ---- answers ---- */
+
+static bool read_result(Reader *reader, const Tree *rule) {
+        const Tree *status = tree_get(rule, "status"), *is = tree_get(rule, "is");
+        g_autofree char *to = NULL;
+        g_autoptr(GRegex) regex = NULL;
+
+        if (!has_keys(reader, rule, "results", "status, text, json, to, is") ||
+                        !require(reader, rule, "is") || !read_line(reader, rule, "text", NULL) ||
+                        !read_line(reader, rule, "to", &to))
+                return false;
+        if (is->kind != TREE_SCALAR || !is_one_of("delivered, retry, blocked, failed", is->text))
+                return refuse(reader, is, "is", "use delivered, retry, blocked or failed");
+        if (status && !(is_number(status) &&
+                                      g_ascii_string_to_unsigned(status->text, 10, 200, 599, NULL, NULL)))
+                return refuse(reader, status, "status", "expected a number from 200 to 599");
+        if (to && !(regex = compile(to)))
+                return refuse(reader, rule, "to", "the pattern is not a regular expression");
+        return status || tree_get(rule, "text") || tree_get(rule, "json") ||
+               refuse(reader, rule, "results", "a rule needs status, text or json");
+}
+
+static bool read_results(Reader *reader, const Tree *rules) {
+        if (!rules)
+                return true;
+        if (rules->kind != TREE_SEQUENCE || rules->items->len > PRESET_RESULTS_MAX)
+                return refuse(reader, rules, "results", "expected a list of at most %d rules",
+                                PRESET_RESULTS_MAX);
+        FOREACH (const Tree, rule, rules->items)
+                if (!read_result(reader, rule))
+                        return false;
+        return true;
+}
+
 /* ---- presets ---- */
 
 static bool read_root(Reader *reader, const Tree *root) {
         Preset *preset = reader->preset;
+        bool is_sms;
 
         reader->root = root;
         return has_keys(reader, root, NULL, PRESET_KEYS) && require(reader, root, "title") &&
@@ -255,10 +291,26 @@ static bool read_root(Reader *reader, const Tree *root) {
                read_pairs(reader, root, "fields", PRESET_FIELDS_MAX, read_field) &&
                read_request(reader, root) && read_pairs(reader, root, "events", SIZE_MAX, read_event) &&
                read_pairs(reader, root, "limits", SIZE_MAX, read_limit) &&
-               read_pairs(reader, root, "escape", PRESET_ESCAPES_MAX, read_escape);
+               read_pairs(reader, root, "escape", PRESET_ESCAPES_MAX, read_escape) &&
+               read_flag(reader, root, "sms", "true", "false", &is_sms) &&
+               read_results(reader, tree_get(root, "results"));
 }
 
-int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
+const char *preset_text_to_store(const char *text) {
+        for (const BuiltInPreset *p = built_in_presets; p->name; p++)
+                if (p->released && g_strcmp0(p->text, text) == 0)
+                        return p->released;
+        return text;
+}
+
+const char *preset_text_corrected(const char *text) {
+        for (const BuiltInPreset *p = built_in_presets; p->name; p++)
+                if (p->released && g_strcmp0(p->released, text) == 0)
+                        return p->text;
+        return text;
+}
+
+static int parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
         _cleanup_(preset_freep) Preset *preset = preset_new();
         _cleanup_(tree_freep) Tree *tree = NULL;
         Reader reader = { .preset = preset };
@@ -282,12 +334,16 @@ int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tr
         }
 
         preset->name = g_strdup(name);
-        preset->text = g_strdup(text);
+        preset->text = g_strdup(preset_text_to_store(text));
         preset->has_subject = strstr(text, ".Title") || strstr(text, ".Summary");
         *ret = TAKE_PTR(preset);
         if (ret_tree)
                 *ret_tree = TAKE_PTR(tree);
         return 0;
+}
+
+int preset_parse(const char *name, const char *text, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
+        return parse(name, preset_text_corrected(text), ret, ret_tree, reterr);
 }
 
 const char *preset_built_in(const char *name) {
@@ -297,8 +353,16 @@ const char *preset_built_in(const char *name) {
         return NULL;
 }
 
+static const char *stored_text(const Alert *alert) {
+        return alert->preset ?: preset_text_to_store(preset_built_in(alert->type_name) ?: "");
+}
+
 int preset_of_alert(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
-        return preset_parse(alert->type_name, alert->preset ?: preset_built_in(alert->type_name) ?: "", ret, ret_tree, reterr);
+        return preset_parse(alert->type_name, stored_text(alert), ret, ret_tree, reterr);
+}
+
+int preset_of_alert_uncorrected(const Alert *alert, Preset **ret, Tree **ret_tree, Diagnostic **reterr) {
+        return parse(alert->type_name, stored_text(alert), ret, ret_tree, reterr);
 }
 
 static int compare_names(const void *a, const void *b) {

@@ -82,7 +82,7 @@ bool holders_look(Core *core, Instant now) {
         return true;
 }
 
-void holders_announce(Core *core, const char *node_id) {
+static void holders_announce(Core *core, const char *node_id) {
         g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
         g_auto(GStrv) held = NULL;
 
@@ -91,7 +91,7 @@ void holders_announce(Core *core, const char *node_id) {
                         g_strv_builder_add(builder, *name);
         held = g_strv_builder_end(builder);
         (void) core_send(core, node_id, METHOD_CREDENTIALS, &credentials_held_type,
-                        &(CredentialsHeld){ .names = held });
+                        &(CredentialsHeld){ .names = held, .corrects_presets = true });
 }
 
 void core_holds(Core *core, Instant now, char *const *names) {
@@ -111,9 +111,29 @@ int holders_receive(Core *core, const char *from, const char *params, size_t siz
         _cleanup_(credentials_held_freep) CredentialsHeld *held = NULL;
         int r = codec_decode(&credentials_held_type, params, size, (void **) &held, reterr);
 
-        if (r >= 0)
-                (void) set_held(core, from, held->names);
+        if (r < 0)
+                return r;
+        (void) set_held(core, from, held->names);
+        (void) g_hash_table_insert(core->corrects, g_strdup(from), GINT_TO_POINTER(held->corrects_presets));
         return r;
+}
+
+/* An older node may announce nothing, so a node counts as older until it has announced itself. */
+void holders_connected(Core *core, const char *node_id) {
+        if (!g_hash_table_contains(core->corrects, node_id))
+                (void) g_hash_table_insert(core->corrects, g_strdup(node_id), GINT_TO_POINTER(false));
+        holders_announce(core, node_id);
+}
+
+bool holders_has_older(const Core *core) {
+        size_t n;
+        Record *const *peers = value_slice(core->value, RECORD_PEER, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (g_hash_table_contains(core->corrects, peers[i]->id) &&
+                                !g_hash_table_lookup(core->corrects, peers[i]->id))
+                        return true;
+        return false;
 }
 
 /* ---- senders ---- */

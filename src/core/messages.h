@@ -39,6 +39,7 @@ DECLARE_OBJECT(ContactParams, contact_params);
 /* The names of the alerts' credentials that the sender can read. */
 typedef struct CredentialsHeld {
         char **names;
+        bool corrects_presets; /* false: an older version */
 } CredentialsHeld;
 DECLARE_OBJECT(CredentialsHeld, credentials_held);
 

@@ -186,7 +186,7 @@ static void check_presets(const Manager *m, const GPtrArray *alerts, GPtrArray *
                                         preset->problem);
         FOREACH (const Alert, alert, alerts) {
                 const Preset *own = presets_find(presets, alert->type_name);
-                const char *text = own ? own->text : preset_built_in(alert->type_name);
+                const char *text = own ? own->text : preset_text_to_store(preset_built_in(alert->type_name));
 
                 if (text && g_strcmp0(text, alert->preset) != 0)
                         finding_add(findings, "preset", GRADE_WARN,

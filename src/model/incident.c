@@ -21,6 +21,7 @@ static const Field incident_alert_fields[] = {
         FIELD(IncidentAlert, maintenance, FIELD_BOOL),
         FIELD(IncidentAlert, behind, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(IncidentAlert, thread, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(IncidentAlert, opening, FIELD_OBJECT, .object = &opening_type),
         FIELD(IncidentAlert, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_alert_type = OBJECT_TYPE(IncidentAlert, "alert", incident_alert_fields);

@@ -33,7 +33,8 @@ typedef struct IncidentAlert {
         bool ack_ended;  /* a REMINDER is due, because the acknowledgement has ended */
         /* what has held its DOWN back since the check last went down */
         bool maintenance;
-        char *behind; /* the name of a dependency */
+        char *behind;     /* the name of a dependency */
+        Opening *opening; /* while it knows, if its preset needs it */
         char *extra;
 } IncidentAlert;
 DECLARE_OBJECT(IncidentAlert, incident_alert);

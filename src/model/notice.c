@@ -40,6 +40,14 @@ static const Field unwatched_fields[] = {
 };
 const ObjectType unwatched_type = OBJECT_TYPE(Unwatched, "unwatched", unwatched_fields);
 
+static const Field opening_fields[] = {
+        FIELD(Opening, name, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Opening, target, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Opening, severity, FIELD_STRING, .max = OPENING_SEVERITY_MAX_BYTES),
+        FIELD_AS("expiring", Opening, is_expiring, FIELD_BOOL),
+};
+const ObjectType opening_type = OBJECT_TYPE(Opening, "opening", opening_fields);
+
 static const Field notice_item_fields[] = {
         FIELD(NoticeItem, event, FIELD_ENUM, .names = &notice_event_table,
                         .newer = offsetof(NoticeItem, newer_event), .standard = "TEST",
@@ -61,6 +69,8 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, time_up, FIELD_USEC),
         FIELD(NoticeItem, is_uncounted, FIELD_BOOL),
         FIELD(NoticeItem, unwatched, FIELD_OBJECT, .object = &unwatched_type),
+        FIELD_AS("corrected", NoticeItem, is_corrected, FIELD_BOOL),
+        FIELD(NoticeItem, opening, FIELD_OBJECT, .object = &opening_type),
         FIELD(NoticeItem, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);
@@ -117,6 +127,7 @@ NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *trans
         item->event = event;
         item->wording = NOTICE_WORDING;
         item->transition = transition;
+        item->is_corrected = true;
         item->incident = g_strdup_printf(
                         "%s-%" G_GUINT64_FORMAT, transition->check->id ?: "", transition->number);
         item->since = transition->when;

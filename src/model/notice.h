@@ -59,6 +59,15 @@ DECLARE_OBJECT(Unwatched, unwatched);
 /* NoticeItem.wording. An item that an older release made has 0, and keeps the texts of that release. */
 #define NOTICE_WORDING 1
 
+/* How an incident was first described to an alert: alerts/opening.h. */
+typedef struct Opening {
+        char *name;
+        char *target;
+        char *severity; /* NULL: the default of the preset */
+        bool is_expiring;
+} Opening;
+DECLARE_OBJECT(Opening, opening);
+
 /* One event of one check in a notification. Instants are CLOCK_REALTIME. */
 typedef struct NoticeItem {
         NoticeEvent event;
@@ -79,6 +88,8 @@ typedef struct NoticeItem {
         usec_t time_up;    /* between `since` and the event */
         bool is_uncounted; /* it went down several times, and the last two fields are unknown */
         Unwatched *unwatched; /* may be NULL */
+        bool is_corrected;    /* it is sent with the corrected text of a built-in preset */
+        Opening *opening;     /* only if the preset needs it */
         char *newer_event;    /* Field.newer */
         char *extra;
 } NoticeItem;

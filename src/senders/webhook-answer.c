@@ -7,6 +7,7 @@
 
 #include "alerts/texts.h"
 #include "base/limits.h"
+#include "base/list.h"
 #include "base/text.h"
 #include "senders/redact.h"
 #include "wire/codec.h"
@@ -44,7 +45,7 @@ static double number(JsonNode *node) {
 /* The first text under the names that services use for errors. */
 static const char *find_reason(JsonNode *node) {
         static const char *const names[] = { "errors", "errorDescription", "error", "error-text", "message",
-                "description", "msg", "messages" };
+                "description", "msg", "messages", "recipients", "reason" };
         const char *text = node && JSON_NODE_HOLDS_VALUE(node) ? json_node_get_string(node) : NULL;
 
         for (unsigned i = 0; !text && element(node, i); i++)
@@ -122,6 +123,43 @@ static SendResult result_of_status(unsigned status) {
         return SEND_RETRY;
 }
 
+/* One rule of the preset's "results". */
+static bool rule_matches(const Tree *rule, const HttpRequest *request, unsigned status, JsonNode *json,
+                const char *body, size_t size) {
+        const Tree *number = tree_get(rule, "status"), *text = tree_get(rule, "text");
+        const Tree *wanted = tree_get(rule, "json"), *to = tree_get(rule, "to");
+
+        if (number && g_ascii_strtoull(number->text, NULL, 10) != status)
+                return false;
+        if (text && !memmem(body, size, text->text, strlen(text->text)))
+                return false;
+        if (wanted && !contains(json, wanted))
+                return false;
+        return !to || preset_pattern_matches(&(PresetField){ .pattern = (char *) to->text },
+                                      request->recipient ?: "");
+}
+
+static const Tree *find_rule(
+                const HttpRequest *request, unsigned status, JsonNode *json, const char *body, size_t size) {
+        const Tree *results = tree_get(request->preset, "results");
+        const GPtrArray *rules = results ? results->items : NULL;
+
+        FOREACH (const Tree, rule, rules)
+                if (rule_matches(rule, request, status, json, body, size))
+                        return rule;
+        return NULL;
+}
+
+static SendResult result_of_rule(const Tree *rule) {
+        const char *name = tree_get(rule, "is")->text;
+
+        if (g_str_equal(name, "delivered"))
+                return SEND_DELIVERED;
+        if (g_str_equal(name, "retry"))
+                return SEND_RETRY;
+        return g_str_equal(name, "blocked") ? SEND_NEEDS_EDIT : SEND_REFUSED;
+}
+
 static char *reason_of(const HttpRequest *request, JsonNode *json, const char *body, size_t size) {
         g_autofree char *whole = g_strchug(g_utf8_make_valid(body, (gssize) size));
         g_autofree char *line = text_clean(find_reason(json)
@@ -138,12 +176,13 @@ SendResult webhook_judge(const HttpRequest *request, const HttpHead *head, const
         g_autoptr(JsonParser) parser = json_parser_new();
         JsonNode *json = parse_body(body, body_size, parser);
         const Tree *wanted = tree_get(request->preset, "answer");
-        SendResult result = result_of_status(head->status);
+        const Tree *rule = find_rule(request, head->status, json, body, body_size);
+        SendResult result = rule ? result_of_rule(rule) : result_of_status(head->status);
         g_autofree char *reason = NULL;
 
-        if (result == SEND_DELIVERED && wanted && !contains(json, wanted))
+        if (!rule && result == SEND_DELIVERED && wanted && !contains(json, wanted))
                 result = SEND_REFUSED;
-        if (result != SEND_DELIVERED)
+        if (rule || result != SEND_DELIVERED)
                 reason = reason_of(request, json, body, body_size);
         *ret_retry_after_usec = result == SEND_RETRY ? asked_to_wait(head, json, now_realtime_usec) : 0;
         *ret_text = g_strdup_printf(

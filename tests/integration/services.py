@@ -173,12 +173,12 @@ SERVICES = [
         {"annotations": LABELS, "endsAt": instant, "generatorURL": text()})), alertmanager_api, (200, "")),
     ("hooks.slack.com", "POST", "/services/T[A-Z0-9]+/B[A-Z0-9]+/[A-Za-z0-9]{24}", None, "json", members(
         {"text": text(40000)}), None, (200, "ok")),
-    ("discord.com", "POST", r"/api/webhooks/[0-9]+/[\w-]+(\?wait=true)?", None, "json", members(
+    ("discord.com", "POST", r"/api/webhooks/[0-9]+/[\w-]+\?wait=true", None, "json", members(
         {"content": text(2000)},
         {"allowed_mentions": members({}, {"parse": several(one_of("everyone", "users", "roles"), 0, 3),
                                           "users": several(text(form="[0-9]{1,20}"), 0), "replied_user": FLAG,
                                           "roles": several(text(form="[0-9]{1,20}"), 0)}),
-         "nonce": text(25), "enforce_nonce": FLAG, "username": text(80)}), discord, (204, "")),
+         "username": text(80)}), discord, (200, '{"id":"1"}')),
     ("mattermost.example.org", "POST", "/hooks/[a-z0-9]{26}", None, "json", members(
         {"text": text(16383)}, {"channel": text(), "username": text(), "icon_url": text()}), None, (200, "ok")),
     ("chat.example.org", "POST", r"/hooks/\w+/\w+", None, "json", members(

@@ -339,8 +339,7 @@ static void test_discord(void) {
         g_assert_cmpstr(json_object_get_string_member(object, "content"), ==, expected);
         mentions = json_object_get_object_member(object, "allowed_mentions");
         g_assert_cmpuint(json_array_get_length(json_object_get_array_member(mentions, "parse")), ==, 0);
-        g_assert_cmpuint(strlen(json_object_get_string_member(object, "nonce")), ==, 25);
-        g_assert_true(json_object_get_boolean_member(object, "enforce_nonce"));
+        g_assert_cmpuint(json_object_get_size(object), ==, 2);
         g_assert_null(strstr(content_of(message), "secret"));
         finish();
 }

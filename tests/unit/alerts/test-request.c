@@ -43,6 +43,14 @@ static void test_mistakes(void) {
         assert_invalid(FIELDS "{a: {help: h, pattern: '('}}", "not a regular expression");
         assert_invalid(FIELDS "{a: {help: h, secret: yes}}", "use true or false");
         assert_invalid(FIELDS "{a: {help: h, secret: true, default: x}}", "defaults are public");
+        assert_invalid(BODY "{}\nsms: yes", "use true or false");
+        assert_invalid(BODY "{}\nresults: {status: 400}", "expected a list of at most 32 rules");
+        assert_invalid(BODY "{}\nresults: [{status: 400}]", "is: missing");
+        assert_invalid(BODY "{}\nresults: [{status: 400, is: [retry]}]", "use delivered, retry");
+        assert_invalid(BODY "{}\nresults: [{status: 4xx, is: retry}]", "from 200 to 599");
+        assert_invalid(BODY "{}\nresults: [{text: [a], is: retry}]", "expected one line");
+        assert_invalid(BODY "{}\nresults: [{text: a, to: '(', is: retry}]", "not a regular expression");
+        assert_invalid(BODY "{}\nresults: [{is: retry}]", "a rule needs status, text or json");
 }
 
 static void test_hostile(void) {

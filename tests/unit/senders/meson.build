@@ -12,6 +12,7 @@ unit_tests += [
         ['senders-smtp-session', files('test-smtp-session.c'), shell_dep],
         ['senders-smtp-offer', files('test-smtp-offer.c'), shell_dep],
         ['senders-webhook', files('test-webhook.c'), webhook_test_dep],
+        ['senders-webhook-answer', files('test-webhook-answer.c'), shell_dep],
         ['senders-mail', files('test-mail.c'), shell_dep],
         ['senders-smtp', files('test-smtp.c'), smtp_test_dep],
 ]

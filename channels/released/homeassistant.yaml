@@ -1,0 +1,15 @@
+# For the companion apps. To start an automation, use webhook with https://HOST/api/webhook/ID.
+title: Home Assistant
+docs: https://companion.home-assistant.io/docs/notifications/notifications-basic
+fields:
+  server: {help: "URL, such as http://homeassistant.local:8123"}
+  token: {help: Long-lived access token, secret: true}
+  service: {help: "Notify service, such as mobile_app_anns_phone", pattern: "[a-z0-9_]+"}
+url: "{{.server}}/api/services/notify/{{.service}}"
+headers: {Authorization: "Bearer {{.token}}"}
+json:
+  title: "{{.Sign}}{{.Title}}"
+  message: "{{.Text}}"
+  data: {tag: "{{.ID}}", ttl: 0, priority: high} # a repeat replaces the first; a sleeping phone wakes up
+escape: {"{": "{\u200b"} # older versions run templates that stand in a message
+repeat: merged

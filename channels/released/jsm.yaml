@@ -1,0 +1,28 @@
+# Not tried against a site.
+title: Jira Service Management
+docs: https://support.atlassian.com/jira-service-management-cloud/docs/set-up-an-api-integration/
+fields:
+  key: {help: API key of an API integration, secret: true}
+  priority: {help: "Priority of DOWN, from P1 to P5", pattern: "P[1-5]", default: P1}
+url: https://api.atlassian.com/jsm/ops/integration/v2/alerts
+headers: {Authorization: "GenieKey {{.key}}"}
+json:
+  message: "{{.Summary}}"
+  alias: "{{.Incident}}"
+  description: "{{.Text}}"
+  priority: "{{.priority}}"
+  source: quptime
+  entity: "{{.Check.Name}}"
+events:
+  up: none
+  expiring: {json: {priority: P4}}
+  test: {json: {priority: P5}}
+  acknowledged:
+    url: https://api.atlassian.com/jsm/ops/integration/v2/alerts/{{.Incident}}/acknowledge?identifierType=alias
+    json: {source: quptime, note: "{{.Summary}}"}
+  recovered:
+    url: https://api.atlassian.com/jsm/ops/integration/v2/alerts/{{.Incident}}/close?identifierType=alias
+    json: {source: quptime, note: "{{.Summary}}"}
+limits: {message: 130, description: 15000, entity: 512}
+per_incident: true
+repeat: merged

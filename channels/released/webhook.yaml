@@ -1,0 +1,38 @@
+title: Webhook
+docs: man:quptime-channels(7)
+fields:
+  url: {help: URL that receives the JSON, secret: true}
+  authorization: {help: "Value of the Authorization header, such as Bearer TOKEN", secret: true, default: ""}
+  method: {help: "HTTP method: POST or PUT", pattern: POST|PUT, default: POST}
+method: "{{.method}}"
+url: "{{.url}}"
+headers:
+  Authorization: "{{.authorization}}"
+  Idempotency-Key: "{{.ID}}" # the same on every try: who has seen it has had this message
+json:
+  id: "{{.ID}}"
+  event: "{{.Event}}"
+  incident: "{{.Incident}}"
+  title: "{{.Title}}"
+  text: "{{.Text}}"
+  alert: "{{.Alert}}"
+  check:
+    id: "{{.Check.ID}}"
+    name: "{{.Check.Name}}"
+    type: "{{.Check.Type}}"
+    target: "{{.Check.Target}}"
+  state: "{{.To}}"
+  previous: "{{.From}}"
+  detail: "{{.Snapshot.Detail}}"
+  note: "{{.Note}}"
+  votes:
+    ok: "{{.Snapshot.OKCount}}"
+    failing: "{{.Snapshot.NotOK}}"
+  acknowledged:
+    by: "{{.By}}"
+    reason: "{{.Reason}}"
+  since: "{{.Since}}"
+  when: "{{.When}}"
+  until: "{{.Until}}"
+  node: "{{.Node}}"
+per_incident: true

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Some services identify an incident by texts that users can edit, such as the name of the check. So the
+ * incident keeps these texts from its first message to the alert. Presets read them as .Opening. */
+
+#include "model/incident.h"
+#include "model/setting.h"
+
+#define SETTING_SEVERITY "severity"
+
+/* What the item would open an incident with. */
+Opening *opening_of(const Alert *alert, const NoticeItem *item);
+
+/* Completes an item that rules_send() has made, and the entry of its alert.
+ *
+ *   is_first          the alert did not know of the incident before
+ *   has_older_nodes   a node might have to end the incident with the released text of a preset */
+void opening_apply(const Alert *alert, IncidentAlert *sent, NoticeItem *item, bool is_first,
+                bool has_older_nodes);

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/sms.h"
+
+#include <glib.h>
+#include <string.h>
+
+#define DOTS "..."
+
+static size_t units_of(gunichar c) {
+        return c > 0xffff || g_utf8_strchr("^{}\\[~]|€", -1, c) ? 2 : 1;
+}
+
+char *sms_shorten(const char *text, size_t max) {
+        GString *sms = g_string_new(text);
+        const size_t n_dots = MIN(strlen(DOTS), max);
+        size_t units = 0, cut = 0;
+
+        (void) g_string_replace(sms, "…", DOTS, 0);
+        for (const char *p = sms->str; *p && units <= max; p = g_utf8_next_char(p)) {
+                if (units + n_dots <= max)
+                        cut = (size_t) (p - sms->str);
+                units += units_of(g_utf8_get_char(p));
+        }
+        if (units > max)
+                g_string_append_len(g_string_truncate(sms, cut), DOTS, (gssize) n_dots);
+        return g_string_free(sms, /* free_segment= */ FALSE);
+}

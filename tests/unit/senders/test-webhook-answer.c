@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Answers whose meaning a preset's "results" changes, and similar ones that keep their meaning. */
+
+#include "alerts/sample.h"
+#include "senders/webhook-answer.h"
+
+#define VONAGE(status) "{\"messages\":[{\"status\":\"" status "\",\"error-text\":\"why\"}]}"
+#define SIGNAL(reason) "[{\"timestamp\":\"1\",\"errors\":{\"recipients\":[{\"reason\":\"" reason "\"}]}}]"
+#define TEAMS(status)                                                                                       \
+        "Webhook message delivery failed with error: Microsoft Teams endpoint returned HTTP error " status
+
+static const struct {
+        const char *preset;
+        unsigned status;
+        const char *body;
+        SendResult result;
+        const char *text, *to; /* may be NULL */
+} cases[] = {
+        { "signal", 201, "{\"timestamp\":\"1\"}", SEND_DELIVERED, "status 201" },
+        { "signal", 400, "{\"error\":\"Connection reset\"}", SEND_RETRY, "status 400: Connection reset" },
+        { "signal", 201, SIGNAL("NETWORK_FAILURE"), SEND_RETRY, "status 201: NETWORK_FAILURE" },
+        { "signal", 201, SIGNAL("UNREGISTERED_FAILURE"), SEND_REFUSED, "status 201: UNREGISTERED_FAILURE" },
+        { "signal", 201, SIGNAL("IDENTITY_FAILURE"), SEND_DELIVERED, "status 201: IDENTITY_FAILURE",
+                        "group.YQ==" },
+        { "vonage", 200, VONAGE("0"), SEND_DELIVERED, "status 200" },
+        { "vonage", 200, VONAGE("1"), SEND_RETRY, "status 200: why" },
+        { "vonage", 200, VONAGE("5"), SEND_RETRY },
+        { "vonage", 200, VONAGE("10"), SEND_RETRY },
+        { "vonage", 200, VONAGE("9"), SEND_NEEDS_EDIT },
+        { "vonage", 200, VONAGE("3"), SEND_REFUSED },
+        { "seven", 200, "{\"success\":\"100\",\"balance\":900}", SEND_DELIVERED },
+        { "seven", 200, "{\"success\":\"600\"}", SEND_RETRY },
+        { "seven", 200, "{\"success\":\"500\"}", SEND_NEEDS_EDIT },
+        { "seven", 200, "\"900\"", SEND_NEEDS_EDIT },
+        { "seven", 200, "903", SEND_NEEDS_EDIT },
+        { "seven", 200, "{\"success\":\"202\"}", SEND_REFUSED },
+        { "mattermost", 400, "{\"id\":\"web.incoming_webhook.general.app_error\"}", SEND_RETRY },
+        { "mattermost", 400, "{\"id\":\"web.incoming_webhook.invalid.app_error\"}", SEND_RETRY },
+        { "mattermost", 400, "{\"id\":\"web.incoming_webhook.decode.app_error\"}", SEND_REFUSED },
+        { "rocketchat", 400, "{\"success\":false,\"error\":\"connection closed\"}", SEND_RETRY },
+        { "rocketchat", 400, "{\"success\":false,\"error\":\"error-message-size-exceeded\"}", SEND_REFUSED },
+        { "slack", 410, "channel_is_archived", SEND_NEEDS_EDIT },
+        { "slack", 400, "invalid_payload", SEND_REFUSED },
+        { "teams", 200, "1", SEND_DELIVERED },
+        { "teams", 200, TEAMS("429"), SEND_RETRY },
+        { "teams", 200, TEAMS("503"), SEND_RETRY },
+        { "teams", 200, TEAMS("413"), SEND_REFUSED },
+        { "teams", 400, "{\"error\":{\"code\":\"WorkflowTriggerIsNotEnabled\"}}", SEND_NEEDS_EDIT },
+        { "webex", 423, "", SEND_RETRY },
+        { "nextcloud-talk", 400, "", SEND_RETRY },
+        { "nextcloud-talk", 412, "", SEND_NEEDS_EDIT },
+        { "nextcloud-talk", 413, "", SEND_REFUSED },
+        { "homeassistant", 400, "400: Bad Request", SEND_RETRY },
+        { "opsgenie", 402, "", SEND_NEEDS_EDIT },
+        { "jsm", 402, "", SEND_NEEDS_EDIT },
+        { "zulip", 400, "{\"code\":\"STREAM_DOES_NOT_EXIST\"}", SEND_NEEDS_EDIT },
+        { "zulip", 400, "{\"code\":\"BAD_REQUEST\"}", SEND_REFUSED },
+};
+
+/* A message of an older version keeps its bytes, but its answer is judged by the corrected preset. */
+static void test_results(const void *is_corrected) {
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_HTTP, NOTICE_DOWN, "n", USEC_PER_DAY);
+
+        ((NoticeItem *) notice->items->pdata[0])->is_corrected = is_corrected;
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                _cleanup_(http_request_freep) HttpRequest *request = NULL;
+                g_autofree char *text = NULL;
+                usec_t wait;
+
+                g_test_message("%s %u %s", cases[i].preset, cases[i].status, cases[i].body);
+                g_assert_cmpint(http_request_new(&(Alert){ .type_name = (char *) cases[i].preset },
+                                                cases[i].to ?: "+4930123456", &(Message){ .notice = notice },
+                                                &request, &(Diagnostic *){ NULL }),
+                                ==, 0);
+                g_assert_cmpint(webhook_judge(request, &(HttpHead){ .status = cases[i].status },
+                                                cases[i].body, strlen(cases[i].body), 0, &wait, &text),
+                                ==, cases[i].result);
+                if (cases[i].text)
+                        g_assert_cmpstr(text, ==, cases[i].text);
+        }
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_data_func("/senders/webhook-answer/results", GINT_TO_POINTER(true), test_results);
+        g_test_add_data_func("/senders/webhook-answer/results-of-older-messages", NULL, test_results);
+        return g_test_run();
+}
