@@ -11,6 +11,8 @@ import subprocess
 import threading
 import urllib.parse
 
+import yaml
+
 import services
 from harness import QUCTL, Cluster, HttpTarget, Webhook, main, wait_for
 
@@ -168,6 +170,43 @@ def test_a_sender_needs_all_credentials():
         assert (test["event"], end["event"]) == ("test", "recovered")
         assert test["incident"] == end["incident"] and test["id"] != end["id"]
     hook.stop()
+
+
+def members(value, prefix=""):
+    """dotted name -> JSON type"""
+    if not isinstance(value, dict):
+        return {prefix[:-1]: {str: "string", int: "number"}[type(value)]}
+    return {name: kind for key, inner in value.items() for name, kind in members(inner, f"{prefix}{key}.").items()}
+
+
+def test_the_page_has_the_members_of_the_webhook():
+    section = PAGE.partition("## The JSON of a webhook")[2].partition("\n## ")[0]
+    rows = re.findall(r"(?m)^\| `([a-z.]+)` \| (string|number) \| (always|optional) \|", section)
+    documented = {name: kind for name, kind, _ in rows}
+    assert set(members(yaml.safe_load((ROOT / "channels/webhook.yaml").read_text())["json"])) == set(documented)
+
+    hook, target = Webhook().start(), HttpTarget().start()
+    target.status = 503
+    with Cluster(1, timing="confirm-delay=200ms,grace=0") as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("alert", "add", "webhook", "hook", "--url", hook.url, "--default")
+        for n, command in enumerate([("check", "add", "http", "shop", target.url, "--interval", "1s"),
+                                     ("ack", "shop", "--reason", "rebooting"), ("unack", "shop")], 1):
+            node.quctl(*command)
+            wait_for(f"the message after {command}", lambda: len(hook.requests) == n)
+        target.status = 200
+        wait_for("RECOVERED", lambda: len(hook.requests) == 4)
+        node.quctl("alert", "test", "hook")
+    hook.stop()
+    target.stop()
+
+    bodies = [request[2] for request in hook.requests]
+    assert [body["event"] for body in bodies] == ["down", "acknowledged", "reminder", "recovered", "test", "recovered"]
+    assert all(f"| `{body['event']}` | " in section for body in bodies)
+    real = [members(body) for body in bodies]
+    assert {name: kind for one in real for name, kind in one.items()} == documented
+    assert all(name in one for one in real for name, _, present in rows if present == "always")
+    assert members(json.loads(re.search(r"(?s)```json(.*?)```", section)[1])) == real[0]
 
 
 def event(verb, name="homepage", detail="status 503 Service Unavailable", **more):
