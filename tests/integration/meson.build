@@ -20,6 +20,7 @@ foreach t : [
         'tls',
         'beat',
         'channels',
+        'alertmanager',
         'faults',
         'credentials',
         'config',

@@ -1,0 +1,106 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The preset alertmanager-api against Debian's Alertmanager, whose times are shortened."""
+
+import contextlib
+import datetime
+import json
+import pathlib
+import shutil
+import subprocess
+import urllib.request
+
+from harness import Cluster, HttpTarget, Webhook, die_with_parent, free_port, main, wait_for
+
+PROGRAM = shutil.which("prometheus-alertmanager")
+CASES = pathlib.Path(__file__).resolve().parents[1] / "data/channels/by_hand.jsonl"
+
+
+class Alertmanager:
+    """Each alert is a group of its own, and goes to a receiver that records it."""
+
+    def __init__(self, cluster):
+        self.receiver = Webhook().start()
+        cluster.cleanup.callback(self.receiver.stop)
+        address, config = f"127.0.0.1:{free_port()}", cluster.base / "alertmanager.yml"
+        self.url = f"http://{address}"
+        config.write_text(json.dumps({
+            "global": {"resolve_timeout": "2s"},
+            "route": {"receiver": "hook", "group_by": ["..."], "group_wait": "1s", "group_interval": "1s"},
+            "receivers": [{"name": "hook", "webhook_configs": [{"url": self.receiver.url}]}]}))
+        process = subprocess.Popen(
+            [PROGRAM, f"--config.file={config}", f"--storage.path={cluster.base / 'alertmanager'}", "--log.level=warn",
+             f"--web.listen-address={address}", "--cluster.listen-address="], preexec_fn=die_with_parent)
+        cluster.cleanup.callback(process.wait)
+        cluster.cleanup.callback(process.kill)
+        wait_for("Alertmanager answers", self.is_ready)
+
+    def is_ready(self):
+        with contextlib.suppress(OSError):
+            return self.alerts() == []
+        return False
+
+    def alerts(self, posted=None):
+        """Posts alerts, or returns the ones that fire."""
+        request = urllib.request.Request(f"{self.url}/api/v2/alerts", posted and json.dumps(posted).encode(),
+                                         {"Content-Type": "application/json"})
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=10) as answer:
+            return json.loads(answer.read() or "null")
+
+    def notified(self, status, summary):
+        return [alert for _, _, body, _ in list(self.receiver.requests) for alert in body["alerts"]
+                if alert["status"] == status and alert["annotations"].get("summary", "").startswith(summary)]
+
+
+def test_an_outage_fires_until_it_ends():
+    if not PROGRAM:
+        return "needs prometheus-alertmanager"
+    with Cluster(1, timing="confirm-delay=200ms,grace=0") as cluster:
+        manager, target, node = Alertmanager(cluster), HttpTarget().start(), cluster.up().nodes[0]
+        cluster.cleanup.callback(target.stop)
+        target.status = 503
+        node.quctl("alert", "add", "alertmanager-api", "am", "--server", manager.url, "--default")
+        node.quctl("check", "add", "http", "shop", target.url, "--interval", "1s")
+        fired = wait_for("DOWN fires", lambda: manager.notified("firing", "DOWN shop"))[0]
+
+        node.quctl("ack", "shop")
+        node.quctl("alert", "test", "am")
+        node.quctl("check", "test", "shop")
+        wait_for("both tests outlast group_wait", lambda: len(manager.notified("firing", "TEST")) == 2)
+        for test in manager.alerts():
+            if test["labels"] != fired["labels"]:
+                start, end = (datetime.datetime.fromisoformat(test[key]) for key in ("startsAt", "endsAt"))
+                assert end - start == datetime.timedelta(minutes=1), test
+
+        manager.alerts([{"labels": {"alertname": "clock"}, "annotations": {"summary": "without an end"}}])
+        wait_for("resolve_timeout has passed", lambda: manager.notified("resolved", "without an end"))
+        assert fired["labels"] in [alert["labels"] for alert in manager.alerts()]
+        assert len(manager.notified("resolved", "")) == 1
+
+        node.quctl("check", "edit", "shop", "--name", "store")
+        node.quctl("alert", "edit", "am", "--severity", "page")
+        target.status = 200
+        resolved = wait_for("RECOVERED resolves", lambda: manager.notified("resolved", "RECOVERED store"))[0]
+        assert resolved["labels"] == fired["labels"] and resolved["endsAt"] > resolved["startsAt"], resolved
+    return None
+
+
+def test_a_clock_that_is_ahead_leaves_no_distant_end():
+    if not PROGRAM:
+        return "needs prometheus-alertmanager"
+    cases = {case["id"]: case["expect"] for case in map(json.loads, CASES.read_bytes().splitlines())}
+    recovered = cases["alertmanager-api/hand-recovered"]["json"]
+    end = (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(minutes=5)).replace(microsecond=0)
+    recovered[-1]["endsAt"] = end.isoformat()
+    with Cluster(0) as cluster:
+        manager = Alertmanager(cluster)
+        manager.alerts([{**recovered[-1], "endsAt": "2200-01-01T00:00:00Z"}])
+        manager.alerts(recovered[-1:])
+        assert manager.alerts()[0]["endsAt"].startswith("2200"), "the true end alone does not help"
+        manager.alerts(recovered)
+        assert [datetime.datetime.fromisoformat(alert["endsAt"]) for alert in manager.alerts()] == [end]
+    return None
+
+
+if __name__ == "__main__":
+    main(globals())
