@@ -14,6 +14,7 @@
 
 #include "base/names.h"
 #include "manager/diagnosis.h"
+#include "manager/guard-check.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
 #include "manager/prober.h"
@@ -219,6 +220,11 @@ static void check_watchdog(const Manager *m, GPtrArray *findings) {
                                 "not used: the daemon was not started by systemd");
 }
 
+static void check_guard(const char *problem, GPtrArray *findings) {
+        if (problem)
+                finding_add(findings, "libraries", GRADE_WARN, GUARD_REMEDY, "%s", problem);
+}
+
 static void check_rejected_edit(const Manager *m, GPtrArray *findings) {
         g_autofree char *path = paths_config(m->files->paths, FILE_CLUSTER_REJECTED);
         g_autofree char *remedy =
@@ -280,5 +286,7 @@ void diagnosis_check_host(Manager *m, GPtrArray *findings) {
         check_disk(m, findings);
         check_journal(m, findings);
         check_watchdog(m, findings);
+        check_guard(guard_check_key_cost(), findings);
+        check_guard(guard_check_renegotiation(), findings);
         check_rejected_edit(m, findings);
 }

@@ -12,6 +12,7 @@
 #include "manager/document-file.h"
 #include "manager/document-texts.h"
 #include "manager/explain.h"
+#include "manager/guard-check.h"
 #include "manager/hold-watch.h"
 #include "manager/identity-files.h"
 #include "manager/internal.h"
@@ -135,6 +136,12 @@ int manager_try_listen(Manager *m, const TransportIdentity *identity, const char
         return transport_listen(draft, address, port, reterr_text);
 }
 
+static void warn_of_guard(const char *problem) {
+        if (problem)
+                journal_event(EVENT_WARNING, NULL, "Self-test failed: %s. To fix it, " GUARD_REMEDY ".",
+                                problem);
+}
+
 int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char **reterr_text) {
         _cleanup_(manager_freep) Manager *m = NULL;
         int r;
@@ -156,8 +163,15 @@ int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char *
         m->n_peer_fds = options->n_peer_fds;
 
         r = network_new(m->event, /* options= */ NULL, &m->network);
+        if (r == -ENOTSUP)
+                return FAIL(r, reterr_text,
+                                "Cannot set up the network: libcurl uses %s instead of GnuTLS. Build "
+                                "quptime with the GnuTLS build of libcurl.",
+                                curl_version_info(CURLVERSION_NOW)->ssl_version ?: "no TLS library");
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot set up the network: %s.", g_strerror(-r));
+        warn_of_guard(guard_check_key_cost());
+        warn_of_guard(guard_check_renegotiation());
         r = identity_files_open(&m->files, reterr_text);
         if (r < 0)
                 return r;

@@ -12,6 +12,7 @@ room_sources = files(
         'document-file.c',
         'document-texts.c',
         'explain.c',
+        'guard-check.c',
         'hold-watch.c',
         'identity-database.c',
         'identity-files.c',

@@ -14,7 +14,7 @@
 typedef struct CurlLoop CurlLoop;
 typedef struct Transfer Transfer;
 
-int curl_loop_new(sd_event *event, CurlLoop **ret);
+int curl_loop_new(sd_event *event, CurlLoop **ret); /* -ENOTSUP: libcurl is not built with GnuTLS */
 CurlLoop *curl_loop_free(CurlLoop *loop); /* after all its transfers */
 DEFINE_CLEANUP(CurlLoop, curl_loop_free);
 

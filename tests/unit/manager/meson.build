@@ -10,3 +10,13 @@ unit_tests += [['manager-power-loss', files('../store/recorder.c', 'test-power-l
 unit_tests += [['manager-damage', files('test-damage.c'), shell_dep]]
 unit_tests += [['manager-socket-activation', files('test-socket-activation.c'), shell_dep]]
 unit_tests += [['manager-quota', files('test-quota.c'), shell_dep]]
+
+bypassed_guards_dep = declare_dependency(
+        dependencies: shell_dep,
+        compile_args: '-DBYPASSED',
+        link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'hide-guards.map',
+)
+unit_tests += [
+        ['manager-guard-check', files('test-guard-check.c'), shell_dep],
+        ['manager-guard-check-bypassed', files('test-guard-check.c'), bypassed_guards_dep],
+]
