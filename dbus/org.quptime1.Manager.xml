@@ -512,8 +512,8 @@
     </method>
 
     <!--
-      ReplaceNode: Combines RemoveNode() and InviteNode() in one change. The new node takes the name of the old one.
-      Requires the polkit action org.quptime1.manage-peers.
+      ReplaceNode: Combines RemoveNode() and InviteNode() in one change. The new node takes the name of the old one,
+      and its dependencies, windows and settings. Requires the polkit action org.quptime1.manage-peers.
     -->
     <method name="ReplaceNode">
       <arg type="s" name="id_or_name" direction="in"/>

@@ -76,8 +76,8 @@ class Disk:
         self.ballast.unlink(missing_ok=True)
 
 
-def on_disks(n, mounts=True):
-    cluster = Cluster(n)
+def on_disks(n, mounts=True, timing=None):
+    cluster = Cluster(n, timing=timing)
     for node in cluster.nodes:
         Disk(cluster, node, size="6m" if mounts else None)
     return cluster
@@ -328,6 +328,29 @@ def test_a_start_on_a_full_disk():
         wait_for("it has all of it", lambda: names(ill) == {"homepage", "meanwhile"})
         ill.stop()
     http.stop()
+    return None
+
+
+def test_quorum_follows_a_restart_with_free_space():
+    if NO_MOUNTS:
+        return NO_MOUNTS
+    hook = harness.Webhook().start()
+    with on_disks(1, timing="no-quorum=1s") as cluster:
+        node = up(cluster)
+        node.quctl("alert", "add", "webhook", "ops", "--url", hook.url, "--default")
+        node.disk.fill()
+        wait_for("a write fails", lambda: node.quctl("check", "add", "tcp", f"c{time.time_ns()}", "127.0.0.1:1",
+                                                     "--disabled", check=False).returncode)
+        wait_for("NO QUORUM", lambda: hook.requests)
+        assert "does not count: disk full or failing" in hook.requests[0][2]["text"], hook.requests
+        kept = node.dir / "state" / "quorum.json"
+        wait_for("it is stored as sent", lambda: '"since"' in (text := kept.read_text()) and "NO QUORUM" not in text)
+        node.kill()
+        node.disk.free()
+        node.start()
+        wait_for("QUORUM", lambda: len(hook.requests) > 1)
+        assert [request[2]["title"] for request in hook.requests] == [f"NO QUORUM {node.name}", f"QUORUM {node.name}"]
+    hook.stop()
     return None
 
 

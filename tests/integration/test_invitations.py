@@ -6,6 +6,8 @@ import contextlib
 import hashlib
 import hmac
 import json
+import os
+import pty
 import re
 import select
 import shutil
@@ -219,6 +221,37 @@ def test_one_token_admits_one_host():
         results = [end(p).returncode for p in [begin(node, *join_words(node, token)) for node in rivals]]
         assert sorted(results) == [0, 1]
         healthy(a, rivals[results.index(0)])
+
+
+def in_a_terminal(node, typed, *words):
+    """Returns the exit status and the output."""
+    ours, theirs = pty.openpty()
+    os.write(ours, typed)
+    done = subprocess.run([harness.QUCTL, *words], env=node.env(), stdin=theirs, stdout=theirs, stderr=theirs,
+                          timeout=30 * harness.PATIENCE)
+    os.close(theirs)
+    output = b""
+    with contextlib.suppress(OSError):  # the end of the output is EIO
+        while data := os.read(ours, 4096):
+            output += data
+    os.close(ours)
+    return done.returncode, output.decode()
+
+
+def test_removing_a_live_node_asks():
+    with hosts(4, 0) as (a, b, c, d):
+        healthy(a, b, c, d)
+        b.node_id, d.node_id = b.status()["node_id"], d.status()["node_id"]
+        for verb in ("remove", "replace"):
+            status, output = in_a_terminal(a, b"\n", "node", verb, b.advertise)
+            assert status == 1 and f"({b.node_id}) is live" in output and "Nothing was changed" in output, output
+        assert f"quctl node remove {d.node_id}" in d.quctl("node", "reset", "--yes").stdout
+        wait_for("it is not live", lambda: sum(peer["live"] for peer in a.status()["peers"]) == 3)
+        for typed, words, asks in ((b"", [d.node_id], False), (b"y\n", [c.name], True), (b"", [b.name, "--yes"], False)):
+            wait_for("a master", lambda: a.status()["master"])
+            status, output = in_a_terminal(a, typed, "node", "remove", *words)
+            assert status == 0 and ("is live" in output) == asks, output
+        healthy(a)
 
 
 def test_replace_and_rotate_the_secret():
