@@ -10,6 +10,7 @@
 #define REASON_MAX_BYTES 60
 #define REASONS_UP_TO 2 /* checks; a longer list needs the room for names */
 #define STORED_MAX 256
+#define HASTENED_MAX 100 /* in one look; limits the probes in a mass outage */
 
 /* A check that has failed recently. Instants are CLOCK_BOOTTIME. */
 typedef struct Failure {
@@ -25,6 +26,7 @@ typedef struct Failure {
 struct Unconfirmed {
         GHashTable *failures; /* ID of a check -> Failure */
         GPtrArray *listed;    /* of Failure, borrowed, by ID */
+        unsigned n_hastened;
 };
 
 static void failure_free(void *p) {
@@ -46,7 +48,7 @@ static Failure *failure_get(Unconfirmed *unconfirmed, const char *check_id) {
 }
 
 Unconfirmed *unconfirmed_new(char *const *reported) {
-        Unconfirmed *unconfirmed = g_new(Unconfirmed, 1);
+        Unconfirmed *unconfirmed = g_new0(Unconfirmed, 1);
 
         unconfirmed->failures = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, failure_free);
         unconfirmed->listed = g_ptr_array_new();
@@ -74,7 +76,8 @@ static void see_failed(Unconfirmed *unconfirmed, Core *core, Instant now, Record
 
         if (failure->since == 0) {
                 failure->since = now.boottime;
-                core_hasten(core, now, check->id);
+                if (unconfirmed->n_hastened++ < HASTENED_MAX)
+                        core_hasten(core, now, check->id);
         }
         failure->is_repeated = usec_sub(now.boottime, observation->age) > failure->since;
         failure->seen_at = now.boottime;
@@ -103,6 +106,7 @@ void unconfirmed_look(Unconfirmed *unconfirmed, Core *core, Instant now) {
                         holds_new(core->value, &core->timing, /* verdict= */ NULL, now.realtime);
 
         g_ptr_array_set_size(unconfirmed->listed, 0);
+        unconfirmed->n_hastened = 0;
         FOREACH (Observation, observation, observations) {
                 Record *record = (Record *) value_find(core->value, RECORD_CHECK, observation->check_id);
                 const Check *check = record ? record->object : NULL;
