@@ -175,13 +175,13 @@ def test_a_sender_needs_all_credentials():
 def members(value, prefix=""):
     """dotted name -> JSON type"""
     if not isinstance(value, dict):
-        return {prefix[:-1]: {str: "string", int: "number"}[type(value)]}
+        return {prefix[:-1]: {str: "String", int: "Number"}[type(value)]}
     return {name: kind for key, inner in value.items() for name, kind in members(inner, f"{prefix}{key}.").items()}
 
 
 def test_the_page_has_the_members_of_the_webhook():
     section = PAGE.partition("## The JSON of a webhook")[2].partition("\n## ")[0]
-    rows = re.findall(r"(?m)^\| `([a-z.]+)` \| (string|number) \| (always|optional) \|", section)
+    rows = re.findall(r"(?m)^\| `([a-z.]+)` \| (String|Number)(, optional)?\.", section)
     documented = {name: kind for name, kind, _ in rows}
     assert set(members(yaml.safe_load((ROOT / "channels/webhook.yaml").read_text())["json"])) == set(documented)
 
@@ -205,7 +205,7 @@ def test_the_page_has_the_members_of_the_webhook():
     assert all(f"| `{body['event']}` | " in section for body in bodies)
     real = [members(body) for body in bodies]
     assert {name: kind for one in real for name, kind in one.items()} == documented
-    assert all(name in one for one in real for name, _, present in rows if present == "always")
+    assert all(name in one for one in real for name, _, optional in rows if not optional)
     assert members(json.loads(re.search(r"(?s)```json(.*?)```", section)[1])) == real[0]
 
 
