@@ -6,7 +6,16 @@
 #include "base/list.h"
 #include "config/settings.h"
 #include "promise.h"
+#include "senders/webhook-answer.h"
 #include "wire/codec.h"
+
+static void try_answer(const HttpRequest *request, unsigned status, const char *body) {
+        g_autofree char *text = NULL;
+        usec_t wait;
+
+        PROMISE(webhook_judge(request, &(HttpHead){ .status = status }, body, strlen(body), 0, &wait,
+                                &text) != SEND_UNKNOWN);
+}
 
 static void try_event(const Alert *alert, NoticeEvent event) {
         _cleanup_(notice_freep) Notice *notice =
@@ -20,6 +29,8 @@ static void try_event(const Alert *alert, NoticeEvent event) {
         PROMISE(!strpbrk(request->method, " \r\n"));
         FOREACH (const char, header, request->headers)
                 PROMISE(!strpbrk(header, "\r\n"));
+        try_answer(request, 200, "{\"a\":[1,{}]}");
+        try_answer(request, 400, "busy");
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
