@@ -5,7 +5,7 @@
     page.py VERSION PAGE.md
 
 The page starts with "<!-- manual: NAME - SUMMARY -->". It may use headings, paragraphs, flat lists, code blocks and
-tables of two columns. A link keeps only its text, so that text must name a manual or a section.
+tables. A link keeps only its text, so that text must name a manual or a section.
 """
 
 import re
@@ -36,9 +36,13 @@ def block(text):
     elif text.startswith("### "):
         yield f'.SS "{escaped(text[4:].strip())}"'
     elif text.startswith("|"):
-        for row in text.splitlines()[2:]:
-            term, meaning = row.strip("|").split(" | ")
-            yield from (".TP", inline(term), inline(meaning))
+        heads, _, *rows = (line.strip("|").split(" | ") for line in text.splitlines())
+        for term, *cells in rows:
+            yield from (".TP", inline(term))
+            if len(heads) == 2:
+                yield inline(" | ".join(cells))
+            else:
+                yield "\n.br\n".join(inline(f"{head.strip()}: {cell}") for head, cell in zip(heads[1:], cells))
     elif ITEM.match(text):
         parts = ITEM.split(text)
         for mark, item in zip(parts[1::2], parts[2::2]):
