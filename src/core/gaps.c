@@ -77,7 +77,7 @@ static void find_gap(Core *core, Instant now, uint64_t term) {
         if (gaps->master_term != term) {
                 gaps->master_term = term;
                 gaps->master_since = now.realtime;
-        } else if (gaps->is_lost) /* it has regained its lease, so no other node was master */
+        } else if (gaps->is_lost) /* in the same term, so no other node was master */
                 set_gap(core, usec_sub(now.realtime, now.boottime - gaps->contact_at), now.realtime);
 
         /* A later report comes from a node that was away, and says nothing about the others. */
@@ -90,27 +90,21 @@ static void find_gap(Core *core, Instant now, uint64_t term) {
         set_gap(core, from, gaps->master_since);
 }
 
-static bool has_working_master(const Core *core, Instant now) {
-        const char *leader = consensus_leader(core->consensus);
-
-        if (strcmp(leader, core->node_id) == 0)
-                return core_is_master(core, now);
-        return *leader && consensus_committed_term(core->consensus) == consensus_term(core->consensus);
-}
-
 bool gaps_decide(Core *core, Instant now) {
         const char *leader = consensus_leader(core->consensus);
         uint64_t term = consensus_term(core->consensus);
         Gaps *gaps = &core->gaps;
+        bool works;
 
         if (*leader && gaps->reported_term != term) {
                 report(core, now, leader);
                 return true;
         }
-        if (core_is_master(core, now))
+        works = quorum_exists(core, now) && consensus_committed_term(core->consensus) == term;
+        if (works && core_is_master(core, now))
                 find_gap(core, now, term);
-        gaps->is_lost = !has_working_master(core, now);
-        if (!gaps->is_lost) {
+        gaps->is_lost = !works;
+        if (works) {
                 gaps->contact_term = term;
                 gaps->contact_at = now.boottime;
         }

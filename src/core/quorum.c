@@ -192,6 +192,20 @@ static void drop_outdated(Quorum *quorum, const char *alert_id, const char *addr
                 (void) object_free(&pending_type, last);
 }
 
+/* The first notification of an incident has an ID that the later ones can derive, also after a restart. */
+static void join_thread(const Quorum *quorum, const Alert *alert, Notice *notice) {
+        _cleanup_(notice_freep) Notice *first = notice_begin(
+                        alert, /* sequence= */ 0, /* term= */ 0, quorum->since, quorum->node_id);
+        NoticeItem *item = g_ptr_array_index(notice->items, 0);
+
+        if (strv_has(quorum->alerts, alert->id))
+                item->thread = TAKE_PTR(first->id);
+        else {
+                g_free(notice->id);
+                notice->id = TAKE_PTR(first->id);
+        }
+}
+
 static void enqueue(Quorum *quorum, const Alert *alert, const Transition *transition, NoticeEvent event,
                 const char *note) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
@@ -206,6 +220,7 @@ static void enqueue(Quorum *quorum, const Alert *alert, const Transition *transi
                         "quorum-%.8s-%" G_GUINT64_FORMAT, quorum->node_id, quorum->since / USEC_PER_SEC);
         item->since = quorum->since;
         item->note = event == NOTICE_NO_QUORUM ? g_strdup(note ?: "no failing checks to report") : NULL;
+        join_thread(quorum, alert, notice);
         bare = *notice;
         bare.recipients = NULL;
         FOREACH (Recipient, recipient, notice->recipients) {
@@ -276,8 +291,7 @@ static void report(Core *core, Instant now, Report kind) {
 
 /* ---- when to say it ---- */
 
-/* A master keeps its lease while disks hang, although it can commit nothing. */
-static bool has_quorum(const Core *core, Instant now) {
+bool quorum_exists(const Core *core, Instant now) {
         const char *leader = consensus_leader(core->consensus);
         size_t n = value_n_voters(core->value), n_counting = 0, n_problems = 0;
 
@@ -345,7 +359,7 @@ static void follow_loss(Core *core, Instant now) {
 static void watch(Core *core, Instant now) {
         const Quorum *quorum = core->quorum;
 
-        if (has_quorum(core, now) || is_outside(core, now))
+        if (quorum_exists(core, now) || is_outside(core, now))
                 end_loss(core, now);
         else if (quorum->lost_at == USEC_INFINITY)
                 begin_loss(core, now);

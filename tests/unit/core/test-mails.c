@@ -198,6 +198,23 @@ static void test_a_late_report_is_ignored(void) {
         cluster_end();
 }
 
+static void test_the_thread_of_a_lost_quorum(void) {
+        const Message *first;
+
+        cluster_begin(2);
+        host_stop(1);
+        cluster_play(6 * MINUTE);
+        first = mail_with("NO QUORUM a");
+        g_assert_null(first->replies_to);
+        assert_matches(first->body, "\n\nsince " MOMENT "\nfor details, run: quctl doctor\n$");
+        host_stop(0);
+        host_start(0);
+        host_start(1);
+        cluster_play(2 * MINUTE);
+        assert_replies(mail_with("QUORUM a"), first);
+        cluster_end();
+}
+
 /* ---- the checks and hosts that they name ---- */
 
 static void test_a_cause_comes_first(void) {
@@ -234,6 +251,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/gaps/before-and-in-an-outage", test_gaps_before_and_in_an_outage);
         g_test_add_func("/mails/gaps/cut-off", test_no_gap_for_a_node_that_was_cut_off);
         g_test_add_func("/mails/gaps/late-report", test_a_late_report_is_ignored);
+        g_test_add_func("/mails/no-quorum", test_the_thread_of_a_lost_quorum);
         g_test_add_func("/mails/cause-first", test_a_cause_comes_first);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         return g_test_run();
