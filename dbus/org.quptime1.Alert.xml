@@ -40,6 +40,9 @@
     <!-- SmtpFrom: The sender address. -->
     <property name="SmtpFrom" type="s" access="read"/>
 
+    <!-- SmtpFromName: The name that mail programs show for the sender. Empty if there is none. -->
+    <property name="SmtpFromName" type="s" access="read"/>
+
     <!-- SmtpTo: The recipient addresses. -->
     <property name="SmtpTo" type="as" access="read"/>
 

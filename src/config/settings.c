@@ -146,6 +146,7 @@ int alert_bind(Alert *alert, const Alert *before, const GPtrArray *presets, Diag
         const char *stored = NULL;
         int r;
 
+        alert_split_sender(alert);
         if (alert_kind(alert) != ALERT_PRESET)
                 return 0;
         if (before && g_strcmp0(before->type_name, alert->type_name) == 0) {

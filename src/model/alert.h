@@ -29,6 +29,7 @@ typedef struct Alert {
         char *smtp_user;
         char *smtp_password;
         char *smtp_from;
+        char *smtp_from_name;
         char **smtp_to;
         bool smtp_starttls;
         char *command;       /* see command_split() */
@@ -46,6 +47,9 @@ DECLARE_OBJECT(Alert, alert);
 
 AlertKind alert_kind(const Alert *alert);
 bool alert_type_is_preset(const char *type_name);
+/* Users may write `Name <address>` into smtp_from, but older nodes reject that. Moves the name to
+ * smtp_from_name. Leaves every other text for validation. */
+void alert_split_sender(Alert *alert);
 uint64_t alert_smtp_port(const Alert *alert); /* effective */
 bool alert_smtp_uses_tls(const Alert *alert);
 bool alert_is_per_incident(const Alert *alert); /* it gets one message for each event */

@@ -125,6 +125,30 @@ char *mail_address_header(const char *name, const char *address) {
         return g_string_free(out, FALSE);
 }
 
+/* RFC 5322 section 3.4. A quoted string is not folded: the limit of the field keeps the line short
+ * enough. */
+static char *sender_header(const Alert *alert) {
+        g_autofree char *bare = mail_address_header("From", alert->smtp_from ?: "");
+        g_autofree char *name = one_line(alert->smtp_from_name ?: ""), *address = NULL;
+        GString *out;
+
+        if (!bare || !*name)
+                return g_steal_pointer(&bare);
+
+        out = g_string_new("From:");
+        if (g_str_is_ascii(name) && !strstr(name, "=?")) {
+                g_string_append(out, " \"");
+                for (const char *p = name; *p; p++)
+                        g_string_append_printf(out, strchr("\"\\", *p) ? "\\%c" : "%c", *p);
+                g_string_append_c(out, '"');
+        } else
+                append_encoded(out, name);
+        address = g_strdup_printf("<%s>", alert->smtp_from);
+        append_word(out, address);
+        g_string_append(out, "\r\n");
+        return g_string_free(out, FALSE);
+}
+
 char *mail_quoted_printable(const char *text) {
         GString *out = g_string_new(NULL);
         size_t line = 0;
@@ -194,7 +218,7 @@ char *mail_build(const Alert *alert, const char *recipient, const Message *messa
         assert(recipient);
         assert(message);
 
-        from = mail_address_header("From", alert->smtp_from ?: "");
+        from = sender_header(alert);
         to = mail_address_header("To", recipient);
         if (!from || !to)
                 return NULL;

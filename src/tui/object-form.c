@@ -342,6 +342,7 @@ static int validate_alert(
         if (preset_of(type))
                 g_ptr_array_add(presets, (void *) preset_of(type));
         replace_kept(&alert->smtp_password, SECRET_KEPT, "kept");
+        alert_split_sender(alert);
         r = alert_validate(alert, reterr);
         if (r >= 0)
                 r = alert_bind(alert, /* before= */ NULL, presets, reterr);

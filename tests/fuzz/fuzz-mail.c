@@ -2,6 +2,7 @@
 /* Mails whose every part came from somewhere else: names and addresses of the document, words of targets.
  * The input has sender, recipient, subject, message id and body, with | between them. Whatever they are, the
  * mail has the headers that it should have, and no line that SMTP does not carry. */
+#include "base/limits.h"
 #include "promise.h"
 #include "senders/mail.h"
 
@@ -46,7 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         g_autofree char *from = input_text(&input, '|'), *to = input_text(&input, '|'),
                         *subject = input_text(&input, '|'), *id = input_text(&input, '|');
         g_autofree char *body = g_strndup(input.p, input.n), *mail = NULL, *again = NULL;
-        const Alert alert = { .type_name = "smtp", .smtp_from = from };
+        _cleanup_(alert_freep) Alert *alert = alert_copy(&(Alert){ .type_name = "smtp", .smtp_from = from });
         const Message message = {
                 .subject = subject,
                 .message_id = id,
@@ -55,12 +56,15 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         };
 
         id[MIN(strlen(id), ID_BYTES)] = 0;
-        mail = mail_build(&alert, to, &message);
+        alert_split_sender(alert);
+        if (alert->smtp_from_name && strlen(alert->smtp_from_name) > NAME_MAX_BYTES)
+                return 0; /* validation refuses it */
+        mail = mail_build(alert, to, &message);
         PROMISE(!mail || (*to && !strpbrk(to, " \t\r\n<>")));
-        PROMISE(!mail || (*from && !strpbrk(from, " \t\r\n<>")));
+        PROMISE(!mail || (*alert->smtp_from && !strpbrk(alert->smtp_from, " \t\r\n<>")));
         if (!mail)
                 return 0;
-        again = mail_build(&alert, to, &message);
+        again = mail_build(alert, to, &message);
         PROMISE(strcmp(mail, again) == 0);
         check_lines(mail);
         check_headers(mail);

@@ -29,6 +29,29 @@ def save(node, text):
     os.rename(draft, node.dir / "cluster.yaml")
 
 
+def test_a_sender_with_a_name():
+    smtp = SmtpReceiver().start()
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+
+        def sender():
+            node.quctl("alert", "test", "ops")
+            assert smtp.mails[-1].sender == "quptime@example.com"
+            return smtp.mails[-1].message["from"].addresses[0].display_name
+
+        add_smtp(node, smtp, "ops")
+        for name in "Monitor", 'Ops, "night" <2>', "Überwachung":
+            node.quctl("alert", "edit", "ops", "--smtp-from-name", name)
+            assert sender() == name
+        node.quctl("alert", "edit", "ops", "--smtp-from", '"Doe, J." <quptime@example.com>')
+        assert sender() == "Doe, J."
+        done = node.quctl("alert", "edit", "ops", "--smtp-from", "x" * 129 + " <quptime@example.com>", check=False)
+        assert done.returncode == 1 and "at most 128 are allowed" in done.stderr, done
+        node.quctl("alert", "edit", "ops", "--smtp-from-name", "")
+        assert sender() == ""
+    smtp.stop()
+
+
 def test_what_does_not_parse_is_refused():
     smtp = SmtpReceiver().start()
     with Cluster(1) as cluster:

@@ -41,8 +41,8 @@ CHECK_SETTINGS = {name for name, rest in re.findall(r"(?s)FIELD\(Check, (\w+),(.
 ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() for name in re.findall(
     r'<property name="(\w+)"', (ROOT / "dbus/org.quptime1.Check.xml").read_text())}
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
-              "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template", "pending",
-              "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command"]
+              "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template",
+              "smtp_from_name", "pending", "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command"]
 
 
 @dataclasses.dataclass

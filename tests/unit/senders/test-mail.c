@@ -164,6 +164,32 @@ static void test_redact_url(void) {
         }
 }
 
+static void test_sender_name(void) {
+        static const char *const cases[][2] = {
+                { "Monitor <q@example.org>", "From: \"Monitor\" <q@example.org>\r\n" },
+                { "<q@example.org>", "From: q@example.org\r\n" },
+                { "\"Ops, \\\"a\\\" <b>\"<q@example.org>",
+                                "From: \"Ops, \\\"a\\\" <b>\" <q@example.org>\r\n" },
+                { "Überwachung <q@example.org>", "From: =?UTF-8?B?w5xiZXJ3YWNodW5n?= <q@example.org>\r\n" },
+                { "a\r\nBcc: b <q@example.org>", "From: \"a  Bcc: b\" <q@example.org>\r\n" },
+                { "A <a@example.org>, B <q@example.org>", NULL },
+                { "Monitor <q@example.org", NULL },
+                { "Monitor <>", NULL },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                _cleanup_(alert_freep) Alert *alert =
+                                alert_copy(&(Alert){ .smtp_from = (char *) cases[i][0] });
+                g_autofree char *mail = NULL;
+
+                alert_split_sender(alert);
+                mail = mail_build(alert, "ops@example.org", &(Message){});
+                if (mail)
+                        strstr(mail, "\r\nTo: ")[2] = 0;
+                g_assert_cmpstr(mail, ==, cases[i][1]);
+        }
+}
+
 static void test_retry_after(void) {
         usec_t now = UINT64_C(1778598092) * USEC_PER_SEC; /* Tue, 12 May 2026 15:01:32 GMT */
 
@@ -186,6 +212,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/senders/mail/mailboxes", test_mailboxes);
         g_test_add_func("/senders/mail/quoted-printable", test_quoted_printable);
         g_test_add_func("/senders/mail/mail", test_mail);
+        g_test_add_func("/senders/mail/sender-name", test_sender_name);
         g_test_add_func("/senders/mail/reply", test_reply);
         g_test_add_func("/senders/mail/redact", test_redact);
         g_test_add_func("/senders/mail/redact-url", test_redact_url);
