@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/names.h"
+#include "bus/deprecated.h"
 #include "bus/internal.h"
 #include "manager/journal.h"
 #include "model/methods.h"
@@ -14,6 +15,7 @@ struct Audit {
         Bus *bus;
         uid_t uid;
         pid_t pid; /* 0: not known */
+        Caller *caller;
         const char *member;
         RecordKind kind; /* of the affected object, or _RECORD_KIND_MAX */
         char *id;
@@ -72,6 +74,7 @@ Audit *audit_new(Connection *connection, sd_bus_message *m, const char *member) 
         *a = (Audit){ .bus = connection->bus,
                 .uid = connection->uid,
                 .pid = connection->pid,
+                .caller = caller_look_up(connection->bus, connection->pid),
                 .member = member,
                 .kind = kind_of(member) };
         if (subject)
@@ -100,10 +103,13 @@ static void write_entry(const Audit *a, const ManagerAnswer *answer) {
                                                 ? masked(answer->text)
                                                 : NULL;
         const char *outcome = answer ? change_outcome_to_string(answer->outcome) : "unknown";
+        g_autofree char *entry = g_strdup_printf("User %s called %s%s%s: %s%s%s%s%s%s", uid, a->member,
+                        a->name ? " on " : "", a->name ?: "", outcome, version ? ", version " : "",
+                        version ?: "", text && *text ? ": " : "", text ?: "", a->more ?: "");
         ManagerStatus status;
 
         manager_status(a->bus->manager, &status);
-        journal_event(a->refused ? EVENT_CHANGE_REFUSED : EVENT_CALL,
+        caller_log(a->caller, a->refused ? EVENT_CHANGE_REFUSED : EVENT_CALL,
                         JOURNAL_FIELDS({ JOURNAL_CALLER_UID, uid }, { JOURNAL_CALLER_PID, pid },
                                         { JOURNAL_MEMBER, a->member }, { JOURNAL_OUTCOME, outcome },
                                         { JOURNAL_CHECK, is_check ? a->id : NULL },
@@ -113,9 +119,7 @@ static void write_entry(const Audit *a, const ManagerAnswer *answer) {
                                         { JOURNAL_VERSION, version },
                                         { JOURNAL_ORIGIN, *status.node_id ? status.node_id : NULL },
                                         { JOURNAL_DETAIL, text }),
-                        "User %s called %s%s%s: %s%s%s%s%s%s", uid, a->member, a->name ? " on " : "",
-                        a->name ?: "", outcome, version ? ", version " : "", version ?: "",
-                        text && *text ? ": " : "", text ?: "", a->more ?: "");
+                        entry);
 }
 
 void audit_answered(Audit *audit, const ManagerAnswer *answer) {

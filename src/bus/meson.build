@@ -7,6 +7,7 @@ bus_sources = files(
         'call.c',
         'changes.c',
         'connection.c',
+        'deprecated.c',
         'driver.c',
         'error.c',
         'json.c',

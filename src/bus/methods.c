@@ -11,6 +11,7 @@
 #include "bus/answer.h"
 #include "bus/call.h"
 #include "bus/changes.h"
+#include "bus/deprecated.h"
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "bus/json.h"
@@ -338,6 +339,10 @@ static int list_alert_types(const Request *request, sd_bus_error *reterr) {
         return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }
 
+static int remove_trust(const Request *request, sd_bus_error *reterr) {
+        return deprecated_remove_trust(request->connection->bus, request->texts[0], reterr);
+}
+
 /* ---- all methods ---- */
 
 static const Verb verbs[] = {
@@ -386,6 +391,7 @@ static const Verb verbs[] = {
         { "RotateSecret", call_with_texts, .alone = manager_rotate_secret },
         { "ResetNode", call_with_texts, .with_text = manager_node_reset },
         { "Diagnose", call_with_texts, .alone = manager_diagnose },
+        { "RemoveTrust", remove_trust },
 };
 
 static const Verb *verb_find(const Method *method) {
@@ -495,7 +501,8 @@ void add_methods(GArray *vtable) {
                 GString *arguments = g_string_new(NULL), *results = g_string_new(NULL),
                         *names = g_string_new(NULL);
                 uint64_t flags = SD_BUS_VTABLE_UNPRIVILEGED | /* access_check() decides */
-                                 (method->flags & METHOD_SENSITIVE ? SD_BUS_VTABLE_SENSITIVE : 0);
+                                 (method->flags & METHOD_SENSITIVE ? SD_BUS_VTABLE_SENSITIVE : 0) |
+                                 (method->flags & METHOD_DEPRECATED ? SD_BUS_VTABLE_DEPRECATED : 0);
                 sd_bus_vtable row;
 
                 (void) verb_find(method);

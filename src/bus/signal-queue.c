@@ -5,6 +5,7 @@
 #include <errno.h>
 
 #include "base/names.h"
+#include "bus/deprecated.h"
 #include "bus/objects.h"
 
 typedef struct Note {
@@ -179,7 +180,9 @@ static int send_signal(const Note *note, sd_bus *sd) {
         r = sd_bus_message_new_signal(sd, &m, BUS_PATH, BUS_INTERFACE_MANAGER, note->signal);
         for (char **argument = note->arguments; r >= 0 && *argument; argument++)
                 r = sd_bus_message_append_basic(m, 's', *argument);
-        return r < 0 ? r : sd_bus_send(sd, m, NULL);
+        if (r >= 0)
+                r = sd_bus_send(sd, m, NULL);
+        return r < 0 ? r : deprecated_emit_signal(sd, note->signal, note->arguments);
 }
 
 static int note_send(const Note *note, sd_bus *sd) {

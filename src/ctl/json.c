@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "ctl/deprecated.h"
 #include "ctl/text.h"
 #include "model/info.h"
 #include "wire/codec.h"
@@ -65,6 +66,8 @@ void json_append_object(
                 else
                         append_value(json, field, object);
         }
+        if (!names)
+                deprecated_append_members(json, type, object);
         g_string_append_c(json, '}');
 }
 

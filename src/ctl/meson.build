@@ -6,6 +6,7 @@ room_sources = files(
         'check-list.c',
         'complete.c',
         'config-files.c',
+        'deprecated.c',
         'document.c',
         'editor.c',
         'fields.c',

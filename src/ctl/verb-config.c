@@ -17,6 +17,7 @@
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/change.h"
+#include "ctl/deprecated.h"
 #include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/pager.h"
@@ -43,6 +44,7 @@ static ExitStatus print_json(const Context *context, const char *text) {
         if (tree_parse(text, strlen(text), &tree, &diagnostic) < 0 || !tree)
                 return fail(STATUS_FAILED, "The reply of the daemon is not valid YAML. Check that quctl and "
                                            "quptimed have the same version.");
+        deprecated_complete_configuration(tree);
         tree_to_json(json, tree, /* type= */ NULL); /* as deep as the tree, which has a limit */
         json_print(json->str, context->json);
         return STATUS_DONE;
@@ -176,6 +178,10 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
                 return status;
 
         r = check_text(context, text, &document, &diagnostic);
+        if (r < 0 && arguments_bool(arguments, "adopt") && deprecated_adopt(&text) == STATUS_DONE) {
+                diagnostic = diagnostic_free(diagnostic);
+                r = check_text(context, text, &document, &diagnostic);
+        }
         if (r < 0) {
                 g_autofree char *problem = diagnostic_to_string(diagnostic, label);
 
@@ -196,6 +202,7 @@ const Verb verb_config_check = {
         .help = "Validate a configuration file",
         .more = "This command needs no daemon. If FILE is \"-\", standard input is read.\n"
                 "To compare the file with the running cluster, run \"quctl config diff\".\n",
+        .flags = deprecated_check_flags,
         .run = run_check,
 };
 

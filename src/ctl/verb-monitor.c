@@ -8,6 +8,7 @@
 
 #include "ctl/call.h"
 #include "ctl/check-list.h"
+#include "ctl/deprecated.h"
 #include "ctl/json.h"
 #include "ctl/text.h"
 #include "ctl/verbs.h"
@@ -119,8 +120,10 @@ static void on_delivery(void *userdata, const ClientDelivery *d) {
                                 "what", d->event, "alert", d->alert, "recipient", d->recipient, "result",
                                 d->result, "answer", d->answer, NULL);
                 g_autofree char *members = members_of(json);
+                g_autoptr(GString) all = g_string_new(members);
 
-                print_json(time, "delivery", members);
+                deprecated_append_delivery(all, d->notice);
+                print_json(time, "delivery", all->str);
         } else {
                 g_autofree char *words = g_strdup_printf(
                                 "%s of %s through %s to %s: ", d->event, d->check, d->alert, d->recipient);

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "ctl/deprecated.h"
 #include "ctl/fields.h"
 #include "model/document.h"
 #include "model/kinds.h"
@@ -53,6 +54,7 @@ static const Verb *const verbs[] = {
         &verb_maintenance_end,
         &verb_maintenance_remove,
         &verb_trust_list,
+        &verb_trust_remove,
         &verb_cluster_edit,
         &verb_cluster_rotate_secret,
         &verb_config_show,

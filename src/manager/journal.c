@@ -12,6 +12,8 @@
 #define SD_JOURNAL_SUPPRESS_LOCATION
 #include <systemd/sd-journal.h>
 
+#include "base/names.h"
+
 #define FIELDS_MAX 16
 
 static const struct {
@@ -109,7 +111,7 @@ static void write_stderr(int priority, const char *text) {
 static void write_journal(
                 const char *message_id, int priority, const JournalField *fields, const char *text) {
         g_autoptr(GPtrArray) lines = g_ptr_array_new_with_free_func(g_free);
-        struct iovec iov[FIELDS_MAX + 4];
+        struct iovec iov[2 * FIELDS_MAX + 4];
         int n = 0;
 
         g_ptr_array_add(lines, g_strdup_printf("MESSAGE=%s", text));
@@ -117,9 +119,13 @@ static void write_journal(
         g_ptr_array_add(lines, g_strdup("SYSLOG_IDENTIFIER=quptimed"));
         if (message_id)
                 g_ptr_array_add(lines, g_strdup_printf("MESSAGE_ID=%s", message_id));
-        for (size_t i = 0; fields && fields[i].name && i < FIELDS_MAX; i++)
-                if (fields[i].value)
-                        g_ptr_array_add(lines, g_strdup_printf("%s=%s", fields[i].name, fields[i].value));
+        for (size_t i = 0; fields && fields[i].name && i < FIELDS_MAX; i++) {
+                if (!fields[i].value)
+                        continue;
+                g_ptr_array_add(lines, g_strdup_printf("%s=%s", fields[i].name, fields[i].value));
+                if (strcmp(fields[i].name, JOURNAL_NOTIFICATION) == 0)
+                        g_ptr_array_add(lines, g_strdup_printf(JOURNAL_NOTICE "=%s", fields[i].value));
+        }
 
         for (unsigned i = 0; i < lines->len; i++) {
                 char *line = g_ptr_array_index(lines, i);

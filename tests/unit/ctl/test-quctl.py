@@ -1694,6 +1694,7 @@ class ExitStatus(Case):
         "maintenance end x": "EndWindow",
         "maintenance remove x": "RemoveWindow",
         "trust list": "ListTrust",
+        "trust remove x": "RemoveTrust",
         "join x": "Join",
         "node invite": "InviteNode",
         "node invitations": "ListInvitations",
