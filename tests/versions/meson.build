@@ -24,3 +24,13 @@ test(
         depends: [quptimed, quctl, quptimed_next, quctl_next, formats],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )
+test(
+        'releases',
+        python,
+        args: ['-B', files('test_releases.py')],
+        suite: ['integration'] + build_suites.get('versions', []),
+        protocol: 'tap',
+        timeout: 600,
+        depends: [quptimed, quctl],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)

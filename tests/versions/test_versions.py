@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""This version in a cluster with the "next version" of next.sed, and against the formats of the first release."""
+"""This version in a cluster with the "next version" of next.sed, and against the formats of the releases."""
 
 import contextlib
 import json
@@ -154,14 +154,14 @@ def test_the_formats_keep_their_promises():
     assert not broken, f"see docs/development/compatibility.md: {broken}"
 
 
-def test_a_database_of_the_first_release():
+def test_a_database_of_format_1():
     def canonical(bodies):
         return sorted(json.dumps(json.loads(body), sort_keys=True) for body in bodies)
 
     with tempfile.TemporaryDirectory() as directory:
         path = f"{directory}/old.db"
         with contextlib.closing(sqlite3.connect(path)) as db:
-            db.executescript((HERE / "first-release.sql").read_text())
+            db.executescript((HERE / "all-records.sql").read_text())
             stored = [body for body, in db.execute("SELECT body FROM accepted")]
         loaded = subprocess.run([NEXT / "formats", path], check=True, stdout=subprocess.PIPE).stdout.splitlines()
     assert canonical(loaded) == canonical(stored) != []

@@ -1,4 +1,4 @@
--- Written by the first release. Never change it.
+-- Written by the second release, in stored format 1. Never change it.
 PRAGMA application_id = 0x71757074;
 PRAGMA user_version = 1;
 BEGIN TRANSACTION;

@@ -1,0 +1,103 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
+
+Run it with tests/alone. The folder gets what the release offers, and the files of a stopped node."""
+
+import contextlib
+import json
+import pathlib
+import re
+import shutil
+import sqlite3
+import sys
+
+HERE = pathlib.Path(__file__).resolve().parent
+sys.path.insert(0, str(HERE.parent / "integration"))
+from harness import Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, wait_for  # noqa: E402
+from offers import offers  # noqa: E402
+
+FILES = "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem"
+
+
+@contextlib.contextmanager
+def one_node(programs):
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        node.programs = programs
+        if '"gather"' not in (programs.parents[1] / "src/manager/timing.c").read_text():  # it has no delays to shorten
+            inherited = node.env()
+            node.env = lambda: {name: value for name, value in inherited.items() if name != "QUPTIME_TIMING"}
+        node.start().quctl("init", "--advertise", node.advertise, "--bind", node.address, "--port", node.port)
+        wait_for("a master", lambda: node.status()["master"])
+        yield node
+
+
+def deliveries(node, check):
+    return json.loads(node.quctl("--json=short", "why", check).stdout)["deliveries"]
+
+
+def add_check(node, name, target, alerts, state):
+    node.quctl("check", "add", "http" if "/" in target else "tcp", name, target, "--interval", "1s", "--alerts", alerts)
+    wait_for(f"{name} is {state}", lambda: node.check_state(name)["state"] == state)
+
+
+def fill(node):
+    """test_releases.py depends on what this leaves behind."""
+    smtp, hook, steady = SmtpReceiver().start(), Webhook().start(), TcpTarget().start()
+    flapping = TcpTarget(port=free_port())
+    mail = "--host", "127.0.0.1", "--starttls=false", "--from", "q@example.org", "--to", "ops@example.org"
+    node.quctl("alert", "add", "smtp", "mail", *mail, "--port", smtp.port)
+    node.quctl("alert", "add", "smtp", "late", *mail, "--port", 1, "--subject", "late {{.Verb}} {{.Check.Name}}",
+               "--body", "{{.Check.Target}}")
+    node.quctl("alert", "add", "smtp", "login", *mail, "--port", 1, "--user", "user", "--password", "hunter2")
+    node.quctl("alert", "add", "discord", "chat", "--webhook", hook.url, "--body", "chat {{.Verb}} {{.Check.Name}}")
+    node.quctl("alert", "add", "discord", "vault", "--webhook-credential", "hook")
+
+    add_check(node, "told", f"127.0.0.1:{free_port()}", "mail,chat", "down")
+    add_check(node, "paused", "127.0.0.1:1", "mail", "down")
+    add_check(node, "steady", f"127.0.0.1:{steady.port}", "mail", "up")
+    wait_for("the deliveries", lambda: smtp.subjects("steady") and hook.requests)
+    node.quctl("check", "disable", "paused")
+
+    add_check(node, "untold", "http://user:secret@127.0.0.1:1/", "late", "down")
+    node.quctl("check", "edit", "untold", "--expect", "204", "--body-match", "ok")
+    add_check(node, "removed", "127.0.0.1:1", "late", "down")
+    wait_for("its DOWN", lambda: deliveries(node, "removed"))
+    node.quctl("check", "remove", "removed")
+    add_check(node, "flapped", f"127.0.0.1:{flapping.port}", "late", "down")
+    wait_for("its DOWN", lambda: deliveries(node, "flapped"))
+    flapping.start()
+    wait_for("its RECOVERED", lambda: len(deliveries(node, "flapped")) == 2)
+
+
+def readable(statement):
+    """Shows the JSON of a record as text."""
+    def as_text(match):
+        return "CAST('" + bytes.fromhex(match[1]).decode().replace("'", "''") + "' AS BLOB)"
+    return re.sub(r"X'(7B22[0-9A-F]*7D)'(?=,X')", as_text, statement)
+
+
+def dump(path):
+    with contextlib.closing(sqlite3.connect(path)) as db:
+        db.execute("DELETE FROM documents WHERE version < (SELECT max(version) - 1 FROM documents)")
+        pragmas = [f"PRAGMA {name} = {db.execute(f'PRAGMA {name}').fetchone()[0]};"
+                   for name in ("application_id", "user_version")]
+        return "".join(f"{readable(line)}\n" for line in [*pragmas, *db.iterdump()])
+
+
+def record(source, folder):
+    programs = source / "build" / "src"
+    (folder / "keys").mkdir(parents=True, exist_ok=True)
+    with one_node(programs) as node:
+        offered = offers(node, programs, source, SmtpReceiver().start().port)
+        (folder / "offers.txt").write_text("".join(f"{line}\n" for line in sorted(offered)))
+    with one_node(programs) as node:
+        fill(node)
+        node.stop()
+        for name in FILES:
+            shutil.copyfile(node.dir / name, folder / name)
+        (folder / "register.sql").write_text(dump(node.dir / "state" / "register.db"))
+
+
+if __name__ == "__main__":
+    record(pathlib.Path(sys.argv[1]).resolve(), HERE / sys.argv[2])

@@ -1,0 +1,166 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The two promises to the users of every release: its files open whole, and what it offered still works.
+
+record.py made the folders format0/ and format1/ with the programs of the releases."""
+
+import contextlib
+import json
+import pathlib
+import re
+import shutil
+import sqlite3
+import subprocess
+import sys
+
+HERE = pathlib.Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+sys.path.insert(0, str(HERE.parent / "integration"))
+from harness import BUILD, Cluster, SmtpReceiver, TcpTarget, Webhook, main, wait_for  # noqa: E402
+from offers import MANAGER, busctl, offers  # noqa: E402
+
+FORMAT0, FORMAT1 = HERE / "format0", HERE / "format1"
+
+
+def lines(path):
+    return {line for line in path.read_text().splitlines() if line and not line.startswith("#")}
+
+
+def output(node, *command):
+    return json.loads(node.quctl("--json=short", *command).stdout)
+
+
+def is_accepted(node, line):
+    """Help leaves out the other names of an option."""
+    if not line.startswith("option quctl "):
+        return False
+    *command, option = line.split()[2:]
+    if command == ["alert", "edit"]:  # the options depend on the type
+        command.append("chat" if "webhook" in option else "mail")
+    return "Unknown option" not in node.quctl(*command, option, check=False).stderr
+
+
+def test_what_the_releases_offered():
+    superseded = lines(FORMAT0 / "superseded.txt")
+    assert superseded <= lines(FORMAT0 / "offers.txt") - lines(FORMAT1 / "offers.txt")
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port)
+        promised = (lines(FORMAT0 / "offers.txt") - superseded) | lines(FORMAT1 / "offers.txt")
+        assert not is_accepted(node, "option quctl alert edit --nothing")
+        broken = sorted(line for line in promised - today if not is_accepted(node, line))
+    assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
+
+    # Only a type or a value may have been superseded, never a name.
+    for line in superseded:
+        assert line.startswith("exit ") or re.sub(r"( (in|out))? \S+$", "", line) in today or ".quorum." in line, line
+
+
+def test_the_deprecated_names_have_the_values_of_their_successors():
+    def get(path, interface, name):
+        return json.loads(busctl(node, "get-property", MANAGER[0], path, f"org.quptime1.{interface}", name).stdout)["data"]
+
+    def path_of(kind, name):
+        return f"/org/quptime1/{kind}/" + re.sub(r"^\d|\W", lambda found: f"_{ord(found[0]):02x}", name)
+
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("alert", "add", "discord", "chat", "--webhook", "http://127.0.0.1:1/a", "--body", "b", "--default")
+        node.quctl("check", "add", "tcp", "db", "127.0.0.1:1", "--interval", "1s")
+        delivery = wait_for("the DOWN", lambda: output(node, "why", "db")["deliveries"])[0]
+        assert delivery["notice"] == delivery["notification_id"]
+        alert = output(node, "alert", "list")[0]
+        assert (alert["owed"], alert["pending"], alert["discord_webhook"]) == (1, 1, {"kept": True})
+        assert node.quctl("--json=short", "alert", "list").stdout.count('"owed"') == 1
+        assert get(path_of("alert", alert["id"]), "Alert", "Owed") == 1
+        assert get(path_of("alert", alert["id"]), "Alert", "CustomMessage") is True
+        assert node.status()["node"] == get(MANAGER[1], "Manager", "NodeID") == node.node_id
+        assert get(path_of("peer", node.node_id), "Peer", "NodeID") == node.node_id
+        assert get(MANAGER[1], "Manager", "ClusterID") == get(MANAGER[1], "Manager", "ClusterId") != ""
+
+        for number, name in enumerate(("url", "discord_webhook")):
+            configuration = output(node, "config", "show")
+            configuration["alerts"][0][name] = f"http://127.0.0.1:1/{number}"
+            node.quctl("config", "apply", "-", input=json.dumps(configuration))
+            wait_for("the new URL", lambda: f"127.0.0.1:1/{number}" in (node.dir / "cluster.yaml").read_text())
+
+
+def test_config_check_adopt():
+    def check(text, *options):
+        return subprocess.run([BUILD / "src" / "quctl", "config", "check", *options, "-"], input=text,
+                              capture_output=True, text=True)
+
+    of_qu = "checks:\n- {id: a, name: db, type: tcp, target: 'db:1', interval: 1s, timeout: 5s}\n"
+    assert check(of_qu).returncode == 1
+    done = check(of_qu, "--adopt")
+    assert done.returncode == 0 and "1 check" in done.stdout and "timeout" in done.stderr, done
+    done = check((FORMAT0 / "cluster.yaml").read_text(), "--adopt")
+    assert (done.returncode, done.stderr) == (0, ""), done
+    assert check("checks: [", "--adopt").returncode == 1
+
+
+def install(release, node):
+    shutil.copytree(release, node.dir, dirs_exist_ok=True, ignore=shutil.ignore_patterns("*.txt", "*.sql"))
+    for path in node.dir.rglob("*"):
+        path.chmod(0o700 if path.is_dir() else 0o600)
+    (node.dir / "state").mkdir()
+    with contextlib.closing(sqlite3.connect(node.dir / "state" / "register.db")) as db:
+        db.executescript((release / "register.sql").read_text())
+
+
+def sent(smtp, name):
+    return [mail.subject for mail in list(smtp.mails) if name in mail.subject]
+
+
+def opens_whole(release, paused):
+    def port_of(name):
+        stored = (release / "cluster.yaml").read_text().partition(f"name: {name}\n")[2]
+        return int(re.search(r"(?:127.0.0.1:|smtp_port: )(\d+)", stored)[1])
+
+    smtp, hook = SmtpReceiver(port=port_of("mail")).start(), Webhook(port=port_of("chat")).start()
+    for name in "steady", "flapped":
+        TcpTarget(port=port_of(name)).start()
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        install(release, node)
+        path = node.dir / "cluster.yaml"
+        path.write_text(path.read_text().replace("name: vault", "name: edited"))  # while the daemon was stopped
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("the edit", lambda: "name: edited" in node.quctl("config", "show").stdout)
+        assert node.status()["node_id"] in (release / "node.yaml").read_text()
+        states = {"told": "down", "untold": "down", "steady": "up", "flapped": "up", "paused": "disabled"}
+        assert {check["name"]: check["state"] for check in output(node, "check", "list")} == states
+        assert output(node, "why", "paused")["state"] == paused
+        wait_for("the secrets", lambda: "name: edited" in path.read_text() and all(
+            secret in path.read_text() for secret in ("hunter2", "token-of-the-webhook", "credential: hook",
+                                                      "user:secret@", "expect_status: 204")))
+        pending = {alert["name"]: alert["pending"] for alert in output(node, "alert", "list")}
+        assert pending == {"mail": 0, "late": 5, "login": 0, "chat": 0, "edited": 0}, pending
+
+        node.stop()
+        node.start(QUPTIME_BIND_PORT=str(node.port))
+        wait_for("a master", lambda: node.status()["master"])
+        node.quctl("alert", "edit", "late", "--port", smtp.port, "--subject", "new {{.Verb}} {{.Check.Name}}")
+        wait_for("the pending notifications", lambda: len(sent(smtp, "late")) == 5)
+        assert sent(smtp, "untold") == ["late DOWN untold"]
+        assert sent(smtp, "removed") == ["late DOWN removed", "late UNWATCHED removed"]
+        assert sent(smtp, "flapped") == ["late DOWN flapped", "late RECOVERED flapped"]
+        assert b"secret" not in b"".join(mail.raw for mail in smtp.mails)
+
+        # The outage whose DOWN was delivered ends with RECOVERED, and without another DOWN.
+        TcpTarget(port=port_of("told")).start()
+        wait_for("RECOVERED", lambda: sent(smtp, " told") and hook.requests)
+        assert len(sent(smtp, " told")) == 1 and "RECOVERED" in sent(smtp, " told")[0], sent(smtp, "")
+        assert [request[2]["content"] for request in hook.requests] == ["chat RECOVERED told"]
+        assert not sent(smtp, "paused") and not sent(smtp, "steady"), sent(smtp, "")
+
+
+def test_the_files_of_format_0():
+    opens_whole(FORMAT0, paused="down")
+
+
+def test_the_files_of_format_1():
+    opens_whole(FORMAT1, paused="unknown")
+
+
+if __name__ == "__main__":
+    main(globals())
