@@ -57,6 +57,7 @@ foreach page, name : {
         'operations': 'quptime-operations',
         'targets': 'quptime-targets',
         'troubleshooting': 'quptime-troubleshooting',
+        'upgrading': 'quptime-upgrading',
 }
         page_manuals += custom_target(
                 output: name + '.7',
