@@ -24,7 +24,7 @@ static ExitStatus run_trust_remove(Context *context, const Arguments *arguments)
         ExitStatus status;
 
         status = daemon_try(context, "RemoveTrust", json, &answer, &error);
-        if (g_strcmp0(error.name, BUS_ERROR_NOT_FOUND) != 0)
+        if (status != STATUS_DONE && g_strcmp0(error.name, BUS_ERROR_NOT_FOUND) != 0)
                 return error.text ? error_print(&error) : status;
         inform(context, "no entry for %s", id);
         if (context->json != JSON_OFF)

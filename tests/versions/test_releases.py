@@ -151,7 +151,12 @@ def opens_whole(release, paused):
         wait_for("RECOVERED", lambda: sent(smtp, " told") and hook.requests)
         assert len(sent(smtp, " told")) == 1 and "RECOVERED" in sent(smtp, " told")[0], sent(smtp, "")
         assert [request[2]["content"] for request in hook.requests] == ["chat RECOVERED told"]
-        assert not sent(smtp, "paused") and not sent(smtp, "steady"), sent(smtp, "")
+
+        # A new alert gets the open outages, but not that of a disabled check.
+        node.quctl("alert", "add", "smtp", "all", "--host", "127.0.0.1", "--port", smtp.port, "--starttls=false",
+                   "--from", "q@example.org", "--to", "all@example.org", "--default")
+        wait_for("its DOWN", lambda: smtp.mails[-1].recipients == ["all@example.org"])
+        assert not [mail.subject for mail in smtp.mails if re.search(rb"paused|steady", mail.raw)]
 
 
 def test_the_files_of_format_0():

@@ -188,6 +188,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
                 json.loads(text),
                 {
                     "node_id": SELF,
+                    "node": SELF,
                     "term": 2,
                     "master": SELF,
                     "quorum": True,
