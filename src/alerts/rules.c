@@ -50,7 +50,9 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
                 return send_if(!knows && alert->is_default &&
                                                 g_strcmp0(alert->id, incident->transition->check->id) != 0,
                                 result.event);
-        if (!check || !alert_applies(alert, check) || (knows && incident->kind == INCIDENT_UNPROBED))
+        /* In stored format 0, a check that is disabled keeps its outage. */
+        if (!check || check->disabled || !alert_applies(alert, check) ||
+                        (knows && incident->kind == INCIDENT_UNPROBED))
                 return (RuleResult){};
         if (knows && incident->kind == INCIDENT_OUTAGE)
                 return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);
