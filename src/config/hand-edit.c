@@ -14,6 +14,7 @@
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
+#include "config/whole-text.h"
 #include "config/yaml.h"
 
 /* State shared by the steps of hand_edit_judge(). */
@@ -150,14 +151,36 @@ static bool text_is_whole(Judge *judge) {
         return false;
 }
 
-static bool parse_text(Judge *judge) {
-        Diagnostic *diagnostic = NULL;
-        void *document = NULL;
+/* The daemon always writes both lists. A file that was cut off and then renamed into place lacks one. */
+static bool lists_are_present(Judge *judge, const Tree *tree) {
+        const HandEditInput *input = judge->input;
 
-        if (yaml_parse(&document_type, judge->input->text, judge->input->size, YAML_KEEP_UNKNOWN, &document,
-                            &diagnostic) < 0)
+        if (input->asked || has_end_mark(input->text, input->size))
+                return true;
+        for (size_t i = DOCUMENT_CHECKS; i <= DOCUMENT_ALERTS; i++) {
+                const DocumentList *list = &document_lists[i];
+
+                if (tree_get(tree, list->name) || list_length(document_list_get(list, input->current)) == 0)
+                        continue;
+                judge->edit->verdict = HAND_EDIT_CUT_OFF;
+                judge->edit->reason = g_strdup_printf("The file has no \"%s:\", so it may be truncated. To "
+                                                      "remove all %s, write \"%s: []\".",
+                                list->name, list->name, list->name);
+                return false;
+        }
+        return true;
+}
+
+static bool parse_text(Judge *judge) {
+        _cleanup_(tree_freep) Tree *tree = NULL;
+        Diagnostic *diagnostic = NULL;
+
+        if (whole_text_parse(judge->input->text, judge->input->size, &tree, &diagnostic) < 0 ||
+                        yaml_decode(&document_type, tree, judge->input->size, YAML_KEEP_UNKNOWN,
+                                        (void **) &judge->edited, &diagnostic) < 0)
                 return reject_diagnostic(judge, diagnostic);
-        judge->edited = document;
+        if (!lists_are_present(judge, tree))
+                return false;
         return !judge->input->adopt || adopt_text(judge);
 }
 
@@ -378,6 +401,15 @@ static bool check_node_references(Judge *judge) {
         return true;
 }
 
+/* A backup is stored data, so it only causes a warning. */
+static bool check_schedules(Judge *judge) {
+        Diagnostic *diagnostic;
+
+        return judge->input->adopt ||
+               beat_schedules_validate(judge->edited, judge->base, judge->input->now, &diagnostic) >= 0 ||
+               reject_diagnostic(judge, diagnostic);
+}
+
 /* the merge */
 
 static void add_removed_peer(HandEdit *edit, const Document *current) {
@@ -437,7 +469,7 @@ HandEdit *hand_edit_judge(const HandEditInput *input) {
                 document_fill_ids(judge.edited, judge.base, input->next_id, input->userdata);
                 (void) (resolve_secrets(&judge) && check_rules(&judge) && check_removals(&judge) &&
                                 check_restore(&judge) && check_peers(&judge) &&
-                                check_node_references(&judge) && merge(&judge));
+                                check_node_references(&judge) && check_schedules(&judge) && merge(&judge));
         }
         if (edit->verdict != HAND_EDIT_PROPOSE)
                 drop_proposal(edit);

@@ -54,6 +54,7 @@ typedef struct HandEditInput {
         bool adopt;
         bool replace;             /* config/replace.h */
         GPtrArray *warnings;      /* adopt: Diagnostics are added; may be NULL */
+        usec_t now;               /* CLOCK_REALTIME */
         const char *last_text;    /* what this node wrote last; NULL: nothing yet */
         const Document *current;  /* the committed document */
         const GPtrArray *presets; /* for new alerts, besides the built-in ones; may be NULL */

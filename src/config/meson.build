@@ -2,7 +2,9 @@
 room_sources = files(
         'diagnostic.c',
         'diff.c',
+        'endless-windows.c',
         'extra-fields.c',
+        'gaps.c',
         'hand-edit.c',
         'host.c',
         'merge.c',
@@ -18,6 +20,7 @@ room_sources = files(
         'validate-probe.c',
         'validate-schedule.c',
         'validate.c',
+        'whole-text.c',
         'yaml-json.c',
         'yaml-scalar.c',
         'yaml-tree.c',

@@ -3,12 +3,17 @@
 
 #include "base/calendar.h"
 #include "base/limits.h"
+#include "base/list.h"
 #include "config/validate.h"
+#include "model/beat.h"
+#include "model/document-list.h"
 
 /* Validation reads no clock, so it examines a fixed sample. That covers more than a day of the most frequent
  * schedule, and for a daily one the short day of the northern spring. */
 #define SAMPLE_FROM_USEC (1735689600 * USEC_PER_SEC) /* 2025-01-01 */
 #define SAMPLE_SIZE 100
+
+#define NEVER_TEXT "matches no time in the future; correct the date"
 
 static usec_t shortest_distance(const Calendar *calendar, usec_t start) {
         usec_t shortest = USEC_INFINITY;
@@ -40,7 +45,7 @@ int window_schedule_validate(const char *schedule, usec_t duration, char **reter
                                 "the time zone is missing; use \"%s UTC\", or a zone such as Europe/Berlin",
                                 schedule);
         else if (first == USEC_INFINITY)
-                *reterr_text = g_strdup("matches no time in the future; correct the date");
+                *reterr_text = g_strdup(NEVER_TEXT);
         else if (shortest < usec_add(duration, WINDOW_GAP_USEC))
                 *reterr_text = g_strdup_printf(
                                 "repeats after %s; the duration must be at least 15m shorter than that",
@@ -48,4 +53,33 @@ int window_schedule_validate(const char *schedule, usec_t duration, char **reter
         else
                 return 0;
         return -EINVAL;
+}
+
+int beat_schedule_validate(const Check *check, const Check *base, usec_t now, Diagnostic **reterr) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+
+        if (base && g_strcmp0(base->schedule, check->schedule) == 0)
+                return 0;
+        calendar = beat_calendar_new(check);
+        if (!calendar || calendar_next(calendar, now) != USEC_INFINITY)
+                return 0;
+        *reterr = diagnostic_new(0, 0, "schedule", g_strdup(NEVER_TEXT));
+        return -EINVAL;
+}
+
+int beat_schedules_validate(
+                const Document *document, const Document *base, usec_t now, Diagnostic **reterr) {
+        g_autoptr(GHashTable) before =
+                        document_list_index(&document_lists[DOCUMENT_CHECKS], base ?: &(Document){});
+
+        for (unsigned i = 0; i < list_length(document->checks); i++) {
+                const Check *check = document->checks->pdata[i];
+
+                if (beat_schedule_validate(
+                                    check, g_hash_table_lookup(before, check->id ?: ""), now, reterr) < 0) {
+                        diagnostic_prefix(*reterr, "checks", i);
+                        return -EINVAL;
+                }
+        }
+        return 0;
 }

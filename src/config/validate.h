@@ -24,6 +24,11 @@ int object_validate_nodes(const ObjectType *type, const void *object, const void
 /* Also checks counts, references to alerts, and that IDs and names are unique. */
 int document_validate(const Document *document, Diagnostic **reterr);
 
+/* Rejects the schedule of a beat check that matches no time after `now` (CLOCK_REALTIME), unless base
+ * already has it. base may be NULL. Time makes a stored schedule invalid, so check_validate() omits this. */
+int beat_schedule_validate(const Check *check, const Check *base, usec_t now, Diagnostic **reterr);
+int beat_schedules_validate(const Document *document, const Document *base, usec_t now, Diagnostic **reterr);
+
 /* Adds a Diagnostic for each alert that begins to send mail or a password without requiring TLS. */
 void document_warn(const Document *document, const Document *before, GPtrArray *warnings);
 

@@ -15,6 +15,7 @@ typedef struct Reader {
         const char *text;
         size_t size;
         size_t n_nodes;
+        size_t index, offset; /* of follows_colon(): one position in characters and in bytes */
         Diagnostic **reterr;
 } Reader;
 
@@ -121,6 +122,17 @@ static int refuse_decoration(
         return 0;
 }
 
+/* Marks count characters, and never go back. */
+static bool follows_colon(Reader *reader, const yaml_mark_t *mark) {
+        size_t n;
+
+        for (; reader->index < mark->index && reader->offset < reader->size; reader->index++)
+                reader->offset = (size_t) (g_utf8_next_char(reader->text + reader->offset) - reader->text);
+        for (n = reader->offset; n > 0 && g_ascii_isspace(reader->text[n - 1]);)
+                n--;
+        return n > 0 && reader->text[n - 1] == ':';
+}
+
 static int build_scalar(Reader *reader, const yaml_event_t *event, Tree **ret) {
         const char *text = (const char *) event->data.scalar.value;
         size_t length = event->data.scalar.length;
@@ -137,6 +149,7 @@ static int build_scalar(Reader *reader, const yaml_event_t *event, Tree **ret) {
 
         *ret = tree_new(TREE_SCALAR, &event->start_mark, text, length);
         (*ret)->plain = event->data.scalar.style == YAML_PLAIN_SCALAR_STYLE;
+        (*ret)->lacks_colon = (*ret)->plain && length == 0 && !follows_colon(reader, &event->start_mark);
         return 0;
 }
 

@@ -15,6 +15,7 @@ typedef struct Tree {
         unsigned line;   /* from 1 */
         unsigned column; /* from 1, in characters */
         bool plain; /* a scalar without quotes or block mark, so that `null` and `true` have a meaning */
+        bool lacks_colon; /* the empty value of a key that stands alone, as in `{a: 1, b}` */
         GPtrArray *items; /* of Tree; of a mapping: key, value, key, value … */
         char text[];      /* of a scalar */
 } Tree;

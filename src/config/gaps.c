@@ -1,0 +1,391 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "config/gaps.h"
+
+#include "base/list.h"
+#include "base/text.h"
+#include "config/endless-windows.h"
+#include "config/node-entries.h"
+#include "model/beat.h"
+#include "model/document-list.h"
+
+#define SHOWN_MAX 10                               /* gaps of one kind */
+#define BEAT_HORIZON_USEC (5 * 366 * USEC_PER_DAY) /* a job may run on leap days only */
+
+#define ATTACH_REMEDY "run \"quctl alert default ALERT on\" or \"quctl check edit CHECK --alerts ALERT\""
+
+typedef enum GapKind {
+        GAP_NO_ALERT,
+        GAP_NO_ALERT_AT_ALL,
+        GAP_UNUSED_ALERT,
+        GAP_SUPPRESSED_ALERT,
+        GAP_TOO_MANY_PAIRS,
+        GAP_NO_PROBER,
+        GAP_NO_SENDER,
+        GAP_UNKNOWN_NODE,
+        GAP_DISABLED_DEPENDENCY,
+        GAP_BEAT_NEVER_DUE,
+        GAP_UNUSED_TAG,
+        GAP_IDLE_WINDOW,
+        GAP_PAST_WINDOW,
+        GAP_ENDLESS_WINDOWS,
+        _GAP_KIND_MAX
+} GapKind;
+
+/* Without a topic, a gap is named after its object. */
+static const Gap kinds[_GAP_KIND_MAX] = {
+        [GAP_NO_ALERT] = { .topic = "checks", .remedy = ATTACH_REMEDY },
+        [GAP_NO_ALERT_AT_ALL] = { .topic = "checks", .remedy = "run \"quctl alert add\" with --default" },
+        [GAP_UNUSED_ALERT] = { .topic = "unused alert", .remedy = ATTACH_REMEDY },
+        [GAP_SUPPRESSED_ALERT] = { .remedy = "remove the alert from --alerts or from --suppress-alerts" },
+        [GAP_TOO_MANY_PAIRS] = { .topic = "size",
+                        .remedy = "use fewer default alerts, or a large outage can stop the cluster" },
+        [GAP_NO_PROBER] = { .is_failure = true,
+                        .remedy = "add the node again, or choose other nodes with \"quctl check edit "
+                                  "--nodes\"" },
+        [GAP_NO_SENDER] = { .is_failure = true,
+                        .remedy = "add the node again, or choose other nodes with \"quctl alert edit "
+                                  "--senders\"" },
+        [GAP_UNKNOWN_NODE] = { .remedy = "add the node again, or remove it from --nodes or --senders" },
+        [GAP_DISABLED_DEPENDENCY] = { .remedy = "enable that check, or remove it from --depends-on" },
+        [GAP_BEAT_NEVER_DUE] = { .is_failure = true, .remedy = "correct --schedule, --every or --grace" },
+        [GAP_UNUSED_TAG] = { .remedy = "correct the tag, or run \"quctl check edit CHECK --tags TAG\"" },
+        [GAP_IDLE_WINDOW] = { .remedy = "enable the checks, or remove the window" },
+        [GAP_PAST_WINDOW] = { .is_transient = true, .remedy = "correct its date" },
+        [GAP_ENDLESS_WINDOWS] = { .topic = "maintenance", .remedy = "shorten or remove one of the windows" },
+};
+
+/* The first pass learns the gaps from before the change. The second pass reports the others. */
+typedef struct Survey {
+        const Document *document;
+        usec_t now;
+        bool learns;
+        GHashTable *known;     /* the keys of is_new() */
+        GHashTable *calendars; /* by schedule; NULL if this node cannot read it */
+        size_t n_pairs_before;
+        GPtrArray *gaps;
+        unsigned n[_GAP_KIND_MAX];
+        Gap *last[_GAP_KIND_MAX];
+} Survey;
+
+static void gap_free(void *p) {
+        Gap *gap = p;
+
+        g_free(gap->topic);
+        g_free(gap->text);
+        g_free(gap);
+}
+
+/* detail: tells several gaps of one object apart, or NULL */
+static bool is_new(Survey *survey, GapKind kind, const char *id, const char *detail) {
+        char *key = g_strconcat((char[]){ (char) ('a' + kind), '\0' }, id ?: "", "\n", detail, NULL);
+
+        return g_hash_table_add(survey->known, key) && !survey->learns;
+}
+
+static void report(Survey *survey, GapKind kind, const char *noun, const char *name, const char *format, ...)
+                G_GNUC_PRINTF(5, 6);
+static void report(
+                Survey *survey, GapKind kind, const char *noun, const char *name, const char *format, ...) {
+        va_list args;
+        Gap *gap;
+
+        if (++survey->n[kind] > SHOWN_MAX)
+                return;
+        gap = survey->last[kind] = g_memdup2(&kinds[kind], sizeof *gap);
+        gap->topic = gap->topic ? g_strdup(gap->topic) : g_strconcat(noun, " ", name, NULL);
+        va_start(args, format);
+        gap->text = g_strdup_vprintf(format, args);
+        va_end(args);
+        g_ptr_array_add(survey->gaps, gap);
+}
+
+/* Of checks or alerts, by ID and by name. */
+static GHashTable *index_of(const Document *document, size_t list_index) {
+        const DocumentList *list = &document_lists[list_index];
+        const GPtrArray *objects = document_list_get(list, document);
+        GHashTable *index = document_list_index(list, document);
+
+        FOREACH (void, object, objects)
+                (void) g_hash_table_insert(index, (char *) document_list_label(list, object), object);
+        return index;
+}
+
+/* ---- which alerts apply ---- */
+
+/* Like effective_alerts(), but its time does not grow with the number of alerts. */
+typedef struct Coverage {
+        GHashTable *alerts; /* index_of() */
+        GHashTable *used;   /* the alerts that are not default, and apply to a check */
+        size_t n_defaults;
+} Coverage;
+
+/* Adds the alerts that the references name, each once. */
+static void add_enabled(GPtrArray *list, GHashTable *alerts, char *const *references) {
+        for (; references && *references; references++) {
+                Alert *alert = g_hash_table_lookup(alerts, *references);
+
+                if (alert && !alert->disabled && !g_ptr_array_find(list, alert, NULL))
+                        g_ptr_array_add(list, alert);
+        }
+}
+
+static size_t count_alerts(Survey *survey, const Coverage *coverage, const Check *check) {
+        g_autoptr(GPtrArray) named = g_ptr_array_new();
+        size_t n = coverage->n_defaults;
+
+        add_enabled(named, coverage->alerts, check->alert_ids);
+        FOREACH (const Alert, alert, named)
+                if (!alert_applies(alert, check) &&
+                                is_new(survey, GAP_SUPPRESSED_ALERT, check->id, alert->id))
+                        report(survey, GAP_SUPPRESSED_ALERT, "check", check->name,
+                                        "check %s lists alert %s, but also suppresses it", check->name,
+                                        alert->name);
+        add_enabled(named, coverage->alerts, check->suppress_alert_ids);
+        FOREACH (Alert, alert, named)
+                if (alert->is_default && !alert_applies(alert, check))
+                        n--;
+                else if (!alert->is_default && alert_applies(alert, check)) {
+                        (void) g_hash_table_add(coverage->used, alert);
+                        n++;
+                }
+        return n;
+}
+
+static void survey_size(Survey *survey, size_t n_pairs) {
+        if (survey->learns)
+                survey->n_pairs_before = n_pairs;
+        else if (n_pairs > MAX(survey->n_pairs_before, PAIRS_ADVISED_MAX))
+                report(survey, GAP_TOO_MANY_PAIRS, NULL, NULL,
+                                "there are %zu pairs of a check and an alert, more than the limit of %d",
+                                n_pairs, PAIRS_ADVISED_MAX);
+}
+
+/* A default alert is never unused, because it also gets the notifications about nodes. */
+static void survey_coverage(Survey *survey) {
+        const Document *document = survey->document;
+        g_autoptr(GHashTable) alerts = index_of(document, DOCUMENT_ALERTS),
+                              used = g_hash_table_new(NULL, NULL);
+        Coverage coverage = { .alerts = alerts, .used = used };
+        const char *example = NULL;
+        size_t n_pairs = 0, n_silent = 0;
+
+        FOREACH (const Alert, alert, document->alerts)
+                coverage.n_defaults += alert->is_default && !alert->disabled;
+        FOREACH (const Check, check, document->checks) {
+                size_t n;
+
+                if (check->disabled)
+                        continue;
+                n = count_alerts(survey, &coverage, check);
+                if (check->type == CHECK_NODE)
+                        continue;
+                n_pairs += n;
+                if (n == 0 && is_new(survey, GAP_NO_ALERT, check->id, NULL) && n_silent++ == 0)
+                        example = check->name;
+        }
+        if (n_silent > 0)
+                report(survey, document->alerts->len > 0 ? GAP_NO_ALERT : GAP_NO_ALERT_AT_ALL, NULL, NULL,
+                                "no alert applies to %zu %s %s", n_silent,
+                                n_silent == 1 ? "check:" : "checks, such as", example);
+        FOREACH (const Alert, alert, document->alerts)
+                if (!alert->disabled && !alert->is_default && !g_hash_table_contains(used, alert) &&
+                                is_new(survey, GAP_UNUSED_ALERT, alert->id, NULL))
+                        report(survey, GAP_UNUSED_ALERT, NULL, NULL, "alert %s applies to no check",
+                                        alert->name);
+        survey_size(survey, n_pairs);
+}
+
+/* ---- nodes ---- */
+
+static bool has_peer(const Document *document, char *const *nodes) {
+        FOREACH (const Peer, peer, document->peers)
+                if (peer_is_among(peer, nodes))
+                        return true;
+        return false;
+}
+
+/* kind: of the gap if none of the nodes exists */
+static void survey_nodes(Survey *survey, GapKind kind, const char *id, const char *name, char **nodes) {
+        const char *noun = kind == GAP_NO_PROBER ? "check" : "alert";
+
+        if (list_length(survey->document->peers) == 0)
+                return;
+        if (!has_peer(survey->document, nodes)) {
+                if (is_new(survey, kind, id, NULL))
+                        report(survey, kind, noun, name,
+                                        "%s %s is not %s: none of its nodes is in the cluster", noun, name,
+                                        kind == GAP_NO_PROBER ? "probed" : "sent");
+                return;
+        }
+        for (; nodes && *nodes; nodes++)
+                if (!has_peer(survey->document, (char *[]){ *nodes, NULL }) &&
+                                is_new(survey, GAP_UNKNOWN_NODE, id, *nodes))
+                        report(survey, GAP_UNKNOWN_NODE, noun, name,
+                                        "%s %s names node %s, which is not in the cluster", noun, name,
+                                        *nodes);
+}
+
+/* ---- checks ---- */
+
+/* NULL: there is none, or this node lacks its time zone */
+static const Calendar *calendar_of(Survey *survey, const char *schedule) {
+        Calendar *calendar = NULL;
+
+        if (text_is_set(schedule) && !g_hash_table_lookup_extended(survey->calendars, schedule, NULL,
+                                                     (void **) &calendar)) {
+                (void) calendar_new(schedule, &calendar, /* reterr_message= */ NULL);
+                (void) g_hash_table_insert(survey->calendars, (char *) schedule, calendar);
+        }
+        return calendar;
+}
+
+static void survey_beat(Survey *survey, const Check *check) {
+        const Calendar *calendar = calendar_of(survey, check->schedule);
+        usec_t due = usec_add(beat_expected(check, calendar, survey->now), beat_grace(check));
+
+        if ((calendar || check->every > 0) && due > usec_add(survey->now, BEAT_HORIZON_USEC) &&
+                        is_new(survey, GAP_BEAT_NEVER_DUE, check->id, NULL))
+                report(survey, GAP_BEAT_NEVER_DUE, "check", check->name,
+                                "check %s expects no beat within the next 5 years", check->name);
+}
+
+static void survey_checks(Survey *survey, GHashTable *checks) {
+        FOREACH (const Check, check, survey->document->checks) {
+                if (check->disabled)
+                        continue;
+                survey_nodes(survey, GAP_NO_PROBER, check->id, check->name, check->nodes);
+                if (check->type == CHECK_BEAT)
+                        survey_beat(survey, check);
+                for (char **p = check->depends_on; p && *p; p++) {
+                        const Check *other = g_hash_table_lookup(checks, *p);
+
+                        if (other && other->disabled &&
+                                        is_new(survey, GAP_DISABLED_DEPENDENCY, check->id, other->id))
+                                report(survey, GAP_DISABLED_DEPENDENCY, "check", check->name,
+                                                "check %s depends on check %s, which is disabled",
+                                                check->name, other->name);
+                }
+        }
+}
+
+/* ---- windows ---- */
+
+static GHashTable *tags_in_use(const Document *document) {
+        GHashTable *tags = g_hash_table_new(g_str_hash, g_str_equal);
+
+        FOREACH (const Check, check, document->checks)
+                for (char **tag = check->tags; !check->disabled && tag && *tag; tag++)
+                        (void) g_hash_table_add(tags, *tag);
+        return tags;
+}
+
+static bool lists_only_disabled(const Maintenance *window, GHashTable *checks) {
+        if (window->all || (window->tags && *window->tags))
+                return false;
+        for (char **p = window->checks; p && *p; p++) {
+                const Check *check = g_hash_table_lookup(checks, *p);
+
+                if (!check || !check->disabled) /* a Document omits the checks of nodes */
+                        return false;
+        }
+        return true;
+}
+
+static bool is_past(Survey *survey, const Maintenance *window) {
+        const Calendar *calendar = calendar_of(survey, window->schedule);
+        const usec_t earliest = usec_sub(survey->now, maintenance_duration(window));
+
+        return calendar ? calendar_next(calendar, earliest) == USEC_INFINITY
+                        : window->start > 0 && window->start <= earliest;
+}
+
+static void survey_windows(Survey *survey, GHashTable *checks) {
+        const Document *document = survey->document;
+        g_autoptr(GHashTable) tags = tags_in_use(document);
+
+        FOREACH (const Maintenance, window, document->maintenance) {
+                for (char **tag = window->tags; document->checks && tag && *tag; tag++)
+                        if (!g_hash_table_contains(tags, *tag) &&
+                                        is_new(survey, GAP_UNUSED_TAG, window->id, *tag))
+                                report(survey, GAP_UNUSED_TAG, "window", window->name,
+                                                "window %s selects the tag %s, which no enabled check has",
+                                                window->name, *tag);
+                if (lists_only_disabled(window, checks) && is_new(survey, GAP_IDLE_WINDOW, window->id, NULL))
+                        report(survey, GAP_IDLE_WINDOW, "window", window->name,
+                                        "window %s selects only disabled checks", window->name);
+                if (is_past(survey, window) && is_new(survey, GAP_PAST_WINDOW, window->id, NULL))
+                        report(survey, GAP_PAST_WINDOW, "window", window->name,
+                                        "window %s is in the past and never starts", window->name);
+        }
+}
+
+static void survey_endless_windows(Survey *survey) {
+        _cleanup_(endless_windows_freep) EndlessWindows *endless =
+                        endless_windows_new(survey->document->maintenance, survey->now);
+        g_autoptr(GPtrArray) derived = g_ptr_array_new_with_free_func(check_free_item), checks = NULL;
+        const char *example = NULL, *windows = NULL;
+        size_t n = 0;
+
+        if (!endless)
+                return;
+        checks = node_entries_expand(survey->document, derived);
+        FOREACH (const Check, check, checks) {
+                const char *names = check->disabled ? NULL : endless_windows_of(endless, check);
+
+                if (names && is_new(survey, GAP_ENDLESS_WINDOWS, check->id, NULL) && n++ == 0) {
+                        example = check->name;
+                        windows = names;
+                }
+        }
+        if (n > 0)
+                report(survey, GAP_ENDLESS_WINDOWS, NULL, NULL,
+                                "the windows %s together never end, so no outage is reported for %zu %s %s",
+                                windows, n, n == 1 ? "check:" : "checks, such as", example);
+}
+
+/* ---- all ---- */
+
+static void survey_document(Survey *survey, const Document *document) {
+        g_autoptr(GHashTable) checks = index_of(document, DOCUMENT_CHECKS);
+
+        survey->document = document;
+        if (document->checks && document->alerts)
+                survey_coverage(survey);
+        survey_checks(survey, checks);
+        FOREACH (const Alert, alert, document->alerts)
+                if (!alert->disabled)
+                        survey_nodes(survey, GAP_NO_SENDER, alert->id, alert->name, alert->senders);
+        survey_windows(survey, checks);
+        survey_endless_windows(survey);
+}
+
+GPtrArray *gaps_find(const Document *document, const Document *before, usec_t now) {
+        g_autoptr(GHashTable)
+                        known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                        calendars = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, calendar_free_item);
+        Survey survey = { .now = now, .learns = true, .known = known, .calendars = calendars };
+
+        if (before)
+                survey_document(&survey, before);
+        survey.learns = false;
+        survey.gaps = g_ptr_array_new_with_free_func(gap_free);
+        survey_document(&survey, document);
+
+        for (GapKind kind = 0; kind < _GAP_KIND_MAX; kind++)
+                if (survey.n[kind] > SHOWN_MAX) {
+                        g_autofree char *text = survey.last[kind]->text;
+
+                        survey.last[kind]->text = g_strdup_printf(
+                                        "%s (and %u more like this)", text, survey.n[kind] - SHOWN_MAX);
+                }
+        return survey.gaps;
+}
+
+void gaps_warn(const Document *document, const Document *before, usec_t now, GPtrArray *warnings) {
+        g_autoptr(GPtrArray) gaps = gaps_find(document, before, now);
+
+        FOREACH (const Gap, gap, gaps)
+                g_ptr_array_add(warnings,
+                                diagnostic_new(0, 0, /* field= */ NULL,
+                                                g_strdup_printf("%s; %s", gap->text, gap->remedy)));
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* A gap is a valid setting that can never take effect, or that keeps an outage from being reported. Changes
+ * warn of the gaps that they open, and "quctl doctor" lists all. A gap never prevents a change. */
+
+#include "config/diagnostic.h"
+#include "model/document.h"
+
+#define PAIRS_ADVISED_MAX 50000 /* of a check and an alert that applies to it */
+
+typedef struct Gap {
+        char *topic; /* the name of the finding: "check web" */
+        char *text;
+        const char *remedy;
+        bool is_failure;   /* a check or alert cannot work at all */
+        bool is_transient; /* the cluster removes the setting by itself */
+} Gap;
+
+/* Of Gap: those that `before` does not have. before may be NULL. A list that is NULL counts as unknown, as
+ * in a file that is only a part of a configuration. now is CLOCK_REALTIME. The array frees its elements. */
+GPtrArray *gaps_find(const Document *document, const Document *before, usec_t now);
+/* Adds the same gaps as Diagnostics. */
+void gaps_warn(const Document *document, const Document *before, usec_t now, GPtrArray *warnings);

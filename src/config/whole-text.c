@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "config/whole-text.h"
+
+#include <errno.h>
+
+#include "base/list.h"
+#include "config/replace.h"
+
+static bool is_content(const Field *field) {
+        return field->type == FIELD_LIST ? field->object != &peer_type : replace_is_setting(field);
+}
+
+bool whole_text_has_entries(const Tree *tree) {
+        for (const Field *field = document_type.fields;
+                        field < document_type.fields + document_type.n_fields; field++) {
+                const Tree *value = tree_get(tree, field->name);
+
+                if (is_content(field) && !tree_is_null(value) &&
+                                (value->kind == TREE_SCALAR || value->items->len > 0))
+                        return true;
+        }
+        return false;
+}
+
+/* A comma cuts an unquoted value short, and the rest becomes a key without a value. That key would be
+ * ignored in an alert with a preset. */
+static const Tree *find_lone_key(const Tree *tree) {
+        const Tree *found = NULL;
+
+        for (size_t i = 0; i < tree_n_pairs(tree); i++)
+                if (tree_value(tree, i)->lacks_colon)
+                        return tree_key(tree, i);
+        for (unsigned i = 0; !found && i < list_length(tree->items); i++)
+                found = find_lone_key(tree->items->pdata[i]);
+        return found;
+}
+
+static Diagnostic *find_problem(const Tree *tree) {
+        const Tree *lone = tree ? find_lone_key(tree) : NULL;
+        bool has_content = tree && !tree_is_null(tree) && tree->kind != TREE_MAPPING; /* a type error */
+
+        if (lone)
+                return diagnostic_new(lone->line, lone->column, /* field= */ NULL,
+                                g_strdup("a key without a value; put a space after each colon, and quote "
+                                         "values that contain a comma"));
+        for (size_t i = 0; tree && i < tree_n_pairs(tree); i++) {
+                const Tree *key = tree_key(tree, i);
+                const Field *field = object_field(&document_type, key->text);
+                const bool is_null = tree_is_null(tree_value(tree, i));
+
+                if (field && field->type == FIELD_LIST && is_null)
+                        return diagnostic_new(key->line, key->column, field->name,
+                                        g_strdup_printf("no entries, so the file may be incomplete; for an "
+                                                        "empty list, write \"%s: []\"",
+                                                        field->name));
+                has_content = has_content || !field || (is_content(field) && !is_null);
+        }
+        return has_content ? NULL
+                           : diagnostic_new(0, 0, /* field= */ NULL,
+                                             g_strdup("no checks, alerts, windows or settings, so the file "
+                                                      "may be incomplete; fill it or remove it"));
+}
+
+int whole_text_parse(const char *text, size_t size, Tree **ret, Diagnostic **reterr) {
+        _cleanup_(tree_freep) Tree *tree = NULL;
+        Diagnostic *problem;
+        int r;
+
+        r = tree_parse(text, size, &tree, reterr);
+        if (r < 0)
+                return r;
+
+        problem = find_problem(tree);
+        if (problem) {
+                *reterr = problem;
+                return -EBADMSG;
+        }
+        *ret = TAKE_PTR(tree);
+        return 0;
+}

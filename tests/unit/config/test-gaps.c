@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "base/list.h"
+#include "config/gaps.h"
+#include "config/validate.h"
+#include "config/yaml.h"
+
+#define NOW (1798761600 * USEC_PER_SEC) /* 2027-01-01 */
+
+#define PEERS "peers: [{node_id: n1, name: alpha}]\n"
+#define OPS "{id: a1, name: ops, type: command, default: true"
+#define WEB "{id: c1, name: web, type: tcp, tags: [shop]"
+#define WITH(check, alert) PEERS "checks: [" WEB check "}]\nalerts: [" OPS alert "}]\n"
+#define BEAT(fields) "checks: [{id: c1, name: job, type: beat, " fields "}]\n"
+#define WINDOW(fields) WITH("", "") "maintenance: [{id: w1, name: w, " fields "}]\n"
+#define TWO_WINDOWS(a, b) WINDOW(a "}, {id: w2, name: v, " b)
+
+static Document *parse(const char *text) {
+        void *document = NULL;
+
+        if (text)
+                g_assert_cmpint(yaml_parse(&document_type, text, strlen(text), 0, &document, NULL), ==, 0);
+        return document;
+}
+
+static void assert_gaps_at(const char *before_text, const char *text, usec_t now, const char *expected) {
+        _cleanup_(document_freep) Document *before = parse(before_text), *document = parse(text);
+        g_autoptr(GPtrArray) gaps = gaps_find(document, before, now);
+        g_autoptr(GString) all = g_string_new(NULL);
+
+        FOREACH (const Gap, gap, gaps)
+                g_string_append_printf(all, "%s%s", all->len > 0 ? "\n" : "", gap->text);
+        g_assert_cmpstr(all->str, ==, expected);
+}
+
+/* A change that leaves a gap as it is does not warn of it again. */
+static void assert_gaps(const char *text, const char *expected) {
+        assert_gaps_at(NULL, text, NOW, expected);
+        assert_gaps_at(text, text, NOW, "");
+}
+
+static void test_alerts(void) {
+        assert_gaps(WITH("", ""), "");
+        assert_gaps(WITH(", disabled: true", ", disabled: true"), "");
+        assert_gaps(WITH("", ", disabled: true"), "no alert applies to 1 check: web");
+        assert_gaps(WITH(", suppress_alert_ids: [ops, a1]", ""), "no alert applies to 1 check: web");
+        assert_gaps(WITH(", alert_ids: [a1], suppress_alert_ids: [ops]", ""),
+                        "check web lists alert ops, but also suppresses it\nno alert applies to 1 check: "
+                        "web");
+        assert_gaps(WITH("", "}, {id: a2, name: chat, type: command"), "alert chat applies to no check");
+        assert_gaps(WITH(", alert_ids: [chat]", "}, {id: a2, name: chat, type: command"), "");
+        assert_gaps("checks: [" WEB "}]\nalerts: []", "no alert applies to 1 check: web");
+        assert_gaps("checks: [" WEB "}]", ""); /* the alerts may be in another file */
+        assert_gaps_at("checks: [" WEB "}]\nalerts: []",
+                        "checks: [" WEB "}, {id: c2, name: db, type: tcp}]\nalerts: []", NOW,
+                        "no alert applies to 1 check: db");
+}
+
+static void test_nodes(void) {
+        assert_gaps(WITH(", nodes: [alpha]", ", senders: [n1]"), "");
+        assert_gaps(WITH(", nodes: [bravo]", ""),
+                        "check web is not probed: none of its nodes is in the cluster");
+        assert_gaps(WITH("", ", senders: [bravo]"),
+                        "alert ops is not sent: none of its nodes is in the cluster");
+        assert_gaps(WITH(", nodes: [alpha, bravo]", ""),
+                        "check web names node bravo, which is not in the cluster");
+}
+
+static void test_checks(void) {
+        static const char never[] = "check job expects no beat within the next 5 years";
+
+        assert_gaps(BEAT("every: 366d"), "");
+        assert_gaps(BEAT("schedule: '*-02-29 02:00'"), "");
+        assert_gaps(BEAT("schedule: '*-02-30 02:00'"), never);
+        assert_gaps(BEAT("schedule: '2026-06-01 02:00'"), never);
+        assert_gaps(BEAT("schedule: '2127-06-01 02:00'"), never);
+        assert_gaps(BEAT("every: 1d, grace: 9999d"), never);
+        assert_gaps(WITH(", depends_on: [db]}, {id: c2, name: db, type: tcp, disabled: true", ""),
+                        "check web depends on check db, which is disabled");
+}
+
+static void test_only_a_new_schedule_is_refused(void) {
+        _cleanup_(document_freep) Document *past = parse(BEAT("schedule: 2026-06-01")),
+                                           *tagged = parse(BEAT("schedule: 2026-06-01, tags: [x]")),
+                                           *daily = parse(BEAT("schedule: daily"));
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+
+        g_assert_cmpint(document_validate(past, NULL), ==, 0);
+        g_assert_cmpint(beat_schedules_validate(tagged, past, NOW, &fault), ==, 0);
+        g_assert_cmpint(beat_schedules_validate(daily, past, NOW, &fault), ==, 0);
+        g_assert_cmpint(beat_schedules_validate(past, daily, NOW, &fault), <, 0);
+        g_assert_cmpstr(fault->field, ==, "checks[0].schedule");
+}
+
+static void test_windows(void) {
+        assert_gaps(WINDOW("tags: [shop], schedule: Sun UTC"), "");
+        assert_gaps(WINDOW("checks: [alpha], schedule: Sun UTC"), "");
+        assert_gaps(WINDOW("tags: [shop, shpo], schedule: Sun UTC"),
+                        "window w selects the tag shpo, which no enabled check has");
+        assert_gaps(WINDOW("all: true, schedule: 2026-06-01 UTC"),
+                        "window w is in the past and never starts");
+        assert_gaps(WINDOW("all: true, start: '2026-06-01T00:00:00Z'"),
+                        "window w is in the past and never starts");
+        assert_gaps(WITH(", disabled: true",
+                                    "") "maintenance: [{id: w1, name: w, checks: [web], schedule: Sun UTC}]",
+                        "window w selects only disabled checks");
+}
+
+#define ENDLESS "the windows w, v together never end, so no outage is reported for "
+
+static void test_endless_windows(void) {
+        static const char berlin[] =
+                        TWO_WINDOWS("tags: [shop], schedule: 00:00 Europe/Berlin, duration: 12h",
+                                        "checks: [web], schedule: 12:00 Europe/Berlin, duration: 12h");
+
+        assert_gaps(TWO_WINDOWS("all: true, schedule: 00:00 UTC, duration: 13h",
+                                    "all: true, schedule: 12:00 UTC, duration: 13h"),
+                        ENDLESS "2 checks, such as web");
+        assert_gaps(TWO_WINDOWS("all: true, schedule: Mon UTC, duration: 5d",
+                                    "checks: [alpha], schedule: Sat 00:10 UTC, duration: 2d"),
+                        ENDLESS "1 check: alpha");
+        for (unsigned day = 0; day < 366; day += 10) /* the clocks change twice */
+                assert_gaps_at(NULL, berlin, NOW + day * USEC_PER_DAY, ENDLESS "1 check: web");
+
+        assert_gaps(TWO_WINDOWS("all: true, schedule: 00:00 UTC, duration: 13h",
+                                    "all: true, schedule: 12:00 UTC, duration: 11h45m"),
+                        "");
+        assert_gaps(TWO_WINDOWS("all: true, schedule: 00:00 UTC, duration: 13h",
+                                    "all: true, schedule: Mon..Sat 12:00 UTC, duration: 13h"),
+                        "");
+        assert_gaps(TWO_WINDOWS("checks: [web], schedule: 00:00 UTC, duration: 13h",
+                                    "checks: [alpha], schedule: 12:00 UTC, duration: 13h"),
+                        "");
+}
+
+static char *large(unsigned n_checks, const char *check_fields) {
+        GString *s = g_string_new(PEERS "checks:\n");
+
+        for (unsigned i = 0; i < n_checks; i++)
+                g_string_append_printf(s, "- {id: c%u, name: c%u, type: tcp%s}\n", i, i, check_fields);
+        g_string_append(s, "alerts:\n");
+        for (unsigned i = 0; i < 200; i++)
+                g_string_append_printf(s, "- {id: a%u, name: a%u, type: command, default: true}\n", i, i);
+        return g_string_free(s, FALSE);
+}
+
+static void test_sizes(void) {
+        g_autofree char *fits = large(250, ""), *over = large(251, ""),
+                        *suppressed = large(251, ", suppress_alert_ids: [a0]"),
+                        *lost = large(13, ", nodes: [x]");
+        _cleanup_(document_freep) Document *document = parse(lost);
+        g_autoptr(GPtrArray) gaps = gaps_find(document, NULL, NOW);
+
+        assert_gaps(fits, "");
+        assert_gaps(suppressed, "");
+        assert_gaps(over, "there are 50200 pairs of a check and an alert, more than the limit of 50000");
+        g_assert_cmpuint(gaps->len, ==, 10);
+        g_assert_true(g_str_has_suffix(((Gap *) gaps->pdata[9])->text, "(and 3 more like this)"));
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/gaps/alerts", test_alerts);
+        g_test_add_func("/gaps/nodes", test_nodes);
+        g_test_add_func("/gaps/checks", test_checks);
+        g_test_add_func("/gaps/only-a-new-schedule-is-refused", test_only_a_new_schedule_is_refused);
+        g_test_add_func("/gaps/windows", test_windows);
+        g_test_add_func("/gaps/endless-windows", test_endless_windows);
+        g_test_add_func("/gaps/sizes", test_sizes);
+        return g_test_run();
+}
