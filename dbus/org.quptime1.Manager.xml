@@ -408,14 +408,26 @@
     </method>
 
     <!--
+      ListWarnings: Returns the warnings about the change that resulted in this version. A warning names dropped
+      notifications, or a new setting that can never take effect. The rows are those of CheckDocument().
+      The node keeps the warnings of its clients' last 64 additions, edits and removals. For any other version, the
+      list is empty.
+    -->
+    <method name="ListWarnings">
+      <arg type="t" name="version" direction="in"/>
+      <arg type="aa{sv}" name="warnings" direction="out"/>
+    </method>
+
+    <!--
       CheckDocument: Previews ApplyDocument(), with the same options and errors. It changes nothing and needs no
       quorum. Each row of differences has:
       - kind (s): "added", "removed" or "changed"
       - object (s): "check", "alert", "peer", or "document" for a cluster-wide setting
       - id, name (s): the object
       - field, from, to (s): the changed field and its values, with secrets shown as ***
+      - dropped_notifications (t): how many pending notifications of this alert are dropped
 
-      Unencrypted mail and the option adopt cause warnings.
+      The warnings are those of ListWarnings(). Unencrypted mail and the option adopt also cause warnings.
       Each has line (t), column (t), field (s) and text (s). The call needs
       authorization because it reveals whether a guessed secret is correct.
 

@@ -3,6 +3,7 @@ room_sources = files(
         'alerts.c',
         'attempt-result.c',
         'backlog.c',
+        'change-warnings.c',
         'delivery-history.c',
         'explanation.c',
         'gather.c',

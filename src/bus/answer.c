@@ -19,6 +19,7 @@ static const Field document_change_fields[] = {
         FIELD(DocumentChange, field, FIELD_STRING),
         FIELD(DocumentChange, from, FIELD_STRING),
         FIELD(DocumentChange, to, FIELD_STRING),
+        FIELD(DocumentChange, dropped_notifications, FIELD_UINT),
 };
 const ObjectType document_change_type = OBJECT_TYPE(DocumentChange, "difference", document_change_fields);
 

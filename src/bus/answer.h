@@ -26,6 +26,7 @@ typedef struct DocumentChange {
         char *field; /* only for "changed", like from and to; secrets are "***" */
         char *from;
         char *to;
+        uint64_t dropped_notifications;
 } DocumentChange;
 DECLARE_OBJECT(DocumentChange, document_change);
 

@@ -123,6 +123,7 @@ static DocumentChange *new_difference(const Difference *difference) {
                 change->field = g_strdup(difference_field(difference));
         change->from = g_strdup(difference->from);
         change->to = g_strdup(difference->to);
+        change->dropped_notifications = difference->n_dropped;
         return change;
 }
 

@@ -78,6 +78,17 @@ static int call_with_texts(const Request *request, sd_bus_error *reterr) {
         return 0;
 }
 
+static int list_warnings(const Request *request, sd_bus_error *reterr) {
+        BusCall *call;
+        int r;
+
+        r = begin(request, &call, reterr);
+        if (r >= 0)
+                manager_change_warnings(request->connection->bus->manager, request->numbers[0],
+                                bus_call_answered, call);
+        return r;
+}
+
 static int change_object(const Request *request, sd_bus_error *reterr) {
         _cleanup_(change_freep) Change *change = NULL;
         ChangeArguments arguments = {
@@ -376,6 +387,7 @@ static const Verb verbs[] = {
         { "Acknowledge", change_object, .read_change = read_acknowledge, .type = &check_type },
         { "Unacknowledge", change_object, .read_change = read_unacknowledge, .type = &check_type },
         { "EditCluster", change_object, .read_change = read_edit, .type = &document_type },
+        { "ListWarnings", list_warnings },
         { "GetDocument", call_with_texts, .alone = manager_document_read },
         { "CheckDocument", call_with_document, .with_document = manager_document_check },
         { "ApplyDocument", call_with_document, .with_document = manager_document_apply },

@@ -70,11 +70,21 @@ static bool nodes_exist(Plan *plan, const DocumentList *list, const void *object
         return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
 }
 
+static bool schedule_matches(Plan *plan, const Check *check, const Check *base) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+
+        if (beat_schedule_validate(check, base, plan->change->asked_at, &diagnostic) >= 0)
+                return true;
+        return plan_refuse(plan, CHANGE_INVALID, "%s: %s", diagnostic->field, diagnostic->text);
+}
+
 static bool is_acceptable(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
         if (list->type == &check_type &&
                         !plan_respects_node_check(plan, plan_find(plan, list, own_id), object))
                 return false;
         if (!plan_is_valid(plan, list->type, object) || !nodes_exist(plan, list, object, own_id))
+                return false;
+        if (list->type == &check_type && !schedule_matches(plan, object, plan_find(plan, list, own_id)))
                 return false;
         if (list->type == &maintenance_type && !plan_accepts_window(plan, object))
                 return false;

@@ -17,6 +17,7 @@ typedef struct Difference {
         char *setting;      /* its name, if the field is FIELD_SETTINGS */
         char *from;         /* DIFFERENCE_CHANGED only: texts for people, one line, secrets as "***" */
         char *to;
+        size_t n_dropped; /* pending notifications; set by core/edit.c, on one difference of the alert */
 } Difference;
 Difference *difference_free(Difference *difference);
 DEFINE_CLEANUP(Difference, difference_free);

@@ -94,8 +94,11 @@ ExitStatus daemon_try(
                 return status;
 
         if (client_call(context->client, method, json, ret, &error) >= 0) {
-                if (context->json != JSON_OFF && context->verb->method &&
-                                g_str_has_prefix(method, context->verb->method))
+                if (!context->verb->method || !g_str_has_prefix(method, context->verb->method))
+                        return STATUS_DONE;
+                if (!g_str_equal(method, "ApplyDocument")) /* its preview had the warnings */
+                        context->changed_version = (*ret)->version;
+                if (context->json != JSON_OFF)
                         print_results(context, method, *ret);
                 return STATUS_DONE;
         }

@@ -62,6 +62,10 @@ static void count_and_filter(CheckList *list, GPtrArray *checks) {
                 const char *state = check->check.disabled ? "disabled" : check_state_to_string(check->state);
 
                 list->n_down += check_is(check, CHECK_DOWN);
+                if (!check->check.disabled && check->check.type != CHECK_NODE) {
+                        list->n_enabled++;
+                        list->n_with_alert += list_length(check->alerts) > 0;
+                }
                 if ((list->states && !strv_has(list->states, state)) ||
                                 (!list->all && !list->named && node_check_is_hidden(check)))
                         g_ptr_array_remove_index(checks, i - 1);

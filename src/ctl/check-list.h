@@ -19,6 +19,8 @@ typedef struct CheckList {
         char *const *states; /* borrowed from the arguments; NULL: all states */
         bool all;            /* also the checks of nodes that are hidden otherwise */
         unsigned n_down;     /* counted while reading; includes the checks that --state hides */
+        /* likewise, of the enabled checks that are not those of nodes */
+        unsigned n_enabled, n_with_alert;
 } CheckList;
 
 /* Looks up the named checks. Call it before any output, because an unknown name is an error. */

@@ -3,15 +3,18 @@
 
 #include <dirent.h>
 #include <stdio.h>
+#include <sys/stat.h>
 
 #include "base/calendar.h"
 #include "base/limits.h"
 #include "config/replace.h"
+#include "config/whole-text.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
 #include "ctl/text.h"
 
 #define DIRECTORY_DEPTH_MAX 8
+#define BYTE_ORDER_MARK "\xEF\xBB\xBF"
 
 typedef struct File {
         char *label;
@@ -39,6 +42,12 @@ void config_files_done(ConfigFiles *files) {
         g_clear_pointer(&files->origins, g_hash_table_unref);
 }
 
+static bool is_blank(const char *text) {
+        if (g_str_has_prefix(text, BYTE_ORDER_MARK))
+                text += strlen(BYTE_ORDER_MARK);
+        return !text[strspn(text, " \t\r\n")];
+}
+
 static ExitStatus read_text(
                 ConfigFiles *files, Context *context, const char *path, const char *label, char **ret) {
         int r = read_value(context, path, DOCUMENT_MAX_BYTES, ret);
@@ -46,7 +55,7 @@ static ExitStatus read_text(
         if (r < 0)
                 return read_value_fail(r, label, DOCUMENT_MAX_BYTES);
         /* as a failed command leaves it behind after ">" */
-        if (!(*ret)[strspn(*ret, " \r\n")])
+        if (is_blank(*ret))
                 return fail(STATUS_FAILED, "%s is empty. Fill it or remove it.", label);
         files->size += strlen(*ret);
         if (files->size > DOCUMENT_MAX_BYTES)
@@ -168,16 +177,36 @@ static ExitStatus add_file(ConfigFiles *files, Context *context, const char *pat
         file->directory = g_path_get_dirname(path);
         g_ptr_array_add(files->files, file);
         status = read_text(files, context, path, file->label, &text);
-        if (status == STATUS_DONE && tree_parse(text, strlen(text), &file->tree, &diagnostic) >= 0)
+        if (status == STATUS_DONE && whole_text_parse(text, strlen(text), &file->tree, &diagnostic) >= 0)
                 status = include_files(files, context, file, file->tree);
         if (status != STATUS_DONE)
                 return status;
 
+        for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
+                if (tree_get(file->tree, document_lists[i].name) && !whole_text_has_entries(file->tree))
+                        files->emptied_by[i] = file->label;
         if (!diagnostic && yaml_decode(&document_type, file->tree, files->size, /* flags= */ 0,
                                            (void **) &document, &diagnostic) >= 0)
                 return add_document(files, file, document);
         error = diagnostic_to_string(diagnostic, file->label);
         return fail(STATUS_FAILED, "%s", error);
+}
+
+static ExitStatus add_directory(ConfigFiles *files, Context *context, const char *directory, unsigned depth);
+
+/* An entry that cannot be examined may be a directory, as a dangling symbolic link often is. */
+static ExitStatus add_entry(ConfigFiles *files, Context *context, const char *path, unsigned depth) {
+        struct stat st;
+
+        if (stat(path, &st) < 0)
+                return fail(STATUS_FAILED, "Cannot read %s: %s.", path, g_strerror(errno));
+        if (S_ISDIR(st.st_mode))
+                return add_directory(files, context, path, depth + 1);
+        if (!g_str_has_suffix(path, ".yaml") && !g_str_has_suffix(path, ".yml"))
+                return STATUS_DONE;
+        if (!S_ISREG(st.st_mode))
+                return fail(STATUS_FAILED, "Cannot read %s: it is not a regular file.", path);
+        return add_file(files, context, path);
 }
 
 static ExitStatus add_directory(
@@ -196,14 +225,13 @@ static ExitStatus add_directory(
                 g_autofree struct dirent *entry = entries[i];
                 g_autofree char *path = g_build_filename(directory, entry->d_name, NULL);
 
-                if (status != STATUS_DONE || entry->d_name[0] == '.')
-                        continue;
-                if (g_file_test(path, G_FILE_TEST_IS_DIR))
-                        status = add_directory(files, context, path, depth + 1);
-                else if (g_str_has_suffix(path, ".yaml") || g_str_has_suffix(path, ".yml"))
-                        status = add_file(files, context, path);
+                if (status == STATUS_DONE && entry->d_name[0] != '.')
+                        status = add_entry(files, context, path, depth);
         }
         free(entries);
+        /* only "." and "..", like a Git submodule that was not fetched or a missing mount */
+        if (depth > 0 && n <= 2)
+                return fail(STATUS_FAILED, "%s is empty. Fill it or remove it.", directory);
         return status;
 }
 

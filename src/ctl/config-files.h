@@ -11,6 +11,8 @@ typedef struct ConfigFiles {
         GPtrArray *files;
         GHashTable *origins; /* by path in the document: "checks[7]", "resolvers" */
         size_t size;
+        /* for each list: the label of a file that has it as `[]` and has no entries at all, or NULL */
+        const char *emptied_by[DOCUMENT_N_LISTS];
 } ConfigFiles;
 
 void config_files_done(ConfigFiles *files);

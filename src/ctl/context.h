@@ -42,11 +42,12 @@ struct Context {
         bool no_legend;
         bool full;
         bool no_pager;
-        bool stdin_taken;        /* one option has read standard input to its end */
-        Client *client;          /* NULL: not connected yet (ctl/call.h) */
-        bool lookup;             /* for completion: short timeout, never starts the daemon */
-        pid_t pager;             /* the child that shows the output (ctl/pager.h); 0: none */
-        const struct Verb *verb; /* the one that runs */
+        bool stdin_taken;         /* one option has read standard input to its end */
+        Client *client;           /* NULL: not connected yet (ctl/call.h) */
+        bool lookup;              /* for completion: short timeout, never starts the daemon */
+        pid_t pager;              /* the child that shows the output (ctl/pager.h); 0: none */
+        uint64_t changed_version; /* that the verb's own method returned; 0: none */
+        const struct Verb *verb;  /* the one that runs */
         ExitStatus (*dashboard)(Context *context); /* what the verb tui runs */
 };
 

@@ -129,7 +129,7 @@ void draft_allow_peers(Draft *draft, const GPtrArray *differences) {
         }
 }
 
-static unsigned count_removed(const GPtrArray *differences, const char *object) {
+unsigned differences_n_removed(const GPtrArray *differences, const char *object) {
         unsigned n = 0;
 
         for (unsigned i = 0; i < differences->len; i++) {
@@ -147,7 +147,7 @@ char *differences_removed(const GPtrArray *differences) {
         assert(differences);
 
         for (size_t i = 0; i < G_N_ELEMENTS(objects); i++) {
-                unsigned n = count_removed(differences, objects[i]);
+                unsigned n = differences_n_removed(differences, objects[i]);
 
                 if (n > 0)
                         g_string_append_printf(s, "%s%u %s%s", s->len > 0 ? " and " : "", n,
@@ -176,6 +176,9 @@ static void show_one(const DocumentChange *row, bool color) {
                 (void) printf(": %s: changed (value hidden)", field);
         else if (*field)
                 (void) printf(": %s: %s -> %s", field, from, to);
+        if (row->dropped_notifications > 0)
+                (void) printf(" (drops %" G_GUINT64_FORMAT " pending notification%s)",
+                                row->dropped_notifications, row->dropped_notifications == 1 ? "" : "s");
         (void) printf("\n");
 }
 
@@ -202,4 +205,17 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
 
                 warn("%s", text);
         }
+}
+
+void warnings_show_of_change(Context *context) {
+        g_autofree char *json =
+                        g_strdup_printf("{\"version\":%" G_GUINT64_FORMAT "}", context->changed_version);
+        _cleanup_(client_error_done) ClientError error = {};
+        _cleanup_(answer_freep) Answer *answer = NULL;
+
+        /* The change is made, so a failure is no error. An older daemon lacks the method. */
+        if (context->changed_version > 0 &&
+                        client_call(context->client, "ListWarnings", json, &answer, &error) >= 0 &&
+                        answer->warnings)
+                warnings_show(answer->warnings, /* label= */ NULL);
 }

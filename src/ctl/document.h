@@ -31,7 +31,10 @@ void draft_allow_peers(Draft *draft, const GPtrArray *differences);
 
 /* The one peer that differences remove; NULL: none. Borrowed. */
 const char *differences_removed_peer(const GPtrArray *differences);
+unsigned differences_n_removed(const GPtrArray *differences, const char *object); /* object: "check" */
 /* "2 checks and 1 alert": what they remove; NULL: nothing. The caller frees. */
 char *differences_removed(const GPtrArray *differences);
 void differences_show(const Context *context, const GPtrArray *differences);
 void warnings_show(const GPtrArray *warnings, const char *label);
+/* Shows the warnings about the change that the verb has made, if any. */
+void warnings_show_of_change(Context *context);

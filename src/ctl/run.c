@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "ctl/complete.h"
+#include "ctl/document.h"
 #include "ctl/fields.h"
 #include "ctl/id-prefix.h"
 #include "ctl/json.h"
@@ -205,6 +206,8 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
                 status = complete_ids(context, verb, arguments);
         if (status == STATUS_DONE)
                 status = verb->run(context, arguments);
+        if (status == STATUS_DONE)
+                warnings_show_of_change(context);
         return status;
 }
 

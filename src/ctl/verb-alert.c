@@ -33,25 +33,13 @@ static const char variables[] =
                 "  {{.NodeID}}             Node ID of the master\n"
                 "  {{.When}}               Time of the state change (RFC 3339)\n";
 
-static ExitStatus run_add(Context *context, const Arguments *arguments) {
-        const char *name = arguments_word(arguments, 0);
-        ExitStatus status = change_add(context, arguments);
-
-        if (status == STATUS_DONE && !arguments_bool(arguments, "default"))
-                inform(context,
-                                "The alert applies to no check yet. Run \"quctl alert default %s on\" or "
-                                "\"quctl check edit CHECK --alerts %s\".",
-                                name, name);
-        return status;
-}
-
 const Verb verb_alert_add = {
         .name = "alert add",
         .args = "NAME",
         .more = variables,
         .type = &alert_type,
         .method = "AddAlert",
-        .run = run_add,
+        .run = change_add,
 };
 
 static void print_text(const Context *context, const GPtrArray *alerts) {

@@ -9,10 +9,12 @@
 #include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/list.h"
+#include "config/gaps.h"
 #include "config/merge.h"
 #include "config/secrets.h"
 #include "config/settings.h"
 #include "config/validate.h"
+#include "config/whole-text.h"
 #include "config/yaml-json.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
@@ -132,11 +134,14 @@ static GPtrArray *presets_for(Context *context, const Document *document) {
 static int check_text(Context *context, const char *text, Document **ret, Diagnostic **reterr) {
         _cleanup_(document_freep) Document *document = NULL;
         g_autoptr(GPtrArray) presets = NULL;
+        _cleanup_(tree_freep) Tree *tree = NULL;
         const size_t size = strlen(text);
         void *parsed = NULL;
         int r;
 
-        r = yaml_parse(&document_type, text, size, 0, &parsed, reterr);
+        r = whole_text_parse(text, size, &tree, reterr);
+        if (r >= 0)
+                r = yaml_decode(&document_type, tree, size, /* flags= */ 0, &parsed, reterr);
         if (r < 0)
                 return r;
         document = parsed;
@@ -146,6 +151,8 @@ static int check_text(Context *context, const char *text, Document **ret, Diagno
         r = document_bind(document, /* before= */ NULL, presets, reterr);
         if (r >= 0)
                 r = document_validate(document, reterr);
+        if (r >= 0)
+                r = beat_schedules_validate(document, /* base= */ NULL, (usec_t) g_get_real_time(), reterr);
         if (r >= 0)
                 r = check_templates(document, reterr);
         if (r < 0) {
@@ -162,6 +169,15 @@ static unsigned length(const GPtrArray *list) {
 
 static const char *plural(unsigned n) {
         return n == 1 ? "" : "s";
+}
+
+static void warn_offline(const Document *document, const char *label) {
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+
+        document_warn(document, &(Document){}, warnings);
+        gaps_warn(document, /* before= */ NULL, (usec_t) g_get_real_time(), warnings);
+        FOREACH (const Diagnostic, warning, warnings)
+                warn("%s: %s", label, warning->text);
 }
 
 static ExitStatus run_check(Context *context, const Arguments *arguments) {
@@ -187,6 +203,7 @@ static ExitStatus run_check(Context *context, const Arguments *arguments) {
 
                 return fail(STATUS_FAILED, "%s", problem);
         }
+        warn_offline(document, label);
         n_checks = length(document->checks);
         n_alerts = length(document->alerts);
         inform(context, "%s is valid: %u check%s, %u alert%s", label, n_checks, plural(n_checks), n_alerts,
@@ -306,6 +323,41 @@ static const Flag apply_flags[] = {
         {},
 };
 
+static bool lists_any(const Tree *tree, const DocumentList *list) {
+        const Tree *entries = tree_get(tree, list->name);
+        const GPtrArray *items = entries ? entries->items : NULL;
+
+        FOREACH (const Tree, entry, items) {
+                const Tree *type = tree_get(entry, "type");
+
+                if (list->type != &check_type || !type ||
+                                !g_str_equal(type->text, check_kind_to_string(CHECK_NODE)))
+                        return true;
+        }
+        return false;
+}
+
+/* Refuses removals that suggest a half-written configuration. */
+static ExitStatus refuse_suspicious(const GPtrArray *differences, const Draft *draft, const char *removed) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        _cleanup_(tree_freep) Tree *tree = NULL;
+
+        (void) tree_parse(draft->text, strlen(draft->text), &tree, &diagnostic);
+        for (size_t i = DOCUMENT_CHECKS; i <= DOCUMENT_ALERTS; i++) {
+                const DocumentList *list = &document_lists[i];
+                const char *label = !lists_any(tree, list) ? draft->label
+                                    : draft->replace       ? draft->replace->emptied_by[i]
+                                                           : NULL;
+
+                if (label && differences_n_removed(differences, list->type->name) > 0)
+                        return fail(STATUS_FAILED,
+                                        "There is no %s in %s. Nothing was changed. To remove %s, use "
+                                        "--yes.",
+                                        list->type->name, label, removed);
+        }
+        return STATUS_DONE;
+}
+
 /* Removing a node is permanent, so it always needs a confirmation. */
 static ExitStatus confirm(
                 const Context *context, const GPtrArray *differences, const Draft *draft, bool yes) {
@@ -318,10 +370,8 @@ static ExitStatus confirm(
                 question = g_strdup_printf("Remove %s?", removed);
                 return ask_yes(question) ? STATUS_DONE : fail(STATUS_FAILED, ABORTED_TEXT);
         }
-        if (!yes && draft->replace && list_length(draft->replace->document->checks) == 0)
-                return fail(STATUS_FAILED,
-                                "There is no check in %s. Nothing was changed. To remove %s, use --yes.",
-                                draft->label, removed);
+        if (!yes && refuse_suspicious(differences, draft, removed) != STATUS_DONE)
+                return STATUS_FAILED;
         if (!yes && peer)
                 return fail(STATUS_FAILED,
                                 "%s does not list node %s. Nothing was changed. Add the node to the file, "
@@ -371,6 +421,7 @@ const Verb verb_config_apply = {
         .help = "Apply a configuration file",
         .more = "If FILE is \"-\", standard input is read. Changes made in the cluster since the\n"
                 "file's \"version:\" are kept. On a terminal, quctl asks before removing anything.\n"
+                "Without a terminal, removing the last check or the last alert needs --yes.\n"
                 "\nWith --replace, the files or directories list all checks, alerts and windows.\n"
                 "The exit status is then 5 if anything changed. See \"man quptime-git\".\n",
         .flags = apply_flags,

@@ -48,6 +48,11 @@ static bool counts(const Report *report, const char *condition) {
         return !report->conditions || g_strv_contains((const char *const *) report->conditions, condition);
 }
 
+/* Only on request, because some clusters have no alerts and only feed metrics. */
+static bool needs_an_alert(const Report *report) {
+        return report->conditions && counts(report, "alerts");
+}
+
 static void add_problem(GString *problems, unsigned n, const char *noun, const char *state) {
         if (n > 0)
                 g_string_append_printf(problems, "%s%u %s%s %s", problems->len > 0 ? ", " : "", n, noun,
@@ -102,6 +107,9 @@ static ExitStatus report_health(const Report *report, const Context *context) {
                 add_problem(problems, report->checks.n_down, "check", "down");
         if (counts(report, "alerts"))
                 add_alert_problems(problems, report->alerts, report->peers);
+        if (needs_an_alert(report) && report->checks.n_enabled > 0 && report->checks.n_with_alert == 0)
+                g_string_append_printf(
+                                problems, "%sno alert applies to any check", problems->len > 0 ? ", " : "");
         if (problems->len == 0)
                 return STATUS_DONE;
 
@@ -185,7 +193,7 @@ static ExitStatus run_status(Context *context, const Arguments *arguments) {
                 status = print_json(&report, context);
         else if (!context->quiet)
                 status = print_text(&report, context);
-        else if (counts(&report, "checks"))
+        else if (counts(&report, "checks") || needs_an_alert(&report))
                 status = check_list_read(&report.checks, context, &checks);
 
         return status == STATUS_DONE ? report_health(&report, context) : status;
@@ -212,7 +220,8 @@ const Verb verb_status = {
                 "  1  The command failed\n"
                 "  3  The daemon is not reachable\n"
                 "  4  No quorum\n"
-                "  6  A node is not live or not counted, a check is down, or an alert is failing\n",
+                "  6  A node is not live or not counted, a check is down, or an alert is failing\n"
+                "\nIf --check lists \"alerts\", the status is also 6 if no alert applies to any check.\n",
         .flags = status_flags,
         .run = run_status,
 };

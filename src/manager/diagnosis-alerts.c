@@ -2,7 +2,9 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "alerts/change-warnings.h"
 #include "base/list.h"
+#include "config/gaps.h"
 #include "config/host.h"
 #include "config/preset.h"
 #include "manager/core-loop.h"
@@ -12,8 +14,6 @@
 #include "model/document.h"
 #include "net/detail.h"
 #include "wire/codec.h"
-
-#define ATTACH_REMEDY "run \"quctl alert default ALERT on\" or \"quctl check edit CHECK --alerts ALERT\""
 
 typedef struct Report {
         const char *node_id;
@@ -125,41 +125,14 @@ void diagnosis_check_alerts(
                         check_alert(m, g_ptr_array_index(alerts, i), reports, findings);
 }
 
-static void check_probers(const Manager *m, const Check *check, GPtrArray *findings) {
-        g_autofree char *name = NULL;
-        size_t n;
+static void check_gaps(const Manager *m, GPtrArray *findings) {
+        _cleanup_(configuration_done) Document document = configuration_borrow(m->value);
+        g_autoptr(GPtrArray) gaps = gaps_find(&document, /* before= */ NULL, now_realtime());
 
-        (void) value_check_rank(m->value, check, manager_node_id(m), &n);
-        if (n > 0 || check->disabled)
-                return;
-        name = g_strdup_printf("check %s", check->name);
-        finding_add(findings, name, GRADE_FAIL,
-                        "add the node again, or choose other nodes with \"quctl check edit --nodes\"",
-                        "not probed: none of its nodes is in the cluster");
-}
-
-/* Adds the alerts that apply to a check to the set "used". */
-static void check_coverage(
-                const Manager *m, const GPtrArray *alerts, GHashTable *used, GPtrArray *findings) {
-        g_autoptr(GPtrArray) checks = value_in_order(m->value, RECORD_CHECK);
-        const char *example = NULL;
-        unsigned n = 0;
-
-        for (unsigned i = 0; i < checks->len; i++) {
-                const Check *check = g_ptr_array_index(checks, i);
-                g_autoptr(GPtrArray) applying = effective_alerts(check, alerts);
-
-                check_probers(m, check, findings);
-                for (unsigned j = 0; j < applying->len; j++)
-                        g_hash_table_add(used, g_ptr_array_index(applying, j));
-                if (applying->len == 0 && !check->disabled && check->type != CHECK_NODE && n++ == 0)
-                        example = check->name;
-        }
-        if (n > 0)
-                finding_add(findings, "checks", GRADE_WARN,
-                                alerts->len > 0 ? ATTACH_REMEDY : "run \"quctl alert add\" with --default",
-                                "no alert applies to %u %s %s", n, n == 1 ? "check:" : "checks, such as",
-                                example);
+        FOREACH (const Gap, gap, gaps)
+                if (!gap->is_transient)
+                        finding_add(findings, gap->topic, gap->is_failure ? GRADE_FAIL : GRADE_WARN,
+                                        gap->remedy, "%s", gap->text);
 }
 
 static bool sends_secret_unencrypted(const Alert *alert) {
@@ -203,18 +176,14 @@ static void check_presets(const Manager *m, const GPtrArray *alerts, GPtrArray *
 
 void diagnosis_check_alert_settings(const Manager *m, GPtrArray *findings) {
         g_autoptr(GPtrArray) alerts = value_in_order(m->value, RECORD_ALERT);
-        g_autoptr(GHashTable) used = g_hash_table_new(NULL, NULL);
 
-        check_coverage(m, alerts, used, findings);
+        check_gaps(m, findings);
         check_presets(m, alerts, findings);
         for (unsigned i = 0; i < alerts->len; i++) {
                 const Alert *alert = g_ptr_array_index(alerts, i);
 
                 if (alert->disabled)
                         continue;
-                if (!alert->is_default && !g_hash_table_contains(used, alert))
-                        finding_add(findings, "unused alert", GRADE_WARN, ATTACH_REMEDY,
-                                        "alert %s applies to no check", alert->name);
                 if (alert->smtp_password && *alert->smtp_password && !alert_smtp_uses_tls(alert))
                         finding_add(findings, "encryption", GRADE_WARN,
                                         "run \"quctl alert edit ALERT --smtp-starttls=true\", or use port "

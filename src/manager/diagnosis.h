@@ -27,7 +27,7 @@ void finding_add(GPtrArray *findings, const char *name, Grade grade, const char 
                 ...) __attribute__((format(printf, 5, 6)));
 
 void diagnosis_check_host(Manager *manager, GPtrArray *findings);
-/* Reports checks without alerts, unused alerts and unencrypted passwords. */
+/* Reports the gaps of config/gaps.h, broken presets and unencrypted passwords. */
 void diagnosis_check_alert_settings(const Manager *manager, GPtrArray *findings);
 /* Reports which nodes reach the server of each alert. own is this node's result, or NULL. answers contains a
  * PollAnswer for each other node. */

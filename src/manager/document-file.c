@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 
 #include "base/limits.h"
+#include "base/list.h"
 #include "base/names.h"
 #include "manager/core-loop.h"
 #include "manager/document-texts.h"
@@ -101,6 +102,8 @@ void document_file_edited(DocumentFile *file, const CoreEffect *effect) {
         file->edit = 0;
         if (effect->result->outcome != CHANGE_DONE)
                 reject(file, effect->result);
+        FOREACH (const Diagnostic, warning, effect->result->warnings)
+                journal_event(EVENT_WARNING, NULL, "manual-edit: %s: %s.", file->path, warning->text);
         write_file(file);
 }
 
@@ -120,6 +123,7 @@ static void take_edit(DocumentFile *file, EditSource source, char *text_consumed
                                         .text = text_consumed,
                                         .size = size,
                                         .presets = presets,
+                                        .now = now_realtime(),
                                         .last_text = file->last_text });
         g_free(file->edited);
         file->edited = text_consumed;

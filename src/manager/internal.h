@@ -22,6 +22,7 @@ typedef struct Invitee Invitee;             /* manager/invitations.h */
 typedef struct Rotation Rotation;           /* manager/rotation.h */
 typedef struct DocumentFile DocumentFile;   /* manager/document-file.h */
 typedef struct DocumentTexts DocumentTexts; /* manager/document-texts.h */
+typedef struct RecentChanges RecentChanges; /* manager/recent-changes.h */
 typedef struct Announcements Announcements; /* manager/announcements.h */
 typedef struct HoldWatch HoldWatch;         /* manager/hold-watch.h */
 typedef struct WindowTimer WindowTimer;     /* manager/window-timer.h */
@@ -54,6 +55,7 @@ struct Manager {
         WindowTimer *window_timer;
         DocumentFile *file;
         DocumentTexts *texts;
+        RecentChanges *recent_changes;
 
         /* of core-loop.c */
         bool in_effects; /* prevents recursion */

@@ -24,6 +24,7 @@
 #include "manager/prober.h"
 #include "manager/random.h"
 #include "manager/reach.h"
+#include "manager/recent-changes.h"
 #include "manager/rotation.h"
 #include "manager/socket-activation.h"
 #include "manager/targets.h"
@@ -40,6 +41,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
 
         (void) value_unref(m->value);
         m->value = value_ref(durable->committed);
+        m->recent_changes = recent_changes_new();
         core_loop_start(m, store, durable);
         m->sender = message_sender_new(m);
         m->test_messages = test_messages_new(m);
@@ -77,6 +79,7 @@ void manager_stop_parts(Manager *m) {
         targets_restart(m->targets);
         m->file = document_file_free(m->file);
         m->texts = document_texts_free(m->texts);
+        m->recent_changes = recent_changes_free(m->recent_changes);
         m->test_messages = test_messages_free(m->test_messages);
         m->sender = message_sender_free(m->sender);
         m->reach = reach_free(m->reach);

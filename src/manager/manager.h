@@ -147,6 +147,8 @@ void manager_cancel_shutdown(Manager *manager);
 
 /* Answers with findings. */
 void manager_diagnose(Manager *manager, manager_answer_t done, void *userdata);
+/* Answers with the warnings about the recent manager_change() that resulted in this version. */
+void manager_change_warnings(Manager *manager, uint64_t version, manager_answer_t done, void *userdata);
 
 /* Answers with the cluster configuration as YAML without secrets, and its version. */
 void manager_document_read(Manager *manager, manager_answer_t done, void *userdata);

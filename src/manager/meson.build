@@ -34,6 +34,7 @@ room_sources = files(
         'quota.c',
         'random.c',
         'reach.c',
+        'recent-changes.c',
         'recovery.c',
         'rotation.c',
         'socket-activation.c',

@@ -12,6 +12,7 @@
 #include "manager/identity-files.h"
 #include "manager/internal.h"
 #include "manager/joining.h"
+#include "manager/recent-changes.h"
 #include "store/presets.h"
 #include "transport/identity.h"
 
@@ -35,6 +36,7 @@ void verbs_submit(Manager *m, Change *change, usec_t deadline_usec, Call *call) 
         if (g_strcmp0(change->object_kind, alert_type.name) == 0)
                 change->presets = manager_presets(m);
         call_wait_for(call, change->id);
+        recent_changes_submitted(m->recent_changes, change, m->value);
         core_submit(m->core, instant_now(), change,
                         deadline_usec > 0 ? deadline_usec : now_boottime() + CHANGE_DEADLINE_USEC);
         core_loop_run(m);
@@ -48,6 +50,7 @@ void manager_change(
 void verbs_answered(Manager *m, const ChangeAnswer *answer) {
         Call *call = calls_waiting_for(m->calls, answer->id);
 
+        recent_changes_answered(m->recent_changes, answer, m->value);
         if (call)
                 call_answer(call, &(ManagerAnswer){
                                                   .outcome = answer->outcome,
@@ -57,6 +60,12 @@ void verbs_answered(Manager *m, const ChangeAnswer *answer) {
                                                   .name = answer->object_name,
                                                   .affected = answer->affected,
                                   });
+}
+
+void manager_change_warnings(Manager *m, uint64_t version, manager_answer_t done, void *userdata) {
+        call_answer(call_new(m->calls, done, userdata),
+                        &(ManagerAnswer){ .outcome = CHANGE_DONE,
+                                        .warnings = recent_changes_warnings(m->recent_changes, version) });
 }
 
 void manager_diagnose(Manager *m, manager_answer_t done, void *userdata) {
@@ -95,6 +104,7 @@ static void edit(Manager *m, const DocumentRequest *request, bool check_only, ma
                                         .adopt = request->adopt,
                                         .replace = request->replace,
                                         .presets = presets,
+                                        .now = now_realtime(),
                                         .check_only = check_only,
                                         .change_peers = request->change_peers,
                                         .remove_node = value_node_id(m->value, request->remove_node),

@@ -42,6 +42,7 @@ const Method methods[] = {
         { "Unacknowledge", "a{sv} request", "as names", BUS_ACTION_ON_CALL, 0 },
         { "EditCluster", "a{sv} fields", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },
         { "GetDocument", "", "s text, t version", NULL, METHOD_LONG_ANSWER },
+        { "ListWarnings", "t version", "aa{sv} warnings", NULL, 0 },
         { "CheckDocument", "s text, a{sv} options", "aa{sv} differences, aa{sv} warnings", BUS_ACTION_CONFIGURE,
           METHOD_SENSITIVE | METHOD_LONG_ANSWER },
         { "ApplyDocument", "s text, a{sv} options", "t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },

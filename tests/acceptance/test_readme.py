@@ -199,7 +199,8 @@ def run(bed, step):
         assert done.returncode == 0 and all(variable in done.stdout for variable in VARIABLES), done.stdout
         return
     aligned(done.stdout)
-    lines = in_order(bed.plain(done.stdout))
+    # whether a notification is pending at that moment is a matter of timing
+    lines = in_order(bed.plain(re.sub(r"(?m)^warning: .* pending notifications?\n", "", done.stdout)))
     if done.returncode != step.status or not matches(lines, in_order(step.expected)):
         raise Failure(f"{step}: exit status {done.returncode}, expected {step.status}\n" + "\n".join(
             ["---- printed", *lines, "---- expected", *step.expected, "---- as it was", done.stdout]))

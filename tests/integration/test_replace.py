@@ -2,6 +2,8 @@
 """quctl config apply --replace."""
 
 import contextlib
+import json
+import os
 
 import yaml
 
@@ -91,7 +93,7 @@ def test_the_files_decide():
 
         r.write("settings.yaml", "resolvers: [127.0.0.1]")
         r.change()
-        r.write("settings.yaml", "# nothing")
+        r.write("settings.yaml", "checks: []")
         r.apply(0)
         r.write("export", r.node.quctl("config", "show").stdout)
         r.apply(0, paths=["export"])
@@ -141,6 +143,57 @@ def test_mistakes_change_nothing():
         assert "use --yes" in r.apply(1, paths=["a.yaml"])
         r.apply(5, "--yes", paths=["a.yaml"])
         assert not r.shown("checks")
+
+
+def test_half_written_parts_change_nothing():
+    with repository() as r:
+        r.change()
+        for text in ("# generated\n", "---\n", "---\n...\n", "{}", "null", "\ufeff", " \t\n", "\0\0", "version: 2\n",
+                     "checks:\n", "checks: ~\n", "checks:\nalerts: [{name: x, type: slack, url: {file: hook}}]\n"):
+            r.write("z.yaml", text)
+            assert "z.yaml" in r.apply(1, "--yes"), text
+            for command in (("check",), ("apply", "--yes"), ("apply", "--adopt")):
+                assert r.node.quctl("config", *command, r.path / "z.yaml", check=False).returncode == 1, (text, command)
+        (r.path / "z.yaml").unlink()
+        for name, make, remove in (("link", lambda path: path.symlink_to("lost"), os.unlink),
+                                   ("module", os.mkdir, os.rmdir), ("pipe.yaml", os.mkfifo, os.unlink)):
+            make(r.path / name)
+            assert name in r.apply(1, "--yes")
+            remove(r.path / name)
+
+        r.write("more.yaml", "checks: [{name: more, type: tcp, target: '127.0.0.1:1'}]")
+        r.change()
+        r.write("more.yaml", "checks: []")
+        assert "There is no check in" in r.apply(1, "-q")
+        r.change("--yes")
+
+
+def test_the_last_alert_and_pending_notifications():
+    checks = "checks: [{name: db, type: tcp, target: '127.0.0.1:1', interval: 1s}]\n"
+    alerts = ("alerts: [{name: %s, type: smtp, default: true, smtp_host: 127.0.0.1, smtp_port: 1, smtp_from: a@b.test,"
+              " smtp_to: [%s@b.test], disabled: %s}]\n")
+    with repository() as r:
+        def apply(status, text, *options):
+            r.write("all", text)
+            return r.apply(status, *options, paths=["all"])
+
+        r.node.quctl("status", "--check=alerts")
+        assert "no alert applies to 1 check: db" in apply(5, checks, "-q")
+        assert r.node.quctl("-q", "status", "--check=alerts", check=False).returncode == 6
+        assert "no alert applies to 1 check: db" in r.node.quctl("doctor", check=False).stdout
+        apply(5, checks + alerts % ("ops", "c", "false"))
+        wait_for("DOWN is pending", lambda: r.node.status()["alerts"][0]["pending"] == 1)
+
+        assert "There is no alert in" in apply(1, checks, "-q")
+        r.write("shown", r.node.quctl("config", "show").stdout.partition("\nalerts:")[0])
+        assert "There is no alert in" in r.node.quctl("config", "apply", r.path / "shown", check=False).stderr
+        for edit in (("new", "c", "false"), ("ops", "d", "false"), ("ops", "c", "true")):
+            assert apply(5, checks + alerts % edit, "--dry-run").count("drops 1 pending notification") == 2
+            plan = json.loads(apply(5, checks + alerts % edit, "--dry-run", "--json=short").splitlines()[0])
+            assert sum(row["dropped_notifications"] for row in plan) == 1, plan
+        assert "pending" not in apply(5, checks + alerts % ("ops", "c@b.test, d", "false"), "--dry-run")
+        warnings = r.node.quctl("-q", "alert", "remove", "ops").stderr
+        assert "removing alert ops drops 1 pending notification" in warnings and "no alert applies" in warnings
 
 
 if __name__ == "__main__":

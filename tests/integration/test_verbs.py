@@ -220,10 +220,12 @@ NODES = [
 
 CHECKS = [
     ok("check add http page {page} --expect 200 --body-match hello --interval 1s --timeout 1s",
-       r"added check page \(http\) id=" + UUID + " — " + VERSION),
-    ok("check add tcp db 127.0.0.1:{closed} --interval 1s --timeout 1s", r"added check db \(tcp\) id=" + UUID + " — " + VERSION),
-    ok("check add icmp gateway 127.0.0.1 --interval=1m30s", r"added check gateway \(icmp\) id=.*\n", at="charlie"),
-    ok("-q check add tcp 'two words' localhost:1 --interval 1h"),
+       r"added check page \(http\) id=" + UUID + " — " + VERSION, err="no alert applies to 1 check: page"),
+    ok("check add tcp db 127.0.0.1:{closed} --interval 1s --timeout 1s", r"added check db \(tcp\) id=" + UUID + " — " + VERSION,
+       err="no alert applies"),
+    ok("check add icmp gateway 127.0.0.1 --interval=1m30s", r"added check gateway \(icmp\) id=.*\n", at="charlie",
+       err="no alert applies"),
+    ok("-q check add tcp 'two words' localhost:1 --interval 1h", err="no alert applies"),
     no(REFUSED, "check add tcp db 127.0.0.1:1", 'already a check named "db"'),
     no(REFUSED, "check add http db http://127.0.0.1/", 'already a check named "db"', at="charlie"),
     no(REFUSED, "check add icmp db 127.0.0.1", 'already a check named "db"', at="bravo"),
@@ -262,7 +264,7 @@ CHECKS = [
     ok("check disable database", "disabled check database — " + VERSION),
     ok("check disable database", "disabled check database — " + VERSION),
     no(REFUSED, "check disable nobody", 'no check "nobody"'),
-    ok("check enable database", "enabled check database — " + VERSION, at="charlie"),
+    ok("check enable database", "enabled check database — " + VERSION, at="charlie", err="no alert applies"),
     no(REFUSED, "check enable nobody", 'no check "nobody"'),
     no(USAGE, "check enable", "Too few arguments"),
     ok("why database", r"(?s)check +database \(tcp\)\n.*RULE\n.*VOTES\n.*ROUNDS\n.*NOTIFICATIONS\n.*"),
@@ -274,14 +276,16 @@ CHECKS = [
 ]
 
 KINDS = [
-    ok("check add tls mx 127.0.0.1:{closed} --starttls smtp", r"added check mx \(tls\) id=.*\n"),
+    ok("check add tls mx 127.0.0.1:{closed} --starttls smtp", r"added check mx \(tls\) id=.*\n", err="no alert applies"),
     no(REFUSED, "check add tls x example.test", "host:port"),
-    ok("check add unit cron cron.service --nodes {alpha_name}", r"added check cron \(unit\) id=.*\n"),
+    ok("check add unit cron cron.service --nodes {alpha_name}", r"added check cron \(unit\) id=.*\n", err="no alert applies"),
     no(REFUSED, "check add unit x cron.service", "--nodes"),
-    ok("check add exec disk 'check_disk -w 10%'", r"added check disk \(exec\) id=.*\n"),
+    ok("check add exec disk 'check_disk -w 10%'", r"added check disk \(exec\) id=.*\n", err="no alert applies"),
     no(REFUSED, "check add exec x ../bin/sh", "relative path"),
-    ok("check add beat backup --every 1d", r"added check backup \(beat\) id=.*\n"),
+    ok("check add beat backup --every 1d", r"added check backup \(beat\) id=.*\n", err="no alert applies"),
     no(REFUSED, "check add beat x", "--every"),
+    no(REFUSED, "check add beat x --schedule '*-02-30 02:00 UTC'", "--schedule: matches no time in the future"),
+    no(REFUSED, "check edit backup --every 0 --schedule '2020-01-01 UTC'", "--schedule: matches no time in the future"),
     ok("beat backup --message '12 GB'"),
     no(REFUSED, "beat mx", "takes no beats"),
     no(USAGE, "beat backup --start --fail", "cannot be combined"),
@@ -315,8 +319,8 @@ HOLDS = [
 
 ALERTS = [
     ok("alert add smtp ops --host 127.0.0.1 --port {closed} --from a@example.com --to b@example.com,c@example.com"
-       " --user u --password-file - --subject '{{.Check.Name}}'", r"added alert ops \(smtp\) id=" + UUID + " — " + VERSION
-       + r"The alert applies to no check yet\..*\n",
+       " --user u --password-file - --subject '{{.Check.Name}}'", r"added alert ops \(smtp\) id=" + UUID + " — " + VERSION,
+       err="alert ops applies to no check",
        input="a password\n"),
     ok("alert add discord oncall --webhook {hook} --default", r"added alert oncall \(discord\) id=" + UUID + " — " + VERSION),
     no(REFUSED, "alert add discord ops --webhook {hook}", 'already an alert named "ops"'),
@@ -342,13 +346,13 @@ ALERTS = [
     no(REFUSED, "alert edit nobody --name x", 'no alert "nobody"'),
     no(REFUSED, "alert edit oncall --name ops", 'already an alert named "ops"'),
     ok("alert default ops on", "alert ops default=on — " + VERSION),
-    ok("alert default ops 0", "alert ops default=off — " + VERSION),
+    ok("alert default ops 0", "alert ops default=off — " + VERSION, err="alert ops applies to no check"),
     no(USAGE, "alert default ops maybe", '"on" or "off"'),
     no(USAGE, "alert default ops", "Too few arguments"),
     no(REFUSED, "alert default nobody on", 'no alert "nobody"'),
     ok("alert disable ops", "disabled alert ops — " + VERSION),
     ok("alert list", r"(?s).*false \(disabled\) +ops\n.*"),
-    ok("alert enable ops", "enabled alert ops — " + VERSION),
+    ok("alert enable ops", "enabled alert ops — " + VERSION, err="alert ops applies to no check"),
     no(REFUSED, "alert disable nobody", 'no alert "nobody"'),
     no(REFUSED, "alert enable nobody", 'no alert "nobody"'),
     ok("alert types", r"(?s)TYPE .*\nslack +Slack +--url +built-in\n.*"),
@@ -376,7 +380,8 @@ ALERTS = [
     ok("--json=short check list", keys=ALL_CHECK_KEYS),
     ok("check edit page --alerts oncall,ops", r"updated check page — " + VERSION),
     ok("status --check=quorum,nodes", r"(?s).*page +.*oncall,ops.*database +.*oncall\*.*|.*database +.*oncall\*.*page +.*oncall,ops.*"),
-    ok("check edit database --suppress-alerts oncall", r"updated check database — " + VERSION, at="charlie"),
+    ok("check edit database --suppress-alerts oncall", r"updated check database — " + VERSION, at="charlie",
+       err="no alert applies"),
     ok("status --check=quorum,nodes", r"(?s).*database [^\n]* +\d/3 +- .*"),
     no(REFUSED, "check edit database --suppress-alerts nobody", 'no alert "nobody"'),
     ok("check edit database --suppress-alerts=", r"updated check database — " + VERSION),
@@ -514,7 +519,9 @@ class Play:
             self.compare_json(row, json.loads(done.stdout))
             self.keys[verb_of(self.words(row.words))] |= keys_of(json.loads(done.stdout))
         if row.status in (DONE, 5, UNHEALTHY) or row.status == NO_QUORUM and not row.err:
-            assert re.fullmatch(f"warning: .*{re.escape(self.fill(row.err))}.*\n" if row.err else "", done.stderr), "standard error"
+            # whether a notification is pending at that moment is a matter of timing
+            errors = re.sub(r"(?m)^warning: .* pending notifications?\n", "", done.stderr)
+            assert re.fullmatch(f"warning: .*{re.escape(self.fill(row.err))}.*\n" if row.err else "", errors), "standard error"
             return
         lines = [line for line in done.stderr.splitlines() if line.startswith("error: ")]
         assert len(lines) == 1 and done.stderr.endswith(lines[0] + "\n") or "\n    " in done.stderr, "not one line that says why"

@@ -119,11 +119,13 @@ class Case(unittest.TestCase):
     def error(self, *args, **kwargs):
         return self.run_quctl(*args, **kwargs).stderr
 
-    def calls(self):
+    def calls(self, with_warnings=False):
+        """ListWarnings follows every change."""
         if not os.path.exists(self.log):
             return []
         with open(self.log, encoding="utf-8") as file:
-            return [json.loads(line) for line in file]
+            calls = [json.loads(line) for line in file]
+        return [call for call in calls if with_warnings or call["member"] != "ListWarnings"]
 
     def last(self, member):
         call = self.calls()[-1]
@@ -645,15 +647,18 @@ class Check(Case):
 
 
 class Alert(Case):
+    def test_an_older_daemon_has_no_warnings(self):
+        self.daemon("--fail=ListWarnings=org.freedesktop.DBus.Error.UnknownMethod=no such method")
+        self.assertEqual(self.error("alert", "disable", "ops"), "")
+
     def test_add_smtp_as_the_original(self):
         self.daemon()
         text = self.out(
             *"alert add smtp ops --host smtp.example.com --port 587 --from monitor@example.com".split(),
             *"--to ops@example.com --user mailbot --password **** --starttls=true".split(),
         )
-        self.assertEqual(text, "added alert ops (smtp) id=new-id — cluster version 7\n"
-                         'The alert applies to no check yet. Run "quctl alert default ops on" or '
-                         '"quctl check edit CHECK --alerts ops".\n')
+        self.assertEqual(text, "added alert ops (smtp) id=new-id — cluster version 7\n")
+        self.assertEqual(self.calls(with_warnings=True)[-1], {"member": "ListWarnings", "args": [7]})
         self.assertEqual(
             self.last("AddAlert"),
             [
@@ -1563,7 +1568,8 @@ class Config(Case):
         self.assertEqual(self.out("config", "apply", "-"), "no changes\n")
         self.assertEqual(self.calls()[-1]["member"], "CheckDocument")
         # what is removed: asked about on a terminal alone, but a peer needs a word
-        self.out("config", "apply", "-q", self.file("checks: []\n"))
+        self.assertIn("use --yes", self.error("config", "apply", "-q", self.file("checks: []\n"), status=1))
+        self.out("config", "apply", "-q", self.file("checks: [{name: a}]\n"))
         self.assertEqual(self.calls()[-1]["member"], "ApplyDocument")
         n = len(self.calls())
         self.assertIn("--yes", self.error("config", "apply", self.file("peers: []\n"), status=1))

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/change-warnings.h"
+
+#include "alerts/alerts.h"
+#include "alerts/notices.h"
+#include "base/list.h"
+#include "config/gaps.h"
+
+Document configuration_borrow(const Value *value) {
+        return (Document){
+                .peers = value_in_order(value, RECORD_PEER),
+                .checks = value_in_order(value, RECORD_CHECK),
+                .alerts = value_in_order(value, RECORD_ALERT),
+                .maintenance = value_in_order(value, RECORD_WINDOW),
+        };
+}
+
+void configuration_done(Document *document) {
+        for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
+                g_clear_pointer(document_list_at(&document_lists[i], document), g_ptr_array_unref);
+}
+
+/* alert: NULL if it is removed */
+static bool loses_recipient(const Notice *notice, const Alert *alert) {
+        FOREACH (const Recipient, recipient, notice->recipients)
+                if (recipient->state == DELIVERY_OWED &&
+                                !(alert && alert_has_recipient(alert, recipient->address)))
+                        return true;
+        return false;
+}
+
+size_t change_n_dropped(const Value *before, const Document *after, const char *alert_id) {
+        size_t n, n_dropped = 0;
+        Record *const *notices = notices_of_alert(before, alert_id, &n);
+        const Alert *alert = n > 0 ? document_alert(after, alert_id) : NULL;
+
+        for (size_t i = 0; i < n; i++)
+                n_dropped += loses_recipient(notices[i]->object, alert);
+        return n_dropped;
+}
+
+static char *dropped_text(const Alert *old, const Alert *alert, size_t n) {
+        const char *plural = n == 1 ? "" : "s";
+
+        if (alert && !alert->disabled)
+                return g_strdup_printf(
+                                "changing the recipients of alert %s drops %zu pending notification%s "
+                                "to the previous ones",
+                                old->name, n, plural);
+        return g_strdup_printf("%s alert %s drops %zu pending notification%s",
+                        alert ? "disabling" : "removing", old->name, n, plural);
+}
+
+void change_warn(const Value *before, const Document *after, usec_t now, GPtrArray *warnings) {
+        _cleanup_(configuration_done) Document old = configuration_borrow(before);
+        g_autoptr(GPtrArray) none = g_ptr_array_new();
+        Document whole = *after;
+
+        whole.checks = whole.checks ?: none;
+        whole.alerts = whole.alerts ?: none;
+        FOREACH (const Alert, alert, old.alerts) {
+                const size_t n = change_n_dropped(before, after, alert->id);
+
+                if (n > 0)
+                        g_ptr_array_add(warnings,
+                                        diagnostic_new(0, 0, /* field= */ NULL,
+                                                        dropped_text(alert, document_alert(after, alert->id),
+                                                                        n)));
+        }
+        gaps_warn(&whole, &old, now, warnings);
+}

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "manager/recent-changes.h"
+
+#include "alerts/change-warnings.h"
+#include "base/list.h"
+#include "manager/timer.h"
+
+#define CHANGES_KEPT 64
+
+typedef struct Entry {
+        char *id;
+        Value *before; /* NULL once the change is answered */
+        uint64_t version;
+        GPtrArray *warnings;
+} Entry;
+
+struct RecentChanges {
+        GPtrArray *entries; /* of Entry, newest first */
+};
+
+static void entry_free(void *p) {
+        Entry *entry = p;
+
+        g_free(entry->id);
+        (void) value_unref(entry->before);
+        g_ptr_array_unref(entry->warnings);
+        g_free(entry);
+}
+
+RecentChanges *recent_changes_new(void) {
+        RecentChanges *recent = g_new0(RecentChanges, 1);
+
+        recent->entries = g_ptr_array_new_with_free_func(entry_free);
+        return recent;
+}
+
+RecentChanges *recent_changes_free(RecentChanges *recent) {
+        if (!recent)
+                return NULL;
+
+        g_ptr_array_unref(recent->entries);
+        g_free(recent);
+        return NULL;
+}
+
+void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value) {
+        Entry *entry;
+
+        if (change->kind != CHANGE_ADD && change->kind != CHANGE_EDIT && change->kind != CHANGE_REMOVE)
+                return;
+        entry = g_new0(Entry, 1);
+        entry->id = g_strdup(change->id);
+        entry->before = value_ref(value);
+        entry->warnings = diagnostic_list_new();
+        g_ptr_array_insert(recent->entries, 0, entry);
+        if (recent->entries->len > CHANGES_KEPT)
+                g_ptr_array_set_size(recent->entries, CHANGES_KEPT);
+}
+
+void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, const Value *value) {
+        FOREACH (Entry, entry, recent->entries) {
+                if (!entry->before || !g_str_equal(entry->id, answer->id))
+                        continue;
+                if (answer->outcome == CHANGE_DONE) {
+                        _cleanup_(configuration_done) Document after = configuration_borrow(value);
+
+                        entry->version = answer->version;
+                        change_warn(entry->before, &after, now_realtime(), entry->warnings);
+                }
+                entry->before = value_unref(entry->before);
+        }
+}
+
+GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version) {
+        FOREACH (const Entry, entry, recent->entries)
+                if (entry->version == version)
+                        return entry->warnings;
+        return NULL;
+}

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Keeps the warnings about the last changes that clients made through this node. The results of
+ * the D-Bus methods cannot grow, so clients fetch the warnings with ListWarnings(). */
+
+#include "cluster/change.h"
+
+typedef struct RecentChanges RecentChanges;
+
+RecentChanges *recent_changes_new(void);
+RecentChanges *recent_changes_free(RecentChanges *recent);
+
+/* value: the committed one at that time */
+void recent_changes_submitted(RecentChanges *recent, const Change *change, Value *value);
+void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, const Value *value);
+
+/* Of Diagnostic, borrowed. NULL: no such change is kept. */
+GPtrArray *recent_changes_warnings(const RecentChanges *recent, uint64_t version);
