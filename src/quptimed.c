@@ -93,7 +93,7 @@ static int parse(int argc, char **argv, Arguments *arguments, int *ret_code) {
                         return 0;
                 }
         if (optind < argc) {
-                (void) fprintf(stderr, "quptimed: Unexpected argument \"%s\".\n", argv[optind]);
+                (void) fprintf(stderr, "quptimed: Unexpected argument.\n");
                 usage(stderr);
                 *ret_code = 2;
                 return 0;

@@ -120,10 +120,10 @@ void *show_alert(Bus *bus, const void *object) {
         AlertInfo *info = alert_info_new();
 
         copy_configuration(&alert_type, info, alert);
-        secret_mask(&alert_type, info); /* the settings */
+        secret_mask(&alert_type, info); /* the settings and the command */
         if (alert_kind(alert) == ALERT_SMTP && alert->smtp_port == 0)
                 info->alert.smtp_port = SMTP_PORT_DEFAULT;
-        info->endpoint = endpoint_of(alert);
+        info->endpoint = endpoint_of(&info->alert);
         info->lacking = manager_alert_lacking(bus->manager, alert->id ?: "");
         info->pending = state->pending;
         info->failing_since = state->failure.since;

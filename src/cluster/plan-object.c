@@ -153,9 +153,9 @@ bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *bas
                 r = alert_bind(object, reloads_preset ? NULL : base, plan->change->presets, &diagnostic);
                 if (r >= 0)
                         return true;
-                if (r == -ENOENT && reloads_preset && alert_setting(base, diagnostic->field)) {
-                        alert_put_setting(object, diagnostic->field,
-                                        NULL); /* the preset has lost this field */
+                if (r == -ENOENT && reloads_preset && alert_setting(base, diagnostic->key)) {
+                        alert_put_setting(
+                                        object, diagnostic->key, NULL); /* the preset has lost this field */
                         diagnostic = diagnostic_free(diagnostic);
                         r = 0;
                 }

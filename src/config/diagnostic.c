@@ -3,18 +3,30 @@
 
 #include <assert.h>
 
+#include "config/error-text.h"
+
 Diagnostic *diagnostic_new(unsigned line, unsigned column, const char *field, char *text_consumed) {
         Diagnostic *diagnostic = g_new0(Diagnostic, 1);
 
         diagnostic->line = line;
         diagnostic->column = column;
         diagnostic->field = field && *field ? g_strdup(field) : NULL;
-        diagnostic->text = text_consumed;
-        if (text_consumed && !g_utf8_validate(text_consumed, -1, NULL)) {
+        if (text_consumed) {
                 /* a quoted value may be truncated inside a character */
-                diagnostic->text = g_utf8_make_valid(text_consumed, -1);
+                g_autofree char *valid = g_utf8_make_valid(text_consumed, -1);
+
+                diagnostic->text = error_text_masked(valid);
                 g_free(text_consumed);
         }
+        return diagnostic;
+}
+
+Diagnostic *diagnostic_new_unknown(const char *key, const char *nearest, const char *advice) {
+        Diagnostic *diagnostic = diagnostic_new(0, 0, /* field= */ NULL,
+                        nearest ? g_strdup_printf("no such field; did you mean \"%s\"?", nearest)
+                                : g_strconcat("no such field", advice ? "; " : NULL, advice, NULL));
+
+        diagnostic->key = g_strdup(key);
         return diagnostic;
 }
 
@@ -22,6 +34,7 @@ Diagnostic *diagnostic_free(Diagnostic *diagnostic) {
         if (!diagnostic)
                 return NULL;
         g_free(diagnostic->field);
+        g_free(diagnostic->key);
         g_free(diagnostic->text);
         g_free(diagnostic);
         return NULL;

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "config/extra-fields.h"
+#include "model/command-login.h"
 #include "model/credential.h"
 #include "model/setting.h"
 
@@ -90,6 +91,12 @@ static char *value_to_text(const ObjectType *type, const Field *field, const voi
                 return g_strdup("***");
         if (type == &check_type && strcmp(field->name, "target") == 0) {
                 g_autofree char *masked = check_target_masked(object);
+
+                return quote(masked);
+        }
+
+        if (type == &alert_type && field->offset == offsetof(Alert, command)) {
+                g_autofree char *masked = command_masked(((const Alert *) object)->command);
 
                 return quote(masked);
         }

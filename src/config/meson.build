@@ -3,6 +3,7 @@ room_sources = files(
         'diagnostic.c',
         'diff.c',
         'endless-windows.c',
+        'error-text.c',
         'extra-fields.c',
         'gaps.c',
         'hand-edit.c',

@@ -78,14 +78,6 @@ static bool is_seen(const Survey *survey, const ObjectType *type, const char *na
         return g_hash_table_contains(survey->seen, key);
 }
 
-static Diagnostic *no_such_field(const ObjectType *type, const char *name) {
-        const char *nearest = object_nearest_field(type, name);
-
-        return diagnostic_new(0, 0, name,
-                        nearest ? g_strdup_printf("no such field; did you mean \"%s\"?", nearest)
-                                : g_strdup("no such field"));
-}
-
 static Diagnostic *survey_object(const Survey *survey, const ObjectType *type, const void *object) {
         g_auto(GStrv) names = extra_names(object_extra(type, object)),
                       values = extra_values(object_extra(type, object));
@@ -97,12 +89,13 @@ static Diagnostic *survey_object(const Survey *survey, const ObjectType *type, c
                 if (!name || is_seen(survey, type, field->name, name))
                         continue;
                 known = strtab_to_list(field->names);
-                return diagnostic_new(0, 0, field->name,
-                                g_strdup_printf("\"%.64s\" is not one of %s", name, known));
+                return diagnostic_new(
+                                0, 0, field->name, g_strdup_printf("the value is not one of %s", known));
         }
         for (size_t i = 0; names[i]; i++) {
                 if (!is_seen(survey, type, names[i], NULL))
-                        return no_such_field(type, names[i]);
+                        return diagnostic_new_unknown(
+                                        names[i], object_nearest_field(type, names[i]), /* advice= */ NULL);
                 if (*values[i] && !is_seen(survey, type, names[i], values[i]))
                         return diagnostic_new(0, 0, names[i],
                                         g_strdup("a field of a newer version; change it on an upgraded "

@@ -8,6 +8,7 @@
 #include "config/extra-fields.h"
 #include "config/settings.h"
 #include "model/check.h"
+#include "model/command-login.h"
 #include "model/credential.h"
 #include "model/document-list.h"
 
@@ -42,6 +43,8 @@ void secret_mask(const ObjectType *type, void *object) {
         }
         if (type == &check_type && ((Check *) object)->target)
                 set_text(&((Check *) object)->target, check_target_masked(object));
+        if (type == &alert_type && ((Alert *) object)->command)
+                set_text(&((Alert *) object)->command, command_masked(((Alert *) object)->command));
 }
 
 /* ---- targets ---- */
@@ -119,14 +122,14 @@ void secret_assume_kept(Check *check) {
 }
 
 /* Any argument may send a password elsewhere, so only an unchanged command keeps it. */
-static int resolve_command(Check *check, const Check *base) {
-        g_autofree char *masked = base ? check_target_masked(base) : NULL;
+static int resolve_command(char **command, const char *base) {
+        g_autofree char *masked = command_masked(base ?: "");
 
-        if (!check->target || !strstr(check->target, "://***@"))
+        if (!*command || !strstr(*command, "://***@") || g_strcmp0(*command, base) == 0)
                 return 0;
-        if (!base || strcmp(masked, check->target) != 0)
+        if (strcmp(masked, *command) != 0)
                 return -ENOKEY;
-        set_text(&check->target, g_strdup(base->target));
+        set_text(command, g_strdup(base));
         return 0;
 }
 
@@ -134,7 +137,7 @@ static int resolve_target(Check *check, const Check *base) {
         size_t begin, length, base_begin, base_length;
 
         if (check->type == CHECK_EXEC)
-                return resolve_command(check, base);
+                return resolve_command(&check->target, base ? base->target : NULL);
         if (!user_information(check->target, &begin, &length) || length != strlen("***") ||
                         memcmp(check->target + begin, "***", length) != 0)
                 return 0;
@@ -206,6 +209,11 @@ int secret_resolve(const ObjectType *type, void *object, const void *base, const
                 }
         if (type == &check_type && resolve_target(object, base) < 0) {
                 *reterr_field = object_field(type, "target");
+                return -ENOKEY;
+        }
+        if (type == &alert_type && resolve_command(&((Alert *) object)->command,
+                                                   base ? ((const Alert *) base)->command : NULL) < 0) {
+                *reterr_field = object_field(type, "command");
                 return -ENOKEY;
         }
         return 0;

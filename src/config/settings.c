@@ -78,19 +78,20 @@ static char *setting_problem(const Preset *preset, const PresetField *field, con
         return setting->list ? problem : value_problem(preset, field, setting->value ?: "");
 }
 
-static char *unknown_field(const Preset *preset, const char *name) {
+static Diagnostic *unknown_field(const Preset *preset, const char *name) {
         _cleanup_(preset_table_freep) PresetTable *table = preset_table_new(preset);
-        const char *nearest = object_nearest_field(&table->type, name);
+        g_autofree char *advice =
+                        g_strdup_printf("\"quctl alert add %s -h\" lists the fields", preset->name);
 
-        if (nearest)
-                return g_strdup_printf("no such field; did you mean \"%s\"?", nearest);
-        return g_strdup_printf("no such field; \"quctl alert add %s -h\" lists the fields", preset->name);
+        return diagnostic_new_unknown(name, object_nearest_field(&table->type, name), advice);
 }
 
 static int validate(const Alert *alert, const Preset *preset, Diagnostic **reterr) {
         FOREACH (const Setting, setting, alert->settings)
-                if (!preset_field(preset, setting->name))
-                        return refuse(reterr, -ENOENT, setting->name, unknown_field(preset, setting->name));
+                if (!preset_field(preset, setting->name)) {
+                        *reterr = unknown_field(preset, setting->name);
+                        return -ENOENT;
+                }
         FOREACH (const PresetField, field, preset->fields) {
                 char *problem = setting_problem(preset, field, alert_setting(alert, field->name));
 
@@ -116,9 +117,7 @@ static int find_preset(const char *name, const char *stored, const GPtrArray *pr
         }
         if (!text)
                 return refuse(reterr, -EINVAL, "type",
-                                g_strdup_printf("\"%.64s\" is unknown; \"quctl alert types\" lists the "
-                                                "types",
-                                                name));
+                                g_strdup("unknown; \"quctl alert types\" lists the types"));
         if (preset_parse(name, text, ret, /* ret_tree= */ NULL, &fault) < 0)
                 return refuse(reterr, -EINVAL, "type", diagnostic_to_string(fault, "the preset"));
         return 0;

@@ -38,13 +38,6 @@ static int validate_url(const char *target, char **reterr_text) {
         return 0;
 }
 
-/* Hides everything before an @, because it may be a password. */
-static int refuse_target(const char *target, const char *problem, char **reterr_text) {
-        const char *at = strrchr(target, '@');
-
-        return refuse(reterr_text, "\"%s%.64s\" is not %s", at ? "***" : "", at ?: target, problem);
-}
-
 static int validate_host(const char *target, char **reterr_text) {
         if (text_is_host(target))
                 return 0;
@@ -52,7 +45,7 @@ static int validate_host(const char *target, char **reterr_text) {
                 return refuse(reterr_text, "use a host without a scheme, such as 192.0.2.1");
         if (address_split(target, NULL, NULL) >= 0)
                 return refuse(reterr_text, "use a host without a port, such as 192.0.2.1");
-        return refuse_target(target, "a host name or address", reterr_text);
+        return refuse(reterr_text, "the value is not a host name or address");
 }
 
 /* Four numbers up to 255, as inet_pton(3) takes them: a leading zero might mean octal. */
@@ -115,9 +108,9 @@ static int validate_form(TargetForm form, const char *target, char **reterr_text
                 return validate_url(target, reterr_text);
         case TARGET_ADDRESS:
                 if (address_split(target, NULL, NULL) < 0)
-                        return refuse_target(target,
-                                        "host:port; for example db.example.com:5432 or [2001:db8::1]:5432",
-                                        reterr_text);
+                        return refuse(reterr_text,
+                                        "the value is not host:port; for example db.example.com:5432 or "
+                                        "[2001:db8::1]:5432");
                 return 0;
         case TARGET_HOST:
                 return validate_host(target, reterr_text);
@@ -177,10 +170,9 @@ int mail_address_validate(const char *address, char **reterr_text) {
         at = strrchr(address, '@');
         if (!at || at == address || memchr(address, '@', (size_t) (at - address)) || at - address > 64 ||
                         strcspn(address, ":[]") < (size_t) (at - address))
-                return refuse(reterr_text, "\"%.64s\" is not a mail address such as ops@example.com",
-                                address);
+                return refuse(reterr_text, "the value is not a mail address such as ops@example.com");
         if (at[1] == '[' ? !is_address_literal(at + 1) : !text_is_host(at + 1) || strchr(at, ':'))
-                return refuse(reterr_text, "\"%.64s\" has no mail domain after the @", address);
+                return refuse(reterr_text, "the address has no mail domain after the @");
         return 0;
 }
 

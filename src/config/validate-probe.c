@@ -99,17 +99,16 @@ static Diagnostic *validate_response(const Check *check) {
         g_autofree char *problem = NULL;
 
         if (check_expects(check, 0) < 0)
-                return REFUSE("expect_status",
-                                "%s is not an HTTP status; use 100 to 599, or a set such as 200,300-399",
-                                check->expect_status);
+                return REFUSE("expect_status", "the value is not an HTTP status; use 100 to 599, or a set "
+                                               "such as 200,300-399");
         if (text_is_set(check->body_regex) && pattern_validate(check->body_regex, &problem) < 0)
                 return REFUSE("body_regex", "not a regular expression: %s", problem);
         for (char **p = check->json; p && *p; p++)
                 if (!json_expectation_is_valid(*p))
                         return REFUSE("json",
-                                        "\"%s\" is not PATH=VALUE; for example status=ok or "
+                                        "entry %td is not PATH=VALUE; for example status=ok or "
                                         "items[0].ready=true",
-                                        *p);
+                                        p - check->json + 1);
         return NULL;
 }
 
@@ -169,9 +168,10 @@ static Diagnostic *validate_dns(const Check *check) {
                 if (!strchr(*p, '*') && (!g_hostname_is_ip_address(*p) ||
                                                         !strchr(*p, ':') != (*type->layout == 'a')))
                         return REFUSE("dns_answers",
-                                        "\"%s\" is not an %s record; enter one address in each answer, or "
+                                        "entry %td is not an %s record; enter one address in each answer, "
+                                        "or "
                                         "set dns_record (--record)",
-                                        *p, type->name);
+                                        p - check->dns_answers + 1, type->name);
         return NULL;
 }
 

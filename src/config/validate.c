@@ -140,9 +140,9 @@ static int validate_tags(char *const *tags, Diagnostic **reterr) {
         for (; tags && *tags; tags++)
                 if (name_validate(*tags, NULL) < 0 || strpbrk(*tags, ", "))
                         return refuse(reterr, "tags",
-                                        "\"%s\" is not a tag; use at most %d bytes without spaces and "
+                                        "an entry is not a tag; use at most %d bytes without spaces and "
                                         "commas",
-                                        *tags, NAME_MAX_BYTES);
+                                        NAME_MAX_BYTES);
         return 0;
 }
 
@@ -150,7 +150,7 @@ static int validate_reminders(char *const *remind, Diagnostic **reterr) {
         for (usec_t previous = 0, usec; remind && *remind; remind++, previous = usec) {
                 if (usec_from_duration(*remind, &usec) < 0)
                         return refuse(reterr, "remind",
-                                        "\"%s\" is not a duration; use a list such as 1h,4h,24h", *remind);
+                                        "an entry is not a duration; use a list such as 1h,4h,24h");
                 if (usec < USEC_PER_MINUTE)
                         return refuse(reterr, "remind", "%s is too short; use at least 1m", *remind);
                 if (usec <= previous)

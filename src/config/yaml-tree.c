@@ -208,8 +208,9 @@ static int check_keys(Reader *reader, const Tree *mapping) {
                 first = g_hash_table_lookup(seen, key->text);
                 if (first)
                         return refuse(reader, &mark,
-                                        "duplicate key \"%s\", first used in line %u; remove one of them",
-                                        key->text, first->line);
+                                        "duplicate key, first used in line %u, column %u; remove one of "
+                                        "them",
+                                        first->line, first->column);
                 g_hash_table_insert(seen, (void *) key->text, (void *) key);
                 /* report errors about a whole list or mapping at its key */
                 if (value->line > key->line) {
@@ -378,6 +379,13 @@ static const Tree *tree_element(const Tree *tree, guint64 index) {
 
 const Tree *tree_get(const Tree *tree, const char *key) {
         return tree ? tree_member(tree, key, strlen(key)) : NULL;
+}
+
+const Tree *tree_find_key(const Tree *tree, const char *key) {
+        for (size_t i = 0; tree && i < tree_n_pairs(tree); i++)
+                if (g_str_equal(tree_key(tree, i)->text, key))
+                        return tree_key(tree, i);
+        return NULL;
 }
 
 const Tree *tree_find(const Tree *tree, const char *path) {

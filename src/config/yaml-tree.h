@@ -29,7 +29,8 @@ DEFINE_CLEANUP(Tree, tree_free);
 size_t tree_n_pairs(const Tree *mapping);
 const Tree *tree_key(const Tree *mapping, size_t i);
 const Tree *tree_value(const Tree *mapping, size_t i);
-const Tree *tree_get(const Tree *tree, const char *key); /* NULL unless it is a mapping with that key */
-bool tree_is_null(const Tree *tree);                     /* nothing there, `~` or `null` */
+const Tree *tree_get(const Tree *tree, const char *key);      /* NULL unless it is a mapping with that key */
+const Tree *tree_find_key(const Tree *tree, const char *key); /* the key itself; likewise */
+bool tree_is_null(const Tree *tree);                          /* nothing there, `~` or `null` */
 /* the node at "checks[2].interval", or the nearest one above it that exists; NULL for an empty tree */
 const Tree *tree_find(const Tree *tree, const char *path);

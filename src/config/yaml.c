@@ -14,8 +14,28 @@ static void locate(Diagnostic *diagnostic, const Tree *tree) {
 
         if (diagnostic->line > 0 || !at)
                 return;
+        if (diagnostic->key)
+                at = tree_find_key(at, diagnostic->key) ?: at;
         diagnostic->line = at->line;
         diagnostic->column = at->column;
+}
+
+/* The codec names an unknown key by its number. In a text, the position is more useful. */
+static void identify_key(Diagnostic *diagnostic, const Tree *tree) {
+        char *last = diagnostic->field ? strstr(diagnostic->field, CODEC_KEY_NUMBER) : NULL;
+        const Tree *mapping;
+        guint64 number;
+
+        if (!last || !tree)
+                return;
+        number = g_ascii_strtoull(last + strlen(CODEC_KEY_NUMBER), NULL, 10);
+        if (last == diagnostic->field)
+                g_clear_pointer(&diagnostic->field, g_free);
+        else
+                last[-1] = '\0';
+        mapping = tree_find(tree, diagnostic->field);
+        if (number >= 1 && number <= tree_n_pairs(mapping))
+                diagnostic->key = g_strdup(tree_key(mapping, number - 1)->text);
 }
 
 /* Splits the codec's message into path and text. */
@@ -24,6 +44,7 @@ static Diagnostic *diagnose(const char *sentence, const Tree *tree) {
         g_autofree char *path = colon ? g_strndup(sentence, (size_t) (colon - sentence)) : NULL;
         Diagnostic *diagnostic = diagnostic_new(0, 0, path, g_strdup(colon ? colon + 2 : sentence));
 
+        identify_key(diagnostic, tree);
         locate(diagnostic, tree);
         if (!tree) /* the text is empty */
                 diagnostic->line = diagnostic->column = 1;
@@ -76,7 +97,7 @@ void yaml_locate(GPtrArray *diagnostics, const char *text, size_t size) {
         for (unsigned i = 0; i < diagnostics->len; i++) {
                 Diagnostic *diagnostic = g_ptr_array_index(diagnostics, i);
 
-                if (diagnostic->field)
+                if (diagnostic->field || diagnostic->key)
                         locate(diagnostic, tree);
         }
 }

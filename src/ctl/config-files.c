@@ -252,13 +252,31 @@ ExitStatus config_files_add(ConfigFiles *files, Context *context, const char *pa
         return status;
 }
 
-char *config_files_locate(const ConfigFiles *files, const char *error) {
+/* The key of the mapping `own` that is the same as the key at that position in the combined text, or
+ * NULL. */
+static const Tree *same_key(
+                const char *combined, const char *path, unsigned line, unsigned column, const Tree *own) {
+        _cleanup_(diagnostic_freep) Diagnostic *ignored = NULL;
+        _cleanup_(tree_freep) Tree *tree = NULL;
+        const Tree *mapping;
+
+        if (tree_parse(combined, strlen(combined), &tree, &ignored) < 0 || !tree)
+                return NULL;
+        mapping = tree_find(tree, path);
+        for (size_t i = 0; i < tree_n_pairs(mapping); i++)
+                if (tree_key(mapping, i)->line == line && tree_key(mapping, i)->column == column)
+                        return tree_find_key(own, tree_key(mapping, i)->text);
+        return NULL;
+}
+
+char *config_files_locate(const ConfigFiles *files, const char *combined, const char *error) {
         g_autofree char *key = NULL, *text = NULL, *path = NULL;
         const Origin *origin;
         const Tree *at;
+        unsigned line = 0, column = 0;
         int used = 0;
 
-        (void) sscanf(error, "line %*u:%*u: %n", &used);
+        (void) sscanf(error, "line %u:%u: %n", &line, &column, &used);
         error += used;
         key = g_strndup(error, strcspn(error, ".:"));
         origin = g_hash_table_lookup(files->origins, key);
@@ -267,5 +285,7 @@ char *config_files_locate(const ConfigFiles *files, const char *error) {
         text = g_strconcat(origin->path, error + strlen(key), NULL);
         path = g_strndup(text, strcspn(text, ":"));
         at = tree_find(origin->file->tree, path);
+        if (error[strlen(key)] == ':') /* it may be about an unknown key */
+                at = same_key(combined, key, line, column, at) ?: at;
         return g_strdup_printf("%s:%u:%u: %s", origin->file->label, at->line, at->column, text);
 }

@@ -20,6 +20,6 @@ void config_files_done(ConfigFiles *files);
 /* Adds a file, "-", or all YAML files below a directory. Replaces {file: PATH} by the content. Prints its
  * errors. */
 ExitStatus config_files_add(ConfigFiles *files, Context *context, const char *path);
-/* Rewrites "line 9:3: checks[7].name: …" about the document to name its file and line. Returns NULL for
+/* Rewrites "line 9:3: checks[7].name: …" about the combined text to name its file and line. Returns NULL for
  * other errors. The caller frees. */
-char *config_files_locate(const ConfigFiles *files, const char *error);
+char *config_files_locate(const ConfigFiles *files, const char *combined, const char *error);

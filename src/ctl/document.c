@@ -89,7 +89,7 @@ ExitStatus draft_fail(ExitStatus status, const Draft *draft, const ClientError *
         if (!error->name)
                 return status; /* printed already */
         if (draft->replace) {
-                located = config_files_locate(draft->replace, error->text);
+                located = config_files_locate(draft->replace, draft->text, error->text);
                 return fail(status, "%s", located ?: error->text);
         }
         if (sscanf(error->text, "line %u:%u: %n", &line, &column, &used) == 2 && used > 0)

@@ -8,7 +8,8 @@
 #include "base/boolean.h"
 #include "base/limits.h"
 #include "base/secret.h"
-#include "model/field.h"
+#include "model/alert.h"
+#include "model/check.h"
 #include "model/invitation.h"
 
 typedef struct Option {
@@ -140,8 +141,7 @@ static int check_choice(const Flag *flag, const char *value, char **reterr_text)
         last = strrchr(choices, ' ');
         others = g_string_new_len(choices, last - choices);
         g_string_replace(others, " ", ", ", /* limit= */ 0);
-        *reterr_text = g_strdup_printf(
-                        "--%s must be %s or%s, not \"%s\".", flag->name, others->str, last, value);
+        *reterr_text = g_strdup_printf("--%s must be %s or%s.", flag->name, others->str, last);
         return -EINVAL;
 }
 
@@ -155,7 +155,20 @@ const char *nearest_word(const char *const *words, const char *word) {
         return object_nearest_field(&(ObjectType){ .fields = fields, .n_fields = n }, word);
 }
 
-static char *unknown_option(const Arguments *arguments, const char *name) {
+static bool is_option_of(const ObjectType *type, const char *name) {
+        g_autofree char *as_field = g_strdelimit(g_strdup(name), "-", '_');
+
+        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++)
+                if (g_str_equal(field->option ?: field->name, field->option ? name : as_field) ||
+                                g_strcmp0(field->alias, name) == 0)
+                        return true;
+        return false;
+}
+
+/* An unknown option may contain a secret, as in --passwordSECRET, or be one. So it is quoted only if it is
+ * the option of another command, or a known one with a typo. */
+static char *unknown_option(const Arguments *arguments, const char *name, size_t index) {
+        g_autofree char *which = NULL;
         g_autoptr(GPtrArray) names = g_ptr_array_new();
         const char *nearest;
 
@@ -164,9 +177,15 @@ static char *unknown_option(const Arguments *arguments, const char *name) {
         g_ptr_array_add(names, NULL);
 
         nearest = nearest_word((const char *const *) names->pdata, name);
+        if (is_option_of(&check_type, name) || is_option_of(&alert_type, name) ||
+                        (nearest && strlen(name) <= strlen(nearest) + 1 &&
+                                        !name[strspn(name, G_CSET_a_2_z "-")]))
+                which = g_strconcat("--", name, NULL);
+        else
+                which = g_strdup_printf("at position %zu", index + 1);
         if (nearest)
-                return g_strdup_printf("Unknown option --%s. Did you mean --%s?", name, nearest);
-        return g_strdup_printf("Unknown option --%s. Use -h to list the options.", name);
+                return g_strdup_printf("Unknown option %s. Did you mean --%s?", which, nearest);
+        return g_strdup_printf("Unknown option %s. Use -h to list the options.", which);
 }
 
 static void list_extend(Option *option, const char *text) {
@@ -205,15 +224,13 @@ static int option_set(Option *option, const char *text, char **reterr_text) {
                 break;
         case FLAG_BOOL:
                 if (bool_from_text(text, &truth) < 0) {
-                        *reterr_text = g_strdup_printf(
-                                        "--%s must be true or false, not \"%s\".", flag->name, text);
+                        *reterr_text = g_strdup_printf("--%s must be true or false.", flag->name);
                         return -EINVAL;
                 }
                 break;
         case FLAG_NUMBER:
                 if (!g_ascii_string_to_unsigned(text, 10, 0, INT64_MAX, &number, NULL)) {
-                        *reterr_text = g_strdup_printf(
-                                        "--%s must be a number, not \"%s\".", flag->name, text);
+                        *reterr_text = g_strdup_printf("--%s must be a number.", flag->name);
                         return -EINVAL;
                 }
                 break;
@@ -332,7 +349,7 @@ static int parse_long(Arguments *arguments, char *const *argv, size_t *i, char *
                 return 0;
         }
         if (!option) {
-                *reterr_text = unknown_option(arguments, name);
+                *reterr_text = unknown_option(arguments, name, *i);
                 return -EINVAL;
         }
         if (option->refused) {
@@ -380,7 +397,7 @@ int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, 
                 bool is_option = !ended && argv[i][0] == '-' && argv[i][1];
 
                 if (!g_utf8_validate(argv[i], -1, NULL)) {
-                        *reterr_text = g_strdup_printf("The argument \"%s\" is not valid UTF-8.", argv[i]);
+                        *reterr_text = g_strdup("An argument is not valid UTF-8.");
                         return -EINVAL;
                 }
                 if (is_option && strcmp(argv[i], "--") == 0)
@@ -464,7 +481,8 @@ static void blank(char *text, size_t n) {
 static void blank_user_information(char *word) {
         char *scheme = strstr(word, "://"), *start = scheme ? scheme + strlen("://") : word, *at;
 
-        at = memchr(start, '@', strcspn(start, "/?#"));
+        /* In a command, a password may contain any character. */
+        at = memrchr(start, '@', scheme && strchr(word, ' ') ? strlen(start) : strcspn(start, "/?#"));
         if (at && (scheme || memchr(start, ':', (size_t) (at - start))))
                 blank(start, (size_t) (at - start));
 }

@@ -104,10 +104,10 @@ static ExitStatus check_words(const Verb *verb, const Arguments *arguments) {
         verb_count_args(verb, &least, &most);
         if (n < least)
                 return fail(STATUS_USAGE, "Too few arguments. Usage: quctl %s %s", verb->name, verb->args);
-        if (n > most)
-                return fail(STATUS_USAGE, "Unexpected argument \"%s\". Usage: quctl %s%s%s",
-                                arguments_word(arguments, most), verb->name, verb->args ? " " : "",
-                                verb->args ?: "");
+        if (n > most) /* not quoted: it may be the rest of a secret that contains a space */
+                return fail(STATUS_USAGE,
+                                "Unexpected argument: expected %zu, but got %zu. Usage: quctl %s%s%s", most,
+                                n, verb->name, verb->args ? " " : "", verb->args ?: "");
         return STATUS_DONE;
 }
 

@@ -1,5 +1,4 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "base/text.h"
 #include "ctl/text.h"
 
 #include <assert.h>
@@ -7,6 +6,9 @@
 #include <stdlib.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
+
+#include "base/text.h"
+#include "config/error-text.h"
 
 static bool is_joiner(gunichar c) {
         return c == 0x200c || c == 0x200d;
@@ -255,10 +257,10 @@ const char *color_end(Color color, bool wanted) {
 
 G_GNUC_PRINTF(2, 0)
 static void print_message(const char *prefix, const char *format, va_list ap) {
-        g_autofree char *text = g_strdup_vprintf(format, ap), *escaped = NULL;
+        g_autofree char *text = g_strdup_vprintf(format, ap), *masked = error_text_masked(text),
+                        *escaped = NULL;
 
-        g_strchomp(text);
-        escaped = text_escape_lines(text);
+        escaped = text_escape_lines(g_strchomp(masked));
         /* keep the order if both streams go to one file */
         (void) fflush(stdout);
         (void) fprintf(stderr, "%s: %s\n", prefix, escaped);

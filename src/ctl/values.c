@@ -40,6 +40,15 @@ static ExitStatus ask(Context *context, Arguments *arguments, const Flag *flag) 
         return set(arguments, flag, secret);
 }
 
+/* A user may pass the secret instead of its file. So a path is quoted only if its directory exists. */
+static char *file_label(const Flag *flag, const Flag *named, const char *path) {
+        g_autofree char *directory = g_path_get_dirname(path);
+
+        if (!(flag->bits & FLAG_SECRET) || (strchr(path, '/') && g_file_test(directory, G_FILE_TEST_IS_DIR)))
+                return g_strdup(path);
+        return g_strdup_printf("the file of --%s", named->name);
+}
+
 /* Sets flag from a file. named: the option that the user typed, for messages. */
 static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag, const Flag *named,
                 const char *path) {
@@ -51,8 +60,11 @@ static ExitStatus load(Context *context, Arguments *arguments, const Flag *flag,
                 return ask(context, arguments, flag);
 
         r = read_value(context, path, max + 2 /* its line end */, &text);
-        if (r < 0)
-                return read_value_fail(r, path, max);
+        if (r < 0) {
+                g_autofree char *label = file_label(flag, named, path);
+
+                return read_value_fail(r, label, max);
+        }
 
         n = strlen(text);
         if (n > 0 && text[n - 1] == '\n')

@@ -5,6 +5,7 @@
 #include <stdarg.h>
 
 #include "base/secret.h"
+#include "config/error-text.h"
 
 struct Call {
         Calls *calls;
@@ -148,7 +149,8 @@ void call_answer(Call *call, const ManagerAnswer *answer) {
         call->answered = true;
         call->answer = (ManagerAnswer){
                 .outcome = answer->outcome,
-                .text = g_strdup(answer->text ?: ""),
+                .text = answer->outcome == CHANGE_DONE ? g_strdup(answer->text ?: "")
+                                                       : error_text_masked(answer->text ?: ""),
                 .version = answer->version,
                 .id = call->answer.id ?: g_strdup(answer->id ?: ""),
                 .name = g_strdup(answer->name ?: ""),

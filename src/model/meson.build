@@ -3,6 +3,7 @@ room_sources = files(
         'alert.c',
         'beat.c',
         'check.c',
+        'command-login.c',
         'credential.c',
         'dns.c',
         'document-list.c',

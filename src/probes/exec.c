@@ -3,6 +3,7 @@
 /* Has quptime-runner run a monitoring plug-in. The exit status is the result. */
 
 #include "base/names.h"
+#include "model/command-login.h"
 #include "model/plugin-output.h"
 #include "net/clock.h"
 #include "net/runner-call.h"
@@ -23,9 +24,13 @@ static void finish_exited(Probe *probe, const RunResult *result) {
                                 *summary && result->status <= PLUGIN_UNKNOWN ? summary : numbered);
 }
 
-static void on_done(void *userdata, const RunResult *result) {
+static void on_done(void *userdata, const RunResult *received) {
+        _cleanup_(run_result_freep) RunResult *result = run_result_copy(received);
         Probe *probe = userdata;
 
+        /* The runner does this too, but may still be an older version. */
+        command_mask_output(probe->check->target, &result->output);
+        command_mask_output(probe->check->target, &result->errors);
         (void) g_hash_table_replace(probe->context->readings, g_strdup(probe->check->id),
                         plugin_output_readings(result->output));
         if (result->end == RUN_EXITED) {

@@ -8,6 +8,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/command-login.h"
 #include "runner/process.h"
 #include "runner/program.h"
 #include "wire/codec.h"
@@ -99,6 +100,10 @@ void worker_serve(const WorkerSettings *settings, int fd) {
         else
                 run(settings, request, fd, input_fd, result);
 
+        if (request) { /* before the output is cut and logged */
+                command_mask_output(request->command, &result->output);
+                command_mask_output(request->command, &result->errors);
+        }
         clean(&result->output);
         clean(&result->errors);
         if (request && request->log && result->status != 0)

@@ -12,7 +12,9 @@
 static void append_place(GString *s, const Place *place) {
         if (place->parent)
                 append_place(s, place->parent);
-        if (!place->name)
+        if (place->number > 0)
+                g_string_append_printf(s, "%s" CODEC_KEY_NUMBER "%u", s->len > 0 ? "." : "", place->number);
+        else if (!place->name)
                 g_string_append_printf(s, "[%zu]", place->index);
         else
                 g_string_append_printf(s, "%s%s", s->len > 0 ? "." : "", place->name);
@@ -30,9 +32,7 @@ int decoder_fail(Decoder *decoder, const Place *place, const char *format, ...) 
         va_end(ap);
 
         g_free(decoder->text);
-        decoder->text = g_utf8_make_valid(
-                        s->str, -1); /* a quoted value may be truncated inside a character */
-        g_string_free(s, /* free_segment= */ TRUE);
+        decoder->text = g_string_free(s, /* free_segment= */ FALSE);
         return -EBADMSG;
 }
 
@@ -100,7 +100,7 @@ static int decode_bool(Decoder *decoder, const Place *place, bool *ret) {
                 if (r < 0)
                         return r;
                 if (bool_from_text(text, ret) < 0)
-                        return decoder_fail(decoder, place, "\"%.64s\" is neither true nor false", text);
+                        return decoder_fail(decoder, place, "the value is neither true nor false");
                 return 0;
         }
         if (c != 't' && c != 'f')
@@ -165,7 +165,7 @@ static int decode_integer(Decoder *decoder, const Place *place, int64_t minimum,
                 if (!*text)
                         value = 0;
                 else if (!g_ascii_string_to_signed(text, 10, INT64_MIN, INT64_MAX, &value, NULL))
-                        return decoder_fail(decoder, place, "\"%.64s\" is not a whole number", text);
+                        return decoder_fail(decoder, place, "the value is not a whole number");
         } else {
                 if (c != '-' && !g_ascii_isdigit(c))
                         return decoder_fail_type(decoder, place, "a number");
@@ -208,15 +208,14 @@ static int decode_duration(Decoder *decoder, const Place *place, usec_t *ret) {
                 return 0;
         r = usec_from_duration(text, ret);
         if (r == -ERANGE && text[0] == '-')
-                return decoder_fail(decoder, place,
-                                "\"%.64s\" is negative; omit the field to use the default", text);
+                return decoder_fail(
+                                decoder, place, "the value is negative; omit the field to use the default");
         if (r == -ERANGE)
-                return decoder_fail(decoder, place, "\"%.64s\" is longer than 292 years", text);
+                return decoder_fail(decoder, place, "the value is longer than 292 years");
         if (r < 0)
                 return decoder_fail(decoder, place,
-                                "\"%.64s\" is not a duration; write a number with its unit, such as 30s, "
-                                "1m30s or 250ms",
-                                text);
+                                "the value is not a duration; write a number with its unit, such as 30s, "
+                                "1m30s or 250ms");
         if (is_for_users(decoder) && *ret == 0 && strpbrk(text, "123456789"))
                 *ret = 1; /* shorter than a microsecond, but not the default that 0 means */
         return 0;
@@ -234,7 +233,7 @@ static int decode_time(Decoder *decoder, const Place *place, usec_t *ret) {
                 return 0;
         if (usec_from_rfc3339(text, ret) < 0)
                 return decoder_fail(decoder, place,
-                                "\"%.64s\" is not an RFC 3339 time such as 2026-05-12T15:01:32Z", text);
+                                "the value is not an RFC 3339 time such as 2026-05-12T15:01:32Z");
         return 0;
 }
 
@@ -265,7 +264,7 @@ static int decode_enum(Decoder *decoder, const Place *place, const Field *field,
         }
         if (value < 0 && !is_shown(decoder)) {
                 known = strtab_to_list(field->names);
-                return decoder_fail(decoder, place, "\"%.64s\" is not one of %s", text, known);
+                return decoder_fail(decoder, place, "the value is not one of %s", known);
         }
         *FIELD_AT(int, field, object) = value;
         return 0;

@@ -11,6 +11,7 @@ typedef struct Place {
         const struct Place *parent;
         const char *name; /* NULL: an element of a list */
         size_t index;
+        unsigned number; /* instead of a name: of an unknown key in its mapping, from 1 */
 } Place;
 
 typedef struct Decoder {

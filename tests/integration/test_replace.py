@@ -123,14 +123,16 @@ def test_mistakes_change_nothing():
         for text, error in (
                 ("", "z.yaml is empty"),
                 ("a: [", "z.yaml:"),
-                ("check: []", 'z.yaml:1:8: check: no such field; did you mean "checks"?'),
-                ("checks:\n- {name: x, type: htp}", 'z.yaml:2:19: checks[0].type: "htp" is not one of'),
+                ("check: []", 'z.yaml:1:1: no such field; did you mean "checks"?'),
+                ("checks:\n- {name: x, type: htp}", 'z.yaml:2:19: checks[0].type: the value is not one of'),
                 ("checks:\n- {name: db, type: icmp, target: h}", 'z.yaml:2:10: checks[0].name: "db" is already'),
                 ("checks:\n- {name: x, type: tcp, target: h}", "z.yaml:2:32: checks[0].target: "),
                 ("checks:\n- {name: x, type: node}", "z.yaml:2:10: checks[0].name: there is no such node"),
                 ("alerts:\n- {name: x, type: slack, url: {file: lost}}", "z.yaml:2)"),
                 ("alerts:\n- {name: x, type: slack, url: {file: token}}", "z.yaml:2:31: alerts[0].url: "),
                 ("alerts:\n- {name: x, type: slack, url: {file: hook}, body_template: '{{'}", "z.yaml:2:60: "),
+                ("alerts:\n- {hunter: x, name: x, type: slack, url: {file: hook}}", "z.yaml:2:4: alerts[0]: no such field"),
+                ("alerts:\n- {name: x, type: slack, url: http://h/a,hunter}", "z.yaml:2:42: a key without a value"),
                 ("resolvers: [x]", "z.yaml:1:12: resolvers: "),
                 ("election_timeout: 3s", "z.yaml set election_timeout")):
             r.write("z.yaml", text)

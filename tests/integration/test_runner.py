@@ -209,6 +209,25 @@ def test_outcomes_of_a_command_alert():
             assert done.returncode == 1 and reason in done.stderr and "hunter2" not in done.stderr + h.node.text(), done
 
 
+def test_the_password_of_a_url_is_hidden():
+    with host() as h:
+        h.start_runner("checks")
+        h.program("db", 'echo "cannot connect to $1"; exit 2')
+        url = "'postgres://u:hunter2/a|b c@d@host/db'"
+        h.node.quctl("check", "add", "exec", "db", f"db {url}", "--interval", "1s")
+        h.expect("db", "down", "cannot connect to postgres://u:***@host/db")
+        h.node.quctl("alert", "add", "command", "pager", "--command", "page")
+        h.node.quctl("alert", "edit", "pager", "--command", f"page {url}")
+        h.node.quctl("alert", "edit", "pager", "--remind", "1h")
+        shown = h.node.quctl("config", "show").stdout
+        h.node.quctl("config", "apply", "-", input=shown.replace("name: pager", "name: phone"))
+        wait_for("the command is kept", lambda: re.search(r"(?s)name: phone.*hunter2", (h.node.dir / "cluster.yaml").read_text()))
+        assert h.node.quctl("alert", "edit", "phone", "--command", "page x://***@other", check=False).returncode == 1
+        for words in (("--json=short", "alert", "list"), ("--json=short", "check", "list"), ("why", "db")):
+            shown += h.node.quctl(*words).stdout
+        assert "hunter2" not in shown + h.node.text()
+
+
 def test_a_command_gets_all_items_and_the_same_input_again():
     page = (pathlib.Path(__file__).resolve().parents[2] / "docs" / "channels.md").read_text()
     example = json.loads(re.search("## Run a program.*?```json(.*?)```", page, re.S)[1])

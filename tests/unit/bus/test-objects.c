@@ -274,7 +274,7 @@ static void test_add_refused(void) {
                         BUS_ERROR_INVALID, "did you mean \"smtp_host\"?");
         assert_error(manager_call(&w, client, "AddAlert", "a{sv}", 2, "zzzzzzzz", "s", "x", "type", "s",
                                      "smtp"),
-                        BUS_ERROR_INVALID, "zzzzzzzz: no such field");
+                        BUS_ERROR_INVALID, "key 1: no such field");
         assert_error(ADD("revision", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
         assert_error(ADD("order", "t", (uint64_t) 1), BUS_ERROR_INVALID, "no such field");
         assert_error(ADD("name", "u", 7), BUS_ERROR_INVALID, "name: ");
@@ -299,7 +299,7 @@ static void test_add_refused(void) {
         assert_error(manager_call(&w, client, "AddAlert", "a{sv}", 2, "name", "s", "x", "name", "s", "x"),
                         BUS_ERROR_INVALID, "duplicate field name");
         assert_error(manager_call(&w, client, "AddCheck", "a{sv}", 1, "interval", "s", "soon"),
-                        BUS_ERROR_INVALID, "interval: \"soon\" is not a duration");
+                        BUS_ERROR_INVALID, "interval: the value is not a duration");
         g_assert_null(w.manager->last);
 }
 

@@ -137,19 +137,44 @@ static void test_propose(void) {
                         "~ alert \"ops\": default: false -> true\n");
 }
 
+/* Renamed into place, so that the last line is not required. */
+static void assert_cut_off(
+                const char *before, const char *rest, HandEditVerdict verdict, const char *reason) {
+        _cleanup_(hand_edit_freep) HandEdit *edit = NULL;
+        g_autofree char *text = NULL;
+        Node node = {};
+
+        node_init(&node);
+        text = g_strdup_printf("%.*s%s", (int) (strstr(node.texts[5], before) - node.texts[5]),
+                        node.texts[5], rest);
+        edit = judge(&node, text, /* in_place= */ false);
+        g_assert_cmpint(edit->verdict, ==, verdict);
+        g_assert_true(!reason || strstr(edit->reason, reason));
+        node_done(&node);
+}
+
+static void test_half_written(void) {
+        assert_cut_off("version:", "# nothing\n", HAND_EDIT_REJECT, "may be incomplete");
+        assert_cut_off("checks:", "", HAND_EDIT_REJECT, "may be incomplete");
+        assert_cut_off("checks:", "checks:\nalerts: []\n...\n", HAND_EDIT_REJECT, "write \"checks: []\"");
+        assert_cut_off("checks:", "checks: []\n", HAND_EDIT_CUT_OFF, "write \"alerts: []\"");
+        assert_cut_off("checks:", "checks: []\nalerts: []\n", HAND_EDIT_PROPOSE, NULL);
+}
+
 static void test_reject(void) {
         assert_verdict(5, "interval: 1m0s", "interval: 60", HAND_EDIT_REJECT,
-                        "cluster.yaml:15:15: checks[0].interval: \"60\" is not a duration; write a number "
+                        "cluster.yaml:15:15: checks[0].interval: the value is not a duration; write a "
+                        "number "
                         "with its unit, such as 30s, 1m30s or 250ms");
         assert_verdict(5, "interval: 1m0s", "interval: 10ms", HAND_EDIT_REJECT,
                         "cluster.yaml:15:15: checks[0].interval: 10ms is too short; use at least 1s");
         assert_verdict(5, "interval: 1m0s", "intervall: 10s", HAND_EDIT_REJECT,
-                        "cluster.yaml:15:16: checks[0].intervall: no such field; did you mean "
+                        "cluster.yaml:15:5: checks[0]: no such field; did you mean "
                         "\"interval\"?");
         assert_verdict(5, "interval: 1m0s", "qqqqqqqqqq: 10s", HAND_EDIT_REJECT,
-                        "cluster.yaml:15:17: checks[0].qqqqqqqqqq: no such field");
+                        "cluster.yaml:15:5: checks[0]: no such field");
         assert_verdict(5, "version: 5", "version: 5\nupstream: x", HAND_EDIT_REJECT,
-                        "cluster.yaml:2:11: upstream: no such field");
+                        "cluster.yaml:2:1: no such field");
         assert_verdict(4, "interval: 30s", "interval: 5s", HAND_EDIT_REJECT,
                         "The edit conflicts with a newer change: check \"homepage\": interval was changed "
                         "here and in the cluster, to different values.");
@@ -286,7 +311,7 @@ static void test_unknown_fields(void) {
         elsewhere = replace(node.texts[5], "name: ops", "name: ops\n    muted: true");
         refused = judge(&node, elsewhere, true);
         g_assert_cmpint(refused->verdict, ==, HAND_EDIT_REJECT);
-        g_assert_nonnull(strstr(refused->reason, "alerts[0].muted: no such field"));
+        g_assert_nonnull(strstr(refused->reason, "alerts[0]: no such field"));
         node_done(&node);
 }
 
@@ -426,7 +451,7 @@ static void test_asked(void) {
                         "entry, start from the output of \"quctl config show\".");
         typo = replace(shown, "interval:", "intervall:");
         assert_asked(&node, typo, 0, HAND_EDIT_WRONG,
-                        "line 16:16: checks[0].intervall: no such field; did you mean \"interval\"?");
+                        "line 16:5: checks[0]: no such field; did you mean \"interval\"?");
         node_done(&node);
 }
 
@@ -455,7 +480,7 @@ static void test_unknown_fields_are_kept(void) {
         changed = replace(shown, "name: homepage", "name: home");
         assert_asked(&node, changed, 0, 0, "~ check \"home\": name: \"homepage\" -> \"home\"\n");
         nothing = replace(shown, "token:", "tokens:");
-        assert_asked(&node, nothing, 0, HAND_EDIT_WRONG, "line 30:13: alerts[0].tokens: no such field");
+        assert_asked(&node, nothing, 0, HAND_EDIT_WRONG, "line 30:5: alerts[0]: no such field");
         node_done(&node);
 }
 
@@ -502,5 +527,6 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/hand-edit/asked", test_asked);
         g_test_add_func("/hand-edit/unknown-kept", test_unknown_fields_are_kept);
         g_test_add_func("/hand-edit/adopted", test_adopted);
+        g_test_add_func("/hand-edit/half-written", test_half_written);
         return g_test_run();
 }

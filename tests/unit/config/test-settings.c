@@ -22,10 +22,10 @@ static void test_errors(void) {
         static const struct {
                 const char *fields, *error;
         } cases[] = {
-                { "type: slak", "type: \"slak\" is unknown" },
+                { "type: slak", "type: unknown" },
                 { "type: slack", "url: missing (" },
                 { "type: slack, url: hunter2", "url: the URL does not begin" },
-                { "topik: x, type: ntfy", "topik: no such field; did you mean \"topic\"?" },
+                { "topik: x, type: ntfy", "alerts[0]: no such field; did you mean \"topic\"?" },
                 { "type: ntfy, topic: hunter2/", "topic: does not match" },
                 { "type: ntfy, topic: x, token: \"hunter2\\r\\nA: b\"",
                                 "token: contains a control character" },

@@ -107,14 +107,14 @@ static void test_targets(void) {
                                                     "URL such as https://www.example.com/path" },
                 { "http, target: 'http://***@h/'", "the URL contains ***, but there is no user and password "
                                                    "to keep; enter them" },
-                { "tcp, target: h", "\"h\" is not host:port; for example db.example.com:5432 or "
+                { "tcp, target: h", "the value is not host:port; for example db.example.com:5432 or "
                                     "[2001:db8::1]:5432" },
                 { "icmp, target: 'http://h'", "use a host without a scheme, such as 192.0.2.1" },
                 { "icmp, target: 'h:80'", "use a host without a port, such as 192.0.2.1" },
-                { "tcp, target: 'https://user:pass@h/'", "\"***@h/\" is not host:port; for example "
+                { "tcp, target: 'https://user:pass@h/'", "the value is not host:port; for example "
                                                          "db.example.com:5432 or [2001:db8::1]:5432" },
-                { "icmp, target: 'user:pass@h'", "\"***@h\" is not a host name or address" },
-                { "icmp, target: 'a b'", "\"a b\" is not a host name or address" },
+                { "icmp, target: 'user:pass@h'", "the value is not a host name or address" },
+                { "icmp, target: 'a b'", "the value is not a host name or address" },
                 { "icmp, target: '::'", NULL },
                 { "icmp, target: 10.0.0.300", "\"10.0.0.300\" is not an IPv4 address; use four numbers from "
                                               "0 to 255, such as 192.0.2.1" },
@@ -124,7 +124,7 @@ static void test_targets(void) {
                                                            "numbers from 0 to 255, such as 192.0.2.1" },
                 { "icmp, target: '1.2.3.4.5'", "\"1.2.3.4.5\" is not an IPv4 address; use four numbers from "
                                                "0 to 255, such as 192.0.2.1" },
-                { "icmp, target: '-c'", "\"-c\" is not a host name or address" },
+                { "icmp, target: '-c'", "the value is not a host name or address" },
         };
         g_autofree char *text = NULL, *url = NULL, *fill = g_strnfill(TARGET_MAX_BYTES, 'x');
 
@@ -150,10 +150,10 @@ static void test_expectation(void) {
         assert_check("type: http, target: 'http://h', expect_status: 100, body_match: \"a\\n\\tb\"", NULL);
         assert_check("type: http, target: 'http://h', expect_status: 599", NULL);
         assert_check("type: http, target: 'http://h', expect_status: 99",
-                        "expect_status: 99 is not an HTTP status; use 100 to 599, or a set such as "
+                        "expect_status: the value is not an HTTP status; use 100 to 599, or a set such as "
                         "200,300-399");
         assert_check("type: http, target: 'http://h', expect_status: 600",
-                        "expect_status: 600 is not an HTTP status; use 100 to 599, or a set such as "
+                        "expect_status: the value is not an HTTP status; use 100 to 599, or a set such as "
                         "200,300-399");
         assert_check("type: tcp, target: 'h:1', expect_status: 200",
                         "expect_status: not a field of tcp checks; remove it");
@@ -214,18 +214,18 @@ static void test_alerts(void) {
                                 "smtp_from: not a bare mail address; use the form ops@example.com, without "
                                 "a name, spaces or brackets" },
                 { "type: smtp, smtp_host: mx, smtp_from: root, smtp_to: [c@d]",
-                                "smtp_from: \"root\" is not a mail address such as ops@example.com" },
+                                "smtp_from: the value is not a mail address such as ops@example.com" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [jürgen@c]",
                                 "smtp_to: only ASCII addresses are supported; write the domain as xn--…, or "
                                 "use another address" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['a:b@c']",
-                                "smtp_to: \"a:b@c\" is not a mail address such as ops@example.com" },
+                                "smtp_to: the value is not a mail address such as ops@example.com" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['a@[::1', 'a@b']",
-                                "smtp_to: \"a@[::1\" has no mail domain after the @" },
+                                "smtp_to: the address has no mail domain after the @" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['a@b@c']",
-                                "smtp_to: \"a@b@c\" is not a mail address such as ops@example.com" },
+                                "smtp_to: the value is not a mail address such as ops@example.com" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['a@b:25']",
-                                "smtp_to: \"a@b:25\" has no mail domain after the @" },
+                                "smtp_to: the address has no mail domain after the @" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: [\"a@b\\r\\nX\"]",
                                 "smtp_to: contains a control character; remove it" },
                 { "type: smtp, smtp_host: mx, smtp_from: a@b, smtp_to: ['']",

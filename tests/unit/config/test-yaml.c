@@ -147,7 +147,7 @@ static void test_refused_syntax(void) {
         assert_refused("version: 1\n---\nversion: 2\n",
                         "f:2:1: a separator (---) is allowed only at the start of the file; remove it");
         assert_refused("version: 1\npeers: []\nversion: 2\n",
-                        "f:3:1: duplicate key \"version\", first used in line 1; remove one of them");
+                        "f:3:1: duplicate key, first used in line 1, column 1; remove one of them");
         assert_refused("[a]: 1\n", "f:1:1: a key must be a string, not a list or a mapping");
         assert_refused("a: \"x\\0y\"\n", "f:1:4: a NUL character (\\0) is not allowed");
         assert_refused("ä: \xFF\n", "f:1:4: this byte is not UTF-8");
@@ -212,29 +212,29 @@ static void test_refused_many(void) {
 }
 
 static void test_refused_fields(void) {
-        assert_refused("verson: 1\n", "f:1:9: verson: no such field; did you mean \"version\"?");
-        assert_refused("zzzzzzzzz: 1\n", "f:1:12: zzzzzzzzz: no such field");
+        assert_refused("verson: 1\n", "f:1:1: no such field; did you mean \"version\"?");
+        assert_refused("zzzzzzzzz: 1\n", "f:1:1: no such field");
         assert_refused("checks:\n  - type: tcp\n    intervall: 5s\n",
-                        "f:3:16: checks[0].intervall: no such field; did you mean \"interval\"?");
+                        "f:3:5: checks[0]: no such field; did you mean \"interval\"?");
         assert_refused("checks:\n  - type: tcp\n    revision: 5\n",
                         "f:3:15: checks[0].revision: no such field");
         assert_refused("peers: [{node_id: a, joining: true}]\n", "f:1:31: peers[0].joining: no such field");
         assert_refused("checks:\n  - type: tcp\n    interval: 30\n",
-                        "f:3:15: checks[0].interval: \"30\" is not a duration; write a number with its "
+                        "f:3:15: checks[0].interval: the value is not a duration; write a number with its "
                         "unit, "
                         "such "
                         "as 30s, 1m30s or 250ms");
-        assert_refused("election_timeout: -3s\n",
-                        "f:1:19: election_timeout: \"-3s\" is negative; omit the field to use the default");
+        assert_refused("election_timeout: -3s\n", "f:1:19: election_timeout: the value is negative; omit "
+                                                  "the field to use the default");
         assert_refused("election_timeout: 9999999h\n",
-                        "f:1:19: election_timeout: \"9999999h\" is longer than 292 years");
+                        "f:1:19: election_timeout: the value is longer than 292 years");
         assert_refused("checks: [{type: ftp}]\n",
-                        and_kinds("f:1:17: checks[0].type: \"ftp\" is not one of "));
+                        and_kinds("f:1:17: checks[0].type: the value is not one of "));
         assert_refused("checks: [{name: x}]\n", and_kinds("f:1:10: checks[0].type: missing; use "));
-        assert_refused("version: x\n", "f:1:10: version: \"x\" is not a whole number");
+        assert_refused("version: x\n", "f:1:10: version: the value is not a whole number");
         assert_refused("version: -1\n", "f:1:10: version: -1 is negative; use 0 for the default");
         assert_refused("version: [1]\n", "f:1:10: version: found a list, expected a number");
-        assert_refused("updated_at: today\n", "f:1:13: updated_at: \"today\" is not an RFC 3339 time such "
+        assert_refused("updated_at: today\n", "f:1:13: updated_at: the value is not an RFC 3339 time such "
                                               "as 2026-05-12T15:01:32Z");
         assert_refused("updated_at: {}\n", "f:1:13: updated_at: found a mapping, expected a time");
         assert_refused("election_timeout: []\n",
@@ -248,7 +248,7 @@ static void test_refused_fields(void) {
         assert_refused("checks: [{type: [tcp]}]\n",
                         and_kinds("f:1:17: checks[0].type: found a list, expected "));
         assert_refused("alerts: [{type: smtp, default: maybe}]\n",
-                        "f:1:32: alerts[0].default: \"maybe\" is neither true nor false");
+                        "f:1:32: alerts[0].default: the value is neither true nor false");
         assert_refused("alerts: [{type: smtp, default: [x]}]\n",
                         "f:1:32: alerts[0].default: found a list, expected true or false");
         assert_refused("alerts: [{type: smtp, smtp_password: {kept: false}}]\n",
@@ -563,7 +563,7 @@ static void test_node(void) {
         g_autofree char *again = NULL;
         void *object = NULL;
 
-        assert_refused_as(&node_config_type, text, 0, "f:4:9: future: no such field");
+        assert_refused_as(&node_config_type, text, 0, "f:4:1: no such field");
         g_assert_cmpint(yaml_parse(&node_config_type, text, strlen(text) - strlen("future: 1\n"), 0, &object,
                                         NULL),
                         ==, 0);

@@ -647,6 +647,17 @@ class Check(Case):
 
 
 class Alert(Case):
+    def test_errors_quote_no_secret(self):
+        self.daemon()
+        for words in ("--pasword=hunter2", "--passwordhunter", "--password:hunter2", "--password a hunter2", "--hunter2",
+                      "--port hunter2", "--starttls=hunter2", "--starttls hunter2", "--password-file hunter2"):
+            done = subprocess.run([QUCTL, *f"alert add smtp ops --host h --from a@b --to a@b {words}".split()],
+                                  capture_output=True, text=True, timeout=WAIT, env=self.env, input="")
+            self.assertRegex(done.stderr, r"\Aerror: ")
+            self.assertNotIn("hunter", done.stderr)
+        self.assertIn("--pasword. Did you mean", self.error("check", "add", "http", "--pasword=x", status=2))
+        self.assertNotIn("hunter", self.error("alert", "add", "https://h/hunter2", status=2))
+
     def test_an_older_daemon_has_no_warnings(self):
         self.daemon("--fail=ListWarnings=org.freedesktop.DBus.Error.UnknownMethod=no such method")
         self.assertEqual(self.error("alert", "disable", "ops"), "")
@@ -1592,7 +1603,7 @@ class Config(Case):
         self.assertEqual(self.out("config", "check", "-", input=good),
                          "(standard input) is valid: 1 check, 0 alerts\n")
         for bad, says in (
-            (good.replace("type: tcp", "typ: tcp"), ":2:21: checks[0].typ: no such field; did you mean \"type\"?"),
+            (good.replace("type: tcp", "typ: tcp"), ":2:16: checks[0]: no such field; did you mean \"type\"?"),
             (good.replace("db:1", "db"), ":2:35: checks[0].target: "),
             ("a: [", ":1:"),
         ):

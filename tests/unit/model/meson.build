@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['model-command-login', files('test-command-login.c'), pure_dep],
         ['model-credential', files('test-credential.c'), pure_dep],
         ['model-document', files('test-document.c'), pure_dep],
         ['model-field', files('test-field.c'), pure_dep],

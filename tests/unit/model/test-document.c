@@ -106,6 +106,10 @@ static void test_command_masked(void) {
         static const char *const cases[][2] = {
                 { "c https://h -w @10:20", "c https://h -w @10:20" },
                 { "c 'ldap://h' -D a@b", "c 'ldap://h' -D a@b" },
+                { "c x://u:a/b?c#d:e%f@g@h/db -D a@b", "c x://***@h/db -D a@b" },
+                { "c x://u:a://b@h x://token@h/a@b", "c x://***@h x://***@h/a@b" },
+                { "c x://u:a b@h -D a@b", "c x://***@h -D a@b" },
+                { "c x://h:80/a x://[::1] http://h/a@b -w @1", "c x://h:80/a x://[::1] http://h/a@b -w @1" },
                 { "c ldap://u:p@h -D a@b", "c ldap://***@h -D a@b" },
                 { "c http://h/ http://u:p@i http://u:p@ss@j", "c http://h/ http://***@i http://***@j" },
                 { "c 'x://u:p w@h' x://u:p\\ w@h", "c 'x://***@h' x://***@h" },
