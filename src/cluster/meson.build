@@ -18,4 +18,5 @@ room_sources = files(
         'plan-window.c',
         'record.c',
         'value.c',
+        'window-changes.c',
 )

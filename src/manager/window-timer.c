@@ -6,9 +6,9 @@
 #include "base/names.h"
 #include "base/text.h"
 #include "cluster/periods.h"
+#include "cluster/window-changes.h"
 #include "manager/journal.h"
 
-#define STARTS_AHEAD 3 /* including the current one */
 #define RETRY_USEC USEC_PER_SEC
 #define SLEEP_MAX_USEC USEC_PER_MINUTE /* the wall clock can be set */
 
@@ -87,7 +87,8 @@ static void submit(WindowTimer *timer, Change *change_consumed) {
         manager_change(timer->manager, change_consumed, /* deadline_usec= */ 0, on_answer, timer);
 }
 
-static const Calendar *calendar_of(WindowTimer *timer, const Maintenance *window) {
+static const Calendar *calendar_of(void *userdata, const Maintenance *window) {
+        WindowTimer *timer = userdata;
         const char *schedule = window->schedule ?: "";
         g_autofree char *error = NULL;
         Calendar *calendar = NULL;
@@ -105,48 +106,11 @@ static const Calendar *calendar_of(WindowTimer *timer, const Maintenance *window
         return calendar;
 }
 
-/* Returns false if the window is over. */
-static bool schedule_window(WindowTimer *timer, Dependencies *checks, const Maintenance *window, usec_t now,
-                Delta *delta) {
-        g_autoptr(GPtrArray) periods = periods_of(checks->value, window->id);
-        usec_t starts[STARTS_AHEAD], after = usec_sub(now, maintenance_duration(window));
-        size_t n = 0;
-
-        if (window->start == 0) {
-                const Calendar *calendar = calendar_of(timer, window);
-
-                if (!calendar)
-                        return true;
-                while (n < STARTS_AHEAD && (after = calendar_next(calendar, after)) != USEC_INFINITY)
-                        starts[n++] = after;
-        } else if (window->start > after)
-                starts[n++] = window->start;
-        periods_schedule(checks, window, starts, n, now, delta);
-        /* The notification rules delete a period shortly after its end. Until then it can be extended. */
-        return n > 0 || periods->len > 0;
-}
-
 static void schedule_windows(WindowTimer *timer, usec_t now) {
-        _cleanup_(value_unrefp) Value *value = value_ref(timer->manager->value);
-        g_autoptr(GPtrArray) windows = value_in_order(value, RECORD_WINDOW), over = g_ptr_array_new();
-        _cleanup_(dependencies_done) Dependencies checks = { .value = value };
-        _cleanup_(delta_freep) Delta *delta = delta_new();
+        g_autoptr(GPtrArray) changes = window_changes(timer->manager->value, now, calendar_of, timer);
 
-        g_ptr_array_set_size(windows, (int) MIN(windows->len, WINDOWS_MAX));
-        FOREACH (Maintenance, window, windows)
-                if (!schedule_window(timer, &checks, window, now, delta))
-                        g_ptr_array_add(over, window);
-        if (!delta_is_empty(delta) && value_meta(value)) {
-                Change *change = change_from_delta(value, delta);
-
-                change->base_version = value_meta(value)->version; /* no period of an outdated window */
+        FOREACH (Change, change, changes)
                 submit(timer, change);
-        }
-        FOREACH (const Maintenance, window, over)
-                submit(timer, change_copy(&(Change){ .kind = CHANGE_REMOVE,
-                                              .object_kind = (char *) maintenance_type.name,
-                                              .target = window->id,
-                                              .base_revision = window->revision }));
 }
 
 static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
