@@ -11,6 +11,8 @@
 #define JOBS_MAX 64
 #define CPU_MAX_SEC 300 /* of one seed: one that never ends is a failed one */
 #define TAIL_LINES 40
+#define SHORT_SEEDS 350
+#define LONG_SEEDS 10000
 
 typedef struct Job {
         pid_t pid;
@@ -104,6 +106,15 @@ static bool read_range(const char *text, uint64_t *ret_first, uint64_t *ret_last
         return end > text && !*end && *ret_first > 0 && *ret_first <= *ret_last;
 }
 
+/* A long run starts from the clock, so no two runs play the same seeds. */
+static void choose_range(uint64_t *ret_first, uint64_t *ret_last) {
+        bool is_long = g_getenv("QUPTIME_LONG");
+
+        *ret_first = is_long ? (uint64_t) (g_get_real_time() / G_USEC_PER_SEC) * LONG_SEEDS + 1 : 1;
+        *ret_last = *ret_first - 1 + (is_long ? LONG_SEEDS : SHORT_SEEDS);
+        printf("seeds %" G_GUINT64_FORMAT "..%" G_GUINT64_FORMAT "\n", *ret_first, *ret_last);
+}
+
 int main(int argc, char **argv) {
         g_autofree char *seeds = NULL;
         gint64 seed = 0;
@@ -120,7 +131,7 @@ int main(int argc, char **argv) {
         };
         g_autoptr(GOptionContext) context = g_option_context_new("- simulate clusters");
         g_autoptr(GError) error = NULL;
-        uint64_t first = 1, last = g_getenv("QUPTIME_LONG") ? 10000 : 350;
+        uint64_t first, last;
 
         (void) setvbuf(stdout, NULL, _IOLBF, 0);
         g_option_context_add_main_entries(context, options, NULL);
@@ -130,7 +141,9 @@ int main(int argc, char **argv) {
         }
         if (seed > 0)
                 return run_one((uint64_t) seed);
-        if (seeds && !read_range(seeds, &first, &last)) {
+        if (!seeds)
+                choose_range(&first, &last);
+        else if (!read_range(seeds, &first, &last)) {
                 fprintf(stderr, "--seeds takes N or A..B, from 1 on\n");
                 return 2;
         }
