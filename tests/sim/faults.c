@@ -256,6 +256,8 @@ void faults_happen(Sim *sim) {
         }
 
         sim->next_fault = sim->now + 50 * USEC_PER_MSEC + sim_random(sim, sim->fault_every * USEC_PER_MSEC);
+        if (sim->has_names && sim_chance(sim, 25))
+                return resolvers_change(sim);
         for (unsigned j = 0; j < G_N_ELEMENTS(faults); j++)
                 total += faults[j].weight;
         for (chosen = (unsigned) sim_random(sim, total); chosen >= faults[i].weight; i++)
@@ -269,6 +271,7 @@ void faults_end(Sim *sim) {
         sim->faults = false;
         sim->calm_since = sim->now;
         sim->plot = 0;
+        resolvers_heal(sim);
         targets_heal(sim);
         relays_heal(sim);
         net_heal(sim);

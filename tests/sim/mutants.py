@@ -294,6 +294,29 @@ MUTANTS = {
         "core/shutdown.c", "core->timing.reboot", "5 * USEC_PER_SEC"),
     "the master alone calls heartbeat_url": (
         "core/heartbeat-url.c", "while (calls->n_tried < n)", "while (calls->n_tried < 1)"),
+    # resolvers
+    "every resolver counts as working": (
+        "verdict/lookup.c", "if (is_answer(server->replies[LOOKUP_FRESH]))", "if (true)"),
+    "a forwarder's own zone proves that it works": (
+        "verdict/lookup.c", "if (server->reach == LOOKUP_REACH_INTERNET) return false;", ""),
+    "every denial is believed": (
+        "verdict/lookup.c", "is_denial(name) && is_credible(server, is_final)", "is_denial(name)"),
+    "a resolver without internet never works": (
+        "verdict/lookup.c", "if (is_answer(server->replies[question])) return true;", ";"),
+    # beats
+    "a beat has no grace time": (
+        "core/beats.c", "now.realtime > usec_add(expected, beat_grace(check))", "now.realtime > expected"),
+    "a beat is never overdue": (
+        "core/beats.c", "now.realtime > usec_add(expected, beat_grace(check))", "false"),
+    "a beat is dropped without a quorum": (
+        "core/beats.c", "answer->outcome == CHANGE_NO_QUORUM || answer->outcome == CHANGE_UNKNOWN_OUTCOME ||", ""),
+    "a corrected beat check stays down": (
+        "alerts/incidents.c", "!awaits_first_beat(before, after, check, by->when)", "true"),
+    # recurring windows
+    "an occurrence that has begun is not planned": (
+        "cluster/window-changes.c", "usec_sub(now, maintenance_duration(window))", "now"),
+    "a recurring window has no periods": (
+        "cluster/window-changes.c", "if (!calendar) return true;", "return true;"),
     # the coordinator
     "one conflict costs all their decisions": (
         "verdict/coordinator.c", "if (outcome == CHANGE_CONFLICT && coordinator->n_at_once > 1)", "if (false)"),

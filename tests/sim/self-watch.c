@@ -219,7 +219,7 @@ static void lose_uplink(Sim *sim, SimNode *node) {
 }
 
 /* Replaces the configuration: no windows and no checks but those of the nodes, and one alert that works. */
-static void clear_stage(Sim *sim, SimNode *master) {
+void self_watch_clear_stage(Sim *sim, SimNode *master) {
         _cleanup_(document_freep) Document *old = value_document(core_value(master->core));
         g_autoptr(GPtrArray) alerts = g_ptr_array_new();
         Document document = { .version = old->version,
@@ -256,7 +256,7 @@ void self_watch_play(Sim *sim) {
         sim_say(sim, NULL, "---- the cluster watches itself ----");
         /* A late ping of a dead master would end NO QUORUM, and the messages are counted. */
         sim->net.is_prompt = true;
-        clear_stage(sim, master);
+        self_watch_clear_stage(sim, master);
         node = sim_find(sim, value_voter(sim->oracle->newest, sim_random(sim, 2)));
         scenes[sim->seed / 8 % G_N_ELEMENTS(scenes)](sim, node);
 }

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A job and its beat check. A punctual job causes no DOWN, whatever happens to the nodes. A missed beat
+ * causes one. */
+
+#include "model/beat.h"
+#include "oracle.h"
+#include "scene.h"
+#include "wire/codec.h"
+
+#define EVERY_USEC (10 * USEC_PER_SEC)
+#define GRACE_USEC (12 * USEC_PER_SEC) /* covers an election */
+#define TIMES "\"every\":\"10s\",\"grace\":\"12s\""
+#define CALL_USEC (2 * USEC_PER_SEC) /* then the job tries another node */
+#define N_PUNCTUAL 6
+
+/* The core casts these votes itself, so only the job shows whether they were right. */
+void jobs_decides(Sim *sim, const CheckStatus *status) {
+        usec_t age = sim->now - sim->scene->beat_at;
+
+        /* The clocks of the nodes run up to 5 % fast. */
+        if (status->state == CHECK_DOWN && age < (EVERY_USEC + GRACE_USEC) * 95 / 100)
+                sim_fail(sim, "a beat is overdue %.1f s after the last one", (double) age / 1e6);
+}
+
+static bool report(Sim *sim, SimNode *node) {
+        Beat beat = { .check_id = (char *) SCENE_CHECK, .at = sim_wall(sim, node) };
+        Change *change = operators_change(sim, CHANGE_BEAT, "");
+        usec_t at = sim->now;
+
+        change->body = codec_encode_text(&beat_type, &beat);
+        if (!scene_ask(sim, node, change, CALL_USEC))
+                return false;
+        sim->scene->beat_at = at;
+        return true;
+}
+
+/* Reports a beat, and waits until the next one is due. */
+static void run_job(Sim *sim) {
+        usec_t next = sim->now + EVERY_USEC;
+
+        while (sim->now + CALL_USEC <= next && !sim->failure) {
+                SimNode *node = scene_member(sim);
+
+                if (node && report(sim, node))
+                        break;
+                scene_pass(sim, CALL_USEC / 4);
+        }
+        play_until(sim, next, NULL);
+}
+
+/* ---- faults ---- */
+
+static void restart_master(Sim *sim) {
+        if (faults_leader(sim))
+                faults_restart(sim, faults_leader(sim), sim_random(sim, 3 * USEC_PER_SEC) + 1);
+}
+
+static void restart_all(Sim *sim) {
+        for (unsigned i = 0; i < sim->n_nodes; i++)
+                faults_restart(sim, &sim->nodes[i], sim_random(sim, USEC_PER_SEC) + 1);
+}
+
+static void isolate_one(Sim *sim) {
+        if (value_n_voters(sim->oracle->newest) >= 3 && scene_member(sim))
+                faults_isolate(sim, scene_member(sim));
+}
+
+/* Longer than the grace time. The nodes keep the beats until they have a quorum. */
+static void lose_quorum(Sim *sim) {
+        for (unsigned i = 0; i < sim->n_nodes; i++)
+                faults_isolate(sim, &sim->nodes[i]);
+        for (unsigned i = 0; i < 3; i++)
+                run_job(sim);
+        net_heal(sim);
+}
+
+/* ---- the scene ---- */
+
+static void be_punctual(Sim *sim) {
+        static void (*const faults[])(Sim *) = { restart_master, restart_all, isolate_one, lose_quorum };
+
+        for (unsigned i = 0; i < N_PUNCTUAL; i++) {
+                if (i % 2 == 1)
+                        faults[sim_random(sim, G_N_ELEMENTS(faults))](sim);
+                run_job(sim);
+                net_heal(sim);
+        }
+        run_job(sim);
+}
+
+/* The first beat is overdue, because the check expects it too early. */
+static void correct_check(Sim *sim) {
+        scene_pass(sim, EVERY_USEC + GRACE_USEC + SCENE_DECIDE_USEC + 2 * sim->rules.gather);
+        scene_expect(sim, NOTICE_DOWN, 1, "a job never runs");
+        scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{\"every\":\"1d\"}");
+        scene_pass(sim, 5 * USEC_PER_SEC + 2 * sim->rules.gather);
+        scene_expect(sim, NOTICE_CLOSED, 1, "its beat is no longer due");
+        run_job(sim);
+        scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{" TIMES "}");
+}
+
+void jobs_play(Sim *sim) {
+        unsigned n_down = sim_chance(sim, 30);
+
+        scene_begin(sim, "a job sends beats", "\"type\":\"beat\",\"interval\":\"2s\"," TIMES);
+        sim->scene->beat_at = sim->now - USEC_PER_SEC;
+        if (n_down > 0)
+                correct_check(sim);
+        be_punctual(sim);
+        scene_expect(sim, NOTICE_DOWN, n_down, "a job is punctual");
+
+        scene_pass(sim, sim_random(sim, 2 * GRACE_USEC));
+        restart_master(sim);
+        scene_pass(sim, GRACE_USEC + SCENE_DECIDE_USEC + 2 * sim->rules.gather);
+        scene_expect(sim, NOTICE_DOWN, n_down + 1, "a job misses its beat");
+        for (unsigned i = 0; i < 3; i++)
+                run_job(sim);
+        scene_expect(sim, NOTICE_RECOVERED, 1, "a job runs again");
+        scene_end(sim);
+}

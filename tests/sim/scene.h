@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Scenes at the end of a play: one check, one alert that works, and the messages that this alert gets. */
+
+#include "sim.h"
+
+#define SCENE_CHECK "subject"
+#define SCENE_DECIDE_USEC (25 * USEC_PER_SEC) /* an election, an interval, two rounds, and the message */
+
+struct Scene {
+        GPtrArray *notices; /* of Notice, that the service has accepted */
+        usec_t beat_at;     /* true time of the job's last beat that the cluster confirmed */
+};
+
+/* scene.c */
+void scene_pass(Sim *sim, usec_t usec);
+/* Sets all wall clocks right, replaces the configuration, and adds the check. fields: JSON members. */
+void scene_begin(Sim *sim, const char *title, const char *fields);
+void scene_end(Sim *sim);
+/* Consumes the change. Returns whether it was done within the time. */
+bool scene_ask(Sim *sim, SimNode *node, Change *change, usec_t within);
+/* Waits for a master, and fails the play unless the change is done. */
+void scene_change(Sim *sim, ChangeKind kind, const char *object_kind, const char *target, const char *body);
+SimNode *scene_member(Sim *sim); /* any that runs; NULL: none does */
+/* Fails the play unless the alert has got this event so many times. */
+void scene_expect(Sim *sim, NoticeEvent event, unsigned n, const char *when);
