@@ -40,9 +40,6 @@
     <!-- SmtpFrom: The sender address. -->
     <property name="SmtpFrom" type="s" access="read"/>
 
-    <!-- SmtpFromName: The name that mail programs show for the sender. Empty if there is none. -->
-    <property name="SmtpFromName" type="s" access="read"/>
-
     <!-- SmtpTo: The recipient addresses. -->
     <property name="SmtpTo" type="as" access="read"/>
 
@@ -58,6 +55,9 @@
 
     <!-- Senders: The IDs of the nodes that may send this alert. If empty, all nodes may. -->
     <property name="Senders" type="as" access="read"/>
+
+    <!-- SmtpFromName: The name that mail programs show for the sender. Empty if there is none. -->
+    <property name="SmtpFromName" type="s" access="read"/>
 
     <!-- Revision: The configuration version that last changed this alert. -->
     <property name="Revision" type="t" access="read"/>

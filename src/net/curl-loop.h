@@ -15,7 +15,7 @@ typedef struct CurlLoop CurlLoop;
 typedef struct Transfer Transfer;
 
 int curl_loop_new(sd_event *event, CurlLoop **ret); /* -ENOTSUP: libcurl is not built with GnuTLS */
-CurlLoop *curl_loop_free(CurlLoop *loop); /* after all its transfers */
+CurlLoop *curl_loop_free(CurlLoop *loop);           /* after all its transfers */
 DEFINE_CLEANUP(CurlLoop, curl_loop_free);
 
 /* error: libcurl's sentence, "" for none. All borrowed for the call; the transfer is freed after it. */
