@@ -342,12 +342,24 @@ static unsigned count(const Node *node, CoreEffectKind kind) {
         return n;
 }
 
-/* Plays until the master asks node 1 anew. Forgets the effects before that. */
+static void fail_deliveries(Node *node) {
+        for (unsigned i = 0; i < node->effects->len; i++) {
+                const CoreEffect *effect = g_ptr_array_index(node->effects, i);
+
+                if (effect->kind == CORE_DELIVER)
+                        core_delivered(node->core, instant(), effect->number,
+                                        &(AttemptOutcome){
+                                                        .result = ATTEMPT_UNREACHED, .answer = "timeout" });
+        }
+        g_ptr_array_set_size(node->effects, 0);
+}
+
+/* Lets all attempts fail until the master asks node 1 anew. Forgets the effects before that. */
 static void await_request(void) {
         do {
                 for (unsigned i = 0; i < NODES_MAX; i++)
                         if (nodes[i].core)
-                                g_ptr_array_set_size(nodes[i].effects, 0);
+                                fail_deliveries(&nodes[i]);
                 g_assert_cmpuint(now, <, 2 * USEC_PER_HOUR);
                 play(SEC);
         } while (count(&nodes[1], CORE_DELIVER) == 0);
@@ -409,6 +421,7 @@ static void end_awaiting_reply(uint64_t number) {
 static void test_slow_reply(void) {
         const uint64_t number = begin_awaiting_reply(3);
 
+        g_ptr_array_set_size(nodes[0].effects, 0);
         play(MAIL_REPLY_USEC);
         g_assert_null(last(&nodes[0], CORE_ATTEMPTED));
         g_assert_cmpuint(count(&nodes[2], CORE_DELIVER), ==, 0);
@@ -426,6 +439,7 @@ static void test_no_reply(void) {
 static void test_asked_again_before_the_reply(void) {
         const uint64_t number = begin_awaiting_reply(2);
 
+        g_ptr_array_set_size(nodes[0].effects, 0);
         core_disconnected(nodes[0].core, instant(), "node-1");
         core_connected(nodes[0].core, instant(), "node-1");
         play(5 * USEC_PER_MINUTE);
