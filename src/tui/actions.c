@@ -7,6 +7,7 @@
 #include "ctl/show.h"
 #include "model/kinds.h"
 #include "tui/alert-dialog.h"
+#include "tui/change-report.h"
 #include "tui/hold-dialog.h"
 #include "tui/node-dialog.h"
 #include "tui/object-dialog.h"
@@ -67,7 +68,10 @@ static void on_done(void *userdata, const ClientError *error, const Answer *answ
         Request *request = userdata;
 
         text = names ? g_strdup_printf("%s Detached from: %s.", request->done_text, names) : NULL;
-        report(request, !error, error ? error->text : text ?: request->done_text);
+        if (error)
+                report(request, /* is_good= */ false, error->text);
+        else
+                change_report(request->context, answer, text ?: request->done_text);
         request_unref(request);
 }
 

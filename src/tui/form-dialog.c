@@ -3,6 +3,8 @@
 
 #include <assert.h>
 
+#include "tui/change-report.h"
+
 #include "tui/popup.h"
 
 /* A pending call. It may outlive its dialog. */
@@ -15,13 +17,16 @@ typedef struct Request {
 
 /* ---- calls ---- */
 
-static void answered_plainly(const Request *request, FormDialog *dialog, const char *error) {
+static void answered_plainly(
+                const Request *request, FormDialog *dialog, const char *error, const Answer *answer) {
         if (dialog && error)
                 form_set_error(dialog->form, /* name= */ NULL, error);
         else if (dialog)
                 dialog->dialog.done = true;
-        if (!dialog || !error)
-                request->context->report(request->context->userdata, !error, error ?: request->done_text);
+        if (!error)
+                change_report(request->context, answer, request->done_text);
+        else if (!dialog)
+                request->context->report(request->context->userdata, /* is_good= */ false, error);
 }
 
 static void on_answer(void *userdata, const ClientError *failure, const Answer *answer) {
@@ -37,7 +42,7 @@ static void on_answer(void *userdata, const ClientError *failure, const Answer *
         if (request->answered)
                 request->answered(context, dialog, error, answer);
         else
-                answered_plainly(request, dialog, error);
+                answered_plainly(request, dialog, error, answer);
         g_free(request->done_text);
         g_free(request);
         context->redraw(context->userdata);

@@ -3,6 +3,7 @@ room_sources = files(
         'actions.c',
         'alert-dialog.c',
         'canvas.c',
+        'change-report.c',
         'columns.c',
         'dashboard.c',
         'dialogs.c',

@@ -1,0 +1,7 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "tui/actions.h"
+
+/* Reports that a change was made. If the daemon has a warning about the change, a second report adds it. */
+void change_report(ActionContext *context, const Answer *answer, const char *done_text);
