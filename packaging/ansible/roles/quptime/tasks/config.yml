@@ -33,6 +33,11 @@
       ansible.builtin.debug:
         var: quptime_applied.stdout_lines
       when: quptime_applied is changed
+
+    - name: Show the warnings
+      ansible.builtin.debug:
+        var: quptime_applied.stderr_lines
+      when: quptime_applied.stderr_lines | length > 0
   always:
     - name: Remove the directory
       ansible.builtin.file:
