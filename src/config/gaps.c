@@ -72,7 +72,16 @@ static void gap_free(void *p) {
 
         g_free(gap->topic);
         g_free(gap->text);
+        g_free(gap->remedy);
         g_free(gap);
+}
+
+static char *remedy_of(GapKind kind, const char *name) {
+        GString *remedy = g_string_new(kinds[kind].remedy);
+
+        if (kind == GAP_UNUSED_ALERT)
+                (void) g_string_replace(remedy, "ALERT", name, /* limit= */ 0);
+        return g_string_free(remedy, /* free_segment= */ FALSE);
 }
 
 /* detail: tells several gaps of one object apart, or NULL */
@@ -93,6 +102,7 @@ static void report(
                 return;
         gap = survey->last[kind] = g_memdup2(&kinds[kind], sizeof *gap);
         gap->topic = gap->topic ? g_strdup(gap->topic) : g_strconcat(noun, " ", name, NULL);
+        gap->remedy = remedy_of(kind, name);
         va_start(args, format);
         gap->text = g_strdup_vprintf(format, args);
         va_end(args);
@@ -190,8 +200,8 @@ static void survey_coverage(Survey *survey) {
         FOREACH (const Alert, alert, document->alerts)
                 if (!alert->disabled && !alert->is_default && !g_hash_table_contains(used, alert) &&
                                 is_new(survey, GAP_UNUSED_ALERT, alert->id, NULL))
-                        report(survey, GAP_UNUSED_ALERT, NULL, NULL, "alert %s applies to no check",
-                                        alert->name);
+                        report(survey, GAP_UNUSED_ALERT, "alert", alert->name,
+                                        "alert %s applies to no check", alert->name);
         survey_size(survey, n_pairs);
 }
 

@@ -12,7 +12,7 @@
 typedef struct Gap {
         char *topic; /* the name of the finding: "check web" */
         char *text;
-        const char *remedy;
+        char *remedy;
         bool is_failure;   /* a check or alert cannot work at all */
         bool is_transient; /* the cluster removes the setting by itself */
 } Gap;

@@ -4,7 +4,6 @@
 #include <assert.h>
 
 #include "tui/change-report.h"
-
 #include "tui/popup.h"
 
 /* A pending call. It may outlive its dialog. */

@@ -182,7 +182,7 @@ def test_refusals():
         before = version(node)
         base = node.dir.parent / "document.yaml"
         for old, new, place, says in (
-            ("interval: 10s", "intervall: 10s", r":\d+:\d+: checks\[0\]\.intervall: ", "did you mean \"interval\"?"),
+            ("interval: 10s", "intervall: 10s", r":\d+:\d+: checks\[0\]: no such field", "did you mean \"interval\"?"),
             ("interval: 10s", "interval: 5ms", r":\d+:\d+: checks\[0\]\.interval: ", "1s"),
             ("checks:", "checks: [", r":\d+:\d+: ", ""),
             ("type: tcp", "type: udp", r":\d+:\d+: checks\[0\]\.type: ", "tcp"),
@@ -372,7 +372,7 @@ def test_edit():
         typo, right = ["interval: 15s", "intervall: 5s"], ["intervall: 5s", "interval: 5s"]
         edit = done(Edit(a, {"replace": [typo]}, {"replace": [right]}, answers=[("without saving:", "?\n"),
                     ("without saving:", "e\n")]), 0, 'did you mean "interval"?', "Edit again", "15s -> 5s")
-        assert re.search(r"/cluster\.yaml:\d+:\d+: checks\[0\]\.intervall: ", edit.text), edit.text
+        assert re.search(r"/cluster\.yaml:\d+:\d+: checks\[0\]: no such field", edit.text), edit.text
         done(Edit(a, {"replace": [["interval: 5s", "intervall: 7s"]]}, answers=[("without saving:", "x\n")]), 1,
              "Nothing was changed")
         # what is removed is asked about

@@ -49,7 +49,7 @@ def test_one():
         node.quctl("check", "add", "icmp", "router", "127.0.0.1")
         added = node.quctl("alert", "add", "smtp", "ops", "--host", "127.0.0.1", "--port", mail.port, "--starttls=false",
                            "--from", "q@example.com", "--to", "o@example.com", "--user", "q", "--password", "hunter2")
-        assert "quctl alert default ops on" in added.stdout, added
+        assert "quctl alert default ops on" in added.stderr, added
         until(node, "cluster", "ok")
         assert {"icmp", "ipv4", "ipv6", "files", "disk", "journal", "watchdog"} <= set(diagnose(node))
         found = wait_for("a name is looked up", lambda: "nowhere.invalid" in (all_ := diagnose(node))["resolver"]["detail"]

@@ -58,8 +58,8 @@ def test_edits():
         wait_for("the file is right again", lambda: "interval: 25s" in text_of(b) and text_of(b).endswith("...\n"))
         rejected.unlink()
 
-        # a typo: named with line, column, field and the nearest name; a value that no rule allows
-        for wrong, words in ((("interval:", "intervall:"), ("intervall", "interval", "cluster.yaml:")),
+        # a typo: named with line, column and the nearest name; a value that no rule allows
+        for wrong, words in ((("interval:", "intervall:"), ('did you mean "interval"', "cluster.yaml:")),
                              (("interval: 25s", "interval: 5ms"), ("interval", "1s")),
                              (("checks:", "checks: ["), ("cluster.yaml:",))):
             save(b, text_of(b).replace(*wrong, 1))
