@@ -70,9 +70,15 @@ static void isolate_one(Sim *sim) {
 static void lose_quorum(Sim *sim) {
         for (unsigned i = 0; i < sim->n_nodes; i++)
                 faults_isolate(sim, &sim->nodes[i]);
-        for (unsigned i = 0; i < 3; i++)
-                run_job(sim);
+        for (unsigned i = 0; i < 3; i++) {
+                usec_t at = sim->now;
+
+                (void) report(sim, scene_member(sim));
+                sim->scene->beat_at = at;
+                play_until(sim, at + EVERY_USEC, NULL);
+        }
         net_heal(sim);
+        scene_pass(sim, GRACE_USEC * 2 / 3); /* so that rounds come before the next beat */
 }
 
 /* ---- the scene ---- */

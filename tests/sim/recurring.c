@@ -52,16 +52,7 @@ static void switch_off_until(Sim *sim, usec_t wall) {
         scene_pass(sim, pause);
 }
 
-/* The oracles of the rules read the committed periods. This one knows the schedule. */
-static void expect_no_down_within(Sim *sim, usec_t start) {
-        FOREACH (const Notice, notice, sim->scene->notices)
-                FOREACH (const NoticeItem, item, notice->items)
-                        if (item->event == NOTICE_DOWN && notice->created >= start &&
-                                        notice->created < start + LENGTH_USEC)
-                                sim_fail(sim, "DOWN is sent during an occurrence of a recurring window");
-}
-
-/* n: counts from 1 */
+/* The oracles of the rules read the committed periods. This scene knows the schedule. n: counts from 1 */
 static void play_occurrence(Sim *sim, unsigned n) {
         /* After four, no period is left that an earlier master has planned. */
         unsigned n_skipped = sim_chance(sim, 50) ? 0 : 4;
@@ -70,11 +61,12 @@ static void play_occurrence(Sim *sim, unsigned n) {
         switch_off_until(sim, sim_chance(sim, 50) ? start - 10 * USEC_PER_SEC : start + USEC_PER_SEC);
         run_until(sim, start + USEC_PER_SEC);
         targets_all(sim, TARGET_REFUSES);
-        run_until(sim, start + USEC_PER_SEC + sim_random(sim, LENGTH_USEC));
+        run_until(sim, start + sim_random(sim, LENGTH_USEC));
         if (faults_leader(sim))
                 node_crash(sim, faults_leader(sim));
+        run_until(sim, start + LENGTH_USEC);
+        scene_expect(sim, NOTICE_DOWN, n - 1, "an outage begins within an occurrence");
         run_until(sim, start + LENGTH_USEC + sim->rules.grace + SCENE_DECIDE_USEC);
-        expect_no_down_within(sim, start);
         scene_expect(sim, NOTICE_DOWN, n, "an outage outlasts an occurrence");
 
         targets_all(sim, TARGET_UP);

@@ -63,7 +63,7 @@ void scene_begin(Sim *sim, const char *title, const char *fields) {
 
         sim_say(sim, NULL, "---- %s ----", title);
         sim->scene = g_new0(Scene, 1);
-        sim->scene->notices = g_ptr_array_new_with_free_func(notice_free_item);
+        sim->scene->accepted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         sim->net.is_prompt = true;
         for (unsigned i = 0; i < sim->n_nodes; i++)
                 sim->nodes[i].clock.wall_error = 0;
@@ -76,32 +76,21 @@ void scene_begin(Sim *sim, const char *title, const char *fields) {
 }
 
 void scene_end(Sim *sim) {
-        g_ptr_array_unref(sim->scene->notices);
+        g_hash_table_unref(sim->scene->accepted);
         g_clear_pointer(&sim->scene, g_free);
 }
 
 void scene_accepts(Sim *sim, const SimAttempt *attempt) {
-        Notice *copy;
-
-        if (!sim->scene || g_strcmp0(attempt->alert_id, sim->witness) != 0)
+        if (!sim->scene || g_strcmp0(attempt->alert_id, sim->witness) != 0 ||
+                        !g_hash_table_add(sim->scene->accepted, g_strdup(attempt->notice_id)))
                 return;
-        FOREACH (const Notice, notice, sim->scene->notices)
-                if (g_str_equal(notice->id, attempt->notice_id))
-                        return;
-        copy = notice_copy(attempt->notice);
-        g_free(copy->id);
-        copy->id = g_strdup(attempt->notice_id);
-        g_ptr_array_add(sim->scene->notices, copy);
+        FOREACH (const NoticeItem, item, attempt->notice->items)
+                if (g_strcmp0(notice_item_check_id(item), SCENE_CHECK) == 0)
+                        sim->scene->n_events[item->event]++;
 }
 
 void scene_expect(Sim *sim, NoticeEvent event, unsigned n, const char *when) {
-        unsigned n_got = 0;
-
-        FOREACH (const Notice, notice, sim->scene->notices)
-                FOREACH (const NoticeItem, item, notice->items)
-                        n_got += item->event == event &&
-                                 g_strcmp0(notice_item_check_id(item), SCENE_CHECK) == 0;
-        if (n_got != n)
-                sim_fail(sim, "%s: %u times %s instead of %u", when, n_got, notice_event_to_string(event),
-                                n);
+        if (sim->scene->n_events[event] != n)
+                sim_fail(sim, "%s: %u times %s instead of %u", when, sim->scene->n_events[event],
+                                notice_event_to_string(event), n);
 }

@@ -9,8 +9,9 @@
 #define SCENE_DECIDE_USEC (25 * USEC_PER_SEC) /* an election, an interval, two rounds, and the message */
 
 struct Scene {
-        GPtrArray *notices; /* of Notice, that the service has accepted */
-        usec_t beat_at;     /* true time of the job's last beat that the cluster confirmed */
+        GHashTable *accepted;                 /* IDs of the notifications that the service has accepted */
+        unsigned n_events[_NOTICE_EVENT_MAX]; /* in these, about the check */
+        usec_t beat_at;                       /* true time of the job's last beat that must count */
 };
 
 /* scene.c */
