@@ -2,6 +2,7 @@
 """What `meson install` installs, on a node that has just booted with it."""
 
 import contextlib
+import json
 import re
 
 import bed
@@ -44,6 +45,35 @@ def test_what_an_installation_does_on_a_running_system():
         assert "The quptime daemon started" in node.sh("journalctl --list-catalog 2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a01")
         node.systemctl("start", "quptime")
         node.init()
+
+
+def test_the_files_and_the_user_of_the_first_release():
+    if WHY:
+        return WHY
+    release = bed.ROOT / "tests" / "versions" / "format0"
+    with one_node() as node:
+        node.sh("useradd --system quptime; install -d -m 0700 /etc/quptime/keys /var/lib/quptime")
+        for name in "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem":
+            node.sh(f"umask 077; cat >/etc/quptime/{name}", input=(release / name).read_text())
+        load = "import sqlite3, sys; sqlite3.connect('/var/lib/quptime/register.db').executescript(sys.stdin.read())"
+        node.run("python3", "-c", load, input=(release / "register.sql").read_text())
+        node.sh("sed -i 's/^bind_port: .*/bind_port: 9901/' /etc/quptime/node.yaml")
+        node.sh("chown -R quptime: /etc/quptime /var/lib/quptime")
+        node.systemctl("add-wants", "sockets.target", "quptime.socket")
+
+        node.run("sh", "-s", input=(bed.ROOT / "units" / "post-install").read_text())
+        node.systemctl("start", "quptime")
+        assert node.is_active("quptime.socket")
+        assert node.check_state("untold")["state"] == "down"
+        assert node.sh("find /etc/quptime /var/lib/quptime* ! -user _quptime; userdel quptime") == ""
+        assert node.sh("find /etc/quptime /var/lib/quptime* -name register.mark") == "/var/lib/quptime-mark/register.mark"
+
+        # the deprecated fields of the journal
+        wait_for("a master", lambda: node.status()["master"])
+        node.sh("systemd-run -q --wait --collect --unit deploy sh -c 'quctl alert edit late --port 2 && sleep 1'")
+        wait_for("the caller's unit", lambda: "EditAlert" in node.log(9, "QUPTIME_CALLER_UNIT=deploy.service"))
+        entry = wait_for("a delivery", lambda: json.loads(node.sh("journalctl -o json -n 1 QUPTIME_EVENT=DOWN")))
+        assert entry["QUPTIME_NOTICE"] == entry["QUPTIME_NOTIFICATION"], entry
 
 
 def test_systemd_analyze_has_nothing_to_say():
