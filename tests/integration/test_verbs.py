@@ -33,7 +33,8 @@ NOW = r"\(cluster version now \d+\)\n"
 LISTS = {"status", "why", "node list", "check list", "alert list", "trust list", "config show", "alert render", "monitor",
          "doctor"}
 CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail", "holds"]
-STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "peers", "alerts", "checks"]
+STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "node", "peers", "alerts",
+               "checks"]
 ROOT = MANUAL.parents[1]
 # the settings from their table, and the properties on the bus
 CHECK_SETTINGS = {name for name, rest in re.findall(r"(?s)FIELD\(Check, (\w+),(.*?)\),\n", (ROOT / "src/model/check.c").read_text())
@@ -213,6 +214,8 @@ NODES = [
     ok("trust list", r"(?s)NODE_ID +ADDRESS +FINGERPRINT +ADDED\n.*{bravo_id} +{bravo} +sha256:[0-9a-f]{64} +" + TIME + ".*"),
     ok("--json=short trust list", keys=["node_id", "address", "fingerprint", "added_at"]),
     no(USAGE, "trust list all", "Unexpected argument"),
+    no(REFUSED, "trust remove {bravo_id}", "quctl node remove "),
+    ok("trust remove nobody", r"no entry for nobody\n"),
     no(REFUSED, "node list", "not initialized", at="fresh"),
     no(USAGE, "tui now", "Unexpected argument"),
     no(REFUSED, "tui", "needs a terminal"),
