@@ -57,7 +57,7 @@ def test_the_files_and_the_user_of_the_first_release():
             node.sh(f"umask 077; cat >/etc/quptime/{name}", input=(release / name).read_text())
         load = "import sqlite3, sys; sqlite3.connect('/var/lib/quptime/register.db').executescript(sys.stdin.read())"
         node.run("python3", "-c", load, input=(release / "register.sql").read_text())
-        node.sh("sed -i 's/^bind_port: .*/bind_port: 9901/' /etc/quptime/node.yaml")
+        node.sh("sed -i 's/127.0.0.1$/0.0.0.0/; s/^bind_port: .*/bind_port: 9901/' /etc/quptime/node.yaml")
         node.sh("chown -R quptime: /etc/quptime /var/lib/quptime")
         node.systemctl("add-wants", "sockets.target", "quptime.socket")
 
