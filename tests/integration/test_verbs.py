@@ -43,7 +43,8 @@ ALL_CHECK_KEYS = CHECK_SETTINGS | {re.sub(r"\B([A-Z])", r"_\1", name).lower() fo
     r'<property name="(\w+)"', (ROOT / "dbus/org.quptime1.Check.xml").read_text())}
 ALERT_KEYS = ["id", "name", "type", "default", "disabled", "smtp_host", "smtp_port", "smtp_user", "smtp_password",
               "smtp_from", "smtp_to", "smtp_starttls", "senders", "subject_template", "body_template",
-              "smtp_from_name", "pending", "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command"]
+              "smtp_from_name", "pending", "lacking", "failing_since", "answer", "endpoint", "revision", "remind", "command",
+              "owed", "discord_webhook"]
 
 
 @dataclasses.dataclass

@@ -66,7 +66,7 @@ def test_the_files_and_the_user_of_the_first_release():
         assert node.is_active("quptime.socket")
         assert node.check_state("untold")["state"] == "down"
         assert node.sh("find /etc/quptime /var/lib/quptime* ! -user _quptime; userdel quptime") == ""
-        assert node.sh("find /etc/quptime /var/lib/quptime* -name register.mark") == "/var/lib/quptime-mark/register.mark"
+        assert node.sh("find /etc/quptime /var/lib/qu* -name register.mark") == "/var/lib/quptime-mark/register.mark"
 
         # the deprecated fields of the journal
         wait_for("a master", lambda: node.status()["master"])

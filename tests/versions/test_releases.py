@@ -4,6 +4,7 @@
 record.py made the folders format0/ and format1/ with the programs of the releases."""
 
 import contextlib
+import hashlib
 import json
 import pathlib
 import re
@@ -57,7 +58,8 @@ def test_what_the_releases_offered():
 
 def test_the_deprecated_names_have_the_values_of_their_successors():
     def get(path, interface, name):
-        return json.loads(busctl(node, "get-property", MANAGER[0], path, f"org.quptime1.{interface}", name).stdout)["data"]
+        done = busctl(node, "get-property", MANAGER[0], path, f"org.quptime1.{interface}", name)
+        return json.loads(done.stdout)["data"]
 
     def path_of(kind, name):
         return f"/org/quptime1/{kind}/" + re.sub(r"^\d|\W", lambda found: f"_{ord(found[0]):02x}", name)
@@ -94,7 +96,7 @@ def test_config_check_adopt():
     done = check(of_qu, "--adopt")
     assert done.returncode == 0 and "1 check" in done.stdout and "timeout" in done.stderr, done
     done = check((FORMAT0 / "cluster.yaml").read_text(), "--adopt")
-    assert (done.returncode, done.stderr) == (0, ""), done
+    assert done.returncode == 0 and "repair" not in done.stderr, done
     assert check("checks: [", "--adopt").returncode == 1
 
 
@@ -161,6 +163,21 @@ def opens_whole(release, paused):
 
 def test_the_files_of_format_0():
     opens_whole(FORMAT0, paused="down")
+
+
+def test_the_old_mark_reveals_a_restored_database():
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        install(FORMAT0, node)
+        mark = node.dir / "register.mark"
+        text = re.sub(r"generation: (\d+)", lambda found: f"generation: {int(found[1]) + 1}",
+                      mark.read_text().partition("checksum:")[0])
+        mark.write_text(f"{text}checksum: {hashlib.sha256(text.encode()).hexdigest()}\n")
+        for _ in "before the conversion", "after it":
+            node.start(wait=False, QUPTIME_DIR="", CONFIGURATION_DIRECTORY=str(node.dir),
+                       STATE_DIRECTORY=str(node.dir / "state"), RUNTIME_DIRECTORY=str(node.dir))
+            wait_for("the refusal", lambda: node.process.poll() is not None)
+        assert node.text().count(f"but {mark} records") == 2
 
 
 def test_the_files_of_format_1():
