@@ -234,8 +234,10 @@ static void follow_servers(DnsControls *controls) {
         controls->n_servers = dns_channel_servers(controls->channel, servers, RESOLVERS_MAX);
         if (memcmp(controls->servers, servers, sizeof(servers)) == 0)
                 return;
-        memcpy(controls->servers, servers, sizeof(servers));
-        memset(controls->reach, 0, sizeof(controls->reach));
+        for (size_t i = 0; i < RESOLVERS_MAX; i++) {
+                controls->servers[i] = servers[i];
+                controls->reach[i] = LOOKUP_REACH_UNKNOWN;
+        }
         controls->is_surveyed = false;
 }
 

@@ -38,6 +38,7 @@ struct Resolve {
         bool denied;  /* the name or its address does not exist, says a resolver */
         bool gone;    /* cancelled */
         bool failing; /* a resolver answered SERVFAIL */
+        bool unknown; /* a resolver answered NXDOMAIN, and the search domains are left */
         bool refused; /* a resolver answered with another error */
 
         ResolveResult result;
@@ -73,7 +74,7 @@ static void resolve_blame(Resolve *resolve, LookupBlame blame) {
         resolve->result = blame == LOOKUP_BLAME_NAME ? RESOLVE_FAILED : RESOLVE_UNABLE;
         if (blame == LOOKUP_BLAME_RESOLVER && resolve->denied)
                 resolve->detail = RESOLVER_DENIES_ALL;
-        else if (blame == LOOKUP_BLAME_RESOLVER && resolve->failing)
+        else if (blame == LOOKUP_BLAME_RESOLVER && (resolve->failing || resolve->refused))
                 resolve->detail = RESOLVER_FAILS_ALL;
 }
 
@@ -103,12 +104,15 @@ static void resolve_doubt(
 static const char *local_cause(const Resolve *resolve) {
         if (resolve->failing)
                 return NULL;
-        if (resolve->refused)
+        /* A resolver without internet refuses the search domains that it does not serve. */
+        if (resolve->refused && !(resolve->unknown && resolve->control))
                 return "resolver refused to answer";
         return dns_channel_lacks_descriptors(resolve->resolver->channel) ? "no file descriptors left" : NULL;
 }
 
 static const char *failure_detail(const Resolve *resolve) {
+        if (resolve->unknown && resolve->refused)
+                return "resolve: no such host";
         return resolve->failing ? "resolve: server failure" : "no answer from any resolver";
 }
 
@@ -199,7 +203,7 @@ static void resolve_ask(Resolve *resolve) {
         Resolver *resolver = resolve->resolver;
 
         resolve->asking = true;
-        resolve->failing = resolve->refused = false;
+        resolve->failing = resolve->refused = resolve->unknown = false;
         g_queue_push_tail_link(&resolver->asking, &resolve->link);
         dns_channel_ask(resolver->channel, resolve->host, on_answer, resolve);
 }
@@ -216,14 +220,16 @@ static void on_packet(void *userdata, const uint8_t *packet, size_t n) {
 
         if (resolver->has_controlled)
                 dns_controls_note(resolver->controls, &message);
-        if (message.rcode == DNS_NOERROR || message.rcode == DNS_NXDOMAIN)
+        if (message.rcode == DNS_NOERROR)
                 return;
         for (GList *l = resolver->asking.head; l; l = l->next) {
                 Resolve *resolve = l->data;
 
                 if (!dns_message_is_for(&message, resolve->host))
                         continue;
-                if (message.rcode == DNS_SERVFAIL)
+                if (message.rcode == DNS_NXDOMAIN)
+                        resolve->unknown |= g_ascii_strcasecmp(message.name, resolve->host) == 0;
+                else if (message.rcode == DNS_SERVFAIL)
                         resolve->failing = true;
                 else
                         resolve->refused = true;

@@ -162,6 +162,8 @@ static inline size_t fake_dns_answer(FakeDns *dns, uint8_t *packet, size_t n) {
         type = packet[at + 2];
         end = at + 5;
         label = fake_dns_label(dns, first, memmem(packet, at, "\4test", 5));
+        if (memmem(packet, at, "\10refusing", 9)) /* a search domain */
+                label = "refused";
         (void) n;
 
 #define RECORD(the_type, data)                                                                              \

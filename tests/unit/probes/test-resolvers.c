@@ -119,6 +119,18 @@ static void test_closed_resolver(void) {
         fixture_close(&f);
 }
 
+static void test_refused_search_domain(void) {
+        Check check = make_check(CHECK_TCP, "nowhere.test:1");
+        Fixture f;
+
+        g_assert_true(g_setenv("LOCALDOMAIN", "refusing", TRUE));
+        fixture_open(&f, NULL);
+        f.dns.fault = FAKE_DNS_NO_INTERNET;
+        expect(&f, &check, OBSERVATION_FAILED, "resolve: no such host");
+        fixture_close(&f);
+        g_unsetenv("LOCALDOMAIN");
+}
+
 static void test_several(void) {
         FakeDns first;
         Fixture f;
@@ -179,6 +191,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/probes/resolvers/name-fails", test_name_fails);
         g_test_add_func("/probes/resolvers/own-zone-proves-nothing", test_own_zone_proves_nothing);
         g_test_add_func("/probes/resolvers/closed", test_closed_resolver);
+        g_test_add_func("/probes/resolvers/refused-search-domain", test_refused_search_domain);
         g_test_add_func("/probes/resolvers/several", test_several);
         g_test_add_func("/probes/resolvers/slow", test_slow);
         g_test_add_func("/probes/resolvers/resolver-is-the-target", test_resolver_is_the_target);
