@@ -10,7 +10,7 @@
 #include "net/clock.h"
 
 /* A resolver cannot derive a denial in this zone from its cache, because the zone uses the opt-out of NSEC3
- * (RFC 8198 section 5.2). */
+ * (RFC 5155 section 9.2). */
 #define FRESH_DOMAIN "com"
 #define KNOWN_NAME "a.root-servers.net"
 
