@@ -249,12 +249,18 @@ static const Calendar *calendar_of(Survey *survey, const char *schedule) {
         return calendar;
 }
 
+/* Calendars are slow, so a change examines only the checks whose times it changes. */
 static void survey_beat(Survey *survey, const Check *check) {
-        const Calendar *calendar = calendar_of(survey, check->schedule);
-        usec_t due = usec_add(beat_expected(check, calendar, survey->now), beat_grace(check));
+        g_autofree char *times = g_strdup_printf("%" G_GUINT64_FORMAT " %" G_GUINT64_FORMAT " %s",
+                        check->every, check->grace, check->schedule ?: "");
+        const Calendar *calendar;
+        usec_t due;
 
-        if ((calendar || check->every > 0) && due > usec_add(survey->now, BEAT_HORIZON_USEC) &&
-                        is_new(survey, GAP_BEAT_NEVER_DUE, check->id, NULL))
+        if (!is_new(survey, GAP_BEAT_NEVER_DUE, check->id, times))
+                return;
+        calendar = calendar_of(survey, check->schedule);
+        due = usec_add(beat_expected(check, calendar, survey->now), beat_grace(check));
+        if ((calendar || check->every > 0) && due > usec_add(survey->now, BEAT_HORIZON_USEC))
                 report(survey, GAP_BEAT_NEVER_DUE, "check", check->name,
                                 "check %s expects no beat within the next 5 years", check->name);
 }
