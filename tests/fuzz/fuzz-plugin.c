@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* An input is read as a command, as the output of a plug-in, and as both packets of model/run.h. */
+#include "base/limits.h"
+#include "model/command-login.h"
 #include "model/plugin-output.h"
 #include "model/run.h"
 #include "promise.h"
@@ -20,6 +22,16 @@ static void read_packet(const ObjectType *type, const uint8_t *data, size_t size
         (void) object_free(type, first);
 }
 
+/* The plug-in prints its own command. */
+static void mask(const char *text) {
+        g_autofree char *command = g_strndup(text, TARGET_MAX_BYTES), *shown = command_masked(command);
+        g_autofree char *output = g_strdup(text);
+
+        PROMISE(g_str_equal(shown, command) || strstr(shown, "://***@"));
+        command_mask_output(command, &output);
+        PROMISE(strlen(text) > RUN_OUTPUT_MAX_BYTES || g_utf8_validate(output, -1, NULL));
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         g_autofree char *text = g_utf8_make_valid(size > 0 ? (const char *) data : "", (gssize) size);
         g_autofree char *summary = plugin_output_summary(text);
@@ -35,6 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         }
         if (command_split(text, &argv, &problem) >= 0)
                 PROMISE(argv[0][0] == '/' || !strchr(argv[0], '/'));
+        mask(text);
         read_packet(&run_request_type, data, size);
         read_packet(&run_result_type, data, size);
         return 0;

@@ -58,10 +58,13 @@ def test_one():
         assert "2 checks" in until(node, "checks", "warn")["detail"]
         assert "quctl alert default" in until(node, "unused alert", "warn")["remedy"]
         assert "ops" in until(node, "encryption", "warn")["detail"]
+        assert "no alert applies to any check" in node.quctl("status", "--check=alerts", check=False).stdout
+        node.quctl("check", "add", "beat", "job", "--every", "1d", "--alerts", "ops")
         node.quctl("status", "--check=alerts")
         node.quctl("alert", "edit", "ops", "--smtp-password-credential", "absent")
         assert node.quctl("status", "--check=alerts", check=False).returncode == 6
         node.quctl("alert", "edit", "ops", "--default", "--smtp-password", "")
+        node.quctl("check", "remove", "job")
         node.quctl("check", "remove", "web")  # the network of a test has no name server
 
         # an edit that was not taken; few descriptors
