@@ -21,8 +21,8 @@ const char *guard_check_key_cost(void) {
         uint8_t modulus[256], signature[sizeof(modulus)], exponent[] = { 1, 0, 1 };
         gnutls_pubkey_t key;
 
-        memset(modulus, 0xff, sizeof(modulus));
-        memset(signature, 0x01, sizeof(signature));
+        gnutls_memset(modulus, 0xff, sizeof(modulus));
+        gnutls_memset(signature, 0x01, sizeof(signature));
         if (gnutls_pubkey_init(&key) >= 0) {
                 const gnutls_datum_t m = { modulus, sizeof(modulus) }, e = { exponent, sizeof(exponent) };
                 const gnutls_datum_t s = { signature, sizeof(signature) };

@@ -103,8 +103,10 @@ SmtpSlots *smtp_slots_free(SmtpSlots *slots) {
         if (!slots)
                 return NULL;
 
-        while (slots->all.head)
-                smtp_slot_free(slots->all.head->data);
+        for (GList *link = slots->all.head, *next; link; link = next) {
+                next = link->next;
+                smtp_slot_free(link->data);
+        }
         (void) sd_event_source_disable_unref(slots->dispatch);
         g_free(slots);
         return NULL;
