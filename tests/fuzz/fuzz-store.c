@@ -14,6 +14,7 @@
 #include "base/limits.h"
 #include "promise.h"
 #include "store/documents.h"
+#include "store/format0.h"
 #include "store/load.h"
 #include "store/schema.h"
 
@@ -40,7 +41,10 @@ static void insert(const char *table, char mode, const char *kind, const char *i
         sqlite3_stmt *s;
 
         if (mode == '=' && kind_number >= 0 &&
-                        record_decode(kind_number, id, body, strlen(body), &record, NULL) == 0) {
+                        (record_decode(kind_number, id, body, strlen(body), &record, NULL) == 0 ||
+                                        (kind_number == RECORD_NOTICE &&
+                                                        format0_read_notice(id, body, strlen(body),
+                                                                        &record) == 0))) {
                 digest = record->digest;
                 (void) record_unref(record);
         }
@@ -140,6 +144,26 @@ static void read_row(Input *input) {
         insert(table == 'c' ? "committed" : "accepted", mode, kind, id, rest.p);
 }
 
+/* The next start must read what the conversion has made, and find nothing more to convert. */
+static void convert(const Value *old) {
+        _cleanup_(value_unrefp) Value *value = format0_convert(old);
+
+        if (!value)
+                return;
+        PROMISE(!format0_convert(value));
+        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++) {
+                size_t n;
+                Record *const *records = value_slice(value, kind, &n);
+
+                for (size_t i = 0; i < n; i++) {
+                        _cleanup_(record_unrefp) Record *again = NULL;
+
+                        PROMISE(record_decode(kind, records[i]->id, records[i]->body, records[i]->body_size,
+                                                &again, NULL) == 0);
+                }
+        }
+}
+
 static void load(void) {
         _cleanup_(durable_freep) Durable *durable = NULL;
         g_autofree char *why = NULL, *why_not = NULL;
@@ -158,6 +182,7 @@ static void load(void) {
         else {
                 PROMISE(digest_equal(value_hash(durable->accepted), &meta.accepted_hash));
                 PROMISE(digest_equal(value_hash(durable->committed), &meta.committed_hash));
+                convert(durable->accepted);
         }
         meta_done(&meta);
 }

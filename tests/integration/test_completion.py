@@ -198,7 +198,7 @@ ask 'quctl check disable '
         answers = [part.split("\n") for part in done.stdout.removesuffix("\n.\n").split("\n.\n")]
         assert not done.stderr, done
         assert set(answers[0]) >= {"add", "list", "edit", "remove"}, answers
-        assert set(answers[1]) == {"list"}, answers
+        assert set(answers[1]) == {"list", "remove"}, answers
         assert answers[2] == ["check"], answers
         quoted = ["web\\ server", "it\\'s\\ \\\"odd\\\"", "\\$HOME\\ \\`id\\`\\ \\*\\?", "Zürich\\ 東京\\ 🚀"]
         assert set(quoted) <= set(answers[3]), answers
