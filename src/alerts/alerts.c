@@ -19,10 +19,9 @@ static void send_again(const Value *value, const Notice *notice, Draft *draft) {
                 const Record *record = value_find(value, RECORD_INCIDENT, item->incident);
                 const IncidentAlert *sent =
                                 record ? incident_find_alert(record->object, notice->alert_id) : NULL;
-                bool begins = item->event == NOTICE_DOWN || item->event == NOTICE_EXPIRING ||
-                              item->event == NOTICE_ALERT_FAILING || item->event == NOTICE_CANNOT_PROBE;
 
-                if (begins && sent && sent->knows && sent->down_at == notice->created)
+                if (notice_event_begins(item->event) && sent && sent->knows &&
+                                sent->down_at == notice->created)
                         incident_find_alert(draft_edit(draft, record), notice->alert_id)->repeat = true;
         }
 }
@@ -79,25 +78,41 @@ Delta *alerts_on_change(const Value *before, const Value *after, const char *nod
 /* questions */
 
 /* Removed recipients and disabled alerts do not count. */
-static bool has_failed(const Alert *alert, const Recipient *recipient) {
-        return recipient->state != DELIVERY_DELIVERED && recipient->met > 0 &&
-               alert_has_recipient(alert, recipient->address);
+static bool has_failed(
+                const Value *value, const Alert *alert, const Notice *notice, const Recipient *recipient) {
+        if (recipient->state == DELIVERY_DELIVERED)
+                return false;
+        if (recipient->met == 0 &&
+                        (recipient->state == DELIVERY_OWED || !notice_begins_open_incident(value, notice)))
+                return false;
+        return alert_has_recipient(alert, recipient->address);
 }
 
-void alert_failure_add(AlertFailure *failure, const Alert *alert, const Notice *notice) {
+static void keep_earliest(usec_t *since, usec_t instant) {
+        if (*since == 0 || instant < *since)
+                *since = instant;
+}
+
+void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice) {
+        bool is_about_checks;
+
         assert(failure);
         assert(alert);
         assert(notice);
 
+        is_about_checks = !notice_is_only_about_alerts(notice);
+        if (is_about_checks && notice_is_owed(notice))
+                keep_earliest(&failure->pending_since, notice->created);
         for (guint i = 0; i < notice_n_recipients(notice); i++) {
                 const Recipient *recipient = g_ptr_array_index(notice->recipients, i);
 
                 if (recipient->state == DELIVERY_OWED && recipient->attempts > 0)
                         failure->is_retrying = true;
-                if (!has_failed(alert, recipient))
+                if (!has_failed(value, alert, notice, recipient))
                         continue;
-                if (failure->since == 0 || notice->created < failure->since)
-                        failure->since = notice->created;
+                keep_earliest(&failure->since, notice->created);
+                if (is_about_checks)
+                        keep_earliest(&failure->checks_since, notice->created);
                 if (recipient->at >= failure->at) {
                         failure->at = recipient->at;
                         failure->answer = recipient->answer;
@@ -117,7 +132,7 @@ bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret) {
         *ret = (AlertFailure){};
         records = notices_of_alert(value, alert->id, &n);
         for (size_t i = 0; i < n; i++)
-                alert_failure_add(ret, alert, records[i]->object);
+                alert_failure_add(ret, value, alert, records[i]->object);
         return ret->since > 0;
 }
 

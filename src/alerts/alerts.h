@@ -66,18 +66,22 @@ bool recipient_needs_edit(const Recipient *recipient);
 /* Whether the alert is enabled and has this recipient. address: RECIPIENT_WEBHOOK for a webhook. */
 bool alert_has_recipient(const Alert *alert, const char *address);
 
-/* Summarizes an alert's failed deliveries, both pending and final. */
+/* Summarizes an alert's failed deliveries, both pending and final. A final failure counts until the
+ * recipient gets a later notification. If it began an incident, it counts for as long as that is open. */
 typedef struct AlertFailure {
-        usec_t since;       /* CLOCK_REALTIME, creation of the oldest such notification */
-        const char *answer; /* of the last attempt; borrowed from the value */
-        usec_t at;          /* of that attempt */
-        bool needs_edit;    /* an edit of the alert can fix it */
-        bool is_retrying;   /* a pending notification has failed, perhaps before an edit */
+        usec_t since; /* CLOCK_REALTIME, creation of the oldest such notification */
+        /* These two leave out the notifications that are only about other alerts. 0: there is none. */
+        usec_t checks_since;  /* like `since` */
+        usec_t pending_since; /* creation of the oldest pending notification, failed or not */
+        const char *answer;   /* of the last attempt; borrowed from the value */
+        usec_t at;            /* of that attempt */
+        bool needs_edit;      /* an edit of the alert can fix it */
+        bool is_retrying;     /* a pending notification has failed, perhaps before an edit */
 } AlertFailure;
 /* Returns false if the alert has no failures. */
 bool alert_failure(const Value *value, const Alert *alert, AlertFailure *ret);
 /* Adds one notification of the alert, for callers that handle all alerts in one pass. */
-void alert_failure_add(AlertFailure *failure, const Alert *alert, const Notice *notice);
+void alert_failure_add(AlertFailure *failure, const Value *value, const Alert *alert, const Notice *notice);
 
 /* For `quctl check test`: an uncommitted notification about a simulated transition of a real check (copied).
  * event: NOTICE_DOWN, NOTICE_RECOVERED or NOTICE_UP. The detail starts with "[test]". test_id becomes the

@@ -3,6 +3,7 @@
 
 /* How far the clock of an earlier master may have been ahead. */
 #define CLOCK_AHEAD_USEC USEC_PER_MINUTE
+#define VOTES_POLL_USEC (2 * USEC_PER_SEC) /* a vote that repeats the last one causes no pass by itself */
 
 const RuleTiming rule_timing_default = {
         .gather = 10 * USEC_PER_SEC,
@@ -82,6 +83,16 @@ bool holds_before(Holds *holds, usec_t instant) {
 bool holds_within(Holds *holds, usec_t since, usec_t span) {
         return span > 0 && since <= usec_add(holds->now, CLOCK_AHEAD_USEC) &&
                holds_before(holds, usec_add(since, span));
+}
+
+bool holds_is_confirmed(Holds *holds, const Check *check, usec_t since) {
+        if (verdict_is_confirmed(holds->verdict, check->id, since))
+                return true;
+        if (verdict_is_unprobed(holds->verdict, check->id))
+                holds->until_probed = true;
+        else
+                (void) holds_before(holds, holds->now + VOTES_POLL_USEC);
+        return false;
 }
 
 const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {

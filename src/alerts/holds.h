@@ -13,7 +13,7 @@ typedef struct RuleTiming {
         usec_t calm;            /* 10 min: an incident reopens if its check goes down again earlier */
         usec_t behind;          /* 1 h: the longest hold by a dependency */
         usec_t alert_failing;   /* 10 min: then an alert that fails is reported */
-        usec_t cannot_probe;    /* 10 min: then a check that too few nodes can probe is reported */
+        usec_t cannot_probe;    /* 10 min: then a check without a verdict is reported */
         usec_t node_silent;     /* 1 min: then the other nodes vote that a node is down */
         usec_t no_quorum;       /* 5 min without a master: then a node sends NO QUORUM */
         usec_t no_quorum_again; /* 24 h: then it repeats that */
@@ -29,8 +29,9 @@ typedef struct Holds {
         usec_t now;             /* CLOCK_REALTIME */
         bool has_older_nodes;   /* see opening_apply() */
         /* When the answers given so far can change without a commit: */
-        usec_t until;     /* at this instant, */
-        bool until_round; /* and whenever a round opens or closes */
+        usec_t until;      /* at this instant, */
+        bool until_round;  /* whenever a round opens or closes, */
+        bool until_probed; /* and whenever a check gets a verdict again */
 
         GPtrArray *alerts;  /* of Alert, in order */
         GPtrArray *periods; /* of Period: those that have begun */
@@ -52,6 +53,9 @@ bool holds_before(Holds *holds, usec_t instant);
 /* Whether less than `span` has passed since an event. False if the event seems to be far in the future, so
  * that a wrong clock holds nothing back. */
 bool holds_within(Holds *holds, usec_t since, usec_t span);
+
+/* verdict_is_confirmed(), which notes when the answer can change. since: CLOCK_BOOTTIME. */
+bool holds_is_confirmed(Holds *holds, const Check *check, usec_t since);
 
 /* The period that covers the check and ends last, or NULL. Each counts for `longer` after its end. */
 const Period *holds_period(Holds *holds, const Check *check, usec_t longer);

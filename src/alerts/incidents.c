@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "model/beat.h"
 
-#define UNPROBED_POLL_USEC (2 * USEC_PER_SEC) /* new votes cause no pass by themselves */
+#define VOTES_ARRIVE_USEC USEC_PER_MINUTE /* at a new master, also from nodes that have just started */
 
 Check *check_for_message(const Check *check) {
         static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
@@ -49,6 +49,7 @@ static void set_phase(
 
         next.check = NULL;
         incident->phase = phase;
+        incident->resumed = 0;
         incident->transition = transition_copy(&next);
         incident->transition->check = check_for_message(check ?: old->check);
 }
@@ -101,12 +102,18 @@ static void count_outage(Incident *incident, const Transition *down) {
         incident->counted = down->number;
 }
 
+/* A new incident would send the waiting RECOVERED of the old one, for a check that is down. */
+static bool continues(const Incident *incident, const RuleTiming *timing, const Transition *down) {
+        return incident_is_known(incident) ||
+               usec_sub(down->when, incident_up_since(incident)) < timing->calm;
+}
+
 static void went_down(const Value *value, const RuleTiming *timing, const Check *check,
                 const Transition *transition, CheckStatus *status, Delta *delta) {
         const Incident *last = value_incident(value, check->id);
         Incident *incident = last && last->phase == INCIDENT_UP ? incident_copy(last) : NULL;
 
-        if (incident && usec_sub(transition->when, incident->transition->when) < timing->calm) {
+        if (incident && continues(incident, timing, transition)) {
                 count_outage(incident, transition);
                 set_phase(incident, INCIDENT_OPEN, transition, check);
                 incident->reopened = true;
@@ -263,19 +270,30 @@ static bool lacks_gap(const Holds *holds, const Incident *incident, usec_t from,
         return incident->since < usec_add(to, holds->timing->grace);
 }
 
+static void add_gap(Incident *incident, usec_t from, usec_t to) {
+        incident->unwatched = incident->unwatched ?: unwatched_copy(&(Unwatched){ .from = from });
+        incident->unwatched->to = to;
+        incident->unwatched->total = usec_add(incident->unwatched->total, usec_sub(to, from));
+}
+
 void incidents_on_gap(Holds *holds, usec_t from, usec_t to, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
 
         for (size_t i = 0; to > 0 && i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                const Incident *old = records[i]->object;
+                bool is_unwatched = from > 0 && lacks_gap(holds, old, from, to);
+                bool is_resumed = old->phase == INCIDENT_UP && !old->newer_kind && incident_is_known(old) &&
+                                  incident_up_since(old) < to;
                 Incident *incident;
 
-                if (!lacks_gap(holds, records[i]->object, from, to))
+                if (!is_unwatched && !is_resumed)
                         continue;
-                incident = incident_copy(records[i]->object);
-                incident->unwatched = incident->unwatched ?: unwatched_copy(&(Unwatched){ .from = from });
-                incident->unwatched->to = to;
-                incident->unwatched->total = usec_add(incident->unwatched->total, usec_sub(to, from));
+                incident = incident_copy(old);
+                if (is_unwatched)
+                        add_gap(incident, from, to);
+                if (is_resumed)
+                        incident->resumed = to;
                 delta_put_object(delta, RECORD_INCIDENT, incident);
         }
 }
@@ -338,50 +356,62 @@ static void update_certificates(Holds *holds, GHashTable *open, const Transition
         }
 }
 
+/* Notifications about alerts open no incident, or two alerts could report each other without end. And an
+ * incident lasts until the alert has caught up, or each late notification could open another. */
 static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+        usec_t patience = holds->timing->alert_failing;
+
         FOREACH (const Alert, alert, holds->alerts) {
                 const Incident *old = g_hash_table_lookup(open, alert->id);
                 AlertFailure failure;
+                bool fails;
 
                 if (alert->disabled)
                         continue;
                 (void) g_hash_table_remove(open, alert->id);
-                if (!alert_failure(holds->value, alert, &failure)) {
-                        if (old && !failure.is_retrying)
+                fails = alert_failure(holds->value, alert, &failure);
+                if (old) {
+                        bool is_late = failure.pending_since > 0 &&
+                                       failure.pending_since + patience <= holds->now;
+
+                        if (!fails && !failure.is_retrying && !is_late)
                                 put_as(old, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
-                } else if (!old && !holds_before(holds,
-                                                   usec_add(failure.since, holds->timing->alert_failing))) {
+                } else if (failure.checks_since > 0 &&
+                                !holds_before(holds, usec_add(failure.checks_since, patience))) {
                         const Check subject = { .id = alert->id, .name = alert->name };
                         Incident *incident = open_incident(holds->value, INCIDENT_ALERT, &subject, by,
-                                        failure.since / USEC_PER_SEC);
+                                        failure.checks_since / USEC_PER_SEC);
 
-                        incident->since = failure.since;
+                        incident->since = failure.checks_since;
                         set_text(&incident->transition->detail, failure.answer);
                         delta_put_object(delta, RECORD_INCIDENT, incident);
                 }
         }
 }
 
-/* A single failed attempt is not reported, even if the interval is long. */
+/* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
+ * not, even if the interval is long. A new master first waits for the votes. */
 static void update_unprobed(
                 Holds *holds, GHashTable *open, const Transition *by, usec_t now_usec, Delta *delta) {
-        g_autoptr(GArray) list = verdict_unprobed(holds->verdict);
+        g_autoptr(GArray) list = verdict_unprobed(holds->verdict, now_usec);
+        usec_t led_since = usec_sub(holds->now, usec_sub(now_usec, verdict_led_since(holds->verdict)));
         GHashTableIter iter;
         Incident *incident;
 
         for (unsigned i = 0; i < list->len && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 const Unprobed *unprobed = &g_array_index(list, Unprobed, i);
                 const Check *check = unprobed->check;
-                usec_t since = usec_sub(holds->now, usec_sub(now_usec, unprobed->since));
+                usec_t since = usec_sub(holds->now, unprobed->duration);
                 usec_t wait = MAX(holds->timing->cannot_probe, 2 * check_interval(check));
-                _cleanup_(check_view_freep) CheckView *view = NULL;
+                usec_t votes_due = MIN(VOTES_ARRIVE_USEC, wait);
 
-                if (g_hash_table_contains(open, check->id) || holds_before(holds, usec_add(since, wait)))
+                if (g_hash_table_contains(open, check->id) ||
+                                holds_before(holds, usec_add(since, wait + unprobed->to_decide)) ||
+                                holds_before(holds, usec_add(led_since, votes_due)))
                         continue;
-                view = verdict_view(holds->verdict, check->id, /* with_votes= */ false, now_usec);
                 incident = open_incident(holds->value, INCIDENT_UNPROBED, check, by, since / USEC_PER_SEC);
                 incident->since = since;
-                set_text(&incident->transition->detail, view->detail);
+                incident->transition->detail = verdict_unprobed_reason(holds->verdict, check->id, now_usec);
                 delta_put_object(delta, RECORD_INCIDENT, incident);
         }
 
@@ -393,9 +423,7 @@ static void update_unprobed(
                 if (!check || check->disabled)
                         continue;
                 g_hash_table_iter_remove(&iter);
-                (void) holds_before(holds, holds->now + UNPROBED_POLL_USEC);
-                if (delta->ops->len < TRANSITION_OPS_MAX &&
-                                verdict_is_probed(holds->verdict, check->id, now_usec))
+                if (delta->ops->len < TRANSITION_OPS_MAX && holds_is_confirmed(holds, check, /* since= */ 0))
                         put_as(incident, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
         }
 }

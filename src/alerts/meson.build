@@ -3,6 +3,7 @@ room_sources = files(
         'alerts.c',
         'attempt-result.c',
         'backlog.c',
+        'causes.c',
         'change-warnings.c',
         'delivery-history.c',
         'explanation.c',

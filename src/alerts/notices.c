@@ -152,25 +152,42 @@ bool notices_are_too_large(const Value *value) {
         return n_bytes > NOTICES_MAX_BYTES;
 }
 
-/* The failed notification is the only sign that a corrected alert still needs this DOWN. */
-static bool begins_open_incident(const Value *value, const Notice *notice) {
-        const Incident *incident = value_object(value, RECORD_INCIDENT, notice_first(notice)->incident);
-        const IncidentAlert *sent = incident ? incident_find_alert(incident, notice->alert_id) : NULL;
+bool notice_event_begins(NoticeEvent event) {
+        return event == NOTICE_DOWN || event == NOTICE_EXPIRING || event == NOTICE_ALERT_FAILING ||
+               event == NOTICE_CANNOT_PROBE;
+}
 
-        return sent && incident->phase == INCIDENT_OPEN && sent->down_at == notice->created;
+bool notice_is_only_about_alerts(const Notice *notice) {
+        FOREACH (const NoticeItem, item, notice->items)
+                if (item->event != NOTICE_ALERT_FAILING && item->event != NOTICE_ALERT_WORKING)
+                        return false;
+        return true;
+}
+
+bool notice_begins_open_incident(const Value *value, const Notice *notice) {
+        FOREACH (const NoticeItem, item, notice->items) {
+                const Incident *incident = value_object(value, RECORD_INCIDENT, item->incident);
+                const IncidentAlert *sent =
+                                incident ? incident_find_alert(incident, notice->alert_id) : NULL;
+
+                if (sent && notice_event_begins(item->event) && incident->kind != INCIDENT_ALERT &&
+                                sent->knows && !sent->repeat && sent->down_at == notice->created)
+                        return true;
+        }
+        return false;
 }
 
 void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id) {
         size_t n, n_kept = added_id ? 1 : 0;
         size_t max = notices_are_too_large(value) ? 1 : NOTICES_FAILED_KEPT;
-        const Alert *alert = value_object(value, RECORD_ALERT, alert_id);
-        size_t max_open = max > 1 && alert && alert_is_per_incident(alert) ? NOTICE_ITEMS_MAX : max;
+        size_t max_open = max > 1 ? NOTICE_ITEMS_MAX : max;
         Record *const *records = notices_of_alert(value, alert_id, &n);
 
         while (n-- > 0)
                 if (g_strcmp0(records[n]->id, added_id) != 0 && !notice_is_owed(records[n]->object) &&
                                 ++n_kept > max &&
-                                (n_kept > max_open || !begins_open_incident(value, records[n]->object)))
+                                (n_kept > max_open ||
+                                                !notice_begins_open_incident(value, records[n]->object)))
                         delta_delete(delta, RECORD_NOTICE, records[n]->id);
 }
 

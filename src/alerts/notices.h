@@ -22,6 +22,10 @@ guint notice_n_recipients(const Notice *notice);
 const Recipient *notices_find_pending(const Value *value, const char *notice_id, const char *address);
 void notice_remove_recipient(Notice *notice, guint index);
 bool notice_has_failed(const Notice *notice); /* permanently, for any recipient */
+bool notice_event_begins(NoticeEvent event);  /* an incident */
+bool notice_is_only_about_alerts(const Notice *notice);
+/* Whether it began an incident of a check that has not yet ended for its alert, and no repeat is due. */
+bool notice_begins_open_incident(const Value *value, const Notice *notice);
 /* Forgets failed attempts. A pending notification is retried at once, and a final failure no longer marks
  * the alert as failing. Returns false if there was nothing to forget. */
 bool recipient_begin_again(Recipient *recipient);
@@ -29,7 +33,7 @@ bool recipient_begin_again(Recipient *recipient);
 /* Consumes the notification. Stores it, or deletes it if it is no longer needed. */
 void notices_settle(const Value *value, Delta *delta, Notice *notice);
 /* Deletes the alert's oldest failures, so that NOTICES_FAILED_KEPT remain with the added one (may be
- * NULL). */
+ * NULL). Up to NOTICE_ITEMS_MAX remain if they began incidents that are open. */
 void notices_limit_failed(const Value *value, Delta *delta, const char *alert_id, const char *added_id);
 /* After a delivery, earlier failures for this recipient no longer mark the alert as failing. Notifications
  * of later terms are skipped, because a former master may not change them. */

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "alerts/causes.h"
 #include "alerts/gather.h"
 #include "alerts/incidents.h"
 #include "alerts/rules.h"
@@ -32,6 +33,8 @@ struct Notifier {
         RecordDigest hash;
         bool reads_rounds;
         uint64_t progress; /* of the verdict */
+        bool reads_probed;
+        uint64_t n_probed_again;
         usec_t deadline;
 
         usec_t not_before;
@@ -45,7 +48,7 @@ struct Notifier {
 typedef struct Batch {
         const Alert *alert;
         GArray *due;        /* of Due */
-        bool is_incomplete; /* a DOWN waits for its confirming round */
+        bool is_incomplete; /* an event waits for its confirming round */
         const Record *seen; /* the last incident that was collected */
 } Batch;
 
@@ -141,6 +144,28 @@ static bool is_confirmed(
         return !verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC);
 }
 
+/* Unlike a DOWN, a RECOVERED that was held back needs a majority. The round only hurries the votes. Without
+ * them it waits, and CANNOT PROBE says why. */
+static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_until, Batch *batch) {
+        Notifier *notifier = pass->notifier;
+        g_autofree char *key = g_strdup_printf("%s up %" G_GUINT64_FORMAT, check->id, held_until);
+        usec_t due = usec_sub(pass->now, usec_sub(pass->holds->now, held_until));
+
+        /* A clock that was set can put the end of the hold into the future. Then all votes are too old. */
+        if (holds_is_confirmed(pass->holds, check, held_until > pass->holds->now ? 0 : due))
+                return true;
+        if (!verdict_is_deciding(notifier->verdict, check->id) &&
+                        !g_hash_table_contains(notifier->confirming, key)) {
+                verdict_ask_round(notifier->verdict, check->id, pass->now);
+                (void) first_seen(pass, notifier->confirming, key);
+        }
+        if (verdict_is_deciding(notifier->verdict, check->id)) {
+                pass->holds->until_round = true;
+                batch->is_incomplete |= !verdict_is_contradicted(notifier->verdict, check->id);
+        }
+        return false;
+}
+
 static void note_hold(Pass *pass, const Record *record, const Alert *alert, const IncidentAlert *sent,
                 const Hold *hold) {
         if (hold->maintenance && !(sent && sent->maintenance) && has_room(pass))
@@ -173,6 +198,11 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
         if (result.action == RULE_HOLD)
                 note_hold(pass, record, batch->alert, sent, &result.hold);
         if (result.action != RULE_SEND)
+                return;
+        if (result.event == NOTICE_CANNOT_PROBE &&
+                        alert_knows_cause(pass->holds, batch->alert, check, pass->now))
+                return;
+        if (result.held_until > 0 && check && !is_recovery_confirmed(pass, check, result.held_until, batch))
                 return;
         if (result.event == NOTICE_DOWN && !is_confirmed(pass, incident, check, sent))
                 batch->is_incomplete = true;
@@ -348,6 +378,8 @@ static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_u
         notifier->hash = *value_hash(holds->value);
         notifier->reads_rounds = holds->until_round;
         notifier->progress = verdict_progress(notifier->verdict);
+        notifier->reads_probed = holds->until_probed;
+        notifier->n_probed_again = verdict_n_probed_again(notifier->verdict);
         notifier->is_committing = !delta_is_empty(pass.delta);
         (void) value_slice(holds->value, RECORD_INCIDENT, &n);
         pause = (n + pass.delta->ops->len) * PAUSE_USEC_PER_RECORD;
@@ -355,17 +387,22 @@ static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_u
         return pass.delta;
 }
 
+static bool is_pass_outdated(const Notifier *notifier, const Value *value) {
+        return memcmp(&notifier->hash, value_hash(value), sizeof notifier->hash) != 0 ||
+               (notifier->reads_rounds && notifier->progress != verdict_progress(notifier->verdict)) ||
+               (notifier->reads_probed &&
+                               notifier->n_probed_again != verdict_n_probed_again(notifier->verdict));
+}
+
 Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec_t now_usec,
                 usec_t realtime_usec) {
+        usec_t unprobed_since = verdict_take_new_unprobed(notifier->verdict);
         _cleanup_(holds_freep) Holds *holds = NULL;
 
-        if (memcmp(&notifier->hash, value_hash(value), sizeof notifier->hash) != 0 ||
-                        (notifier->reads_rounds &&
-                                        notifier->progress != verdict_progress(notifier->verdict)))
+        if (is_pass_outdated(notifier, value))
                 notifier->deadline = now_usec;
-        if (verdict_take_new_unprobed(notifier->verdict))
-                notifier->deadline =
-                                MIN(notifier->deadline, usec_add(now_usec, notifier->timing->cannot_probe));
+        notifier->deadline =
+                        MIN(notifier->deadline, usec_add(unprobed_since, notifier->timing->cannot_probe));
         if (now_usec < notifier_deadline(notifier))
                 return NULL;
         holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
@@ -383,6 +420,8 @@ void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_use
 }
 
 void notifier_set_gap(Notifier *notifier, usec_t from, usec_t to) {
+        if (notifier->gap_from == from && notifier->gap_to == to)
+                return;
         notifier->gap_from = from;
         notifier->gap_to = to;
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */

@@ -24,7 +24,7 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
                 usec_t realtime_usec);
 /* The result of committing a delta that was not empty. Nothing is planned until then. */
 void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_usec);
-/* The cluster had no master between these instants of CLOCK_REALTIME. */
+/* The cluster had no master between these instants of CLOCK_REALTIME. from: 0 if it is unknown. */
 void notifier_set_gap(Notifier *notifier, usec_t from, usec_t to);
 /* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
  * on. */

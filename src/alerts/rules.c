@@ -77,17 +77,29 @@ static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check
         return 0;
 }
 
-/* When the end of the incident may be sent. 0: now. */
+/* Until when RECOVERED waits, or has waited. 0: it leaves at once. */
 static usec_t recovery_time(Holds *holds, const Incident *incident, const Check *check) {
-        usec_t since = incident->transition->when, delay = recovery_delay(holds, incident, check);
+        usec_t delay = recovery_delay(holds, incident, check);
 
-        return holds_within(holds, since, delay) ? usec_add(since, delay) : 0;
+        if (incident->phase != INCIDENT_UP || (delay == 0 && incident->resumed == 0))
+                return 0;
+        return usec_add(incident_up_since(incident), delay);
 }
 
 usec_t rules_held_recovery(Holds *holds, const Check *check) {
         const Incident *incident = value_incident(holds->value, check->id);
 
         return incident && incident_is_known(incident) ? recovery_time(holds, incident, check) : 0;
+}
+
+static RuleResult apply_end(Holds *holds, const Incident *incident, const Check *check) {
+        if (holds_within(holds, incident_up_since(incident), recovery_delay(holds, incident, check)))
+                return (RuleResult){};
+        return (RuleResult){
+                .action = RULE_SEND,
+                .event = incident->phase == INCIDENT_CLOSED ? NOTICE_CLOSED : events[incident->kind].ends,
+                .held_until = recovery_time(holds, incident, check),
+        };
 }
 
 RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
@@ -102,8 +114,7 @@ RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *chec
         down = value_object(holds->value, RECORD_NOTICE, sent->notice_id);
         if (alert->disabled || (down && !notice_may_be_known(down)))
                 return (RuleResult){ .action = RULE_FORGET };
-        return send_if(recovery_time(holds, incident, check) == 0,
-                        incident->phase == INCIDENT_CLOSED ? NOTICE_CLOSED : events[incident->kind].ends);
+        return apply_end(holds, incident, check);
 }
 
 static const char *why_closed(const Value *value, const Incident *incident) {
@@ -114,6 +125,12 @@ static const char *why_closed(const Value *value, const Incident *incident) {
         return events[incident->kind].closed;
 }
 
+static bool is_down(const Value *value, const Incident *incident) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, incident->transition->check->id);
+
+        return status && status->state == CHECK_DOWN;
+}
+
 static char *make_note(
                 const Value *value, const Incident *incident, const IncidentAlert *sent, NoticeEvent event) {
         g_autoptr(GString) note = g_string_new(NULL);
@@ -122,6 +139,8 @@ static char *make_note(
                 return g_strdup("no longer acknowledged");
         if (event == NOTICE_CLOSED)
                 return g_strdup(why_closed(value, incident));
+        if (notice_event_is_about_probing(event))
+                return g_strdup(is_down(value, incident) ? "still counts as down" : NULL);
         if (event != NOTICE_DOWN)
                 return NULL;
         if (sent->again)
@@ -217,5 +236,5 @@ bool rules_is_over(Holds *holds, const Incident *incident) {
         if (incident->phase == INCIDENT_OPEN || incident_is_known(incident))
                 return false;
         return incident->phase != INCIDENT_UP ||
-               !holds_within(holds, incident->transition->when, holds->timing->calm);
+               !holds_within(holds, incident_up_since(incident), holds->timing->calm);
 }

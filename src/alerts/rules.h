@@ -19,6 +19,7 @@ typedef struct RuleResult {
         RuleAction action;
         NoticeEvent event;
         Hold hold;
+        usec_t held_until; /* of a RECOVERED that had to wait, and needs new votes; otherwise 0 */
 } RuleResult;
 
 /* What is due, apart from IncidentAlert.ack_begun. check: as configured now. sent: the alert's entry in the
@@ -30,7 +31,7 @@ RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *chec
 NoticeItem *rules_send(const Value *value, const Incident *incident, const Check *check, IncidentAlert *sent,
                 NoticeEvent event, const Notice *notice);
 
-/* When the check's RECOVERED, which is held back now, becomes due. 0: none is held back. */
+/* When the check's RECOVERED, which is held back now, becomes or became due. 0: none is held back. */
 usec_t rules_held_recovery(Holds *holds, const Check *check);
 
 /* Whether nothing more can become due, so that the record can be deleted. */

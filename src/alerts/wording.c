@@ -48,9 +48,9 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "notifications arrive again after {{.For}}" },
         [NOTICE_CANNOT_PROBE] = { CLASS_DOWN, "CANNOT PROBE", "🟡 ",
                         "{{.Snapshot.Detail}}\n" TARGET "\n"
-                        "an outage would not be noticed" },
+                        "{{with .Note}}{{.}}, and a recovery{{else}}an outage{{end}} would not be noticed" },
         [NOTICE_PROBED_AGAIN] = { CLASS_RECOVERED, "PROBED AGAIN", "🟢 ",
-                        "could not be probed for {{.For}}\n" TARGET },
+                        "could not be probed for {{.For}}{{with .Note}}, {{.}}{{end}}\n" TARGET },
 };
 
 int notice_event_from_verb(const char *verb) {

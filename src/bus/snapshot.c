@@ -74,7 +74,7 @@ static GHashTable *collect_alert_states(const Value *value) {
                         g_hash_table_insert(states, alert->id, state);
                 }
                 state->pending += notice_is_owed(notice);
-                alert_failure_add(&state->failure, alert, notice);
+                alert_failure_add(&state->failure, value, alert, notice);
         }
         return states;
 }

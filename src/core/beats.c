@@ -13,6 +13,7 @@
 
 #define SUBMIT_EVERY_USEC USEC_PER_SEC        /* for one check; reports in between are merged */
 #define SUBMIT_WITHIN_USEC (7 * USEC_PER_SEC) /* covers a failover, and ends before a client's timeout */
+#define LOOK_EVERY_USEC USEC_PER_MINUTE       /* the wall clock may be set meanwhile */
 #define CALLERS_MAX 64                        /* that wait, for one check */
 
 typedef struct Report {
@@ -40,6 +41,7 @@ struct Beats {
         GTree *watches;  /* ID of a check -> BeatWatch */
         GPtrArray *busy; /* the watches with a report */
         uint64_t term;   /* of the last commit */
+        usec_t look_at;  /* CLOCK_BOOTTIME of the next beats_look() */
 };
 
 /* ---- lifecycle ---- */
@@ -157,7 +159,7 @@ bool beats_submit(Core *core, Instant now) {
 }
 
 usec_t beats_deadline(const Core *core) {
-        usec_t deadline = USEC_INFINITY;
+        usec_t deadline = core->beats->look_at;
 
         FOREACH (const BeatWatch, watch, core->beats->busy)
                 if (watch->number == 0)
@@ -239,6 +241,7 @@ void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
         Record *const *checks = value_slice(core->value, RECORD_CHECK, &n);
 
         core->beats->term = term;
+        core->beats->look_at = now.boottime;
         drop_removed(core);
         for (size_t i = 0; i < n; i++)
                 if (((const Check *) checks[i]->object)->type == CHECK_BEAT)
@@ -307,6 +310,35 @@ void beats_judge_waiting(const Core *core, Instant now, Observation *observation
         local.witnessed = true;
         g_free(observation->detail);
         observation->result = judge(&local, now, &observation->detail);
+}
+
+/* How long the first beat may still take. 0: it has come, it is overdue, or it can never be due. */
+static usec_t time_for_first_beat(const BeatWatch *watch, Instant now) {
+        const Check *check = watch->check->object;
+        usec_t expected;
+
+        if (watch->last->number > 0)
+                return 0;
+        expected = beat_expected(check, watch->calendar, last_beat_at(watch, now));
+        return expected == USEC_INFINITY ? 0 : usec_sub(usec_add(expected, beat_grace(check)), now.realtime);
+}
+
+/* The votes cannot tell the master that, because it need not be a voter of the check. */
+bool beats_look(Core *core, Instant now) {
+        Beats *beats = core->beats;
+
+        if (now.boottime < beats->look_at)
+                return false;
+        beats->look_at = USEC_INFINITY;
+        for (GTreeNode *node = g_tree_node_first(beats->watches); node; node = g_tree_node_next(node)) {
+                usec_t rest = time_for_first_beat(g_tree_node_value(node), now);
+
+                verdict_await_beat(coordinator_verdict(core->coordinator), g_tree_node_key(node), rest > 0,
+                                now.boottime);
+                if (rest > 0)
+                        beats->look_at = MIN(beats->look_at, now.boottime + MIN(rest, LOOK_EVERY_USEC));
+        }
+        return true;
 }
 
 bool beats_probe(Core *core, Instant now, const CoreEffect *effect) {

@@ -4,7 +4,7 @@
  *
  * No single node knows that: it may have been cut off from a master that worked. So each node reports its
  * last contact to each new leader. A majority includes a node that worked with the last master. A node that
- * was restarted does not know when, and if no node knows, there is no gap to report. */
+ * was restarted does not know when, and if no node knows, the gap has no known start. */
 
 #include <string.h>
 
@@ -47,7 +47,7 @@ static void report(Core *core, Instant now, const char *leader) {
                 (void) core_send(core, leader, METHOD_CONTACT, &contact_params_type, &params);
 }
 
-/* When the last master is known to have worked. 0: unknown. */
+/* When the last master is known to have worked. 0: unknown. USEC_INFINITY: too few nodes have reported. */
 static usec_t last_contact(const Core *core, uint64_t term) {
         ContactReport last = {};
         size_t n = 0;
@@ -62,7 +62,7 @@ static usec_t last_contact(const Core *core, uint64_t term) {
                                 (other->last_term == last.last_term && other->at > last.at))
                         last = *other;
         }
-        return n > value_n_voters(core->value) / 2 ? last.at : 0;
+        return n > value_n_voters(core->value) / 2 ? last.at : USEC_INFINITY;
 }
 
 static void set_gap(Core *core, usec_t from, usec_t to) {
@@ -84,9 +84,10 @@ static void find_gap(Core *core, Instant now, uint64_t term) {
         if (gaps->found_term == term || now.realtime > usec_add(gaps->master_since, core->timing.grace))
                 return;
         from = last_contact(core, term);
-        if (from == 0)
+        if (from == USEC_INFINITY)
                 return;
-        gaps->found_term = term;
+        if (from > 0) /* otherwise a later report may know it */
+                gaps->found_term = term;
         set_gap(core, from, gaps->master_since);
 }
 

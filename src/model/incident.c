@@ -42,6 +42,7 @@ static const Field incident_fields[] = {
         FIELD(Incident, time_up, FIELD_USEC),
         FIELD(Incident, counted, FIELD_UINT),
         FIELD(Incident, unwatched, FIELD_OBJECT, .object = &unwatched_type),
+        FIELD(Incident, resumed, FIELD_TIME),
         FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);
@@ -95,6 +96,10 @@ bool incident_is_counted(const Incident *incident) {
         uint64_t last_down = incident->transition->number - (incident->phase != INCIDENT_OPEN);
 
         return !incident->reopened || (incident->outages > 0 && incident->counted == last_down);
+}
+
+usec_t incident_up_since(const Incident *incident) {
+        return MAX(incident->transition->when, incident->resumed);
 }
 
 void incident_end_acknowledgement(Incident *incident) {

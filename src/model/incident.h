@@ -9,7 +9,7 @@ typedef enum IncidentKind {
         INCIDENT_OUTAGE,      /* a check is down */
         INCIDENT_CERTIFICATE, /* a check's certificate expires soon */
         INCIDENT_ALERT,       /* an alert fails */
-        INCIDENT_UNPROBED     /* too few nodes can probe a check */
+        INCIDENT_UNPROBED     /* a check gets no verdict */
 } IncidentKind;
 
 typedef enum IncidentPhase {
@@ -52,6 +52,7 @@ typedef struct Incident {
         usec_t time_up;       /* between these outages */
         uint64_t counted;     /* the number of the last transition to down that they include */
         Unwatched *unwatched; /* may be NULL */
+        usec_t resumed;       /* the end of the last time without a master while the check was up, or 0 */
         usec_t ack_until;     /* 0: not acknowledged */
         char *ack_by;
         char *ack_reason;
@@ -65,6 +66,8 @@ IncidentAlert *incident_find_alert(const Incident *incident, const char *alert_i
 bool incident_is_known(const Incident *incident);                                   /* to any alert */
 /* Whether Incident.outages and Incident.time_up include all outages. */
 bool incident_is_counted(const Incident *incident);
+/* Since when the check has been seen up without a break. */
+usec_t incident_up_since(const Incident *incident);
 void incident_end_acknowledgement(Incident *incident);
 
 /* The body of CHANGE_ACKNOWLEDGE. */

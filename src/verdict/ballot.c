@@ -168,7 +168,8 @@ size_t ballot_contradicting(
         return n;
 }
 
-usec_t ballot_majority_at(const Ballot *ballot) {
+/* results: bits 1 << ObservationResult */
+static usec_t majority_at(const Ballot *ballot, unsigned results) {
         g_autofree usec_t *latest = g_new0(usec_t, ballot->n + 1); /* descending */
         size_t n = 0, majority = majority_of(ballot_n_voters(ballot));
 
@@ -176,13 +177,23 @@ usec_t ballot_majority_at(const Ballot *ballot) {
                 const BallotSlot *slot = &ballot->slots[i];
                 size_t j;
 
-                if (!slot->observation || slot->observation->result == OBSERVATION_ABSTAINED)
+                if (!slot->observation || !(results & 1u << slot->observation->result))
                         continue;
                 for (j = n++; j > 0 && latest[j - 1] < slot->at; j--)
                         latest[j] = latest[j - 1];
                 latest[j] = slot->at;
         }
         return n >= majority ? latest[majority - 1] : 0;
+}
+
+usec_t ballot_majority_at(const Ballot *ballot) {
+        return majority_at(ballot, 1u << OBSERVATION_OK | 1u << OBSERVATION_FAILED);
+}
+
+usec_t ballot_agreed_at(const Ballot *ballot, CheckState state) {
+        if (state == CHECK_UNKNOWN)
+                return 0;
+        return majority_at(ballot, 1u << (state == CHECK_UP ? OBSERVATION_OK : OBSERVATION_FAILED));
 }
 
 const char *ballot_failing_answer(const Ballot *ballot) {

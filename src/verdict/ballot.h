@@ -57,6 +57,8 @@ size_t ballot_contradicting(
                 const Ballot *ballot, CheckState state, usec_t fresh_after, size_t *ret_unrefuted);
 /* The latest instant since which a majority has voted ok or failed. 0: there never was a majority. */
 usec_t ballot_majority_at(const Ballot *ballot);
+/* The same for the votes that agree with the state. */
+usec_t ballot_agreed_at(const Ballot *ballot, CheckState state);
 /* The detail of the first failed answer, or "". Borrowed. */
 const char *ballot_failing_answer(const Ballot *ballot);
 /* Summarizes the fresh failures and abstentions in at most DETAIL_MAX_BYTES. Examples: "", "timeout",

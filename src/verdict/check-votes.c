@@ -99,22 +99,11 @@ void check_votes_set_phase(Verdict *verdict, CheckVotes *votes, CheckPhase phase
                 votes->place = g_sequence_insert_sorted(queue, votes, compare_due, NULL);
 }
 
-bool check_votes_awaits_beat(const CheckVotes *votes) {
-        return votes->check->type == CHECK_BEAT && check_votes_state(votes) == CHECK_UNKNOWN;
-}
-
 void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         Tally tally = ballot_tally(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
 
+        unprobed_update(verdict, votes, &tally, now_usec);
         votes->changed = ++verdict->n_changes;
         votes->changed_at = now_usec;
         votes->n_fresh = tally.ok + tally.not_ok + tally.abstained;
-        if (tally.ok + tally.not_ok >= majority_of(tally.n) || (tally.abstained == 0 && tally.n > 0) ||
-                        votes->check->disabled || check_votes_state(votes) == CHECK_DOWN ||
-                        votes->check->type == CHECK_NODE || check_votes_awaits_beat(votes))
-                votes->unprobed_since = 0;
-        else if (votes->unprobed_since == 0) {
-                votes->unprobed_since = now_usec;
-                verdict->has_new_unprobed = true;
-        }
 }

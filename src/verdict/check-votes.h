@@ -41,7 +41,8 @@ typedef struct CheckVotes {
         usec_t known_since;    /* when this node began to gather its votes */
         Ballot ballot;
         usec_t majority_at;      /* ballot_majority_at() before abstentions replaced those votes */
-        usec_t unprobed_since;   /* see Unprobed; 0: it is not */
+        usec_t unprobed_since;   /* a vote_instant(); 0: it has a verdict, or needs none */
+        bool awaits_beat;        /* the nodes abstain until the first beat is due, which is no fault */
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
 
         CheckPhase phase;
@@ -91,7 +92,8 @@ struct Verdict {
         uint64_t n_changes;
         uint64_t n_restarts;
         usec_t led_since;
-        bool has_new_unprobed;
+        usec_t new_unprobed_since; /* the earliest since verdict_take_new_unprobed() */
+        uint64_t n_probed_again;
         usec_t no_master_since;   /* when the last view of a master was lost; 0: not yet */
         bool certificates_differ; /* votes may differ from the committed certificates */
         usec_t certificates_at;   /* when to compare them next, at the earliest */
@@ -105,13 +107,18 @@ uint64_t check_votes_transitions(const CheckVotes *votes);
 usec_t vote_instant(usec_t now_usec, usec_t age); /* for BallotSlot.at */
 /* Votes from this instant on are fresh. */
 usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
-/* The nodes abstain until the first beat is due. That is no fault. */
-bool check_votes_awaits_beat(const CheckVotes *votes);
 CheckVotes *verdict_find(const Verdict *verdict, const char *check_id);
 int verdict_voter(const Verdict *verdict, const char *node_id); /* -ENOENT */
 /* the phase with its deadline, USEC_INFINITY: none */
 void check_votes_set_phase(Verdict *verdict, CheckVotes *votes, CheckPhase phase, usec_t due);
 void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec); /* its view */
+
+/* unprobed.c */
+/* Call this before CheckVotes.changed_at moves. tally: of the fresh votes. */
+void unprobed_update(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec);
+/* This node becomes master. The time without one does not count. */
+void unprobed_resume(Verdict *verdict, usec_t now_usec);
+usec_t unprobed_duration(const CheckVotes *votes, usec_t now_usec); /* 0: it has a verdict */
 
 /* certificates.c */
 void certificates_configure(CheckVotes *votes, Record *record); /* committed; NULL: none */

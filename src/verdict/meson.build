@@ -8,6 +8,7 @@ room_sources = files(
         'messages.c',
         'rounds.c',
         'status.c',
+        'unprobed.c',
         'verdict.c',
         'view.c',
 )

@@ -115,6 +115,13 @@ void verdict_confirm(Verdict *verdict, const char *check_id, usec_t now_usec) {
         hurry(verdict, votes, now_usec);
 }
 
+void verdict_ask_round(Verdict *verdict, const char *check_id, usec_t now_usec) {
+        CheckVotes *votes = verdict_find(verdict, check_id);
+
+        if (votes)
+                hurry(verdict, votes, now_usec);
+}
+
 static void open_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         usec_t lasts = usec_add(check_timeout(votes->check), verdict->timing.round_slack);
 

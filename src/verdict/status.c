@@ -31,30 +31,6 @@ GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec) {
         return observations;
 }
 
-GArray *verdict_unprobed(const Verdict *verdict) {
-        GArray *list = g_array_new(FALSE, FALSE, sizeof(Unprobed));
-
-        FOREACH (const CheckVotes, votes, verdict->checks)
-                if (votes->unprobed_since > 0)
-                        g_array_append_val(list, ((Unprobed){ votes->check, votes->unprobed_since }));
-        return list;
-}
-
-bool verdict_take_new_unprobed(Verdict *verdict) {
-        bool has_new = verdict->has_new_unprobed;
-
-        verdict->has_new_unprobed = false;
-        return has_new;
-}
-
-bool verdict_is_probed(const Verdict *verdict, const char *check_id, usec_t now_usec) {
-        const CheckVotes *votes = verdict_find(verdict, check_id);
-
-        return votes &&
-               ballot_majority_at(&votes->ballot) >= MAX(check_votes_fresh_after(verdict, votes, now_usec),
-                                                                     vote_instant(verdict->led_since, 0));
-}
-
 /* ---- why ---- */
 
 static void add_round(GPtrArray *rounds, const RoundPast *round, bool open, usec_t now_usec) {
@@ -148,7 +124,7 @@ static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckVie
         usec_t last = MAX(majority_at, MAX(votes->majority_at, began));
 
         view->stale = view->ok + view->not_ok < majority_of(view->total) && last < fresh_after &&
-                      !check_votes_awaits_beat(votes);
+                      !votes->awaits_beat;
         view->stale_for = view->stale ? fresh_after - last : 0;
 }
 
@@ -179,6 +155,7 @@ static CheckView *view_from_votes(
         view->not_ok = tally.not_ok;
         view->abstained = tally.abstained;
         view->detail = ballot_detail(&votes->ballot, fresh_after);
+        view->unprobed_for = unprobed_duration(votes, now_usec);
         fill_stale(verdict, votes, view, now_usec);
         if (with_votes)
                 fill_votes(verdict, votes, view, now_usec);
@@ -279,6 +256,8 @@ void verdict_merge_view(Verdict *verdict, CheckView *view, usec_t now_usec) {
         (void) check_view_free(votes->pushed);
         votes->pushed = view;
         votes->pushed_at = now_usec;
+        votes->unprobed_since =
+                        view->unprobed_for > 0 ? MAX(vote_instant(now_usec, view->unprobed_for), 1) : 0;
 }
 
 void verdict_forget_views(Verdict *verdict, usec_t now_usec) {

@@ -37,6 +37,7 @@ Verdict *verdict_new(const char *node_id, const VerdictTiming *timing) {
 
         verdict->node_id = g_strdup(node_id);
         verdict->timing = *timing;
+        verdict->new_unprobed_since = USEC_INFINITY;
         verdict->voters = g_ptr_array_new_with_free_func(g_free);
         verdict->checks = g_ptr_array_new_with_free_func(check_votes_destroy);
         verdict->queue = g_sequence_new(NULL);
@@ -216,15 +217,14 @@ void verdict_lead(Verdict *verdict, uint64_t term, usec_t now_usec) {
                 return;
 
         /* A lease may be lost and regained within a term. Round numbers must not repeat then. */
-        if (verdict->term != term) {
+        if (verdict->term != term)
                 verdict->n_rounds = 0;
-                FOREACH (CheckVotes, votes, verdict->checks)
-                        votes->unprobed_since = 0; /* a follower sees only its own votes */
-        }
+        verdict_forget_views(verdict, now_usec);
+        if (!verdict->leading)
+                unprobed_resume(verdict, now_usec);
         verdict->leading = true;
         verdict->term = term;
         verdict->led_since = now_usec;
-        verdict_forget_views(verdict, now_usec);
         for (guint i = 0; i < verdict->checks->len; i++) {
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
 
@@ -312,6 +312,15 @@ void verdict_observe(Verdict *verdict, const char *node_id, Observation *observa
         if (answer)
                 check_votes_answer(verdict, votes, (size_t) voter, answer, now_usec);
         check_votes_judge(verdict, votes, now_usec);
+}
+
+void verdict_await_beat(Verdict *verdict, const char *check_id, bool awaits, usec_t now_usec) {
+        CheckVotes *votes = verdict_find(verdict, check_id);
+
+        if (!votes || votes->awaits_beat == awaits)
+                return;
+        votes->awaits_beat = awaits;
+        check_votes_changed(verdict, votes, now_usec);
 }
 
 /* steps */

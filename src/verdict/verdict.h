@@ -66,10 +66,14 @@ void verdict_follow(Verdict *verdict, usec_t now_usec);
 /* Consumes the observation, which is dated now_usec minus its age. node_id: the authenticated sender, or
  * this node. Ignores non-voters and observations made with other probe settings. */
 void verdict_observe(Verdict *verdict, const char *node_id, Observation *observation, usec_t now_usec);
+/* Whether this node finds that the first beat of the check is not due yet. Then it needs no verdict. */
+void verdict_await_beat(Verdict *verdict, const char *check_id, bool awaits, usec_t now_usec);
 /* The transition could not be committed; the check is judged again. */
 void verdict_transition_failed(Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Asks for a round of the check and of its dependencies at once, where none is under way. */
 void verdict_confirm(Verdict *verdict, const char *check_id, usec_t now_usec);
+/* The same for the check alone. */
+void verdict_ask_round(Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Opens and closes the rounds that are due. */
 void verdict_tick(Verdict *verdict, usec_t now_usec);
 /* The new effects (VerdictEffect), in order. The caller frees the array. */
@@ -92,16 +96,28 @@ uint64_t verdict_progress(const Verdict *verdict);
 /* This node's fresh observations with their ages, for a new master. The caller frees the array. */
 GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec);
 
-/* A check that lacks a majority of votes, and not only because nodes are silent. One that is down does not
- * count. */
+/* checks without a verdict; only the master knows them */
+
+/* An enabled check whose committed state lacks a majority of fresh votes, for any reason. */
 typedef struct Unprobed {
         const Check *check;
-        usec_t since;
+        usec_t duration; /* without the time in which there was no master */
+        /* how long the rounds may take, if a majority contradicts the state; otherwise 0 */
+        usec_t to_decide;
 } Unprobed;
-GArray *verdict_unprobed(const Verdict *verdict); /* the caller frees the array */
-bool verdict_take_new_unprobed(Verdict *verdict); /* whether one was added since the last call */
-/* Whether a majority has fresh results from the time of this master. */
-bool verdict_is_probed(const Verdict *verdict, const char *check_id, usec_t now_usec);
+GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec); /* the caller frees the array */
+bool verdict_is_unprobed(const Verdict *verdict, const char *check_id);
+/* The earliest start among those that were added since the last call. USEC_INFINITY: there are none. */
+usec_t verdict_take_new_unprobed(Verdict *verdict);
+uint64_t verdict_n_probed_again(const Verdict *verdict); /* grows whenever one leaves the list */
+/* Why the check, which must exist, has no verdict. At most DETAIL_MAX_BYTES; the caller frees it. */
+char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec_t now_usec);
+/* Whether the node is a voter of the check, and has no fresh vote or abstention. */
+bool verdict_lacks_vote(const Verdict *verdict, const char *check_id, const char *node_id, usec_t now_usec);
+/* Whether a majority has voted for the committed state since then, and since this node became master.
+ * Another master may have had newer votes than the earlier ones. True if the check needs no verdict. */
+bool verdict_is_confirmed(const Verdict *verdict, const char *check_id, usec_t since);
+usec_t verdict_led_since(const Verdict *verdict);
 
 /* The progress of the decision on one check, for `quctl why`. Only the master decides. */
 typedef struct Judgement {

@@ -17,6 +17,7 @@ static const Field check_view_fields[] = {
         FIELD(CheckView, abstained, FIELD_UINT),
         FIELD(CheckView, stale, FIELD_BOOL),
         FIELD(CheckView, stale_for, FIELD_USEC),
+        FIELD(CheckView, unprobed_for, FIELD_USEC),
         FIELD(CheckView, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(CheckView, votes, FIELD_LIST, .object = &vote_type, .max = PEERS_MAX),
 };
@@ -43,6 +44,8 @@ void check_view_age(CheckView *view, usec_t usec) {
 
         if (view->stale)
                 view->stale_for = usec_add(view->stale_for, usec);
+        if (view->unprobed_for > 0)
+                view->unprobed_for = usec_add(view->unprobed_for, usec);
         for (guint i = 0; view->votes && i < view->votes->len; i++) {
                 Vote *vote = g_ptr_array_index(view->votes, i);
 

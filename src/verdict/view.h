@@ -18,7 +18,8 @@ typedef struct CheckView {
         uint64_t abstained;
         bool stale; /* no majority of fresh votes (ok or failed) */
         usec_t stale_for;
-        char *detail; /* of the failing voters and of the abstaining ones, at most DETAIL_MAX_BYTES */
+        usec_t unprobed_for; /* how long it has had no verdict; 0: it has one, or needs none */
+        char *detail;        /* of the failing voters and of the abstaining ones, at most DETAIL_MAX_BYTES */
         /* of Vote in the order of node IDs, each observation with its age; `at` is not filled */
         GPtrArray *votes;
 } CheckView;

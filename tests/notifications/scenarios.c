@@ -129,12 +129,18 @@ static bool is_deciding(const Play *play, const char *name) {
         return g_hash_table_contains(play->deciding, name) && status && status->state == CHECK_UP;
 }
 
-/* The scenario sets the states, so probes abstain. That ends a round and leaves the state. */
+/* The scenario sets the states, so probes abstain. That ends a round and leaves the state. Only a waiting
+ * RECOVERED needs a majority, so a round finds a check up if it is. */
 static void answer_probe(Play *play, const CoreEffect *effect) {
+        const CheckStatus *status = value_object(core_value(play->core), RECORD_STATUS, effect->check->id);
         Observation *observation = observation_new();
 
-        observation->result =
-                        is_deciding(play, effect->check->id) ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
+        if (is_deciding(play, effect->check->id))
+                observation->result = OBSERVATION_FAILED;
+        else if (effect->round > 0 && status && status->state == CHECK_UP)
+                observation->result = OBSERVATION_OK;
+        else
+                observation->result = OBSERVATION_ABSTAINED;
         core_probed(play->core, instant(play), effect->number, observation);
 }
 

@@ -553,10 +553,15 @@ static void test_an_alert_that_fails_says_so(void) {
         g_assert_true(fails(&failure));
         g_assert_false(failure.needs_edit);
 
-        /* what is lost stays to be seen, and the alert works again */
+        /* the next notification does not cover up the DOWN of an open incident */
         fixture_flip_at(&value, "check-0001", CHECK_DOWN, WALL + 9 * SEC);
         (void) fixture_outcome(&value, fixture_summary(value, "oncall", "check-0001").oldest_owed, "webhook",
                         ATTEMPT_DELIVERED, WALL + 10 * SEC);
+        g_assert_true(fails(&failure));
+        g_assert_cmpuint(failure.since, ==, WALL);
+
+        /* what is lost stays to be seen, and the alert works again */
+        fixture_flip(&value, CHECK_UP, WALL + 20 * SEC);
         g_assert_false(fails(&failure));
         g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_failed, ==, 1);
         finish();
@@ -951,6 +956,7 @@ static void test_many_failures_at_once_are_not_all_kept(void) {
                 down = fixture_summary(value, NULL, id).oldest_owed;
                 (void) fixture_outcome(&value, down, "webhook", ATTEMPT_REFUSED, WALL + i * SEC);
         }
+        g_assert_cmpuint(fixture_summary(value, NULL, NULL).n_failed, ==, 40); /* their incidents are open */
         after = value_ref(value);
         for (unsigned i = 0; i < 39; i++) {
                 g_autofree char *id = g_strdup_printf("check-%04u", i);
@@ -959,6 +965,7 @@ static void test_many_failures_at_once_are_not_all_kept(void) {
         }
         change(after);
         fixture_flip_at(&value, "check-0039", CHECK_UP, WALL + 1000 * SEC);
+        fixture_flip_at(&value, "check-0039", CHECK_DOWN, WALL + 2000 * SEC);
         g_assert_cmpuint(fixture_summary(value, NULL, NULL).n_failed, ==, NOTICES_FAILED_KEPT);
         finish();
 }

@@ -126,6 +126,67 @@ static void test_failing_alert(void) {
         expect(WALL + DAY, "ALERT WORKING pager-name");
 }
 
+static void fail_oldest(const char *alert_id, AttemptResult result, usec_t when) {
+        (void) fixture_outcome(
+                        &value, fixture_summary(value, alert_id, NULL).oldest_owed, "webhook", result, when);
+        fixture_notify_with(&value, &rule_timing_default, TERM, when);
+}
+
+static size_t count_pending(void) {
+        return fixture_summary(value, NULL, NULL).n_owed;
+}
+
+/* Both services take each message only at the second attempt, after more than 10 minutes. */
+static void test_alerts_do_not_report_each_other_for_ever(void) {
+        static const char *const alerts[] = { "oncall", "pager" };
+        unsigned n_messages = 0;
+        usec_t when = WALL;
+
+        start(1);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+        fixture_flip(&value, CHECK_DOWN, WALL);
+        for (unsigned i = 0; count_pending() > 0; i++) {
+                g_assert_cmpuint(i, <, 100);
+                if (fixture_summary(value, alerts[i % 2], NULL).n_owed == 0)
+                        continue;
+                fail_oldest(alerts[i % 2], ATTEMPT_RETRY, when += 11 * MINUTE);
+                fail_oldest(alerts[i % 2], ATTEMPT_DELIVERED, when += MINUTE);
+                n_messages++;
+        }
+        g_assert_cmpuint(n_messages, ==, 6); /* each gets DOWN, ALERT FAILING and ALERT WORKING */
+}
+
+static void test_late_queue_is_one_incident(void) {
+        start(3);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+        for (unsigned i = 0; i < 3; i++) {
+                g_autofree char *expected = g_strdup_printf("DOWN name-%u", i);
+
+                flip(i, CHECK_DOWN, WALL + i * MINUTE);
+                expect(WALL + i * MINUTE, expected);
+        }
+        for (unsigned i = 0; i < 3; i++) {
+                fail_oldest("pager", ATTEMPT_RETRY, WALL + DAY);
+                expect(WALL + DAY, i == 0 ? "ALERT FAILING pager-name" : "");
+                fail_oldest("pager", ATTEMPT_DELIVERED, WALL + DAY);
+                expect(WALL + DAY, i == 2 ? "ALERT WORKING pager-name" : "");
+        }
+}
+
+static void test_refused_down_is_reported(void) {
+        start(2);
+        fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+        flip(0, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-0");
+        fail_oldest("pager", ATTEMPT_REFUSED, WALL);
+        flip(1, CHECK_DOWN, WALL + MINUTE);
+        expect(WALL + MINUTE, "DOWN name-1");
+        fail_oldest("pager", ATTEMPT_DELIVERED, WALL + MINUTE);
+        expect(WALL + 10 * MINUTE, "ALERT FAILING pager-name");
+        flip(0, CHECK_UP, WALL + DAY);
+        expect(WALL + DAY, "RECOVERED name-0, ALERT WORKING pager-name");
+}
+
 static void test_failing_alert_is_removed(void) {
         start(1);
         fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
@@ -352,11 +413,30 @@ static void test_skipped_event_is_no_delivery(void) {
         expect(WALL + DAY, "");
 }
 
+/* As if the check was disabled and enabled before its RECOVERED had left. */
+static void end_for_good(void) {
+        Incident *incident = incident_copy(value_incident(value, CHECK));
+
+        incident->phase = INCIDENT_RECOVERED;
+        fixture_put(&value, RECORD_INCIDENT, incident);
+}
+
+static void test_waiting_recovered_keeps_the_incident(void) {
+        start(1);
+        flip(0, CHECK_DOWN, WALL);
+        expect(WALL, "DOWN name-0");
+        flip(0, CHECK_UP, WALL + MINUTE);
+        flip(0, CHECK_DOWN, WALL + 60 * MINUTE);
+        expect(WALL + 60 * MINUTE, "");
+        g_assert_cmpuint(fixture_n(value, RECORD_INCIDENT), ==, 1);
+}
+
 static void test_new_outage_comes_last(void) {
         start(1);
         flip(0, CHECK_DOWN, WALL);
         expect(WALL, "DOWN name-0");
         flip(0, CHECK_UP, WALL + MINUTE);
+        end_for_good();
         flip(0, CHECK_DOWN, WALL + 11 * MINUTE);
         expect(WALL + 11 * MINUTE, "RECOVERED name-0, DOWN name-0");
         g_assert_true(g_regex_match_simple(
@@ -523,6 +603,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/conflict", test_conflict);
         g_test_add_func("/alerts/notifier/corrected-pager", test_corrected_pager);
         g_test_add_func("/alerts/notifier/skipped-event", test_skipped_event_is_no_delivery);
+        g_test_add_func("/alerts/notifier/no-loop-of-alerts", test_alerts_do_not_report_each_other_for_ever);
+        g_test_add_func("/alerts/notifier/late-queue", test_late_queue_is_one_incident);
+        g_test_add_func("/alerts/notifier/refused-down", test_refused_down_is_reported);
+        g_test_add_func("/alerts/notifier/waiting-recovered", test_waiting_recovered_keeps_the_incident);
         g_test_add_func("/alerts/notifier/new-outage-comes-last", test_new_outage_comes_last);
         g_test_add_func("/alerts/notifier/late-refusal", test_refusal_committed_by_the_next_master);
         g_test_add_func("/notifier/failing-alert-is-removed", test_failing_alert_is_removed);

@@ -30,6 +30,8 @@ static void note_answer(ChangeOutcome outcome, const char *text) {
 static void send(const Host *from, const CoreEffect *effect) {
         Host *to = &cluster.hosts[effect->node[strlen("id-")] - '0'];
 
+        if (from->is_cut_from[to - cluster.hosts] || to->is_cut_from[from - cluster.hosts])
+                return;
         if (to->core && !to->is_cut_off && !from->is_cut_off)
                 g_assert_cmpint(core_receive(to->core, cluster_now(), from->id, effect->method,
                                                 effect->params, strlen(effect->params), NULL),

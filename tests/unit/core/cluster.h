@@ -16,6 +16,7 @@ typedef struct Host {
         char *kept;
         bool is_prepared, is_announced; /* for a shutdown */
         bool is_cut_off;                /* from the other nodes */
+        bool is_cut_from[6];            /* one other node, both ways */
         bool probes_fail;
         const char *failing; /* the name of one check whose probes fail */
         bool disk_is_full, disk_hangs;

@@ -293,61 +293,6 @@ static void test_heartbeat_liar(void) {
         cluster_end();
 }
 
-/* ---- checks that cannot be probed ---- */
-
-static void begin_with_check(const char *more) {
-        g_autofree char *body =
-                        g_strdup_printf("{'id':'web','name':'web','type':'tcp','target':'x:1'%s}", more);
-
-        cluster_begin(3);
-        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
-        assert_mails(2 * MINUTE, "UP web");
-}
-
-static void test_cannot_probe(void) {
-        _cleanup_(check_view_freep) CheckView *view = NULL;
-
-        begin_with_check("");
-        cluster.hosts[1].cannot_probe = true;
-        assert_mails(12 * MINUTE, "");
-        cluster.hosts[2].cannot_probe = true;
-        assert_mails(9 * MINUTE, "");
-        view = verdict_view(core_verdict(cluster.hosts[0].core), "web", /* with_votes= */ false,
-                        cluster_now().boottime);
-        g_assert_true(view->stale && view->stale_for > 6 * MINUTE && view->stale_for <= 9 * MINUTE);
-        assert_mails(2 * MINUTE, "CANNOT PROBE web");
-        g_assert_nonnull(strstr(first_mail()->body, "2 abstain: no plug-in"));
-        host_stop(0);
-        assert_mails(12 * MINUTE, "DOWN a"); /* the new master neither repeats nor ends it */
-        cluster.hosts[1].cannot_probe = cluster.hosts[2].cannot_probe = false;
-        assert_mails(MINUTE, "PROBED AGAIN web");
-        cluster_end();
-}
-
-static void test_cannot_probe_on_one_node(void) {
-        begin_with_check(",'nodes':['c']");
-        host_stop(2);
-        assert_mails(13 * MINUTE, "DOWN c"); /* that says it all */
-        cluster.hosts[2].cannot_probe = true;
-        host_start(2);
-        assert_mails(12 * MINUTE, "RECOVERED c; CANNOT PROBE web");
-        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
-        cluster_play(12 * MINUTE);
-        g_assert_cmpuint(cluster.mails->len, ==, 3);
-        g_assert_cmpstr(((const Message *) cluster.mails->pdata[2])->subject, ==, "UNWATCHED web");
-        cluster_end();
-}
-
-/* PROBED AGAIN would read like the end of the outage. */
-static void test_cannot_probe_while_down(void) {
-        begin_with_check(",'nodes':['c']");
-        cluster.hosts[2].probes_fail = true;
-        assert_mails(MINUTE, "DOWN web");
-        cluster.hosts[2].cannot_probe = true;
-        assert_mails(12 * MINUTE, "");
-        cluster_end();
-}
-
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/self-watch/dead-master", test_dead_master);
@@ -368,8 +313,5 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/self-watch/shutdown-without-master", test_shutdown_without_master);
         g_test_add_func("/core/self-watch/heartbeat", test_heartbeat);
         g_test_add_func("/core/self-watch/heartbeat-liar", test_heartbeat_liar);
-        g_test_add_func("/core/self-watch/cannot-probe", test_cannot_probe);
-        g_test_add_func("/core/self-watch/cannot-probe-on-one-node", test_cannot_probe_on_one_node);
-        g_test_add_func("/core/self-watch/cannot-probe-while-down", test_cannot_probe_while_down);
         return g_test_run();
 }

@@ -125,20 +125,20 @@ static void test_unprobed_and_the_lease(void) {
         sim_init(&sim, 3, I, CHECK_UP, silence);
         verdict_lead(sim.verdict, 100, sim.now);
         sim_vote(&sim, 0, OBSERVATION_ABSTAINED, "no route", 0);
-        before = verdict_unprobed(sim.verdict);
+        before = verdict_unprobed(sim.verdict, sim.now += SEC);
         g_assert_cmpuint(before->len, ==, 1);
         id = g_array_index(before, Unprobed, 0).check->id;
 
         verdict_follow(sim.verdict, sim.now);
         verdict_lead(sim.verdict, 100, sim.now += SEC);
-        after = verdict_unprobed(sim.verdict);
+        after = verdict_unprobed(sim.verdict, sim.now);
         g_assert_cmpmem(before->data, sizeof(Unprobed), after->data, after->len * sizeof(Unprobed));
 
         sim_vote(&sim, 1, OBSERVATION_OK, "", 0);
         sim_vote(&sim, 2, OBSERVATION_OK, "", 0);
-        g_assert_true(verdict_is_probed(sim.verdict, id, sim.now));
+        g_assert_true(verdict_is_confirmed(sim.verdict, id, /* since= */ 0));
         verdict_lead(sim.verdict, 102, sim.now += SEC); /* another master may have had newer votes */
-        g_assert_false(verdict_is_probed(sim.verdict, id, sim.now));
+        g_assert_false(verdict_is_confirmed(sim.verdict, id, /* since= */ 0));
         sim_done(&sim);
 }
 

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/causes.h"
+
+#include "verdict/ballot.h"
+
+#define LOOK_AGAIN_USEC USEC_PER_MINUTE /* a voter that votes again causes no pass by itself */
+
+/* A node that has just returned needs a moment for its first probes, so its outage still explains. */
+static bool knows_outage(const Holds *holds, const Alert *alert, const char *node_id, bool is_silent) {
+        const Incident *incident = value_incident(holds->value, node_id);
+        const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
+        const Notice *down = sent ? value_object(holds->value, RECORD_NOTICE, sent->notice_id) : NULL;
+
+        if (!sent || (down && !notice_may_be_known(down)))
+                return false;
+        if (incident->phase == INCIDENT_OPEN)
+                return is_silent && sent->knows;
+        return incident->phase == INCIDENT_UP && (sent->knows || sent->again) &&
+               holds->now < usec_add(incident->transition->when, holds->timing->grace);
+}
+
+bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check, usec_t now_usec) {
+        size_t n_voters = 0, n_known = 0;
+
+        for (size_t i = 0; i < value_n_voters(holds->value); i++) {
+                const char *node_id = value_voter(holds->value, i);
+
+                if (!peer_is_among(value_peer(holds->value, node_id), check->nodes))
+                        continue;
+                n_voters++;
+                n_known += knows_outage(holds, alert, node_id,
+                                verdict_lacks_vote(holds->verdict, check->id, node_id, now_usec));
+        }
+        if (n_known == 0 || n_voters - n_known >= majority_of(n_voters))
+                return false;
+        (void) holds_before(holds, usec_add(holds->now, MIN(LOOK_AGAIN_USEC, holds->timing->grace)));
+        return true;
+}

@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "verdict/check-votes.h"
+
+#include "base/limits.h"
+#include "base/text.h"
+
+/* Which checks have no verdict, since when, and why.
+ *
+ * A check has a verdict while a majority of its voters has fresh votes for its committed state. Everything
+ * else counts as none: abstentions, missing votes, a tie, no voters, and rounds that never decide.
+ *
+ * Only the master can know this. It pushes the duration with the views, so that the next master continues
+ * to count. */
+
+static bool has_verdict(const CheckVotes *votes, const Tally *tally) {
+        CheckState state = check_votes_state(votes);
+
+        return state != CHECK_UNKNOWN && tally_majority(tally) == state;
+}
+
+static bool needs_verdict(const CheckVotes *votes) {
+        return !votes->check->disabled && !votes->awaits_beat;
+}
+
+/* A vote stays fresh for several intervals. If the majority has just become stale, the verdict has been
+ * missing since the next vote was due. */
+static usec_t find_start(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        usec_t agreed_at = ballot_agreed_at(&votes->ballot, check_votes_state(votes));
+        usec_t now = vote_instant(now_usec, 0);
+
+        if (agreed_at < check_votes_fresh_after(verdict, votes, votes->changed_at))
+                return now;
+        return CLAMP(agreed_at + check_interval(votes->check), vote_instant(verdict->led_since, 0), now);
+}
+
+void unprobed_update(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {
+        if (!verdict->leading)
+                return;
+
+        if (has_verdict(votes, tally) || !needs_verdict(votes)) {
+                verdict->n_probed_again += votes->unprobed_since > 0;
+                votes->unprobed_since = 0;
+        } else if (votes->unprobed_since == 0) {
+                votes->unprobed_since = find_start(verdict, votes, now_usec);
+                verdict->new_unprobed_since = MIN(verdict->new_unprobed_since, votes->unprobed_since);
+        }
+}
+
+void unprobed_resume(Verdict *verdict, usec_t now_usec) {
+        usec_t gap = usec_sub(now_usec, verdict->no_master_since);
+
+        FOREACH (CheckVotes, votes, verdict->checks)
+                if (votes->unprobed_since > 0)
+                        votes->unprobed_since = MIN(votes->unprobed_since + gap, vote_instant(now_usec, 0));
+}
+
+usec_t unprobed_duration(const CheckVotes *votes, usec_t now_usec) {
+        return votes->unprobed_since > 0 ? usec_sub(vote_instant(now_usec, 0), votes->unprobed_since) + 1
+                                         : 0;
+}
+
+/* A majority sees another state, so the rounds are about to give a verdict. */
+static usec_t time_to_decide(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        Tally tally = ballot_tally(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
+        usec_t round = verdict->timing.confirm_delay + check_timeout(votes->check) +
+                       verdict->timing.round_slack;
+
+        return tally_majority(&tally) == CHECK_UNKNOWN ? 0 : (ROUNDS_NEEDED + 1) * round;
+}
+
+GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec) {
+        GArray *list = g_array_new(FALSE, FALSE, sizeof(Unprobed));
+
+        FOREACH (const CheckVotes, votes, verdict->checks)
+                if (votes->unprobed_since > 0)
+                        g_array_append_val(
+                                        list, ((Unprobed){ votes->check, unprobed_duration(votes, now_usec),
+                                                              time_to_decide(verdict, votes, now_usec) }));
+        return list;
+}
+
+usec_t verdict_led_since(const Verdict *verdict) {
+        return verdict->led_since;
+}
+
+usec_t verdict_take_new_unprobed(Verdict *verdict) {
+        usec_t since = verdict->new_unprobed_since;
+
+        verdict->new_unprobed_since = USEC_INFINITY;
+        return since == USEC_INFINITY ? since : usec_sub(since, VOTE_EPOCH_USEC);
+}
+
+uint64_t verdict_n_probed_again(const Verdict *verdict) {
+        return verdict->n_probed_again;
+}
+
+bool verdict_is_unprobed(const Verdict *verdict, const char *check_id) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        return votes && votes->unprobed_since > 0;
+}
+
+bool verdict_is_confirmed(const Verdict *verdict, const char *check_id, usec_t since) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        if (!votes || votes->unprobed_since > 0)
+                return false;
+        return !needs_verdict(votes) || ballot_agreed_at(&votes->ballot, check_votes_state(votes)) >=
+                                                        vote_instant(MAX(since, verdict->led_since), 0);
+}
+
+static bool lacks_vote(const CheckVotes *votes, size_t voter, usec_t fresh_after) {
+        return !votes->ballot.slots[voter].excluded && !ballot_is_fresh(&votes->ballot, voter, fresh_after);
+}
+
+bool verdict_lacks_vote(const Verdict *verdict, const char *check_id, const char *node_id, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        int voter = verdict_voter(verdict, node_id);
+
+        return votes && voter >= 0 &&
+               lacks_vote(votes, (size_t) voter, check_votes_fresh_after(verdict, votes, now_usec));
+}
+
+static GString *begin_part(GString *text) {
+        return text->len > 0 ? g_string_append(text, "; ") : text;
+}
+
+char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec_t now_usec) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+        usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
+        Tally tally = ballot_tally(&votes->ballot, fresh_after);
+        g_autofree char *detail = ballot_detail(&votes->ballot, fresh_after);
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        for (size_t i = 0; i < votes->ballot.n; i++)
+                if (lacks_vote(votes, i, fresh_after))
+                        g_string_append_printf(text, "%s%s", text->len == 0 ? "no vote from " : ", ",
+                                        value_node_name(verdict->value,
+                                                        g_ptr_array_index(verdict->voters, i)));
+        if (text->len > 0)
+                g_string_append_printf(text, " reaches the master %s",
+                                value_node_name(verdict->value, verdict->node_id));
+        if (tally.not_ok > 0 && tally_majority(&tally) == CHECK_UNKNOWN)
+                g_string_append_printf(
+                                begin_part(text), "no majority: %zu up, %zu down", tally.ok, tally.not_ok);
+        else if (tally_majority(&tally) != CHECK_UNKNOWN)
+                g_string_append_printf(begin_part(text), "seen %s, but no round confirms that",
+                                check_state_to_string(tally_majority(&tally)));
+        if (*detail)
+                g_string_append(begin_part(text), detail);
+        return text_clean(text->str, DETAIL_MAX_BYTES);
+}

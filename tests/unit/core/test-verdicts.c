@@ -1,0 +1,292 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What people are sent when a check gets no verdict, with the real durations. */
+
+#include <string.h>
+
+#include "cluster.h"
+
+static void add_check(const char *fields) {
+        g_autofree char *body = g_strdup_printf("{'id':'web','name':'web',%s}", fields);
+
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL, body));
+}
+
+static void begin_with_check(const char *more) {
+        g_autofree char *fields = g_strconcat("'type':'tcp','target':'x:1'", more, NULL);
+
+        cluster_begin(3);
+        add_check(fields);
+        assert_mails(2 * MINUTE, "UP web");
+}
+
+static CheckView *view_on(unsigned host) {
+        return verdict_view(core_verdict(cluster.hosts[host].core), "web", /* with_votes= */ false,
+                        cluster_now().boottime);
+}
+
+static void set_failing(bool fails) {
+        for (unsigned i = 0; i < 3; i++)
+                cluster.hosts[i].probes_fail = fails;
+}
+
+static void set_abstaining(bool abstains) {
+        for (unsigned i = 0; i < 3; i++)
+                cluster.hosts[i].cannot_probe = abstains;
+}
+
+/* ---- CANNOT PROBE ---- */
+
+static void test_abstentions(void) {
+        _cleanup_(check_view_freep) CheckView *view = NULL;
+
+        begin_with_check("");
+        cluster.hosts[1].cannot_probe = true;
+        assert_mails(12 * MINUTE, "");
+        cluster.hosts[2].cannot_probe = true;
+        assert_mails(9 * MINUTE, "");
+        view = view_on(0);
+        g_assert_true(view->stale && view->stale_for > 6 * MINUTE && view->stale_for <= 9 * MINUTE);
+        assert_mails(2 * MINUTE, "CANNOT PROBE web");
+        assert_mail_says(0, "2 abstain: no plug-in");
+        host_stop(0);
+        assert_mails(12 * MINUTE, "DOWN a"); /* the new master neither repeats nor ends it */
+        set_abstaining(false);
+        assert_mails(MINUTE, "PROBED AGAIN web");
+        cluster_end();
+}
+
+static void test_dead_voter(void) {
+        begin_with_check(",'nodes':['c']");
+        host_stop(2);
+        assert_mails(13 * MINUTE, "DOWN c"); /* that says it all */
+        host_start(2);
+        assert_mails(5 * MINUTE, "RECOVERED c");
+        host_stop(2);
+        assert_mails(13 * MINUTE, "DOWN c");
+        cluster.hosts[2].cannot_probe = true;
+        host_start(2);
+        assert_mails(12 * MINUTE, "CANNOT PROBE web; RECOVERED c");
+        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
+        cluster_play(12 * MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 3);
+        g_assert_cmpstr(((const Message *) cluster.mails->pdata[2])->subject, ==, "UNWATCHED web");
+        cluster_end();
+}
+
+static void test_dead_voter_of_which_the_alert_knows_nothing(void) {
+        begin_with_check(",'nodes':['c']");
+        assert_done(cluster_change(CHANGE_EDIT, "check", "c", "{'suppress_alert_ids':['ops']}"));
+        host_stop(2);
+        assert_mails(10 * MINUTE - 10 * SEC, "");
+        assert_mails(MINUTE, "CANNOT PROBE web");
+        assert_mail_says(0, "no vote from c reaches the master a");
+        cluster_end();
+}
+
+/* The other two could decide, so the dead node is not the whole cause. */
+static void test_tie(void) {
+        begin_with_check("");
+        host_stop(2);
+        cluster.hosts[1].probes_fail = true;
+        assert_mails(9 * MINUTE, "DOWN c");
+        assert_mails(3 * MINUTE, "CANNOT PROBE web");
+        assert_mail_says(0, "no majority: 1 up, 1 down; status 404");
+        cluster_end();
+}
+
+static void test_never_decided(void) {
+        cluster_begin(2);
+        cluster.hosts[1].probes_fail = true;
+        add_check("'type':'tcp','target':'x:1'");
+        assert_mails(9 * MINUTE, "");
+        assert_mails(2 * MINUTE, "CANNOT PROBE web");
+        cluster_end();
+}
+
+static void test_cut_link(void) {
+        _cleanup_(check_view_freep) CheckView *view = NULL;
+
+        begin_with_check(",'nodes':['b']");
+        cluster.hosts[1].is_cut_from[0] = true;
+        set_failing(true);
+        assert_mails(9 * MINUTE, "");
+        view = view_on(1);
+        g_assert_true(view->stale && !view->live);
+        cluster_play(3 * MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 2); /* the check of the node has no majority either */
+        assert_mail_says(0, "no vote from b reaches the master a\nx:1");
+
+        cluster.hosts[1].is_cut_from[0] = false;
+        cluster_play(MINUTE);
+        g_assert_cmpint(cluster_state("web"), ==, CHECK_DOWN);
+        (void) check_view_free(view);
+        view = view_on(1);
+        g_assert_true(!view->stale && view->live);
+        cluster_end();
+}
+
+static void test_removed_voter(void) {
+        begin_with_check(",'nodes':['c']");
+        set_failing(true);
+        assert_mails(MINUTE, "DOWN web");
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "id-2", NULL));
+        host_stop(2);
+        assert_mails(11 * MINUTE, "CANNOT PROBE web");
+        assert_mail_says(0, "none of its nodes is in the cluster");
+        cluster_end();
+}
+
+/* PROBED AGAIN must not read like the end of the outage. */
+static void test_while_down(void) {
+        begin_with_check("");
+        set_failing(true);
+        assert_mails(MINUTE, "DOWN web");
+        set_abstaining(true);
+        assert_mails(11 * MINUTE, "CANNOT PROBE web");
+        assert_mail_says(0, "still counts as down");
+        set_abstaining(false);
+        assert_mails(MINUTE, "PROBED AGAIN web");
+        assert_mail_says(0, "still counts as down");
+        cluster_end();
+}
+
+static void test_long_interval(void) {
+        begin_with_check(",'interval':'10m'");
+        set_abstaining(true);
+        assert_mails(19 * MINUTE, "");
+        assert_mails(12 * MINUTE, "CANNOT PROBE web");
+        cluster_end();
+}
+
+static void test_changes_of_master(void) {
+        begin_with_check("");
+        set_abstaining(true);
+        for (unsigned i = 0; i < 3; i++) {
+                host_stop(0);
+                assert_mails(20 * SEC, "");
+                host_start(0);
+                assert_mails(160 * SEC, "");
+                g_assert_true(core_is_master(cluster.hosts[0].core, cluster_now()));
+        }
+        assert_mails(2 * MINUTE, "CANNOT PROBE web");
+        cluster_end();
+}
+
+static void test_window(void) {
+        begin_with_check("");
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['web'],'duration':'15m'}"));
+        set_abstaining(true);
+        assert_mails(16 * MINUTE, "");
+        assert_mails(2 * MINUTE, "CANNOT PROBE web");
+        cluster_end();
+}
+
+/* The master is no voter, so no vote of its own tells it when the beat is due. */
+static void test_first_beat(void) {
+        cluster_begin(3);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "c", "{'suppress_alert_ids':['ops']}"));
+        add_check("'type':'beat','every':'20m','grace':'1m','nodes':['c']");
+        assert_mails(15 * MINUTE, "");
+        host_stop(2);
+        assert_mails(15 * MINUTE, "");
+        assert_mails(2 * MINUTE, "CANNOT PROBE web");
+        cluster_end();
+}
+
+/* ---- a RECOVERED that waits ---- */
+
+static void hold_recovered(void) {
+        begin_with_check("");
+        set_failing(true);
+        assert_mails(MINUTE, "DOWN web");
+        set_failing(false);
+        assert_mails(MINUTE, "RECOVERED web");
+        set_failing(true);
+        assert_mails(MINUTE, "DOWN web");
+        set_failing(false);
+        assert_mails(MINUTE, "");
+        g_assert_cmpint(cluster_state("web"), ==, CHECK_UP);
+}
+
+static void pass_without(unsigned first_host, usec_t gap) {
+        for (unsigned i = first_host; i < 3; i++)
+                host_stop(i);
+        cluster_play(gap);
+        for (unsigned i = first_host; i < 3; i++)
+                host_start(i);
+}
+
+static void test_gap_is_not_time_up(void) {
+        for (unsigned n_left = 0; n_left <= 1; n_left++) {
+                hold_recovered();
+                pass_without(n_left, 4 * MINUTE);
+                assert_mails(10 * MINUTE - 10 * SEC, "");
+                assert_mails(MINUTE, "RECOVERED web");
+                cluster_end();
+        }
+}
+
+static void test_down_after_a_gap(void) {
+        hold_recovered();
+        set_failing(true);
+        pass_without(1, USEC_PER_HOUR);
+        assert_mails(15 * MINUTE, "QUORUM a");
+        set_failing(false);
+        assert_mails(11 * MINUTE, "RECOVERED web");
+        cluster_end();
+}
+
+static void test_failover_is_no_gap(void) {
+        hold_recovered();
+        assert_mails(5 * MINUTE, "");
+        host_stop(0);
+        assert_mails(30 * SEC, "");
+        host_start(0);
+        assert_mails(4 * MINUTE, "RECOVERED web");
+        cluster_end();
+}
+
+/* The check went down after its last scheduled probes. */
+static void test_round_confirms(void) {
+        const Incident *incident;
+
+        hold_recovered();
+        incident = value_incident(cluster_value(), "web");
+        assert_mails(incident->transition->when + 10 * MINUTE - cluster_now().realtime - SEC / 100, "");
+        set_failing(true);
+        assert_mails(5 * MINUTE, "");
+        g_assert_cmpint(cluster_state("web"), ==, CHECK_DOWN);
+        cluster_end();
+}
+
+static void test_round_without_majority(void) {
+        hold_recovered();
+        set_abstaining(true);
+        assert_mails(12 * MINUTE, "CANNOT PROBE web");
+        set_abstaining(false);
+        assert_mails(MINUTE, "RECOVERED web, PROBED AGAIN web");
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/core/verdicts/abstentions", test_abstentions);
+        g_test_add_func("/core/verdicts/dead-voter", test_dead_voter);
+        g_test_add_func("/core/verdicts/unreported-voter", test_dead_voter_of_which_the_alert_knows_nothing);
+        g_test_add_func("/core/verdicts/tie", test_tie);
+        g_test_add_func("/core/verdicts/never-decided", test_never_decided);
+        g_test_add_func("/core/verdicts/cut-link", test_cut_link);
+        g_test_add_func("/core/verdicts/removed-voter", test_removed_voter);
+        g_test_add_func("/core/verdicts/while-down", test_while_down);
+        g_test_add_func("/core/verdicts/long-interval", test_long_interval);
+        g_test_add_func("/core/verdicts/changes-of-master", test_changes_of_master);
+        g_test_add_func("/core/verdicts/window", test_window);
+        g_test_add_func("/core/verdicts/first-beat", test_first_beat);
+        g_test_add_func("/core/verdicts/gap-is-not-time-up", test_gap_is_not_time_up);
+        g_test_add_func("/core/verdicts/down-after-a-gap", test_down_after_a_gap);
+        g_test_add_func("/core/verdicts/failover-is-no-gap", test_failover_is_no_gap);
+        g_test_add_func("/core/verdicts/round-confirms", test_round_confirms);
+        g_test_add_func("/core/verdicts/round-without-majority", test_round_without_majority);
+        return g_test_run();
+}
