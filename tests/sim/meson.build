@@ -2,6 +2,7 @@
 quptime_sim = executable(
         'quptime-sim',
         files(
+                'blind-spots.c',
                 'clocks.c',
                 'disk.c',
                 'editors.c',
@@ -14,11 +15,14 @@ quptime_sim = executable(
                 'on-call.c',
                 'operators.c',
                 'oracle-end.c',
+                'oracle-failures.c',
                 'oracle-holds.c',
                 'oracle-inboxes.c',
                 'oracle-notices.c',
                 'oracle-protocol.c',
+                'oracle-recoveries.c',
                 'oracle-rules.c',
+                'oracle-silence.c',
                 'oracle-verdicts.c',
                 'oracle-work.c',
                 'oracle.c',

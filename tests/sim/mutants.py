@@ -199,9 +199,32 @@ MUTANTS = {
     "a late failure is certain": (
         "consensus/batch.c", "more = change_find_doubts(value, delta, c->memory.term);", ";"),
     "abstentions are never reported": (
-        "verdict/check-votes.c", "votes->unprobed_since = now_usec;", ";"),
+        "verdict/unprobed.c", "votes->unprobed_since = find_start(verdict, votes, now_usec);", ";"),
+    "missing votes are never reported": (
+        "verdict/unprobed.c", "has_verdict(votes, tally) || !needs_verdict(votes)",
+        "has_verdict(votes, tally) || !needs_verdict(votes) || tally->ok + tally->not_ok + tally->abstained < tally->n"),
+    "a tie is a verdict": (
+        "verdict/unprobed.c", "tally_majority(tally) == state", "tally->ok + tally->not_ok >= majority_of(tally->n)"),
+    "a check that is down needs no verdict": (
+        "verdict/unprobed.c", "!votes->awaits_beat", "!votes->awaits_beat && check_votes_state(votes) != CHECK_DOWN"),
+    "every alert knows the cause": (
+        "alerts/causes.c", "n_known == 0 || n_voters - n_known >= majority_of(n_voters)", "false"),
+    "no alert knows the cause": (
+        "alerts/causes.c", "n_known == 0 || n_voters - n_known >= majority_of(n_voters)", "true"),
     "CANNOT PROBE has no end": (
-        "alerts/incidents.c", "verdict_is_probed(holds->verdict, check->id, now_usec)", "false"),
+        "alerts/incidents.c", "holds_is_confirmed(holds, check, 0)", "false"),
+    "a held RECOVERED is not confirmed": (
+        "alerts/notifier.c", "result.held_until > 0 && check", "false && check"),
+    "time without a master is time up": (
+        "alerts/incidents.c", "incident->resumed = to;", ";"),
+    "a new outage sends the waiting RECOVERED": (
+        "alerts/incidents.c", "return incident_is_known(incident) ||", "return false ||"),
+    "alerts report each other": (
+        "alerts/alerts.c", "!notice_is_only_about_alerts(notice)", "true"),
+    "each late notification is reported": (
+        "alerts/incidents.c", "&& !is_late", ""),
+    "the next message covers up a refused DOWN": (
+        "alerts/alerts.c", "!notice_begins_open_incident(value, notice)", "true"),
     "a failing alert is reported at once": (
         "alerts/incidents.c", "holds->timing->alert_failing", "0"),
     "EXPIRING again and again": (

@@ -118,6 +118,7 @@ static bool is_still_true(const Value *value, const NoticeItem *item) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, id);
         const Certificate *certificate = value_object(value, RECORD_CERTIFICATE, id);
         const Alert *alert = value_object(value, RECORD_ALERT, id);
+        const Incident *incident = value_object(value, RECORD_INCIDENT, item->incident);
 
         if (item->event == NOTICE_EXPIRING)
                 return certificate && certificate->expires <= item->until;
@@ -125,7 +126,12 @@ static bool is_still_true(const Value *value, const NoticeItem *item) {
                 return oracle_n_voters(value, value_object(value, RECORD_CHECK, id)) == 0;
         if (item->event == NOTICE_ALERT_FAILING)
                 return alert && alert_failure(value, alert, &(AlertFailure){});
-        return status && status->state == CHECK_DOWN && strcmp(status->incident, item->incident) == 0;
+        if (!status || g_strcmp0(status->incident, item->incident) != 0)
+                return false;
+        /* Without a voter, nothing can confirm a RECOVERED that has waited. */
+        if (status->state == CHECK_UP && oracle_n_voters(value, value_object(value, RECORD_CHECK, id)) == 0)
+                return incident && (incident->reopened || incident->resumed > 0 || incident->ack_until > 0);
+        return status->state == CHECK_DOWN;
 }
 
 char *inboxes_why_not_complete(Sim *sim) {

@@ -2,7 +2,7 @@
 
 /* The notification rules (docs/notifications.md), written a second time: which notifications the master may
  * make, and which it must make. This file follows outages and what each alert knows by itself. From an
- * Incident record it reads only the end of the acknowledgement. */
+ * Incident record it reads only the end of the acknowledgement, and of the last time without a master. */
 
 #include <string.h>
 
@@ -29,6 +29,7 @@ typedef struct Outage {
         char *id, *check_id;
         enum { OUTAGE_DOWN, OUTAGE_UP, OUTAGE_OVER } phase;
         usec_t since, up_at, ack_until;
+        usec_t resumed;      /* the time up counts from here, if that is later than up_at */
         usec_t committed_at; /* true time */
         bool reopened;
         GPtrArray *pairs;
@@ -66,13 +67,29 @@ static Outage *find_outage(const Sim *sim, const char *id) {
         return found;
 }
 
+/* How long the check must have been up before RECOVERED. */
+static usec_t recovery_wait(const Moment *at, const Outage *outage, const Check *check) {
+        if (outage->reopened)
+                return at->rules->calm;
+        return at->now < outage->ack_until || moment_in_window(at, check, 0) ? at->rules->grace : 0;
+}
+
 static bool has_recovered(const Moment *at, const Outage *outage, const Check *check) {
+        usec_t wait;
+
         if (outage->phase != OUTAGE_UP)
                 return outage->phase == OUTAGE_OVER;
-        if (outage->reopened)
-                return !moment_is_within(at, outage->up_at, at->rules->calm);
-        return (at->now >= outage->ack_until && !moment_in_window(at, check, 0)) ||
-               !moment_is_within(at, outage->up_at, at->rules->grace);
+        wait = recovery_wait(at, outage, check);
+        return wait == 0 || !moment_is_within(at, MAX(outage->up_at, outage->resumed), wait);
+}
+
+/* A RECOVERED that has waited is due only once the votes have arrived. */
+static bool lacks_votes(const Moment *at, const Outage *outage, const Check *check, usec_t boottime) {
+        usec_t wait = outage->phase == OUTAGE_UP ? recovery_wait(at, outage, check) : 0;
+        usec_t ago = usec_sub(at->now, MAX(outage->up_at, outage->resumed) + wait);
+
+        return outage->phase == OUTAGE_UP && (wait > 0 || outage->resumed > 0) &&
+               !verdict_is_confirmed(at->verdict, check->id, usec_sub(boottime, ago));
 }
 
 /* How many reminders are planned within this time after a DOWN. The last time of the list repeats. */
@@ -113,15 +130,20 @@ static const char *against_down(Sim *sim, const Moment *at, const Outage *outage
         return moment_hold(at, check, alert, outage->since);
 }
 
-static const char *against_end(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
-                NoticeEvent event) {
+static const char *against_end(Sim *sim, const Moment *at, const Outage *outage, const Pair *pair,
+                const Check *check, NoticeEvent event) {
         const Notice *down = value_object(at->value, RECORD_NOTICE, pair->down->id);
 
         if (down && pair->is_down_alone && oracle_is_refused(down, /* for_certain= */ true))
                 return "its DOWN was refused";
         if (event == NOTICE_CLOSED && outage->phase != OUTAGE_OVER)
                 return "the check is still watched";
-        return has_recovered(at, outage, check) ? NULL : "the check has not been up for long enough";
+        if (!has_recovered(at, outage, check))
+                return "the check has not been up for long enough";
+        if (outage->phase != OUTAGE_UP || recovery_wait(at, outage, check) == 0)
+                return NULL;
+        return recoveries_objection(
+                        sim, at, check, outage->up_at - WALL_USEC, recovery_wait(at, outage, check));
 }
 
 const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item) {
@@ -162,7 +184,7 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
                 return needs_reminder(at, outage, pair, check, alert) ? NULL : "none is due";
         if (item->event == NOTICE_ACKNOWLEDGED)
                 return item->until > 0 && item->until == pair->ack_told ? "the alert knows already" : NULL;
-        return against_end(at, outage, pair, check, item->event);
+        return against_end(sim, at, outage, pair, check, item->event);
 }
 
 /* ---- commits ---- */
@@ -196,6 +218,23 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
         }
 }
 
+/* An incident continues within the calm time, and for as long as a RECOVERED has not been made. */
+static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status) {
+        usec_t calm_at = MAX(outage->up_at, outage->resumed) + sim->rules.calm;
+        bool may_reopen = status->since < calm_at;
+        bool must_reopen = WALL_USEC + sim->now + sim->skew < calm_at && sim->skew < USEC_PER_MINUTE;
+
+        FOREACH (const Pair, pair, outage->pairs) {
+                may_reopen |= pair->knows;
+                must_reopen |= pair->knows && !pair->may_forget;
+        }
+        outage->reopened = g_strcmp0(status->incident, outage->id) == 0;
+        outage->phase = outage->reopened ? OUTAGE_DOWN : OUTAGE_OVER;
+        if (outage->reopened ? !may_reopen : must_reopen)
+                sim_fail(sim, "%s %s", outage->id,
+                                outage->reopened ? "reopens too late" : "does not reopen");
+}
+
 static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
         const CheckStatus *status = value_object(after, RECORD_STATUS, outage->check_id);
         const Incident *incident = value_object(after, RECORD_INCIDENT, outage->id);
@@ -207,22 +246,17 @@ static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
                 outage->phase = OUTAGE_UP;
                 outage->up_at = status->since;
         } else if (outage->phase == OUTAGE_UP && status->state == CHECK_DOWN) {
-                usec_t calm_at = outage->up_at + sim->rules.calm;
-
-                outage->reopened = g_strcmp0(status->incident, outage->id) == 0;
-                outage->phase = outage->reopened ? OUTAGE_DOWN : OUTAGE_OVER;
-                if (outage->reopened ? status->since >= calm_at
-                                     : WALL_USEC + sim->now + sim->skew < calm_at &&
-                                                                sim->skew < USEC_PER_MINUTE)
-                        sim_fail(sim, "%s %s", outage->id,
-                                        outage->reopened ? "reopens too late" : "does not reopen");
+                goes_down_again(sim, outage, status);
         }
+        outage->resumed = incident && outage->phase == OUTAGE_UP ? incident->resumed : 0;
         FOREACH (Pair, pair, outage->pairs) {
                 const Alert *alert = value_object(after, RECORD_ALERT, pair->alert_id);
 
                 if (pair->knows && (!alert || (outage->phase != OUTAGE_DOWN &&
                                                               (alert->disabled || pair->down->is_refused))))
                         pair->may_forget = true;
+                if (pair->knows && !pair->may_forget && outage->phase == OUTAGE_DOWN)
+                        failures_expect(sim, after, pair->down);
         }
 }
 
@@ -257,13 +291,16 @@ static bool lacks_down(const Pair *pair) {
 }
 
 static const char *find_due(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
-                const Alert *alert) {
+                const Alert *alert, usec_t boottime) {
         if (alert->disabled || (pair->knows && pair->may_forget))
                 return NULL;
         if (pair->knows && outage->ack_until > 0 && outage->ack_until != pair->ack_told)
                 return "ACKNOWLEDGED";
         if (outage->phase != OUTAGE_DOWN)
-                return pair->knows && has_recovered(at, outage, check) ? "the end" : NULL;
+                return pair->knows && has_recovered(at, outage, check) &&
+                                                       !lacks_votes(at, outage, check, boottime)
+                                       ? "the end"
+                                       : NULL;
         if (!alert_applies(alert, check))
                 return NULL;
         if (lacks_down(pair))
@@ -272,6 +309,23 @@ static const char *find_due(const Moment *at, const Outage *outage, const Pair *
                                                needs_reminder(at, outage, pair, check, alert)
                                ? "REMINDER"
                                : NULL;
+}
+
+/* The pause counts from the previous notification, and again from its delivery. */
+usec_t oracle_patience(const Sim *sim, const Alert *alert) {
+        return PROMPT_USEC + (alert->per_incident ? 0 : sim->rules.gather * 22 / 10) +
+               (sim->skew > 0 ? CLOCK_SET_USEC : 0);
+}
+
+bool outages_is_known(Sim *sim, const char *check_id, const char *alert_id) {
+        FOREACH (Outage, outage, sim->oracle->outages) {
+                bool is_recent = WALL_USEC + sim->now < outage->up_at + sim->rules.grace + sim->skew;
+
+                if (strcmp(outage->check_id, check_id) == 0 && pair_of(outage, alert_id)->down &&
+                                (outage->phase == OUTAGE_DOWN || (outage->phase == OUTAGE_UP && is_recent)))
+                        return true;
+        }
+        return false;
 }
 
 static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t passed) {
@@ -285,17 +339,14 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
         for (size_t i = 0; i < n; i++) {
                 const Alert *alert = alerts[i]->object;
                 Pair *pair = pair_of(outage, alert->id);
-                const char *due = find_due(&at, outage, pair, check, alert);
-                /* The pause counts from the previous notification, and again from its delivery. */
-                usec_t limit = PROMPT_USEC + (alert->per_incident ? 0 : sim->rules.gather * 22 / 10) +
-                               (sim->skew > 0 ? CLOCK_SET_USEC : 0);
+                const char *due = find_due(&at, outage, pair, check, alert, sim_clock(sim, master));
 
                 if (outage->phase == OUTAGE_DOWN && !pair->knows && sim->skew == 0 &&
                                 alert_applies(alert, check) &&
                                 moment_hold(&surely, check, alert, outage->since))
                         pair->held += passed;
                 pair->overdue = due && passed > 0 ? pair->overdue + passed : 0;
-                if (pair->overdue > limit)
+                if (pair->overdue > oracle_patience(sim, alert))
                         sim_fail(sim, "%s of %s is overdue for %s", due, outage->id, alert->id);
         }
 }
@@ -312,6 +363,7 @@ void outages_watch(Sim *sim, const SimNode *master) {
                 watch_outage(sim, master, outage,
                                 oracle->watched_term == oracle->newest_term ? MIN(passed, USEC_PER_SEC / 2)
                                                                             : 0);
+        silences_watch(sim, master, oracle->watched_term == oracle->newest_term ? passed : 0);
         oracle->watched_at = sim->now;
         oracle->watched_term = oracle->newest_term;
 }

@@ -14,6 +14,9 @@ typedef struct Made {
         bool is_pending;
         bool is_answered; /* a service has accepted or refused it */
         bool is_refused;  /* permanently, for all recipients */
+        char *alert_id;
+        bool is_about_checks;       /* and not only about other alerts */
+        uint64_t reported_revision; /* of its alert, when it last caused ALERT FAILING */
 } Made;
 
 /* A stretch of true time with one committed value, in which no wall clock was set. */
@@ -62,6 +65,14 @@ struct Oracle {
         usec_t watched_at;
         uint64_t watched_term;
 
+        /* oracle-silence.c */
+        GHashTable *silences; /* check id -> Silence */
+
+        /* oracle-recoveries.c; true time */
+        GHashTable *seen_up; /* "node check" -> usec_t *, its last probe that was ok */
+        usec_t acted_at;     /* a master */
+        usec_t gap_end;      /* of the last time without one that the cluster must have noticed */
+
         /* oracle-inboxes.c */
         GPtrArray *inboxes; /* of Inbox */
 };
@@ -72,6 +83,7 @@ void verdicts_init(Oracle *oracle);
 void verdicts_done(Oracle *oracle);
 void notices_init(Oracle *oracle);
 void notices_done(Oracle *oracle);
+bool oracle_votes_on(const Value *value, const Check *check, size_t voter);
 size_t oracle_n_voters(const Value *value, const Check *check);
 usec_t oracle_last_round(const Sim *sim, const char *check_id); /* when it opened, in true time */
 bool oracle_is_refused(const Notice *notice, bool for_certain); /* for all recipients */
@@ -95,6 +107,27 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
 void outages_follow(Sim *sim, const Value *after);
 void outages_watch(Sim *sim, const SimNode *master);
 char *outages_why_not_reported(Sim *sim);
+/* Whether DOWN of the check was made for the alert, and the outage lasts or has only just ended. */
+bool outages_is_known(Sim *sim, const char *check_id, const char *alert_id);
+/* How long an idle master may take to make a notification that is due. */
+usec_t oracle_patience(const Sim *sim, const Alert *alert);
+
+/* oracle-silence.c */
+void silence_free(void *silence);
+void silences_watch(Sim *sim, const SimNode *master, usec_t passed); /* passed: 0 for a new master */
+void silences_note(Sim *sim, const char *alert_id, const NoticeItem *item);
+void silences_follow(Sim *sim, const Incident *opened);
+
+/* oracle-failures.c */
+void failures_follow(Sim *sim, const Value *before, const Incident *opened);
+void failures_expect(Sim *sim, const Value *value, const Made *down); /* of an outage that lasts */
+
+/* oracle-recoveries.c */
+void recoveries_probed(Sim *sim, const SimNode *node, const Observation *observation);
+void recoveries_master_acts(Sim *sim);
+/* Why a RECOVERED that waits so long may not be sent, or NULL. up_at: true time. */
+const char *recoveries_objection(
+                const Sim *sim, const Moment *at, const Check *check, usec_t up_at, usec_t wait);
 
 /* oracle-inboxes.c */
 void inbox_free(void *inbox);

@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Scenes in which the master cannot see a check: its only voter is cut off or dead, its voters disagree, or
+ * the quorum is lost while a message waits. oracle-silence.c and oracle-recoveries.c watch them, too. */
+
+#include "oracle.h"
+#include "scene.h"
+
+#define TCP_CHECK "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"4s\",\"timeout\":\"1s\""
+#define REPORT_USEC (110 * USEC_PER_SEC) /* beyond the wait of the rule, until the oracle has judged */
+
+static usec_t decide_time(const Sim *sim) {
+        return SCENE_DECIDE_USEC + 2 * sim->rules.gather;
+}
+
+/* Returns a follower, or NULL if the scene cannot go on. */
+static SimNode *begin(Sim *sim, const char *title) {
+        const Value *value;
+
+        scene_begin(sim, title, TCP_CHECK);
+        scene_pass(sim, decide_time(sim));
+        value = sim->oracle->newest;
+        if (sim->failure || !faults_leader(sim))
+                return NULL;
+        return sim_find(sim, value_voter(value, 1 + sim_random(sim, value_n_voters(value) - 1)));
+}
+
+static void probe_from(Sim *sim, const SimNode *a, const SimNode *b) {
+        g_autofree char *body = a == b ? g_strdup_printf("{\"nodes\":[\"%s\"]}", a->id)
+                                       : g_strdup_printf("{\"nodes\":[\"%s\",\"%s\"]}", a->id, b->id);
+
+        scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, body);
+        scene_pass(sim, decide_time(sim));
+}
+
+static void wait_for_report(Sim *sim) {
+        scene_pass(sim, sim->rules.cannot_probe * 11 / 10 + REPORT_USEC + 2 * sim->rules.gather);
+}
+
+/* ---- no verdict ---- */
+
+static void cut_link(Sim *sim, SimNode *voter) {
+        int master = faults_leader(sim)->index;
+        bool is_down = sim_chance(sim, 50);
+
+        probe_from(sim, voter, voter);
+        targets_all(sim, is_down ? TARGET_REFUSES : TARGET_UP);
+        scene_pass(sim, decide_time(sim));
+        sim_say(sim, voter, "cannot reach the master");
+        sim->net.cut[voter->index][master] = true;
+        sim->net.cut[master][voter->index] = sim_chance(sim, 70);
+        targets_all(sim, is_down ? TARGET_UP : TARGET_REFUSES);
+        wait_for_report(sim);
+        scene_expect(sim, NOTICE_CANNOT_PROBE, 1, "a link is cut");
+
+        net_heal(sim);
+        scene_pass(sim, 2 * decide_time(sim));
+        scene_expect(sim, NOTICE_PROBED_AGAIN, 1, "the link is back");
+        scene_expect(sim, is_down ? NOTICE_RECOVERED : NOTICE_DOWN, 1, "the link is back");
+}
+
+/* Only a node with a name has a check, whose DOWN gives the cause. */
+static void lose_voter(Sim *sim, SimNode *voter) {
+        probe_from(sim, voter, voter);
+        faults_restart(sim, voter, USEC_PER_DAY);
+        wait_for_report(sim);
+        node_start(sim, voter);
+        scene_pass(sim, 2 * decide_time(sim));
+        scene_expect(sim, NOTICE_CANNOT_PROBE, !sim->watches_itself, "the only voter is dead");
+        scene_expect(sim, NOTICE_PROBED_AGAIN, !sim->watches_itself, "the only voter is back");
+}
+
+static void disagree(Sim *sim, SimNode *voter) {
+        probe_from(sim, faults_leader(sim), voter);
+        voter->uplink_bad_until = USEC_INFINITY;
+        targets_look(sim);
+        wait_for_report(sim);
+        scene_expect(sim, NOTICE_CANNOT_PROBE, 1, "two voters disagree");
+        scene_expect(sim, NOTICE_DOWN, 0, "two voters disagree");
+}
+
+/* ---- no quorum ---- */
+
+static bool is_up(Sim *sim) {
+        const CheckStatus *status = value_object(sim->oracle->newest, RECORD_STATUS, SCENE_CHECK);
+
+        return status && status->state == CHECK_UP;
+}
+
+static bool is_not_up(Sim *sim) {
+        return !is_up(sim);
+}
+
+static void change_target(Sim *sim, SimTargetState state) {
+        targets_all(sim, state);
+        play_until(sim, sim->now + decide_time(sim), state == TARGET_UP ? is_up : is_not_up);
+}
+
+/* After two outages, RECOVERED waits for the calm time. Returns whether it does. */
+static bool hold_recovered(Sim *sim) {
+        const Incident *incident;
+
+        for (unsigned i = 0; i < 2; i++) {
+                change_target(sim, TARGET_REFUSES);
+                scene_pass(sim, i * (2 * sim->rules.gather + USEC_PER_SEC));
+                change_target(sim, TARGET_UP);
+        }
+        incident = value_incident(sim->oracle->newest, SCENE_CHECK);
+        return incident && incident->reopened && incident_is_known(incident);
+}
+
+/* Stops a majority, or with `all` every node. */
+static void lose_quorum(Sim *sim, bool all, usec_t gap) {
+        const Value *value = sim->oracle->newest;
+        size_t n = value_n_voters(value), first = sim_random(sim, n);
+
+        for (size_t i = 0; i < (all ? n : n / 2 + 1); i++)
+                faults_restart(sim, sim_find(sim, value_voter(value, (first + i) % n)), gap);
+}
+
+static void gap_during_hold(Sim *sim, SimNode *unused) {
+        usec_t gap = sim->rules.calm + sim->rules.node_silent + 30 * USEC_PER_SEC;
+        bool fails_again = sim_chance(sim, 50);
+        unsigned n_before;
+
+        if (!hold_recovered(sim))
+                return;
+        lose_quorum(sim, /* all= */ sim_chance(sim, 30), gap);
+        targets_all(sim, fails_again ? TARGET_REFUSES : TARGET_UP);
+        scene_pass(sim, gap - USEC_PER_SEC);
+        n_before = sim->scene->n_events[NOTICE_RECOVERED];
+        scene_pass(sim, sim->rules.calm + 2 * decide_time(sim));
+        scene_expect(sim, NOTICE_RECOVERED, n_before + !fails_again, "the quorum is back");
+}
+
+/* The master keeps working, but no node can confirm that the check is up. */
+static void abstain_during_hold(Sim *sim, SimNode *unused) {
+        if (!hold_recovered(sim))
+                return;
+        for (unsigned i = 0; i < sim->n_nodes; i++)
+                sim->nodes[i].blind_until = sim->now + sim->rules.calm + decide_time(sim);
+        targets_look(sim);
+        scene_pass(sim, sim->rules.calm + 2 * decide_time(sim));
+        if (incident_is_known(value_incident(sim->oracle->newest, SCENE_CHECK) ?: &(Incident){}))
+                sim_fail(sim, "the nodes probe again, and RECOVERED still waits");
+}
+
+void blind_spots_play(Sim *sim) {
+        static void (*const scenes[])(Sim *, SimNode *) = { cut_link, gap_during_hold, lose_voter, cut_link,
+                gap_during_hold, disagree, abstain_during_hold };
+        SimNode *follower;
+
+        if (value_n_voters(sim->oracle->newest) < 3)
+                return;
+        follower = begin(sim, "a blind spot");
+        if (follower)
+                scenes[sim->seed / 20 % G_N_ELEMENTS(scenes)](sim, follower);
+        scene_end(sim);
+}

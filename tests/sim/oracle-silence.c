@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Promise 6: if a check can get no verdict, each of its alerts is sent CANNOT PROBE, unless it was sent DOWN
+ * for the nodes that are missing. And a check that has long had a verdict is not reported.
+ *
+ * Whether a verdict is possible follows from the world alone: links, processes and what each node sees. */
+
+#include <string.h>
+
+#include "oracle.h"
+
+/* For the latest datagram, a vote to become stale, and two rounds. */
+#define NOTICE_USEC (75 * USEC_PER_SEC)
+#define BREAK_USEC (3 * USEC_PER_SEC) /* between two looks: the master may have lost its lease */
+
+typedef struct Silence {
+        uint64_t revision;   /* of the check */
+        usec_t without;      /* for how long no verdict has been possible */
+        usec_t with;         /* for how long it has been certain */
+        GHashTable *told;    /* ID of an alert -> ID of the incident whose CANNOT PROBE was made for it */
+        GHashTable *overdue; /* ID of an alert -> usec_t *, how long nothing has held that message back */
+} Silence;
+
+/* How many voters may vote so, and how many surely vote for the committed state. */
+typedef struct Chances {
+        size_t n, ok, failed, agree;
+} Chances;
+
+void silence_free(void *data) {
+        Silence *silence = data;
+
+        g_hash_table_unref(silence->told);
+        g_hash_table_unref(silence->overdue);
+        g_free(silence);
+}
+
+static Silence *silence_of(Sim *sim, const char *check_id) {
+        Silence *silence = g_hash_table_lookup(sim->oracle->silences, check_id);
+
+        if (!silence) {
+                silence = g_new0(Silence, 1);
+                silence->told = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+                silence->overdue = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+                g_hash_table_insert(sim->oracle->silences, g_strdup(check_id), silence);
+        }
+        return silence;
+}
+
+/* ---- the world ---- */
+
+static bool reaches(const Sim *sim, const SimNode *from, const SimNode *to) {
+        return from && to && from->up && to->up && !sim->net.cut[from->index][to->index];
+}
+
+static SimPath find_path(Sim *sim, const SimNode *voter, const Check *check) {
+        if (check->type == CHECK_BEAT)
+                return (SimPath){ .sure = false };
+        if (check->type != CHECK_NODE)
+                return sim->paths[voter->index][target_of(sim, check)];
+        /* A node that is heard can still fail its check, by its disk or its reboots. */
+        if (reaches(sim, sim_find(sim, check->id), voter))
+                return (SimPath){ .sees = OBSERVATION_OK, .sure = sim->witness == NULL || sim->scene };
+        return (SimPath){ .sees = OBSERVATION_FAILED, .sure = true };
+}
+
+static Chances count_chances(Sim *sim, const SimNode *master, const Check *check) {
+        const Value *value = sim->oracle->newest;
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check->id);
+        CheckState state = status ? status->state : CHECK_UNKNOWN;
+        Chances chances = { .n = oracle_n_voters(value, check) };
+
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const SimNode *voter = sim_find(sim, value_voter(value, i));
+                SimPath path;
+
+                if (!oracle_votes_on(value, check, i) || !reaches(sim, voter, master))
+                        continue;
+                path = find_path(sim, voter, check);
+                chances.ok += !path.sure || path.sees == OBSERVATION_OK;
+                chances.failed += !path.sure || path.sees == OBSERVATION_FAILED;
+                chances.agree += path.sure &&
+                                 ((state == CHECK_UP && path.sees == OBSERVATION_OK) ||
+                                                 (state == CHECK_DOWN && path.sees == OBSERVATION_FAILED));
+        }
+        return chances;
+}
+
+/* ---- what must be sent ---- */
+
+static bool knows_cause(Sim *sim, const Check *check, const Alert *alert) {
+        const Value *value = sim->oracle->newest;
+        size_t n = oracle_n_voters(value, check), n_known = 0;
+
+        for (size_t i = 0; i < value_n_voters(value); i++)
+                n_known += oracle_votes_on(value, check, i) &&
+                           outages_is_known(sim, value_voter(value, i), alert->id);
+        return n_known > 0 && (n - n_known) * 2 <= n;
+}
+
+static bool is_told(Sim *sim, const Silence *silence, const Alert *alert) {
+        const char *id = g_hash_table_lookup(silence->told, alert->id);
+        const Incident *incident = id ? value_object(sim->oracle->newest, RECORD_INCIDENT, id) : NULL;
+
+        return incident && incident->phase == INCIDENT_OPEN;
+}
+
+static void expect_messages(
+                Sim *sim, const SimNode *master, const Check *check, Silence *silence, usec_t passed) {
+        const Moment at = { sim->oracle->newest, &sim->rules, sim_wall(sim, master) };
+        g_autoptr(GPtrArray) alerts = value_in_order(at.value, RECORD_ALERT);
+
+        FOREACH (const Alert, alert, alerts) {
+                usec_t *overdue = g_hash_table_lookup(silence->overdue, alert->id);
+
+                if (is_told(sim, silence, alert) || knows_cause(sim, check, alert) ||
+                                moment_hold(&at, check, alert, at.now)) {
+                        g_hash_table_remove(silence->overdue, alert->id);
+                        continue;
+                }
+                if (!overdue) {
+                        overdue = g_new0(usec_t, 1);
+                        g_hash_table_insert(silence->overdue, g_strdup(alert->id), overdue);
+                }
+                *overdue += passed;
+                if (*overdue > oracle_patience(sim, alert))
+                        sim_fail(sim, "%s can get no verdict, and %s is not notified", check->id, alert->id);
+        }
+}
+
+static void watch_check(Sim *sim, const SimNode *master, const Check *check, usec_t passed) {
+        Silence *silence = silence_of(sim, check->id);
+        Chances chances = count_chances(sim, master, check);
+        usec_t wait = MAX(sim->rules.cannot_probe, 2 * check_interval(check));
+        bool is_steady = passed > 0 && !sim->faults && !check->disabled &&
+                         silence->revision == check->revision;
+        bool is_impossible = MAX(chances.ok, chances.failed) * 2 <= chances.n;
+        bool is_certain = chances.agree * 2 > chances.n && sim->net.loss_percent == 0;
+
+        silence->revision = check->revision;
+        silence->without = is_steady && is_impossible ? silence->without + passed : 0;
+        silence->with = is_steady && is_certain ? silence->with + passed : 0;
+        /* The master's clock may be 5 % slow. */
+        if (silence->without > wait * 11 / 10 + NOTICE_USEC)
+                expect_messages(sim, master, check, silence, passed);
+        else
+                g_hash_table_remove_all(silence->overdue);
+}
+
+void silences_watch(Sim *sim, const SimNode *master, usec_t passed) {
+        size_t n;
+        Record *const *checks = value_slice(sim->oracle->newest, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++)
+                watch_check(sim, master, checks[i]->object, passed > BREAK_USEC ? 0 : passed);
+}
+
+/* ---- commits ---- */
+
+void silences_note(Sim *sim, const char *alert_id, const NoticeItem *item) {
+        if (item->event == NOTICE_CANNOT_PROBE)
+                g_hash_table_replace(silence_of(sim, notice_item_check_id(item))->told, g_strdup(alert_id),
+                                g_strdup(item->incident));
+}
+
+void silences_follow(Sim *sim, const Incident *opened) {
+        const char *check_id = opened->transition->check->id;
+
+        if (silence_of(sim, check_id)->with > NOTICE_USEC)
+                sim_fail(sim, "%s has a verdict, and counts as not probed", check_id);
+}
