@@ -286,12 +286,15 @@ static void survey_checks(Survey *survey, GHashTable *checks) {
 
 /* ---- windows ---- */
 
-static GHashTable *tags_in_use(const Document *document) {
+static GHashTable *tags_in_use(const GPtrArray *checks) {
         GHashTable *tags = g_hash_table_new(g_str_hash, g_str_equal);
 
-        FOREACH (const Check, check, document->checks)
+        for (unsigned i = 0; checks && i < checks->len; i++) {
+                const Check *check = checks->pdata[i];
+
                 for (char **tag = check->tags; !check->disabled && tag && *tag; tag++)
                         (void) g_hash_table_add(tags, *tag);
+        }
         return tags;
 }
 
@@ -317,7 +320,7 @@ static bool is_past(Survey *survey, const Maintenance *window) {
 
 static void survey_windows(Survey *survey, GHashTable *checks) {
         const Document *document = survey->document;
-        g_autoptr(GHashTable) tags = tags_in_use(document);
+        g_autoptr(GHashTable) tags = tags_in_use(document->checks);
 
         FOREACH (const Maintenance, window, document->maintenance) {
                 for (char **tag = window->tags; document->checks && tag && *tag; tag++)

@@ -31,7 +31,9 @@ ExitStatus selection_append(Context *context, const Arguments *arguments, size_t
                                 "Select checks either by name and --tags, or with --all. Usage: quctl %s %s",
                                 context->verb->name, context->verb->args);
 
-        status = tags ? warn_of_unused(context, tags) : STATUS_DONE;
+        /* The daemon warns about the tags of a window. */
+        status = tags && !g_str_equal(context->verb->method, "AddWindow") ? warn_of_unused(context, tags)
+                                                                          : STATUS_DONE;
         for (size_t i = 0; i < n && status == STATUS_DONE; i++)
                 status = id_complete(
                                 context, "ListChecks", arguments_word(arguments, first + i), &checks[i]);

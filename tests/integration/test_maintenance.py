@@ -109,7 +109,7 @@ def test_a_recurring_window_starts_without_a_master():
         site.add("web")
         schedule = time.strftime("%T Asia/Tokyo", time.gmtime(time.time() + 9 * 3600 + 6))
         added = site.node.quctl("maintenance", "add", "nightly", "--schedule", schedule, "--tags=prod")
-        assert added.stdout.count(" JST to ") == 3 and 'No check has the tag "prod"' in added.stderr, added
+        assert added.stdout.count(" JST to ") == 3 and added.stderr.count("tag prod, which no enabled check has") == 1, added
         first = wait_for("the first period", lambda: site.windows()["nightly"]["from"])
         site.quctl("check", "edit", "web", "--tags=prod")
 

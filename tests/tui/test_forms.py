@@ -285,7 +285,7 @@ def test_refusals_and_waiting():
             terminal.resize(100, 30).wait("Saving …")
             terminal.keys("Escape").gone("Add tcp check")
             second.kill(signal.SIGCONT)
-            terminal.wait("Added check slow.", "Checks (2")
+            terminal.wait("Added check slow. Warning: no alert applies", "Checks (2")
 
             # a daemon that is gone is said in the form
             terminal.keys("a", "t").wait("Add tcp check")
