@@ -178,7 +178,12 @@ static void break_disk(Sim *sim, SimNode *node) {
         usec_t span = sim->rules.node_silent + 3 * DECIDE_USEC + 2 * sim->rules.gather;
         Change *change = operators_change(sim, CHANGE_EDIT, "alert");
 
-        *(sim_chance(sim, 50) ? &node->disk.broken_until : &node->disk.stuck_until) = sim->now + span;
+        if (sim_chance(sim, 50))
+                node->disk.broken_until = sim->now + span;
+        else {
+                node = faults_leader(sim) ?: node; /* it keeps its lease */
+                node->disk.stuck_until = sim->now + span;
+        }
         node->disk.stuck_values = false;
         change->target = g_strdup(sim->witness);
         change->body = g_strdup("{\"smtp_from\":\"monitor@example.com\"}");
