@@ -88,11 +88,12 @@ void inboxes_accept(Sim *sim, const SimAttempt *attempt) {
         if (attempt->is_per_incident && notice->items->len > 1)
                 sim_fail(sim, "%s is gathered for a service that keeps incidents", attempt->name);
         /* The master's clock may be 5 % fast. */
-        if (!attempt->is_per_incident && inbox->last_at > 0 &&
+        if (!attempt->is_per_incident && !attempt->is_orphan && inbox->last_at > 0 &&
                         sim->now < inbox->last_at + sim->rules.gather * 95 / 100)
                 sim_fail(sim, "%s comes %.3f s after another message", attempt->name,
                                 (double) (sim->now - inbox->last_at) / 1e6);
-        inbox->last_at = sim->now;
+        if (!attempt->is_orphan)
+                inbox->last_at = sim->now;
         FOREACH (const NoticeItem, item, attempt->notice->items)
                 read_item(sim, inbox, attempt, made, item);
 }
