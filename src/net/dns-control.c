@@ -161,6 +161,10 @@ static LookupReply read_reply(const DnsControl *control, size_t question, const 
         return message.has_answer ? LOOKUP_FOUND : LOOKUP_NO_DATA;
 }
 
+static bool is_same_server(const Address *a, const Address *b) {
+        return address_is_same_host(a, b) && address_port(a) == address_port(b);
+}
+
 static void server_take(Server *server, const uint8_t *packet, size_t n) {
         DnsControl *control = server->control;
         DnsControls *controls = control->controls;
@@ -172,7 +176,7 @@ static void server_take(Server *server, const uint8_t *packet, size_t n) {
                 return;
         evidence->replies[question] = read_reply(control, question, packet, n);
         if (lookup_server_reach(evidence) != evidence->reach &&
-                        memcmp(&controls->servers[i], &server->address, sizeof(Address)) == 0)
+                        is_same_server(&controls->servers[i], &server->address))
                 controls->reach[i] = lookup_server_reach(evidence);
 }
 
@@ -230,9 +234,12 @@ static void server_open(Server *server) {
 /* resolv.conf may have changed. */
 static void follow_servers(DnsControls *controls) {
         Address servers[RESOLVERS_MAX] = {};
+        bool changed = false;
 
         controls->n_servers = dns_channel_servers(controls->channel, servers, RESOLVERS_MAX);
-        if (memcmp(controls->servers, servers, sizeof(servers)) == 0)
+        for (size_t i = 0; i < RESOLVERS_MAX; i++)
+                changed = changed || !is_same_server(&controls->servers[i], &servers[i]);
+        if (!changed)
                 return;
         for (size_t i = 0; i < RESOLVERS_MAX; i++) {
                 controls->servers[i] = servers[i];

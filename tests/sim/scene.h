@@ -23,6 +23,6 @@ void scene_end(Sim *sim);
 bool scene_ask(Sim *sim, SimNode *node, Change *change, usec_t within);
 /* Waits for a master, and fails the play unless the change is done. */
 void scene_change(Sim *sim, ChangeKind kind, const char *object_kind, const char *target, const char *body);
-SimNode *scene_member(Sim *sim);                         /* any that runs; NULL: none does */
+SimNode *scene_member(Sim *sim); /* any that runs; NULL: none does */
 /* Fails the play unless the alert has got this event so many times. */
 void scene_expect(Sim *sim, NoticeEvent event, unsigned n, const char *when);

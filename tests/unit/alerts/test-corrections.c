@@ -18,7 +18,7 @@
 #define RELEASED_SHA256 "18a9a3a6b063b977ba0398cc2316ccb2cdfef8266e058bd69089bf594a8a3bbc"
 #define N_RELEASED 29
 
-#define assert_has(text, part) g_assert_cmpstr(strstr(text, part) ? part : text, ==, part)
+#define assert_has(text, part) g_assert_cmpstr(strstr(text, part) ? (part) : (text), ==, part)
 
 static void test_released_texts_are_stored(void) {
         g_autoptr(GChecksum) checksum = g_checksum_new(G_CHECKSUM_SHA256);
