@@ -17,13 +17,24 @@ foreach lint : [
         test('lint-' + lint[0], python, args: [files(lint[1]), lint_root] + lint[2], suite: ['lint', 'plain'], timeout: 120)
 endforeach
 
+test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: ['lint', 'plain'])
+foreach linter, args : {'clang-tidy': [meson.project_build_root()], 'flake8': [], 'mypy': [], 'shellcheck': []}
+        test(
+                'lint-' + linter,
+                python,
+                args: [files('new_files.py'), lint_root, linter] + args,
+                suite: ['lint', 'plain'],
+                timeout: 600,
+        )
+endforeach
+
 test(
         'lint-lints',
         python,
         args: [files('test_lints.py')] + cc.cmd_array(),
         suite: ['lint', 'plain'],
         protocol: 'tap',
-        timeout: 120,
+        timeout: 300,
 )
 
 # a sanitizer or a coverage counter calls what it needs: the plain build is the one to look at

@@ -5,6 +5,7 @@
     test_lints.py CC…   the C compiler (ccache may stand before it) for the examples that must be compiled
 """
 
+import json
 import os
 import subprocess
 import sys
@@ -46,6 +47,21 @@ def compiled(source, *words, lint="purity.py"):
             library = os.path.join(folder, "libbad.a")
             subprocess.run(["ar", "rcs", library, made], check=True)
             return must_refuse(run_lint(lint, library), *words)
+
+    return run
+
+
+def in_new_files(linter, *words, spared):
+    """The linter refuses the new files of the example, and says nothing of the files in `spared`."""
+
+    def run():
+        tree = os.path.join(BAD, "new-files")
+        with tempfile.TemporaryDirectory() as build:
+            with open(os.path.join(build, "compile_commands.json"), "w", encoding="utf-8") as f:
+                json.dump([{"directory": tree, "file": "src/new.c", "command": "cc -c src/new.c"}], f)
+            result = run_lint("new_files.py", tree, linter, *([build] if linter == "clang-tidy" else []))
+        named = [path for path in spared if path in result[1]]
+        return f"names {named}: {result[1]}" if named else must_refuse(result, *words)
 
     return run
 
@@ -98,6 +114,23 @@ TESTS = {
         "format.py", "format", "ugly.c:3: a tab", "ugly.c:4: white space", "ugly.c:5: 1"
     ),
     "a layout of its own": in_tree("format.py", "format", "laid out otherwise", args=["--exact"]),
+    "an old file that has moved": in_tree(
+        "new_files.py", "new-files", "old-files.txt:6: src/moved.c does not exist", ": 1 complaints", args=["list"]
+    ),
+    "faults in new C": in_new_files(
+        "clang-tidy", "src/new.c:6", "core.NullDereference", "src/new.h:1", "bugprone-macro-parentheses",
+        "tests/test-new.c:2", spared=["old.c", "old.h"]
+    ),
+    "faults in new Python": in_new_files(
+        "flake8", "tools/new-python:2:1: F401", "tests/test_new.py:6:121: E501", spared=["old.py", "test_new.py:5"]
+    ),
+    "missing and wrong types in new Python": in_new_files(
+        "mypy", "new-python:7: error: Function is missing a type", "new-python:11: error: Incompatible types",
+        spared=["old.py", "test_new.py"]
+    ),
+    "faults in new shell scripts": in_new_files(
+        "shellcheck", "tools/new-shell:2", "tests/new.sh:2", "SC2086", spared=["old.sh"]
+    ),
     "a clock": compiled(os.path.join(PURITY, "clock.c"), "clock_gettime(), which reads a clock"),
     "a clock in GLib's clothes": compiled(
         os.path.join(PURITY, "glib.c"), "g_date_time_new_now_utc(), which reads", "g_uuid_string_random(), which is chance"

@@ -1,0 +1,7 @@
+#include "old.h"
+
+int read_nothing(void) {
+        int *nothing = 0;
+
+        return *nothing;
+}

@@ -1,0 +1,5 @@
+int old(void) {
+        int *nothing = 0;
+
+        return *nothing;
+}

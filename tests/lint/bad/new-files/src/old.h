@@ -1,0 +1,1 @@
+#define OLD_TWICE(x) x * 2

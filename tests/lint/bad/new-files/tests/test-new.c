@@ -1,0 +1,3 @@
+int same(int a) {
+        return a == a;
+}

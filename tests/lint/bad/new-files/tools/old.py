@@ -1,0 +1,5 @@
+import os
+
+
+def untyped(x):
+    return x

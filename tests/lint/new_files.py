@@ -1,0 +1,117 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The usual linters find nothing in new files. A file is new unless tests/lint/old-files.txt names it.
+
+    new_files.py ROOT list               every entry of old-files.txt exists
+    new_files.py ROOT clang-tidy BUILD   C, by .clang-tidy, with the compiler options of the build folder
+    new_files.py ROOT flake8             Python, by .flake8
+    new_files.py ROOT mypy               Python outside tests/, by .mypy.ini
+    new_files.py ROOT shellcheck         shell
+
+Skipped (77) where the linter is not installed.
+"""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+
+from rooms import report, walk
+
+PROJECT = os.path.normpath(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
+OLD_FILES = "tests/lint/old-files.txt"
+SKIP = 77
+SUFFIXES = {".c": "C", ".h": "C", ".py": "Python", ".sh": "shell", ".bash": "shell"}
+LANGUAGES = {"clang-tidy": "C", "flake8": "Python", "mypy": "Python", "shellcheck": "shell"}
+
+
+def language_of(root, path):
+    """By the suffix or else by the first line; None for what no linter reads."""
+    suffix = os.path.splitext(path)[1]
+    if suffix in SUFFIXES:
+        return SUFFIXES[suffix]
+    if not os.path.isfile(os.path.join(root, path)):
+        return None
+    with open(os.path.join(root, path), "rb") as f:
+        first_line = f.readline(200)
+    if re.match(rb"#!.*\bpython", first_line):
+        return "Python"
+    if re.match(rb"#!.*\b(ba|da)?sh\b", first_line):
+        return "shell"
+    return None
+
+
+def read_old_files(root):
+    """Maps each entry to the number of its line."""
+    with open(os.path.join(root, OLD_FILES), encoding="utf-8") as f:
+        lines = f.read().splitlines()
+    return {line: number for number, line in enumerate(lines, 1) if line and not line.startswith("#")}
+
+
+def check_list(root):
+    old = read_old_files(root)
+    complaints = [
+        f"{OLD_FILES}:{number}: {path} does not exist; write its new path, or remove the line if it was deleted"
+        for path, number in old.items()
+        if not os.path.isfile(os.path.join(root, path))
+    ]
+    return report(complaints, f"list of {len(old)} old files")
+
+
+def new_files(root, linter):
+    old = read_old_files(root)
+    # The source package has a copy of packaging/debian/ at its top.
+    files = [path for path in walk(root, []) if path not in old and not path.startswith("debian/")]
+    files = [path for path in files if language_of(root, path) == LANGUAGES[linter]]
+    if linter == "mypy":
+        return [path for path in files if not path.startswith("tests/")]
+    return files
+
+
+def commands(linter, files, build):
+    if linter == "clang-tidy":
+        # A header is checked as a file of its own, and never through a file that includes it: old ones stay exempt.
+        # Compiler warnings are the matter of the build.
+        options = [f"--config-file={PROJECT}/.clang-tidy", "-p", build, "--quiet", "--extra-arg=-w"]
+        return [[linter, *options, path] for path in files]
+    if linter == "mypy":
+        # One by one, because mypy takes two scripts without a suffix for the same module.
+        return [[linter, f"--config-file={PROJECT}/.mypy.ini", path] for path in files]
+    if linter == "flake8":
+        return [[linter, f"--config={PROJECT}/.flake8", *files]] if files else []
+    return [[linter, "--norc", "--external-sources", "--format=gcc", *files]] if files else []
+
+
+def run_linter(root, linter, build):
+    if not shutil.which(linter):
+        print(f"skipped: {linter} is not installed; run tools/setup")
+        return SKIP
+
+    def run(command):
+        return subprocess.run(
+            command, cwd=root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, errors="replace"
+        )
+
+    files = new_files(root, linter)
+    with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        runs = list(pool.map(run, commands(linter, files, build)))
+    complaints = [r.stdout.strip() or f"{' '.join(r.args)}: exit {r.returncode}" for r in runs if r.returncode != 0]
+    return report(complaints, f"{linter} on {len(files)} new files")
+
+
+def main():
+    match sys.argv[1:]:
+        case [root, "list"]:
+            return check_list(root)
+        case [root, "clang-tidy", build]:
+            return run_linter(root, "clang-tidy", os.path.abspath(build))
+        case [root, "flake8" | "mypy" | "shellcheck" as linter]:
+            return run_linter(root, linter, None)
+    print(__doc__, file=sys.stderr)
+    return 2
+
+
+if __name__ == "__main__":
+    sys.exit(main())
