@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Each test runs in one build of tools/test. The gcc build has the suite "plain": tests that measure, only compute, look
 # at sources, or need the service as it is shipped. The sanitized build has all others, because it finds more. Tests of
-# the suite "both" run in both builds; a comment gives the reason.
+# the suite "both" run in both builds; a comment gives the reason. tools/test --quick leaves out the suite "slow".
 python = find_program('/usr/bin/python3')
 sanitized = get_option('b_sanitize') != 'none'
 build_suites = {
         'alerts-property': ['plain'], # only computes, sanitized for over two minutes
         'bus-polkit': ['plain'], # its calls of 15 MiB take a sanitized program longer than the bus waits
         'http-server': ['both'], # its bound of memory holds only without sanitizers
-        'manager-power-loss': ['plain'], # only computes; the sanitized build has time for a third of the crash points
+        'manager-power-loss': ['plain', 'slow'], # only computes; the sanitized build has time for a third of the crash points
         'secrets': ['plain'], # a sanitized quctl needs too long until it hides its arguments
         'silent_targets': ['plain'], # measures how late probes are
         'strangers': ['both'], # its bounds of memory hold only without sanitizers
