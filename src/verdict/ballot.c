@@ -64,6 +64,12 @@ void ballot_clear(Ballot *ballot) {
                 slot_clear(&ballot->slots[i]);
 }
 
+void ballot_clear_stale(Ballot *ballot, usec_t fresh_after) {
+        for (size_t i = 0; i < ballot->n; i++)
+                if (!ballot_is_fresh(ballot, i, fresh_after))
+                        slot_clear(&ballot->slots[i]);
+}
+
 void ballot_done(Ballot *ballot) {
         ballot_clear(ballot);
         g_free(ballot->slots);

@@ -35,6 +35,7 @@ void ballot_done(Ballot *ballot);
 /* Resizes to n slots. Slot i gets the content of slot from[i], or is empty if from[i] is negative. */
 void ballot_remap(Ballot *ballot, const int *from, size_t n);
 void ballot_clear(Ballot *ballot); /* votes and answers */
+void ballot_clear_stale(Ballot *ballot, usec_t fresh_after);
 
 /* steps */
 bool ballot_exclude(Ballot *ballot, size_t i, bool excluded); /* returns whether that is a change */

@@ -96,9 +96,17 @@ static void change_voters(Verdict *verdict, const Value *value, usec_t now_usec)
 static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, usec_t now_usec) {
         _cleanup_(record_unrefp) Record *old = votes->record;
         bool differently = check_probes_differently(votes->check, record->object);
+        bool has_new_interval = check_interval(votes->check) != check_interval(record->object);
+        usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
 
         votes->record = record_ref(record);
         votes->check = record->object;
+        /* A new interval does not apply to the past: it revives no vote, and no vote was overdue by it. */
+        if (has_new_interval) {
+                ballot_clear_stale(&votes->ballot, fresh_after);
+                votes->changed_at = now_usec;
+                check_votes_changed(verdict, votes, now_usec);
+        }
         if (!differently)
                 return;
 

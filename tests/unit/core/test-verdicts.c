@@ -194,6 +194,31 @@ static void test_first_beat(void) {
         cluster_end();
 }
 
+/* The votes are too old for the new interval, but nothing was missing under the old one. */
+static void test_shorter_interval(void) {
+        begin_with_check(",'interval':'1h','nodes':['c']");
+        for (unsigned n = cluster.hosts[2].n_probes; cluster.hosts[2].n_probes == n;)
+                cluster_play(MINUTE);
+        assert_mails(20 * MINUTE, "");
+        cluster.hosts[2].is_cut_off = true; /* its first probe takes a moment */
+        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'interval':'30s'}"));
+        g_assert_cmpuint(cluster.mails->len, ==, 0);
+        cluster.hosts[2].is_cut_off = false;
+        assert_mails(2 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_longer_interval(void) {
+        begin_with_check(",'nodes':['c']");
+        assert_done(cluster_change(CHANGE_EDIT, "check", "c", "{'suppress_alert_ids':['ops']}"));
+        host_stop(2);
+        assert_mails(12 * MINUTE, "CANNOT PROBE web");
+        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'interval':'1h'}"));
+        g_assert_cmpuint(cluster.mails->len, ==, 1);
+        assert_mails(MINUTE, "");
+        cluster_end();
+}
+
 /* ---- a RECOVERED that waits ---- */
 
 static void hold_recovered(void) {
@@ -283,6 +308,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/verdicts/changes-of-master", test_changes_of_master);
         g_test_add_func("/core/verdicts/window", test_window);
         g_test_add_func("/core/verdicts/first-beat", test_first_beat);
+        g_test_add_func("/core/verdicts/shorter-interval", test_shorter_interval);
+        g_test_add_func("/core/verdicts/longer-interval", test_longer_interval);
         g_test_add_func("/core/verdicts/gap-is-not-time-up", test_gap_is_not_time_up);
         g_test_add_func("/core/verdicts/down-after-a-gap", test_down_after_a_gap);
         g_test_add_func("/core/verdicts/failover-is-no-gap", test_failover_is_no_gap);
