@@ -19,7 +19,7 @@ static bool knows_outage(const Holds *holds, const Alert *alert, const char *nod
                holds->now < usec_add(incident->transition->when, holds->timing->grace);
 }
 
-bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check, usec_t now_usec) {
+bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check) {
         size_t n_voters = 0, n_known = 0;
 
         for (size_t i = 0; i < value_n_voters(holds->value); i++) {
@@ -29,7 +29,7 @@ bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check, use
                         continue;
                 n_voters++;
                 n_known += knows_outage(holds, alert, node_id,
-                                verdict_lacks_vote(holds->verdict, check->id, node_id, now_usec));
+                                verdict_lacks_vote(holds->verdict, check->id, node_id, holds->boottime));
         }
         if (n_known == 0 || n_voters - n_known >= majority_of(n_voters))
                 return false;

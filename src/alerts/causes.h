@@ -5,6 +5,6 @@
 
 #include "alerts/holds.h"
 
-/* Whether so many of the check's voters were reported as DOWN to this alert that the others are no majority.
- * now_usec: CLOCK_BOOTTIME. */
-bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check, usec_t now_usec);
+/* Whether so many of the check's voters were reported as DOWN to this alert that the others are no
+ * majority. */
+bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check);

@@ -129,6 +129,11 @@ static NoticeItem *take(
         is_first = !sent->knows;
         item = rules_send(
                         holds->value, draft_edit(draft, due->record), due->check, sent, due->event, notice);
+        if (due->event == NOTICE_CANNOT_PROBE) { /* the reason may have changed while it was held back */
+                g_free(item->transition->detail);
+                item->transition->detail =
+                                verdict_unprobed_reason(holds->verdict, due->check->id, holds->boottime);
+        }
         opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
         return item;
 }

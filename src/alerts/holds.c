@@ -4,6 +4,7 @@
 /* How far the clock of an earlier master may have been ahead. */
 #define CLOCK_AHEAD_USEC USEC_PER_MINUTE
 #define VOTES_POLL_USEC (2 * USEC_PER_SEC) /* a vote that repeats the last one causes no pass by itself */
+#define VOTES_ARRIVE_USEC USEC_PER_MINUTE  /* at a new master, also from nodes that have just started */
 
 const RuleTiming rule_timing_default = {
         .gather = 10 * USEC_PER_SEC,
@@ -93,6 +94,14 @@ bool holds_is_confirmed(Holds *holds, const Check *check, usec_t since) {
         else
                 (void) holds_before(holds, holds->now + VOTES_POLL_USEC);
         return false;
+}
+
+bool holds_lacks_verdict(Holds *holds, const Check *check) {
+        usec_t wait = MIN(VOTES_ARRIVE_USEC, MAX(holds->timing->cannot_probe, 2 * check_interval(check)));
+        usec_t led_for = usec_sub(holds->boottime, verdict_led_since(holds->verdict));
+
+        return verdict_is_unprobed(holds->verdict, check->id) &&
+               !holds_before(holds, usec_add(holds->now, usec_sub(wait, led_for)));
 }
 
 const Period *holds_period(Holds *holds, const Check *check, usec_t longer) {

@@ -27,6 +27,7 @@ typedef struct Holds {
         const RuleTiming *timing;
         const Verdict *verdict; /* NULL: rounds hold nothing back */
         usec_t now;             /* CLOCK_REALTIME */
+        usec_t boottime;        /* the same instant; only the notifier sets it */
         bool has_older_nodes;   /* see opening_apply() */
         /* When the answers given so far can change without a commit: */
         usec_t until;      /* at this instant, */
@@ -56,6 +57,8 @@ bool holds_within(Holds *holds, usec_t since, usec_t span);
 
 /* verdict_is_confirmed(), which notes when the answer can change. since: CLOCK_BOOTTIME. */
 bool holds_is_confirmed(Holds *holds, const Check *check, usec_t since);
+/* Whether the check has no verdict now. A new master first waits for the votes. */
+bool holds_lacks_verdict(Holds *holds, const Check *check);
 
 /* The period that covers the check and ends last, or NULL. Each counts for `longer` after its end. */
 const Period *holds_period(Holds *holds, const Check *check, usec_t longer);

@@ -9,8 +9,6 @@
 #include "base/text.h"
 #include "model/beat.h"
 
-#define VOTES_ARRIVE_USEC USEC_PER_MINUTE /* at a new master, also from nodes that have just started */
-
 Check *check_for_message(const Check *check) {
         static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
                 "body_match", "alert_ids", "suppress_alert_ids" };
@@ -390,11 +388,9 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
 }
 
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
- * not, even if the interval is long. A new master first waits for the votes. */
-static void update_unprobed(
-                Holds *holds, GHashTable *open, const Transition *by, usec_t now_usec, Delta *delta) {
-        g_autoptr(GArray) list = verdict_unprobed(holds->verdict, now_usec);
-        usec_t led_since = usec_sub(holds->now, usec_sub(now_usec, verdict_led_since(holds->verdict)));
+ * not, even if the interval is long. */
+static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+        g_autoptr(GArray) list = verdict_unprobed(holds->verdict, holds->boottime);
         GHashTableIter iter;
         Incident *incident;
 
@@ -403,15 +399,15 @@ static void update_unprobed(
                 const Check *check = unprobed->check;
                 usec_t since = usec_sub(holds->now, unprobed->duration);
                 usec_t wait = MAX(holds->timing->cannot_probe, 2 * check_interval(check));
-                usec_t votes_due = MIN(VOTES_ARRIVE_USEC, wait);
 
                 if (g_hash_table_contains(open, check->id) ||
                                 holds_before(holds, usec_add(since, wait + unprobed->to_decide)) ||
-                                holds_before(holds, usec_add(led_since, votes_due)))
+                                !holds_lacks_verdict(holds, check))
                         continue;
                 incident = open_incident(holds->value, INCIDENT_UNPROBED, check, by, since / USEC_PER_SEC);
                 incident->since = since;
-                incident->transition->detail = verdict_unprobed_reason(holds->verdict, check->id, now_usec);
+                incident->transition->detail =
+                                verdict_unprobed_reason(holds->verdict, check->id, holds->boottime);
                 delta_put_object(delta, RECORD_INCIDENT, incident);
         }
 
@@ -449,7 +445,7 @@ void incidents_on_alert_edits(const Value *before, const Value *after, const Tra
         }
 }
 
-void incidents_update(Holds *holds, const Transition *by, usec_t now_usec, Delta *delta) {
+void incidents_update(Holds *holds, const Transition *by, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
 
@@ -470,7 +466,7 @@ void incidents_update(Holds *holds, const Transition *by, usec_t now_usec, Delta
                 else if (kind == INCIDENT_ALERT)
                         update_alerts(holds, open, by, delta);
                 else
-                        update_unprobed(holds, open, by, now_usec, delta);
+                        update_unprobed(holds, open, by, delta);
                 /* The check or alert of the others was disabled or removed. */
                 g_hash_table_iter_init(&iter, open);
                 while (delta->ops->len < TRANSITION_OPS_MAX &&

@@ -24,8 +24,8 @@ void incidents_on_alert_edits(const Value *before, const Value *after, const Tra
  * its time again from the end. from: 0 if it is unknown. to: 0 if there was none. */
 void incidents_on_gap(Holds *holds, usec_t from, usec_t to, Delta *delta);
 
-/* Opens and ends all incidents other than outages. now_usec: CLOCK_BOOTTIME. */
-void incidents_update(Holds *holds, const Transition *by, usec_t now_usec, Delta *delta);
+/* Opens and ends all incidents other than outages. */
+void incidents_update(Holds *holds, const Transition *by, Delta *delta);
 
 /* When the latest of the warnings at 14, 7, 3 and 1 days became due. 0: none has, or certificate is NULL. */
 usec_t certificate_warning(Holds *holds, const Certificate *certificate);

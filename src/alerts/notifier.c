@@ -144,6 +144,17 @@ static bool is_confirmed(
         return !verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC);
 }
 
+/* Hurries the votes on a check. Requests with the same key are repeated only rarely. */
+static void ask_round(Pass *pass, const Check *check, const char *key) {
+        Notifier *notifier = pass->notifier;
+
+        if (verdict_is_deciding(notifier->verdict, check->id) ||
+                        g_hash_table_contains(notifier->confirming, key))
+                return;
+        verdict_ask_round(notifier->verdict, check->id, pass->now);
+        (void) first_seen(pass, notifier->confirming, key);
+}
+
 /* Unlike a DOWN, a RECOVERED that was held back needs a majority. The round only hurries the votes. Without
  * them it waits, and CANNOT PROBE says why. */
 static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_until, Batch *batch) {
@@ -154,11 +165,7 @@ static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_un
         /* A clock that was set can put the end of the hold into the future. Then all votes are too old. */
         if (holds_is_confirmed(pass->holds, check, held_until > pass->holds->now ? 0 : due))
                 return true;
-        if (!verdict_is_deciding(notifier->verdict, check->id) &&
-                        !g_hash_table_contains(notifier->confirming, key)) {
-                verdict_ask_round(notifier->verdict, check->id, pass->now);
-                (void) first_seen(pass, notifier->confirming, key);
-        }
+        ask_round(pass, check, key);
         if (verdict_is_deciding(notifier->verdict, check->id)) {
                 pass->holds->until_round = true;
                 batch->is_incomplete |= !verdict_is_contradicted(notifier->verdict, check->id);
@@ -200,7 +207,8 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
         if (result.action != RULE_SEND)
                 return;
         if (result.event == NOTICE_CANNOT_PROBE &&
-                        alert_knows_cause(pass->holds, batch->alert, check, pass->now))
+                        (!holds_lacks_verdict(pass->holds, check) ||
+                                        alert_knows_cause(pass->holds, batch->alert, check)))
                 return;
         if (result.held_until > 0 && check && !is_recovery_confirmed(pass, check, result.held_until, batch))
                 return;
@@ -234,6 +242,10 @@ static void collect_incident(Pass *pass, const Record *record) {
 
         if (may_conflict(pass, check))
                 return;
+        /* Votes from before this master do not end the incident, and the next may be an interval away. */
+        if (incident->kind == INCIDENT_UNPROBED && incident->phase == INCIDENT_OPEN && check &&
+                        !verdict_is_unprobed(pass->notifier->verdict, check->id))
+                ask_round(pass, check, incident->id);
         if (incident->ack_until > 0 && !holds_before(pass->holds, incident->ack_until) && has_room(pass))
                 incident_end_acknowledgement(draft_edit(pass->draft, record));
         incident = draft_get(pass->draft, record);
@@ -346,7 +358,7 @@ static void run_pass(Pass *pass) {
         };
 
         incidents_on_gap(pass->holds, pass->notifier->gap_from, pass->notifier->gap_to, pass->delta);
-        incidents_update(pass->holds, &by, pass->now, pass->delta);
+        incidents_update(pass->holds, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these incidents */
 
@@ -406,6 +418,7 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
         if (now_usec < notifier_deadline(notifier))
                 return NULL;
         holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
+        holds->boottime = now_usec;
         holds->has_older_nodes = notifier->has_older_nodes;
         return plan(notifier, holds, term, now_usec);
 }

@@ -3,6 +3,8 @@
 
 #include "alerts/incidents.h"
 
+#define LATE_USEC (30 * USEC_PER_SEC) /* longer than gathering and a failover take */
+
 static const struct {
         NoticeEvent begins, ends;
         const char *closed; /* replaces "was down" */
@@ -92,13 +94,21 @@ usec_t rules_held_recovery(Holds *holds, const Check *check) {
         return incident && incident_is_known(incident) ? recovery_time(holds, incident, check) : 0;
 }
 
+/* A RECOVERED that is late was held back by something that has ended since, such as a window. */
+static usec_t held_until(Holds *holds, const Incident *incident, const Check *check) {
+        usec_t late = usec_add(incident_up_since(incident), LATE_USEC);
+        usec_t until = recovery_time(holds, incident, check);
+
+        return until == 0 && incident->phase == INCIDENT_UP && holds->now >= late ? late : until;
+}
+
 static RuleResult apply_end(Holds *holds, const Incident *incident, const Check *check) {
         if (holds_within(holds, incident_up_since(incident), recovery_delay(holds, incident, check)))
                 return (RuleResult){};
         return (RuleResult){
                 .action = RULE_SEND,
                 .event = incident->phase == INCIDENT_CLOSED ? NOTICE_CLOSED : events[incident->kind].ends,
-                .held_until = recovery_time(holds, incident, check),
+                .held_until = held_until(holds, incident, check),
         };
 }
 

@@ -194,6 +194,19 @@ static void test_first_beat(void) {
         cluster_end();
 }
 
+/* The message was withheld while the node was dead. */
+static void test_reason_is_current(void) {
+        begin_with_check(",'nodes':['c']");
+        host_stop(2);
+        assert_mails(13 * MINUTE, "DOWN c");
+        cluster.hosts[2].cannot_probe = true;
+        host_start(2);
+        assert_mails(MINUTE, "RECOVERED c");
+        assert_mails(3 * MINUTE, "CANNOT PROBE web");
+        assert_mail_says(0, "1 abstains: no plug-in");
+        cluster_end();
+}
+
 /* The votes are too old for the new interval, but nothing was missing under the old one. */
 static void test_shorter_interval(void) {
         begin_with_check(",'interval':'1h','nodes':['c']");
@@ -216,6 +229,38 @@ static void test_longer_interval(void) {
         assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'interval':'1h'}"));
         g_assert_cmpuint(cluster.mails->len, ==, 1);
         assert_mails(MINUTE, "");
+        cluster_end();
+}
+
+/* The nodes could probe again while there was no master, so the only votes are older than its lease. */
+static void test_verdict_returns_in_a_gap(void) {
+        g_autofree char *sent = NULL;
+
+        begin_with_check(",'interval':'10m'");
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['web'],'duration':'40m'}"));
+        set_abstaining(true);
+        assert_mails(35 * MINUTE, "");
+        cluster.hosts[1].is_cut_off = cluster.hosts[2].is_cut_off = true;
+        set_abstaining(false);
+        cluster_play(15 * MINUTE);
+        cluster.hosts[1].is_cut_off = cluster.hosts[2].is_cut_off = false;
+        sent = cluster_play_for_mails(5 * MINUTE);
+        g_assert_cmpstr(strstr(sent, "PROBE"), ==, NULL);
+        cluster_end();
+}
+
+static void test_probed_again_after_a_gap(void) {
+        g_autofree char *sent = NULL;
+
+        begin_with_check(",'interval':'10m'");
+        set_abstaining(true);
+        assert_mails(31 * MINUTE, "CANNOT PROBE web");
+        cluster.hosts[1].is_cut_off = cluster.hosts[2].is_cut_off = true;
+        set_abstaining(false);
+        cluster_play(15 * MINUTE);
+        cluster.hosts[1].is_cut_off = cluster.hosts[2].is_cut_off = false;
+        sent = cluster_play_for_mails(MINUTE);
+        g_assert_nonnull(strstr(sent, "PROBED AGAIN web"));
         cluster_end();
 }
 
@@ -294,6 +339,21 @@ static void test_round_without_majority(void) {
         cluster_end();
 }
 
+/* The window that held RECOVERED ends while nobody knows whether the check is still up. */
+static void test_hold_ends_without_verdict(void) {
+        begin_with_check("");
+        set_failing(true);
+        assert_mails(MINUTE, "DOWN web");
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['web'],'duration':'30m'}"));
+        set_failing(false);
+        assert_mails(MINUTE, "");
+        set_abstaining(true);
+        assert_mails(35 * MINUTE, "CANNOT PROBE web");
+        set_abstaining(false);
+        assert_mails(MINUTE, "RECOVERED web, PROBED AGAIN web");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/verdicts/abstentions", test_abstentions);
@@ -308,12 +368,16 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/verdicts/changes-of-master", test_changes_of_master);
         g_test_add_func("/core/verdicts/window", test_window);
         g_test_add_func("/core/verdicts/first-beat", test_first_beat);
+        g_test_add_func("/core/verdicts/reason-is-current", test_reason_is_current);
         g_test_add_func("/core/verdicts/shorter-interval", test_shorter_interval);
         g_test_add_func("/core/verdicts/longer-interval", test_longer_interval);
+        g_test_add_func("/core/verdicts/verdict-returns-in-a-gap", test_verdict_returns_in_a_gap);
+        g_test_add_func("/core/verdicts/probed-again-after-a-gap", test_probed_again_after_a_gap);
         g_test_add_func("/core/verdicts/gap-is-not-time-up", test_gap_is_not_time_up);
         g_test_add_func("/core/verdicts/down-after-a-gap", test_down_after_a_gap);
         g_test_add_func("/core/verdicts/failover-is-no-gap", test_failover_is_no_gap);
         g_test_add_func("/core/verdicts/round-confirms", test_round_confirms);
         g_test_add_func("/core/verdicts/round-without-majority", test_round_without_majority);
+        g_test_add_func("/core/verdicts/hold-ends-without-verdict", test_hold_ends_without_verdict);
         return g_test_run();
 }
