@@ -245,7 +245,37 @@ static bool can_send(const Core *core, const Alert *alert) {
                peer_is_among(value_peer(core->value, core->node_id), alert->senders);
 }
 
-/* Returns whether the alert is notified. Only its failing checks concern an alert that is not a default. */
+static bool has_default_alert(const Core *core) {
+        size_t n;
+        Record *const *records = value_slice(core->value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = records[i]->object;
+
+                if (alert->is_default && !alert->disabled)
+                        return true;
+        }
+        return false;
+}
+
+/* Without a default alert, the alerts of the checks must say that these are not watched. */
+static bool watches_cluster(const Core *core, const Alert *alert) {
+        size_t n;
+        Record *const *records = value_slice(core->value, RECORD_CHECK, &n);
+
+        if (alert->is_default || has_default_alert(core))
+                return alert->is_default;
+        for (size_t i = 0; i < n; i++) {
+                const Check *check = records[i]->object;
+
+                if (!check->disabled && alert_applies(alert, check))
+                        return true;
+        }
+        return false;
+}
+
+/* Returns whether the alert is notified. Unless it watches the cluster, only its failing checks concern
+ * it. */
 static bool report_to(Core *core, const Alert *alert, const Transition *transition, Report kind) {
         Quorum *quorum = core->quorum;
         g_autofree char *note =
@@ -253,7 +283,7 @@ static bool report_to(Core *core, const Alert *alert, const Transition *transiti
         bool is_due = strv_has(quorum->alerts, alert->id);
 
         if (kind == REPORT_LOST)
-                is_due = is_due || (can_send(core, alert) && (alert->is_default || note));
+                is_due = is_due || (can_send(core, alert) && (note || watches_cluster(core, alert)));
         else if (kind == REPORT_UPDATE)
                 is_due = can_send(core, alert) && unconfirmed_has_new(quorum->unconfirmed, alert);
         if (is_due)

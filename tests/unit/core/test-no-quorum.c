@@ -137,19 +137,21 @@ static void test_window(void) {
 
 static void test_alert_of_the_check(void) {
         cluster_begin(2);
-        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'default':false}"));
-        add_check("web", ",'alert_ids':['ops']");
+        assert_done(cluster_change(CHANGE_ADD, "alert", NULL,
+                        "{'name':'team','type':'smtp','smtp_host':'mail',"
+                        "'smtp_from':'q@example.com','smtp_to':['team@example.com']}"));
+        add_check("web", ",'alert_ids':['team'],'suppress_alert_ids':['ops']");
         add_check("db", "");
         lose_second_node();
         cluster.hosts[0].failing = "db";
-        assert_mails(7 * MINUTE, "");
+        assert_mails(7 * MINUTE, "NO QUORUM a"); /* only to the default alert */
         cluster.hosts[0].probes_fail = true;
         assert_mails(MINUTE, "NO QUORUM a");
         assert_mail_says(0, "unconfirmed: web (status 404 No such token)\n");
         cluster.hosts[0].probes_fail = false;
         cluster_play(MINUTE);
         host_start(1);
-        assert_mails(MINUTE, "QUORUM a");
+        assert_mails(MINUTE, "QUORUM a; QUORUM a");
         cluster_end();
 }
 

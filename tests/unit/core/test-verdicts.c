@@ -264,6 +264,15 @@ static void test_probed_again_after_a_gap(void) {
         cluster_end();
 }
 
+static void test_no_default_alert(void) {
+        begin_with_check(",'alert_ids':['ops']");
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'default':false}"));
+        host_stop(1);
+        host_stop(2);
+        assert_mails(11 * MINUTE, "NO QUORUM a");
+        cluster_end();
+}
+
 /* ---- a RECOVERED that waits ---- */
 
 static void hold_recovered(void) {
@@ -373,6 +382,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/verdicts/longer-interval", test_longer_interval);
         g_test_add_func("/core/verdicts/verdict-returns-in-a-gap", test_verdict_returns_in_a_gap);
         g_test_add_func("/core/verdicts/probed-again-after-a-gap", test_probed_again_after_a_gap);
+        g_test_add_func("/core/verdicts/no-default-alert", test_no_default_alert);
         g_test_add_func("/core/verdicts/gap-is-not-time-up", test_gap_is_not_time_up);
         g_test_add_func("/core/verdicts/down-after-a-gap", test_down_after_a_gap);
         g_test_add_func("/core/verdicts/failover-is-no-gap", test_failover_is_no_gap);
