@@ -416,6 +416,13 @@ void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerL
         };
 }
 
+bool consensus_has_problem(const Consensus *c) {
+        for (unsigned i = 0; i < c->peerings->len; i++)
+                if (((const Peering *) g_ptr_array_index(c->peerings, i))->problem_since > 0)
+                        return true;
+        return false;
+}
+
 const char *consensus_check_leader(const Consensus *c, usec_t now, const char *node, uint64_t term) {
         PeerLife life;
 

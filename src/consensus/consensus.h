@@ -95,6 +95,8 @@ typedef struct PeerLife {
         const char *hosts;    /* of PEER_PROBLEM_TWO_HOSTS; borrowed until the next step */
 } PeerLife;
 void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerLife *ret);
+/* Whether any node had a PeerProblem at the last heartbeat. It is cheap enough for every turn. */
+bool consensus_has_problem(const Consensus *c);
 /* Returns NULL if this node may act for a peer that claims to lead in `term`, otherwise the reason. The peer
  * must be the known leader and must have sent a message within E. */
 const char *consensus_check_leader(const Consensus *c, usec_t now, const char *node, uint64_t term);

@@ -327,6 +327,8 @@ bool quorum_exists(const Core *core, Instant now) {
 
         if (strcmp(leader, core->node_id) == 0 ? !core_is_master(core, now) : *leader == '\0')
                 return false;
+        if (!consensus_has_problem(core->consensus))
+                return true;
         for (size_t i = 0; i < n; i++) {
                 const char *voter = value_voter(core->value, i);
                 PeerLife life;

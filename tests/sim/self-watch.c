@@ -60,8 +60,11 @@ void self_watch_decides(Sim *sim, const Value *value, const CheckStatus *status)
 static bool lacks_disks(const Sim *sim, const SimNode *node) {
         const Value *value = core_value(node->core);
         size_t n = value_n_voters(value), n_bad = 0, n_good = 0;
+        bool is_any_bad = false;
 
-        for (size_t i = 0; i < n; i++) {
+        for (unsigned i = 0; i < sim->n_nodes; i++)
+                is_any_bad |= has_bad_disk(sim, &sim->nodes[i]);
+        for (size_t i = 0; is_any_bad && i < n; i++) {
                 PeerLife life;
 
                 consensus_peer_life(
