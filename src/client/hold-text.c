@@ -26,8 +26,9 @@ char *hold_text(const HoldInfo *hold, usec_t now_realtime) {
                 return g_strconcat("behind ", hold->name, NULL);
         case HOLD_NO_ALERT:
                 return g_strdup("no alert attached");
-        case HOLD_RECOVERING:
-                return g_strconcat("RECOVERED at ", until, NULL);
+        case HOLD_RECOVERING: /* its time passes if no round can confirm the state */
+                return hold->until < now_realtime ? g_strdup("RECOVERED waits for votes")
+                                                  : g_strconcat("RECOVERED at ", until, NULL);
         default: /* of a newer daemon */
                 return g_strdup("held back");
         }

@@ -118,9 +118,9 @@ static void add_hold(Page *page, const HoldInfo *hold) {
         line_add(line, COLOR_NOTICE, text);
         if (hold->kind == HOLD_MAINTENANCE)
                 line_printf(line, COLOR_NONE, " (window %s)", hold->name ?: "");
-        else if (hold->kind == HOLD_RECOVERING)
+        else if (hold->kind == HOLD_RECOVERING && hold->until >= page->style->now_realtime)
                 line_add(line, COLOR_NONE, ", if the check stays up");
-        else if (hold->until > 0)
+        else if (hold->kind != HOLD_RECOVERING && hold->until > 0)
                 line_printf(line, COLOR_NONE, ", until %s", until);
         if (text_is_set(hold->reason))
                 line_printf(line, COLOR_NONE, ": %s", hold->reason);
