@@ -13,6 +13,14 @@ static char *time_after(const char *words, usec_t when) {
         return when > 0 ? g_strdup_printf("%s %s", words, moment) : NULL;
 }
 
+static char *down_since(const NoticeItem *item) {
+        g_autofree char *text = time_after("down since", item->changed ?: item->since);
+
+        if (text && item->changed == 0 && outage_was_found_late(item))
+                return g_strconcat(text, " or earlier", NULL);
+        return TAKE_PTR(text);
+}
+
 /* A message can arrive days late, so this is the time of the cause and not that of the message. */
 char *mail_time_text(const NoticeItem *item) {
         const Transition *transition = item->transition;
@@ -21,8 +29,8 @@ char *mail_time_text(const NoticeItem *item) {
         case NOTICE_DOWN:
         case NOTICE_REMINDER:
         case NOTICE_ACKNOWLEDGED:
-                return time_after(transition->to == CHECK_UP ? "up since" : "down since",
-                                item->changed ?: item->since);
+                return transition->to == CHECK_UP ? time_after("up since", item->changed ?: item->since)
+                                                  : down_since(item);
         case NOTICE_RECOVERED:
         case NOTICE_UP:
                 return time_after("up since", transition->when);

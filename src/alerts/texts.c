@@ -64,6 +64,14 @@ static char *add_footer(const char *text, const NoticeItem *item, bool with_time
         return g_strconcat(text, footer->len > 0 ? "\n\n" : "", footer->str, NULL);
 }
 
+/* NULL: the item is no DOWN, or one that is neither repeated nor late. */
+static char *short_lateness(const NoticeItem *item, const TemplateContext *variables) {
+        g_autofree char *text =
+                        item->event == NOTICE_DOWN ? lateness_text(item, variables->note.bytes) : NULL;
+
+        return text ? text_shorten(text, LINE_UNITS) : NULL;
+}
+
 /* ---- one check ---- */
 
 static char *default_text(Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
@@ -83,11 +91,7 @@ static char *default_text(Writer *writer, const NoticeItem *item, const Template
                 if (*line)
                         g_string_append(separate(text, "\n"), line);
         }
-        if (item->event == NOTICE_DOWN) {
-                g_autofree char *lateness = lateness_text(item, variables->note.bytes);
-
-                add_part(text, "\n", lateness ? text_shorten(lateness, LINE_UNITS) : NULL);
-        }
+        add_part(text, "\n", short_lateness(item, variables));
         add_part(text, "\n", unwatched_text(item));
         if (item->collapsed > 0)
                 g_string_append_printf(text,
@@ -217,6 +221,7 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
 
         add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);
         add_part(remarks, ", ", writer->is_mail ? mail_time_text(item) : NULL);
+        add_part(remarks, ", ", writer->is_mail ? short_lateness(item, v) : NULL);
         add_part(remarks, ", ", unwatched_text(item));
         return remarks->len > 0 ? g_strdup_printf("%s (%s)", summary, remarks->str) : TAKE_PTR(summary);
 }

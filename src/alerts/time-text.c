@@ -44,14 +44,29 @@ static usec_t time_until_event(const NoticeItem *item, usec_t from) {
         return from > 0 ? usec_sub(item->transition->when, from) : 0;
 }
 
+bool outage_was_found_late(const NoticeItem *item) {
+        if (item->wording > 0 && item->transition->check->type == CHECK_NODE)
+                return true;
+        return item->unwatched && item->unwatched->to <= item->since;
+}
+
+/* A gap within an outage counts as down, so the true time may be shorter, too. */
+static bool is_lower_bound(const NoticeItem *item, usec_t downtime) {
+        if (item->unwatched && item->unwatched->to > item->since)
+                return item->unwatched->total > downtime; /* so it was counted as up */
+        return outage_was_found_late(item);
+}
+
 char *downtime_text(const NoticeItem *item) {
-        g_autofree char *span = span_text(usec_sub(time_until_event(item, item->since), item->time_up));
+        usec_t downtime = usec_sub(time_until_event(item, item->since), item->time_up);
+        const char *more = is_lower_bound(item, downtime) ? " or more" : "";
+        g_autofree char *span = span_text(downtime);
 
         if (item->is_uncounted)
                 return g_strdup_printf("at most %s in several outages", span);
         if (item->outages > 1)
-                return g_strdup_printf("%s in %" G_GUINT64_FORMAT " outages", span, item->outages);
-        return TAKE_PTR(span);
+                return g_strdup_printf("%s%s in %" G_GUINT64_FORMAT " outages", span, more, item->outages);
+        return g_strconcat(span, more, NULL);
 }
 
 static char *count_text(const NoticeItem *item) {

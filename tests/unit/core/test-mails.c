@@ -135,6 +135,7 @@ static void test_gap_in_an_outage(void) {
                 play_gap(survivor, 4 * MINUTE);
                 play_targets(/* fail= */ false, MINUTE);
                 assert_gap(from, from + 4 * MINUTE);
+                assert_matches(mail_with("RECOVERED web")->body, "^was down for 5 min\n");
                 assert_matches(mail_with("RECOVERED web")->body,
                                 "\nnot watched from " CLOCK " to " CLOCK " UTC\n");
                 cluster_end();
@@ -154,6 +155,41 @@ static void test_gaps_before_and_in_an_outage(void) {
 
         play_targets(/* fail= */ true, MINUTE);
         g_assert_null(outage()->unwatched);
+        cluster_end();
+}
+
+static void test_an_outage_that_began_in_a_gap(void) {
+        begin(3);
+        cluster.hosts[0].probes_fail = cluster.hosts[1].probes_fail = true;
+        play_gap(/* survivor= */ 2, 3 * MINUTE);
+        cluster_play(5 * MINUTE);
+        assert_matches(mail_with("DOWN web")->body, "\ndown since " MOMENT " or earlier\n");
+        play_targets(/* fail= */ false, MINUTE);
+        assert_matches(mail_with("RECOVERED web")->body, "^was down for [45] min or more\n");
+        cluster_end();
+}
+
+static void test_a_gap_between_two_outages(void) {
+        begin(3);
+        play_targets(/* fail= */ true, 30 * SEC);
+        play_targets(/* fail= */ false, MINUTE);
+        cluster.hosts[0].probes_fail = cluster.hosts[1].probes_fail = true;
+        play_gap(/* survivor= */ 2, 3 * MINUTE);
+        cluster_play(40 * SEC);
+        play_targets(/* fail= */ false, 11 * MINUTE);
+        assert_matches(mail_with("RECOVERED web")->body, "^was down for \\d+ s or more in 2 outages\n");
+        cluster_end();
+}
+
+/* Its first minute of silence is not counted. */
+static void test_the_outage_of_a_node(void) {
+        begin(3);
+        host_stop(2);
+        cluster_play(90 * SEC);
+        assert_matches(mail_with("DOWN c")->body, "\ndown since " MOMENT " or earlier\n");
+        host_start(2);
+        cluster_play(MINUTE);
+        assert_matches(mail_with("RECOVERED c")->body, "^was down for \\d+ s or more\n");
         cluster_end();
 }
 
@@ -234,6 +270,19 @@ static void test_a_cause_comes_first(void) {
         cluster_end();
 }
 
+static void test_each_line_says_if_it_is_down_again(void) {
+        begin(1);
+        add_check("api", "");
+        add_check("db", "");
+        play_targets(/* fail= */ true, MINUTE);
+        play_targets(/* fail= */ false, MINUTE);
+        play_targets(/* fail= */ true, MINUTE);
+        assert_matches(mail_with("DOWN")->body,
+                        "^(DOWN \\w+: .* \\(down since " MOMENT ", down again, second time since " CLOCK
+                        " UTC\\)\n){2,3}\n");
+        cluster_end();
+}
+
 static void test_the_host_of_a_unit(void) {
         cluster_begin(3);
         assert_done(cluster_change(CHANGE_ADD, "check", NULL,
@@ -249,10 +298,14 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/durations/every-event", test_every_duration_counts_the_time_down);
         g_test_add_func("/mails/gaps/in-an-outage", test_gap_in_an_outage);
         g_test_add_func("/mails/gaps/before-and-in-an-outage", test_gaps_before_and_in_an_outage);
+        g_test_add_func("/mails/gaps/outage-began-in-it", test_an_outage_that_began_in_a_gap);
+        g_test_add_func("/mails/gaps/between-outages", test_a_gap_between_two_outages);
+        g_test_add_func("/mails/durations/node", test_the_outage_of_a_node);
         g_test_add_func("/mails/gaps/cut-off", test_no_gap_for_a_node_that_was_cut_off);
         g_test_add_func("/mails/gaps/late-report", test_a_late_report_is_ignored);
         g_test_add_func("/mails/no-quorum", test_the_thread_of_a_lost_quorum);
         g_test_add_func("/mails/cause-first", test_a_cause_comes_first);
+        g_test_add_func("/mails/several/down-again", test_each_line_says_if_it_is_down_again);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         return g_test_run();
 }
