@@ -387,6 +387,19 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
         }
 }
 
+/* If the first verdict is down, the outage may have begun at any time since the last one. */
+static void end_unprobed(const Value *value, const Incident *unprobed, const Transition *by, Delta *delta) {
+        const Incident *old = value_incident(value, unprobed->transition->check->id);
+        Incident *outage;
+
+        put_as(unprobed, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
+        if (!old || old->phase != INCIDENT_OPEN || old->since <= unprobed->since || old->unwatched)
+                return;
+        outage = incident_copy(old);
+        add_gap(outage, unprobed->since, outage->since);
+        delta_put_object(delta, RECORD_INCIDENT, outage);
+}
+
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
  * not, even if the interval is long. */
 static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
@@ -420,7 +433,7 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
                         continue;
                 g_hash_table_iter_remove(&iter);
                 if (delta->ops->len < TRANSITION_OPS_MAX && holds_is_confirmed(holds, check, /* since= */ 0))
-                        put_as(incident, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
+                        end_unprobed(holds->value, incident, by, delta);
         }
 }
 

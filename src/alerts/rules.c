@@ -135,10 +135,13 @@ static const char *why_closed(const Value *value, const Incident *incident) {
         return events[incident->kind].closed;
 }
 
-static bool is_down(const Value *value, const Incident *incident) {
+/* NULL: the check is not down. */
+static const char *down_note(const Value *value, const Incident *incident) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, incident->transition->check->id);
 
-        return status && status->state == CHECK_DOWN;
+        if (!status || status->state != CHECK_DOWN)
+                return NULL;
+        return status->since > incident->since ? "now counts as down" : "still counts as down";
 }
 
 static char *make_note(
@@ -150,7 +153,7 @@ static char *make_note(
         if (event == NOTICE_CLOSED)
                 return g_strdup(why_closed(value, incident));
         if (notice_event_is_about_probing(event))
-                return g_strdup(is_down(value, incident) ? "still counts as down" : NULL);
+                return g_strdup(down_note(value, incident));
         if (event != NOTICE_DOWN)
                 return NULL;
         if (sent->again)

@@ -10,12 +10,12 @@ char *span_text(usec_t span);   /* "92 s", "12 min", "4 h", "3 days" */
 char *moment_text(usec_t when); /* "2026-05-12 18:23:05 UTC" */
 
 /* Whether the incident may have begun long before NoticeItem.since: it was found after a time without a
- * master, or it is about a node, which is given a minute. */
+ * master or a verdict, or it is about a node, which is given a minute. */
 bool outage_was_found_late(const NoticeItem *item);
 /* How long the check was down in the incident: "12 min", "16 s or more", "92 s in 2 outages". */
 char *downtime_text(const NoticeItem *item);
 /* The last line of a DOWN: "down again, second time since 18:23 UTC". note: NoticeItem.note as it is to be
  * shown. NULL: the outage is new, and the message is not late. */
 char *lateness_text(const NoticeItem *item, const char *note);
-/* "not watched from 18:36 to 18:41 UTC". NULL: the cluster always had a master. */
+/* "not watched from 18:36 to 18:41 UTC". NULL: there was no such time. */
 char *unwatched_text(const NoticeItem *item);

@@ -48,7 +48,7 @@ typedef struct Transition {
 } Transition;
 DECLARE_OBJECT(Transition, transition);
 
-/* The times without a master that concern an outage. Instants are CLOCK_REALTIME. */
+/* The times without a master or a verdict that concern an outage. Instants are CLOCK_REALTIME. */
 typedef struct Unwatched {
         usec_t from;  /* the start of the first */
         usec_t to;    /* the end of the last */

@@ -181,6 +181,24 @@ static void test_a_gap_between_two_outages(void) {
         cluster_end();
 }
 
+static void test_an_outage_behind_a_cut_link(void) {
+        cluster_begin(3);
+        add_check("web", ",'nodes':['b']");
+        cluster_play(MINUTE);
+        cluster.hosts[1].is_cut_from[0] = true;
+        play_targets(/* fail= */ true, 12 * MINUTE);
+        cluster.hosts[1].is_cut_from[0] = false;
+        cluster_play(MINUTE);
+        assert_matches(mail_with("DOWN web")->body, "down since " MOMENT " or earlier");
+        assert_matches(mail_with("PROBED AGAIN")->body,
+                        "could not be probed for 1\\d min, now counts as down");
+        play_targets(/* fail= */ false, MINUTE);
+        assert_matches(mail_with("RECOVERED web")->body,
+                        "^was down for \\d+ s or more\nweb:80\nnot watched from " CLOCK " to " CLOCK
+                        " UTC\n");
+        cluster_end();
+}
+
 /* Its first minute of silence is not counted. */
 static void test_the_outage_of_a_node(void) {
         begin(3);
@@ -300,6 +318,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/gaps/before-and-in-an-outage", test_gaps_before_and_in_an_outage);
         g_test_add_func("/mails/gaps/outage-began-in-it", test_an_outage_that_began_in_a_gap);
         g_test_add_func("/mails/gaps/between-outages", test_a_gap_between_two_outages);
+        g_test_add_func("/mails/gaps/cut-link", test_an_outage_behind_a_cut_link);
         g_test_add_func("/mails/durations/node", test_the_outage_of_a_node);
         g_test_add_func("/mails/gaps/cut-off", test_no_gap_for_a_node_that_was_cut_off);
         g_test_add_func("/mails/gaps/late-report", test_a_late_report_is_ignored);
