@@ -5,12 +5,10 @@
 
 #include <stdio.h>
 
-#include "alerts/incidents.h"
-#include "alerts/notifier.h"
+#include "../unit/alerts/fixture.h"
 #include "truth.h"
 
 #define RACK_SIZE 40
-#define SEC USEC_PER_SEC
 #define MINUTE USEC_PER_MINUTE
 #define DAY USEC_PER_DAY
 
@@ -33,6 +31,7 @@ typedef struct Inbox {
         Value *value;
         Outbox *outbox;
         Notifier *notifier;
+        Verdict *verdict;
         usec_t now;
         unsigned n_transitions, n_messages;
         unsigned n_beginning[_NOTICE_EVENT_MAX]; /* messages, by their first event */
@@ -131,6 +130,7 @@ static Delta *first_records(const Script *script) {
         char *to[] = { (char *) "ann@example.com", NULL };
         Delta *delta = delta_new();
 
+        delta_put_object(delta, RECORD_PEER, peer_copy(&(Peer){ .node_id = (char *) "node-0" }));
         delta_put_object(delta, RECORD_ALERT,
                         alert_copy(&(Alert){ .id = (char *) "mail",
                                         .type_name = (char *) "smtp",
@@ -172,9 +172,10 @@ static void deliver(Inbox *inbox) {
 
 static void run_until(Inbox *inbox, usec_t until) {
         while (inbox->now < until) {
-                _cleanup_(delta_freep) Delta *delta = notifier_plan(
-                                inbox->notifier, inbox->value, /* term= */ 0, inbox->now, inbox->now);
+                _cleanup_(delta_freep) Delta *delta = NULL;
 
+                fixture_confirm_up(inbox->verdict, inbox->value, inbox->now);
+                delta = notifier_plan(inbox->notifier, inbox->value, /* term= */ 0, inbox->now, inbox->now);
                 if (delta && !delta_is_empty(delta)) {
                         commit(inbox, TAKE_PTR(delta));
                         notifier_answered(inbox->notifier, CHANGE_DONE, inbox->now);
@@ -219,7 +220,7 @@ static bool print_row(const Script *script, Source source) {
         _cleanup_(notifier_freep) Notifier *notifier =
                         notifier_new("node-0", &rule_timing_default, verdict, outbox);
         g_autofree unsigned *n_causes = g_new0(unsigned, script->n_checks + script->n_racks);
-        Inbox inbox = { value_new_empty(), outbox, notifier };
+        Inbox inbox = { value_new_empty(), outbox, notifier, verdict };
 
         commit(&inbox, first_records(script));
         for (unsigned i = 0; i < script->steps->len; i++) {

@@ -61,7 +61,7 @@ static inline Transition *fixture_transition(
 static const RuleTiming fixture_timing = { .alert_failing = USEC_INFINITY };
 
 /* All voters find the checks up that have just come up, which confirms a RECOVERED that has waited. */
-static inline void fixture_confirm_up(Verdict *verdict, const Value *value) {
+static inline void fixture_confirm_up(Verdict *verdict, const Value *value, usec_t now) {
         size_t n;
         Record *const *records = value_slice(value, RECORD_INCIDENT, &n);
 
@@ -71,12 +71,12 @@ static inline void fixture_confirm_up(Verdict *verdict, const Value *value) {
 
                 if (!check || incident->phase != INCIDENT_UP || !incident_is_known(incident))
                         continue;
-                verdict_configure(verdict, value, SEC);
+                verdict_configure(verdict, value, now);
                 for (size_t k = 0; k < value_n_voters(value); k++)
                         verdict_observe(verdict, value_voter(value, k),
                                         observation_copy(&(Observation){ .check_id = check->id,
                                                         .revision = check->revision }),
-                                        SEC);
+                                        now);
         }
 }
 
@@ -85,7 +85,7 @@ static inline void fixture_notify_with(Value **value, const RuleTiming *timing, 
         _cleanup_(verdict_freep) Verdict *no_rounds = verdict_new("node-0", &verdict_timing_default);
         _cleanup_(outbox_freep) Outbox *idle = outbox_new(/* gather_usec= */ 0);
 
-        fixture_confirm_up(no_rounds, *value);
+        fixture_confirm_up(no_rounds, *value, SEC);
         for (bool any = true; any;) {
                 _cleanup_(notifier_freep) Notifier *notifier =
                                 notifier_new("node-0", timing, no_rounds, idle);
