@@ -53,7 +53,7 @@ def test_enable_now():
         wait_for("ICMP without privileges", lambda: "1/1" in user.run("quctl", "status", "--check=quorum").stdout)
         assert "check" in user.show("StatusText")
         # systemd 252 would have put the state into ~/.config
-        assert user.sh("ls ~/.local/state/quptime").startswith("register.db")
+        assert "register.db" in user.sh("ls ~/.local/state/quptime").split()
         assert user.sh("stat -c %a ~/.config/quptime ~/.local/state/quptime") == "700\n700"
         wait_for("the mark", lambda: user.sh("ls ~/.local/state/quptime-mark") == "register.mark")
         assert "register" not in user.sh("ls ~/.config/quptime")
