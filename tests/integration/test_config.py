@@ -127,7 +127,7 @@ def test_show_diff_apply():
         assert (done.returncode, done.stdout) == (5, 'changed  check "db": interval: 10s -> 15s\n'), done
         assert json.loads(b.quctl("config", "diff", document, "--json=short", check=False).stdout) == [{
             "kind": "changed", "object": "check", "id": check(a, "db")["id"], "name": "db",
-            "field": "interval", "from": "10s", "to": "15s"}]
+            "field": "interval", "from": "10s", "to": "15s", "dropped_notifications": 0}]
         done = b.quctl("config", "apply", document)
         assert done.stdout.endswith(f"cluster version now {before + 1}\n"), done
         wait_for("the third has it", lambda: check(c, "db")["interval"] == "15s")
