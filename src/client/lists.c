@@ -61,6 +61,19 @@ static int read_property(sd_bus_message *m, const ObjectType *type, GString *jso
         return r < 0 ? r : sd_bus_message_exit_container(m);
 }
 
+/* codec_update() may clear a field before it finds that the new value is wrong. */
+static int update_all_or_nothing(const ObjectType *type, const GString *json, void *object) {
+        void *trial = object_new(type);
+        int r = codec_update(
+                        type, json->str, json->len, trial, /* ret_named= */ NULL, /* reterr_text= */ NULL);
+
+        (void) object_free(type, trial);
+        if (r < 0)
+                return r;
+        return codec_update(
+                        type, json->str, json->len, object, /* ret_named= */ NULL, /* reterr_text= */ NULL);
+}
+
 int properties_read(sd_bus_message *m, const ObjectType *type, void *object) {
         g_autoptr(GString) json = g_string_new("{");
         int r;
@@ -74,8 +87,7 @@ int properties_read(sd_bus_message *m, const ObjectType *type, void *object) {
         if (r < 0)
                 return r;
         g_string_append_c(json, '}');
-        return codec_update(
-                        type, json->str, json->len, object, /* ret_named= */ NULL, /* reterr_text= */ NULL);
+        return update_all_or_nothing(type, json, object);
 }
 
 int client_read_node(Client *client, NodeInfo **ret, ClientError *reterr) {

@@ -299,6 +299,10 @@ static void test_strange_signals(void) {
         emit(&w, BUS_PATH, BUS_INTERFACE_MANAGER, "CheckStateChanged",
                         "('a', 'a', 'nonsense', 'down', '', '')");
         wait_until(w.transitions == 1);
+        /* The board shows the effect of those signals once it shows this one. */
+        emit(&w, BUS_PATH_CHECK "/_30_2did", "org.freedesktop.DBus.Properties", "PropertiesChanged",
+                        "('" BUS_INTERFACE_CHECK "', {'Name': <'renamed'>}, @as [])");
+        wait_until(g_str_equal(find(&w, "0-id")->name, "renamed"));
         g_assert_cmpuint(n_rows(&w), ==, 1);
         g_assert_cmpint(find(&w, "0-id")->state, ==, ROW_UP);
 }
