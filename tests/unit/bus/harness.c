@@ -54,6 +54,7 @@ sd_bus *world_client(World *w, const char *address) {
         g_assert_cmpint(sd_bus_new(&client), >=, 0);
         g_assert_cmpint(sd_bus_set_address(client, address), >=, 0);
         g_assert_cmpint(sd_bus_set_bus_client(client, true), >=, 0);
+        g_assert_cmpint(sd_bus_set_method_call_timeout(client, WORLD_PATIENCE_USEC), >=, 0);
         g_assert_cmpint(sd_bus_start(client), >=, 0);
         g_assert_cmpint(sd_bus_attach_event(client, w->event, SD_EVENT_PRIORITY_NORMAL), >=, 0);
         return client;

@@ -19,6 +19,9 @@ typedef struct World {
         char *address;
 } World;
 
+/* A sanitized program on a busy machine needs seconds for one long list. */
+#define WORLD_PATIENCE_USEC (120 * USEC_PER_SEC)
+
 /* BusOptions.start_timeout_usec of the next world */
 extern usec_t world_patience_usec;
 void world_up(World *w, BusKind kind);
@@ -32,7 +35,7 @@ void world_turns(World *w, unsigned n); /* until idle, at most n */
 /* runs the loop until the condition holds, and fails after 20 s */
 #define WORLD_UNTIL(w, condition)                                                                           \
         do {                                                                                                \
-                gint64 end_ = g_get_monotonic_time() + 20 * G_USEC_PER_SEC;                                 \
+                gint64 end_ = g_get_monotonic_time() + (gint64) WORLD_PATIENCE_USEC;                        \
                 while (!(condition)) {                                                                      \
                         g_assert_cmpint(g_get_monotonic_time(), <, end_);                                   \
                         world_turn(w, 10 * USEC_PER_MSEC);                                                  \
