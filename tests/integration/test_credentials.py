@@ -158,7 +158,7 @@ def test_a_lost_answer_is_an_unknown_outcome():
         delegated, witness = master is not first, cluster.nodes[0]
         wait_for("the other one sends it again", lambda: len(hook.requests) >= 2, 60)
         wait_for("nothing is owed", lambda: alert_row(witness)["pending"] == 0)
-        assert {request[1].rsplit("/", 1)[1] for request in hook.requests} == set(secrets)
+        assert {request[1].rsplit("/", 1)[1] for request in hook.requests} == {s + "?wait=true" for s in secrets}
         assert hook.requests[0][2] == hook.requests[1][2], "a repeat has the same content and notice id"
         assert not delegated or "gave no answer" in master.text()
         leaves_no_trace(cluster, secrets)
