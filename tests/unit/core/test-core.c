@@ -365,6 +365,21 @@ static void await_request(void) {
         } while (count(&nodes[1], CORE_DELIVER) == 0);
 }
 
+/* The master has stopped waiting, so the message could follow its next one without the pause. */
+static void test_request_ends_with_its_connection(void) {
+        uint64_t number;
+
+        hold(0, "");
+        hold(1, "mail");
+        begin(2, "mail");
+        await_request();
+        number = last(&nodes[1], CORE_DELIVER)->number;
+        core_disconnected(nodes[1].core, instant(), "node-0");
+        core_connected(nodes[1].core, instant(), "node-0");
+        g_assert_false(core_may_deliver(nodes[1].core, instant(), number));
+        finish();
+}
+
 /* The answer comes after the connection was lost: the message is not sent again. */
 static void test_late_answer(void) {
         const AttemptOutcome delivered = { .result = ATTEMPT_DELIVERED, .answer = "ok" };
@@ -645,6 +660,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/holders", test_holders);
         g_test_add_func("/core/deliver/by-another", test_by_another);
         g_test_add_func("/core/deliver/lost-sender", test_lost_sender);
+        g_test_add_func("/core/deliver/lost-request", test_request_ends_with_its_connection);
         g_test_add_func("/core/deliver/late-answer", test_late_answer);
         g_test_add_func("/core/deliver/sender-becomes-master", test_sender_becomes_master);
         g_test_add_func("/core/deliver/slow-reply", test_slow_reply);
