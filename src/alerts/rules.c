@@ -186,7 +186,7 @@ static void note_sent(
                 sent->down_at = notice->created;
 }
 
-/* Returns NoticeItem.thread. A notification that replaces one that never arrived begins the thread anew. */
+/* Returns NoticeItem.thread. A notification that replaces one that never arrived begins a new thread. */
 static char *join_thread(IncidentAlert *sent, const Notice *notice) {
         bool begins = !sent->again && (!sent->knows || sent->repeat);
         /* An older master sets only notice_id. */

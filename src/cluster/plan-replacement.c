@@ -88,7 +88,7 @@ static void keep_windows(
         }
 }
 
-/* Only "node replace" promises a new node, so only then the outage goes on. */
+/* Only "node replace" promises a new node, so only then the outage continues. */
 static void keep_incident(const Plan *plan, Replacement *replacement) {
         const Incident *incident = value_incident(plan->value, replacement->node_id);
 

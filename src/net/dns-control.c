@@ -54,7 +54,7 @@ struct DnsControl {
         usec_t asked_usec; /* 0: not yet */
         unsigned n_sends;
 
-        dns_control_done_t done; /* NULL: the lookup goes on */
+        dns_control_done_t done; /* NULL: the lookup continues */
         void *userdata;
 };
 
