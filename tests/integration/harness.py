@@ -308,6 +308,11 @@ class Cluster:
 
 # ---- targets ----
 
+def with_tls(context, listener):
+    """Each handshake runs in the thread of its request. Otherwise a node that dies in one blocks the server for ever."""
+    return context.wrap_socket(listener, server_side=True, do_handshake_on_connect=False)
+
+
 class HttpTarget:
     """An HTTP target on its own thread: .status, .body, .delay and .location can be changed while it runs."""
 
@@ -348,7 +353,7 @@ class HttpTarget:
         with in_namespace(self.namespace):
             self.server = Server((self.address, self.port or 0), Handler)
         if self.context:
-            self.server.socket = self.context.wrap_socket(self.server.socket, server_side=True)
+            self.server.socket = with_tls(self.context, self.server.socket)
         self.port = self.server.server_address[1]
         threading.Thread(target=self.server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
         return self
@@ -533,7 +538,7 @@ class Webhook:
         with in_namespace(self.target.namespace):
             self.server = Server((self.target.address, self.target.port or 0), Handler)
         if self.target.context:
-            self.server.socket = self.target.context.wrap_socket(self.server.socket, server_side=True)
+            self.server.socket = with_tls(self.target.context, self.server.socket)
         self.port = self.server.server_address[1]
         threading.Thread(target=self.server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
         return self
