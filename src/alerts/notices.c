@@ -170,8 +170,10 @@ bool notice_begins_open_incident(const Value *value, const Notice *notice) {
                 const IncidentAlert *sent =
                                 incident ? incident_find_alert(incident, notice->alert_id) : NULL;
 
-                if (sent && notice_event_begins(item->event) && incident->kind != INCIDENT_ALERT &&
-                                sent->knows && !sent->repeat && sent->down_at == notice->created)
+                if (!sent || incident->phase == INCIDENT_RECOVERED || incident->phase == INCIDENT_CLOSED)
+                        continue;
+                if (notice_event_begins(item->event) && incident->kind != INCIDENT_ALERT && sent->knows &&
+                                !sent->repeat && sent->down_at == notice->created)
                         return true;
         }
         return false;

@@ -567,6 +567,21 @@ static void test_an_alert_that_fails_says_so(void) {
         finish();
 }
 
+/* The alert still knows of the incident until the next pass of the notifier. */
+static void test_an_ended_incident_keeps_no_alert_failing(void) {
+        const Notice *down;
+        Incident *incident;
+
+        start_down();
+        down = fixture_find(value, "oncall", NOTICE_DOWN);
+        g_assert_true(notice_begins_open_incident(value, down));
+        incident = incident_copy(value_incident(value, CHECK));
+        incident->phase = INCIDENT_RECOVERED;
+        fixture_put(&value, RECORD_INCIDENT, incident);
+        g_assert_false(notice_begins_open_incident(value, down));
+        finish();
+}
+
 /* Nobody knows yet whether the edit mended it. */
 static void test_an_edited_alert_does_not_fail(void) {
         AlertFailure failure;
@@ -1161,6 +1176,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/outcome/never-reached", test_who_never_reaches_it_cannot_send);
         g_test_add_func("/alerts/outcome/needs-edit", test_what_an_edit_can_cure);
         g_test_add_func("/alerts/outcome/old-password", test_an_attempt_with_the_old_password);
+        g_test_add_func("/alerts/failure-of-ended-incident", test_an_ended_incident_keeps_no_alert_failing);
         g_test_add_func("/alerts/failure", test_an_alert_that_fails_says_so);
         g_test_add_func("/alerts/failure-edited", test_an_edited_alert_does_not_fail);
         g_test_add_func("/alerts/outcome/doubt/none", test_a_certain_refusal_owes_nothing);
