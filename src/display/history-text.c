@@ -26,6 +26,42 @@ char *text_percent(const char *figure) {
         return text_is_set(figure) ? g_strconcat(figure, "%", NULL) : g_strdup("-");
 }
 
+char *text_response_time(usec_t usec) {
+        if (usec < 10 * USEC_PER_MSEC)
+                return g_strdup_printf("%" PRIu64 ".%" PRIu64 "ms", usec / USEC_PER_MSEC, usec / 100 % 10);
+        if (usec < USEC_PER_SEC)
+                return g_strdup_printf("%" PRIu64 "ms", usec / USEC_PER_MSEC);
+        return g_strdup_printf("%" PRIu64 ".%02" PRIu64 "s", usec / USEC_PER_SEC,
+                        usec / (10 * USEC_PER_MSEC) % 100);
+}
+
+char *text_figures(const ReportRow *row) {
+        g_autofree char *availability = text_percent(row->availability);
+        g_autofree char *coverage = text_percent(row->coverage);
+
+        return g_strdup_printf("availability %s, coverage %s", availability, coverage);
+}
+
+char *text_response_times(const GPtrArray *times) {
+        g_autofree char *mean = NULL, *minimum = NULL, *maximum = NULL;
+        ResponseTime all = { .minimum = UINT64_MAX };
+
+        FOREACH (const ResponseTime, time, times) {
+                if (time->count == 0)
+                        continue;
+                all.count += time->count;
+                all.sum += time->sum;
+                all.minimum = MIN(all.minimum, time->minimum);
+                all.maximum = MAX(all.maximum, time->maximum);
+        }
+        if (all.count == 0)
+                return NULL;
+        mean = text_response_time(all.sum / all.count);
+        minimum = text_response_time(all.minimum);
+        maximum = text_response_time(all.maximum);
+        return g_strdup_printf("mean %s, min %s, max %s", mean, minimum, maximum);
+}
+
 char *text_in_zone(usec_t realtime_usec, GTimeZone *zone, const char *format) {
         g_autoptr(GDateTime) utc = g_date_time_new_from_unix_utc((int64_t) (realtime_usec / USEC_PER_SEC));
         g_autoptr(GDateTime) local = utc ? g_date_time_to_timezone(utc, zone) : NULL;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'cells.c',
+        'chart.c',
         'history-text.c',
         'styled-text.c',
         'table.c',

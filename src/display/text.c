@@ -2,6 +2,8 @@
 #include "display/text.h"
 
 #include <assert.h>
+#include <langinfo.h>
+#include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/ioctl.h>
@@ -224,6 +226,17 @@ unsigned output_width(void) {
                 asked = true;
         }
         return width;
+}
+
+bool output_is_utf8(void) {
+        const locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t) 0);
+        bool is_utf8;
+
+        if (!locale)
+                return false;
+        is_utf8 = g_ascii_strcasecmp(nl_langinfo_l(CODESET, locale), "UTF-8") == 0;
+        freelocale(locale);
+        return is_utf8;
 }
 
 bool color_wanted(void) {

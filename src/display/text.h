@@ -38,6 +38,8 @@ char *text_beat(usec_t age, usec_t duration, const char *message);
 /* Both results are cached, so they remain valid behind a pager. Width 0: unknown, or no terminal. */
 bool output_is_terminal(void);
 unsigned output_width(void);
+/* Whether the user's locale has the character set UTF-8. */
+bool output_is_utf8(void);
 /* In order of precedence: $SYSTEMD_COLORS, $NO_COLOR, the type of terminal. */
 bool color_wanted(void);
 const char *color_start(Color color, bool wanted);

@@ -9,7 +9,6 @@
 #include <curses.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <langinfo.h>
 #include <locale.h>
 #include <signal.h>
 #include <stdio.h>
@@ -427,7 +426,7 @@ int screen_new(Screen **ret, char **reterr_text) {
 
         screen = g_new0(Screen, 1);
         (void) setlocale(LC_CTYPE, "");
-        screen->ascii = g_ascii_strcasecmp(nl_langinfo(CODESET), "UTF-8") != 0;
+        screen->ascii = !output_is_utf8();
         if (tcgetattr(STDIN_FILENO, &saved.modes) < 0)
                 return refuse(reterr_text, -errno,
                                 "Failed to read the terminal settings. Use \"quctl status\" instead.");

@@ -1,4 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['display-chart', files('test-chart.c'), ctl_dep],
         ['display-table', files('test-table.c'), ctl_dep],
 ]

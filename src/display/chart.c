@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "display/chart.h"
+
+#include <assert.h>
+
+/* ---- bars ---- */
+
+typedef enum Mark {
+        MARK_UP,
+        MARK_DOWN,
+        MARK_MAINTENANCE,
+        MARK_PARTLY_BLIND,
+        MARK_BLIND,
+        MARK_DISABLED,
+        MARK_ABSENT,
+        _MARK_MAX
+} Mark;
+
+static const struct {
+        const char *utf8, *ascii;
+        Color color;
+        const char *meaning;
+} marks[_MARK_MAX] = {
+        [MARK_UP] = { "▄", "_", COLOR_GOOD, "up" },
+        [MARK_DOWN] = { "█", "#", COLOR_BAD, "down" },
+        [MARK_MAINTENANCE] = { "m", "m", COLOR_NONE, "maintenance" },
+        [MARK_PARTLY_BLIND] = { "▖", ":", COLOR_GOOD, "partly blind" },
+        [MARK_BLIND] = { "?", "?", COLOR_NOTICE, "blind" },
+        [MARK_DISABLED] = { "-", "-", COLOR_DIM, "disabled" },
+        [MARK_ABSENT] = { "·", ".", COLOR_DIM, "no data" },
+};
+
+static Mark mark_of_seconds(const Seconds *seconds) {
+        const uint64_t *of = seconds->of;
+
+        if (of[TIME_DOWN] > 0)
+                return MARK_DOWN;
+        if (of[TIME_BLIND] > 0)
+                return of[TIME_BLIND] >= of[TIME_UP] ? MARK_BLIND : MARK_PARTLY_BLIND;
+        if (of[TIME_MAINTENANCE] > 0)
+                return MARK_MAINTENANCE;
+        if (of[TIME_UP] > 0)
+                return MARK_UP;
+        return of[TIME_DISABLED] > 0 ? MARK_DISABLED : MARK_ABSENT;
+}
+
+static Mark mark_of(char *const *slots, size_t n_slots) {
+        Seconds sum = {};
+
+        for (size_t i = 0; i < n_slots; i++) {
+                ReportSlot slot;
+
+                if (report_slot_parse(slots[i], &slot) < 0)
+                        return MARK_BLIND;
+                seconds_add(&sum, &slot.seconds);
+        }
+        return mark_of_seconds(&sum);
+}
+
+static void add_mark(Line *line, Mark mark, bool ascii) {
+        line_add(line, marks[mark].color, ascii ? marks[mark].ascii : marks[mark].utf8);
+}
+
+void chart_add_bar(Line *line, char *const *slots, size_t n_slots, size_t per_mark, bool ascii) {
+        assert(per_mark > 0);
+
+        for (size_t i = 0; i < n_slots; i += per_mark)
+                add_mark(line, mark_of(slots + i, MIN(per_mark, n_slots - i)), ascii);
+}
+
+void chart_add_legend(Line *line, char *const *slots, size_t n_slots, bool ascii) {
+        bool is_used[_MARK_MAX] = {};
+        const char *separator = "";
+
+        for (size_t i = 0; i < n_slots; i++)
+                is_used[mark_of(slots + i, 1)] = true;
+        for (Mark mark = 0; mark < _MARK_MAX; mark++) {
+                if (!is_used[mark])
+                        continue;
+                line_add(line, COLOR_NONE, separator);
+                add_mark(line, mark, ascii);
+                line_printf(line, COLOR_DIM, " %s", marks[mark].meaning);
+                separator = "  ";
+        }
+}
+
+/* ---- response times ---- */
+
+#define N_LEVELS 8
+
+static const char *const levels_utf8[N_LEVELS] = { "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█" };
+static const char *const levels_ascii[N_LEVELS] = { "_", ".", ":", "-", "=", "+", "*", "#" };
+
+typedef struct Column {
+        uint64_t count;
+        usec_t sum;
+} Column;
+
+static usec_t mean_of(const Column *column) {
+        return column->count > 0 ? column->sum / column->count : 0;
+}
+
+static unsigned level_of(usec_t mean, usec_t highest) {
+        return highest > 0 ? (unsigned) ((double) mean / (double) highest * (N_LEVELS - 1) + 0.5) : 0;
+}
+
+usec_t chart_add_response_times(Line *line, const GPtrArray *times, const ChartAxis *axis, bool ascii) {
+        const char *const *levels = ascii ? levels_ascii : levels_utf8;
+        g_autofree Column *columns = g_new0(Column, axis->n_columns);
+        usec_t highest = 0;
+
+        assert(axis->step > 0);
+
+        FOREACH (const ResponseTime, time, times) {
+                const uint64_t i = usec_sub(time->start, axis->from) / axis->step;
+
+                if (time->start < axis->from || i >= axis->n_columns)
+                        continue;
+                columns[i].count += time->count;
+                columns[i].sum += time->sum;
+        }
+        for (unsigned i = 0; i < axis->n_columns; i++)
+                highest = MAX(highest, mean_of(columns + i));
+        for (unsigned i = 0; i < axis->n_columns; i++)
+                line_add(line, COLOR_NONE,
+                                columns[i].count > 0 ? levels[level_of(mean_of(columns + i), highest)]
+                                                     : " ");
+        return highest;
+}

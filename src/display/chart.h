@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The history as rows of characters, oldest first. Each meaning has its own character, so a chart needs no
+ * color. ascii: use no other characters; see output_is_utf8(). */
+
+#include "api/history.h"
+#include "display/styled-text.h"
+
+/* Appends one character for every per_mark slots. slots: n_slots of ReportRow.days or ReportRow.hours.
+ * A single second of down or blind time is visible. */
+void chart_add_bar(Line *line, char *const *slots, size_t n_slots, size_t per_mark, bool ascii);
+/* Appends the meaning of the characters that these slots have with per_mark 1. */
+void chart_add_legend(Line *line, char *const *slots, size_t n_slots, bool ascii);
+
+typedef struct ChartAxis {
+        usec_t from; /* CLOCK_REALTIME of the first column */
+        usec_t step; /* the length of a column */
+        unsigned n_columns;
+} ChartAxis;
+
+/* Appends the mean of each column as a block. The scale runs from 0 to the highest mean, which is returned.
+ * A column without probes is blank. times: of ResponseTime. */
+usec_t chart_add_response_times(Line *line, const GPtrArray *times, const ChartAxis *axis, bool ascii);
