@@ -15,6 +15,15 @@ GTimeZone *zone_from_name(const char *name) {
         return g_time_zone_new_identifier(name);
 }
 
+const char *zone_to_name(GTimeZone *zone) {
+        const char *name = g_time_zone_get_identifier(zone), *in_path = strstr(name, "zoneinfo/");
+        g_autoptr(GTimeZone) named = NULL;
+
+        name = in_path ? in_path + strlen("zoneinfo/") : name + (*name == ':');
+        named = zone_from_name(name);
+        return named ? name : NULL;
+}
+
 static int64_t offset_at(GTimeZone *zone, int64_t instant) {
         return g_time_zone_get_offset(zone, g_time_zone_find_interval(zone, G_TIME_TYPE_UNIVERSAL, instant));
 }

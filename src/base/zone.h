@@ -12,6 +12,8 @@
 
 /* "UTC" or a name of tzdata. NULL: unknown. The caller unrefs the zone. */
 GTimeZone *zone_from_name(const char *name);
+/* The name for zone_from_name(), borrowed from the zone. NULL: the zone has none, as with TZ=CET-1. */
+const char *zone_to_name(GTimeZone *zone);
 
 int64_t zone_local_time(GTimeZone *zone, int64_t instant);
 /* A local time that occurs twice gives the first instant. A skipped one keeps the offset before the skip. */

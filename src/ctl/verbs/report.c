@@ -20,16 +20,6 @@
 
 /* ---- the range ---- */
 
-/* NULL: the daemon would not know the local zone by a name. */
-static const char *name_of_local_zone(GTimeZone *zone) {
-        const char *name = g_time_zone_get_identifier(zone), *in_path = strstr(name, "zoneinfo/");
-        g_autoptr(GTimeZone) named = NULL;
-
-        name = in_path ? in_path + strlen("zoneinfo/") : name + (*name == ':');
-        named = zone_from_name(name);
-        return named ? name : NULL;
-}
-
 static ExitStatus read_month(const char *text, GTimeZone *zone, HistoryFilter *filter) {
         g_auto(GStrv) parts = g_strsplit(text, "-", -1);
         g_autoptr(GDateTime) first = NULL;
@@ -230,7 +220,7 @@ static void print_json(const Context *context, const GPtrArray *rows) {
 
 static ExitStatus read_filter(
                 Context *context, const Arguments *arguments, GTimeZone *zone, HistoryFilter **ret) {
-        const char *zone_name = arguments_text(arguments, "time-zone") ?: name_of_local_zone(zone);
+        const char *zone_name = arguments_text(arguments, "time-zone") ?: zone_to_name(zone);
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
         ExitStatus status;
 
