@@ -193,6 +193,14 @@
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
     </property>
 
+    <!--
+      ResponseTime: The duration of the last probe of this node, in microseconds. It is 0 if that probe failed, or if
+      this node does not probe the check.
+    -->
+    <property name="ResponseTime" type="t" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
+
     <!-- StaleSince: The time since which fresh votes have been too few for a majority, or empty. -->
     <property name="StaleSince" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>

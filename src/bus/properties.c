@@ -75,6 +75,7 @@ void *show_check(Bus *bus, const void *object) {
         const CheckStatus *status = value_object(snapshot_value(bus->snapshot), RECORD_STATUS, check->id);
         const Certificate *certificate =
                         value_object(snapshot_value(bus->snapshot), RECORD_CERTIFICATE, check->id);
+        const ProbeInfo *probe = manager_check_probe(bus->manager, check->id);
         CheckInfo *info = check_info_new();
         const CheckView *view;
 
@@ -91,6 +92,7 @@ void *show_check(Bus *bus, const void *object) {
         info->alerts = notified_alerts(bus, check);
         info->holds = manager_check_holds(bus->manager, check);
         info->performance = manager_check_readings(bus->manager, check->id);
+        info->response_time = probe && probe->ok ? probe->total : 0;
         if (status) {
                 info->state = status->state;
                 info->since = status->since;
