@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """What the benches share: distributions, tables, a lasting client, and targets that can be taken away."""
 
+import ctypes
 import os
 import pathlib
+import re
 import selectors
 import signal
 import socket
@@ -46,6 +48,26 @@ def machine():
     """One line that says how much the figures can be trusted."""
     load = os.getloadavg()
     return f"{os.cpu_count()} cores, load {load[0]:.1f} {load[1]:.1f} {load[2]:.1f}"
+
+
+def aim(what, measured, wanted):
+    """Adds a row to the table that tools/bench prints at the end. All three are texts."""
+    if "QUPTIME_BENCH_AIMS" in os.environ:
+        with open(os.environ["QUPTIME_BENCH_AIMS"], "a") as rows:
+            print(f"| {what} | {measured} | {wanted} |", file=rows)
+
+
+def cpu_seconds(pid):
+    """Of all threads, also those that have ended. The clock ticks in /proc/PID/stat are too coarse."""
+    clock = ctypes.c_int()
+    if ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) != 0:
+        raise harness.Failure(f"no process {pid}")
+    return time.clock_gettime(clock.value)
+
+
+def memory_mib(pid, field="VmHWM"):
+    """A field of /proc/PID/status. The default is the peak of the resident memory."""
+    return int(re.search(rf"{field}:\s+(\d+)", pathlib.Path(f"/proc/{pid}/status").read_text())[1]) / 1024
 
 
 # ---- the client ----
