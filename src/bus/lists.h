@@ -1,0 +1,9 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The methods that are answered at once, from what this node has in memory. */
+
+#include "bus/request.h"
+
+request_handler_t list_peers, list_checks, list_alerts, list_trust, list_invitations, list_windows;
+request_handler_t list_probes, list_pages, list_alert_types, get_counters;

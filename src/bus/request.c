@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "bus/request.h"
+
+#include <string.h>
+
+#include "api/json.h"
+#include "base/limits.h"
+#include "base/names.h"
+#include "bus/error.h"
+
+/* Returns the member of the request that takes this argument of type s or t. */
+static void *find_member(Request *request, const Argument *argument) {
+        const struct {
+                const char *name;
+                void *member;
+        } members[] = {
+                { "address", (void *) &request->address },
+                { "cursor", (void *) &request->cursor },
+                { "duration", (void *) &request->duration },
+                { "fingerprint", (void *) &request->fingerprint },
+                { "id", (void *) &request->id },
+                { "id_or_name", (void *) &request->id },
+                { "limit", &request->limit },
+                { "name", (void *) &request->id },
+                { "node_id", (void *) &request->id },
+                { "offset", &request->offset },
+                { "state", (void *) &request->state },
+                { "text", (void *) &request->text },
+                { "token", (void *) &request->token },
+                { "version", &request->version },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(members); i++)
+                if (strcmp(members[i].name, argument->name) == 0)
+                        return members[i].member;
+        g_assert_not_reached();
+}
+
+static int read_dictionary(Request *request, const Argument *argument, sd_bus_error *reterr) {
+        g_autofree char *text = NULL;
+        int r;
+
+        /* Preallocated, because growing would leave copies of secrets in memory. */
+        request->dictionary = g_string_sized_new(RECORD_BODY_MAX_BYTES);
+        r = message_read_json(request->message, argument->type, request->dictionary, &text);
+        return text ? bus_error_setf(reterr, BUS_ERROR_INVALID, "%s.", text) : r;
+}
+
+int request_read_arguments(Request *request, sd_bus_error *reterr) {
+        const char *arguments = request->method->arguments;
+        Argument argument;
+
+        while (argument_next(&arguments, &argument)) {
+                int r;
+
+                if (argument.type[0] == SD_BUS_TYPE_ARRAY)
+                        r = read_dictionary(request, &argument, reterr);
+                else
+                        r = sd_bus_message_read_basic(
+                                        request->message, argument.type[0], find_member(request, &argument));
+                if (r < 0)
+                        return r;
+        }
+        return 0;
+}
+
+void request_done(Request *request) {
+        if (!request->dictionary)
+                return;
+
+        explicit_bzero(request->dictionary->str, request->dictionary->len);
+        (void) g_string_free(TAKE_PTR(request->dictionary), /* free_segment= */ TRUE);
+}
