@@ -148,10 +148,12 @@ usec_t heartbeat_url_deadline(const Core *core) {
 /* A server may repeat the URL after its status or in a redirect, and the URL is a secret. */
 static char *problem_of(const Observation *observation) {
         const char *detail = observation->detail ?: "";
-        size_t n = g_str_has_prefix(detail, "status ") ? strlen("status 404") : strcspn(detail, "/?");
+        size_t n = strcspn(detail, "/?");
 
         if (observation->result == OBSERVATION_OK)
                 return NULL;
+        if (observation->http_status > 0 && observation->http_status / 100 != 2)
+                return g_strdup_printf("status %" G_GUINT64_FORMAT, observation->http_status);
         return n > 0 ? text_clean(detail, MIN(n, DETAIL_MAX_BYTES)) : g_strdup("failed");
 }
 
