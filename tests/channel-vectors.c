@@ -94,7 +94,7 @@ static JsonNode *run_answer(const Alert *alert, JsonObject *answer) {
         _cleanup_(http_request_freep) HttpRequest *request = NULL;
         _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
         g_autofree char *reason = NULL;
-        SendResult result;
+        AttemptResult result;
         JsonObject *made;
         usec_t wait;
 
@@ -104,9 +104,9 @@ static JsonNode *run_answer(const Alert *alert, JsonObject *answer) {
                         date ? (usec_t) curl_getdate(date, NULL) * USEC_PER_SEC : 0, &wait, &reason);
         made = json_object_new();
         json_object_set_string_member(made, "outcome",
-                        result == SEND_DELIVERED ? "delivered"
-                        : result == SEND_RETRY   ? "retry"
-                                                 : "refused");
+                        result == ATTEMPT_DELIVERED ? "delivered"
+                        : result == ATTEMPT_RETRY   ? "retry"
+                                                    : "refused");
         json_object_set_double_member(made, "retry_after", (double) wait / USEC_PER_SEC);
         json_object_set_string_member(made, "reason", reason);
         return node_of(made);

@@ -39,7 +39,8 @@ typedef struct AttemptOutcome {
         const char *node_id;     /* which node made it; NULL: no node could */
         char *const *able;       /* node IDs of the nodes that can send the alert now, in order */
         bool has_others;         /* more live nodes can send it, but are not connected now */
-        const char *answer;      /* secrets removed; cut at DETAIL_MAX_BYTES */
+        bool skipped;       /* delivered, but the service takes no such event. So it may still be failing. */
+        const char *answer; /* secrets removed; cut at DETAIL_MAX_BYTES */
 } AttemptOutcome;
 
 /* Returns the recipient's new state, or plans its next attempt by alerts/retry.h. Sets *ret_state. Returns

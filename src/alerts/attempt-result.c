@@ -180,8 +180,7 @@ Delta *alerts_on_outcome(const Value *value, const char *notice_id, const char *
         *ret_state = settled->state;
 
         delta = delta_new();
-        if (settled->state == DELIVERY_DELIVERED && !notice_has_failed(notice) &&
-                        g_strcmp0(outcome->answer, ANSWER_NOT_NEEDED) != 0)
+        if (settled->state == DELIVERY_DELIVERED && !notice_has_failed(notice) && !outcome->skipped)
                 notices_works_again(value, delta, notice, recipient);
         notices_settle(value, delta, TAKE_PTR(notice));
         notices_sweep_templates(value, delta);

@@ -68,5 +68,8 @@ typedef struct DeliveredParams {
         int result; /* AttemptResult */
         usec_t retry_after;
         char *answer; /* secrets removed */
+        bool skipped;
 } DeliveredParams;
 DECLARE_OBJECT(DeliveredParams, delivered_params);
+/* Also true for the sentence that released nodes send instead of the member. */
+bool delivered_params_is_skipped(const DeliveredParams *params);

@@ -8,21 +8,22 @@
 #include "alerts/notices.h"
 #include "core/state.h"
 
-void sent_add(Core *core, const DeliverParams *params, const char *answer) {
+void sent_add(Core *core, const DeliverParams *params, const AttemptOutcome *outcome) {
         if (params->is_test || sent_find(core, params))
                 return;
         g_ptr_array_add(core->sent, delivered_params_copy(&(DeliveredParams){ .notice = params->notice,
                                                     .recipient = params->recipient,
-                                                    .answer = (char *) answer }));
+                                                    .answer = (char *) outcome->answer,
+                                                    .skipped = outcome->skipped }));
 }
 
-const char *sent_find(const Core *core, const DeliverParams *params) {
+const DeliveredParams *sent_find(const Core *core, const DeliverParams *params) {
         for (unsigned i = 0; i < core->sent->len; i++) {
                 const DeliveredParams *sent = g_ptr_array_index(core->sent, i);
 
                 if (strcmp(sent->notice, params->notice) == 0 &&
                                 strcmp(sent->recipient, params->recipient) == 0)
-                        return sent->answer ?: "";
+                        return sent;
         }
         return NULL;
 }

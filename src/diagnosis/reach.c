@@ -107,13 +107,13 @@ static void end_at(Reach *reach, usec_t when) {
         (void) timer_arm(reach->local->event, &reach->timer, when, TIMER_EXACT, on_timer, reach);
 }
 
-static void on_tried(void *userdata, const SendOutcome *outcome) {
+static void on_tried(void *userdata, const AttemptOutcome *outcome) {
         Try *try = userdata;
         Reach *reach = try->reach;
 
         try->sending = NULL; /* frees itself after this call */
         g_free(try->reached->problem);
-        try->reached->problem = g_strdup(outcome->result == SEND_DELIVERED ? "" : outcome->answer);
+        try->reached->problem = g_strdup(outcome->result == ATTEMPT_DELIVERED ? "" : outcome->answer);
         for (unsigned i = 0; i < reach->tries->len; i++)
                 if (((const Try *) g_ptr_array_index(reach->tries, i))->sending)
                         return;

@@ -60,7 +60,7 @@ void measurements_probed(Measurements *measurements, const Value *value, const O
 }
 
 void measurements_sent(
-                Measurements *measurements, const Value *value, const char *alert_id, SendResult result) {
+                Measurements *measurements, const Value *value, const char *alert_id, AttemptResult result) {
         DeliveryCounters *counters;
 
         if (!value_find(value, RECORD_ALERT, alert_id))
@@ -71,11 +71,11 @@ void measurements_sent(
                 (void) g_hash_table_insert(measurements->deliveries, counters->alert_id, counters);
         }
 
-        if (result == SEND_DELIVERED)
+        if (result == ATTEMPT_DELIVERED)
                 counters->delivered++;
-        else if (result == SEND_REFUSED)
+        else if (result == ATTEMPT_REFUSED)
                 counters->rejected++;
-        else if (result == SEND_UNKNOWN)
+        else if (result == ATTEMPT_UNKNOWN)
                 counters->unknown++;
         else
                 counters->failed++;

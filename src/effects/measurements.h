@@ -16,7 +16,7 @@ Measurements *measurements_free(Measurements *measurements);
 /* value: the committed cluster state. Checks and alerts that it lacks are ignored. */
 void measurements_probed(Measurements *measurements, const Value *value, const Observation *observation);
 void measurements_sent(
-                Measurements *measurements, const Value *value, const char *alert_id, SendResult result);
+                Measurements *measurements, const Value *value, const char *alert_id, AttemptResult result);
 /* Forgets what belongs to a removed object, or to a check that is now probed differently. */
 void measurements_committed(Measurements *measurements, const Value *before, const Delta *delta);
 

@@ -49,26 +49,15 @@ MessageSender *message_sender_free(MessageSender *sender) {
         return NULL;
 }
 
-static void finish(Delivery *delivery, const SendOutcome *outcome) {
-        static const AttemptResult results[] = {
-                [SEND_DELIVERED] = ATTEMPT_DELIVERED,
-                [SEND_RETRY] = ATTEMPT_RETRY,
-                [SEND_UNREACHED] = ATTEMPT_UNREACHED,
-                [SEND_REFUSED] = ATTEMPT_REFUSED,
-                [SEND_NEEDS_EDIT] = ATTEMPT_NEEDS_EDIT,
-                [SEND_UNKNOWN] = ATTEMPT_UNKNOWN,
-        };
+static void finish(Delivery *delivery, const AttemptOutcome *outcome) {
         MessageSender *sender = delivery->sender;
 
         measurements_sent(sender->measurements, sender->local->value, delivery->alert_id, outcome->result);
-        core_delivered(sender->local->core, instant_now(), delivery->number,
-                        &(AttemptOutcome){ .result = results[outcome->result],
-                                        .retry_after_usec = outcome->retry_after_usec,
-                                        .answer = outcome->answer });
+        core_delivered(sender->local->core, instant_now(), delivery->number, outcome);
         (void) g_hash_table_remove(sender->running, &delivery->number);
 }
 
-static void on_sent(void *userdata, const SendOutcome *outcome) {
+static void on_sent(void *userdata, const AttemptOutcome *outcome) {
         Delivery *delivery = userdata;
         LocalNode *local = delivery->sender->local;
 
@@ -99,7 +88,7 @@ void message_sender_start(MessageSender *sender, const CoreEffect *effect) {
                 r = send_start(sender->senders, resolved, effect->deliver.recipient, effect->deliver.message,
                                 may_send, on_sent, delivery, &delivery->sending);
         if (r < 0)
-                finish(delivery, &(SendOutcome){ .result = SEND_UNREACHED,
+                finish(delivery, &(AttemptOutcome){ .result = ATTEMPT_UNREACHED,
                                                  .answer = error ?: g_strerror(-r) });
 }
 

@@ -103,7 +103,7 @@ typedef enum DeliveryState {
 } DeliveryState;
 DECLARE_STRTAB(delivery_state, DeliveryState);
 
-/* The answer if nothing had to be sent. It does not show that the alert works. */
+/* The answer if nothing had to be sent. Released nodes send and expect exactly these words. */
 #define ANSWER_NOT_NEEDED "not sent: the service does not take this event"
 
 /* One recipient of a notice: a mail address, or "webhook". */

@@ -27,7 +27,8 @@ typedef enum RunEnd {
         RUN_NOT_STARTED,
         RUN_EXITED,
         RUN_TIMED_OUT,
-        RUN_ABORTED /* by a signal, by a limit, or with the runner */
+        RUN_ABORTED,    /* by a signal, by a limit, or with the runner */
+        RUN_NOT_ALLOWED /* the daemon withdrew the request; no runner sends this */
 } RunEnd;
 DECLARE_STRTAB(run_end, RunEnd);
 

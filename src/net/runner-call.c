@@ -70,7 +70,7 @@ static void send_request(RunnerCall *call) {
         };
         memcpy(CMSG_DATA(header), &call->input_fd, sizeof(int));
         if (refusal)
-                finish(call, (RunResult){ .end = RUN_NOT_STARTED, .errors = (char *) refusal });
+                finish(call, (RunResult){ .end = RUN_NOT_ALLOWED, .errors = (char *) refusal });
         else if (sendmsg(call->fd, &message, MSG_NOSIGNAL) < 0)
                 fail(call, "closed the connection");
         else

@@ -69,16 +69,18 @@ static void on_done(void *userdata, const RunResult *result) {
         g_autofree char *status = g_strdup_printf("exit status %" G_GUINT64_FORMAT "%s", result->status,
                         result->status != 0 ? ", see \"journalctl -u quptime-runner@" RUNNER_ALERTS "\""
                                             : "");
-        SendResult outcome;
+        AttemptResult outcome;
 
         if (result->end == RUN_EXITED)
-                outcome = result->status == 0            ? SEND_DELIVERED
-                          : result->status == EX_DATAERR ? SEND_REFUSED
-                                                         : SEND_RETRY;
+                outcome = result->status == 0            ? ATTEMPT_DELIVERED
+                          : result->status == EX_DATAERR ? ATTEMPT_REFUSED
+                                                         : ATTEMPT_RETRY;
         else if (result->end == RUN_NOT_STARTED)
-                outcome = g_str_equal(result->errors, ANSWER_NOT_ALLOWED) ? SEND_RETRY : SEND_UNREACHED;
+                outcome = ATTEMPT_UNREACHED;
+        else if (result->end == RUN_NOT_ALLOWED)
+                outcome = ATTEMPT_RETRY;
         else
-                outcome = SEND_UNKNOWN;
+                outcome = ATTEMPT_UNKNOWN;
         sending_finish(sending, outcome, /* retry_after_usec= */ 0,
                         result->end == RUN_EXITED ? status : result->errors);
 }

@@ -33,14 +33,17 @@ struct Sending {
         void *userdata;
         bool finished;
 
-        SendResult result;
+        AttemptResult result;
         usec_t retry_after_usec;
+        bool skipped;
         char *answer;
         void *work; /* private to the kind */
 };
 
 /* Ends the attempt. answer is copied, cleaned and redacted. done is called asynchronously. */
-void sending_finish(Sending *sending, SendResult result, usec_t retry_after_usec, const char *answer);
+void sending_finish(Sending *sending, AttemptResult result, usec_t retry_after_usec, const char *answer);
+/* The same if the service takes no such event. */
+void sending_skip(Sending *sending);
 bool sending_is_allowed(Sending *sending);
 
 /* The answer when `allowed` said no. */

@@ -63,15 +63,15 @@ unsigned relay_reply_code(const RelayReply *reply) {
         return g_ascii_isdigit(text[3]) ? 0 : code;
 }
 
-SendResult relay_result(unsigned code) {
+AttemptResult relay_result(unsigned code) {
         switch (code) {
         case 530: /* authentication, or STARTTLS, is required: RFC 4954, RFC 3207 */
         case 534: /* the mechanism is too weak */
         case 535: /* wrong user or password */
         case 538: /* the mechanism needs encryption */
-                return SEND_NEEDS_EDIT;
+                return ATTEMPT_NEEDS_EDIT;
         default:
-                return code < 400 ? SEND_DELIVERED : code < 500 ? SEND_RETRY : SEND_REFUSED;
+                return code < 400 ? ATTEMPT_DELIVERED : code < 500 ? ATTEMPT_RETRY : ATTEMPT_REFUSED;
         }
 }
 

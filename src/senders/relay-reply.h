@@ -19,7 +19,7 @@ DEFINE_CLEANUP(RelayReply, relay_reply_free);
 void relay_reply_line(RelayReply *reply, const char *line, size_t n);
 
 /* Classifies the final reply code. */
-SendResult relay_result(unsigned code);
+AttemptResult relay_result(unsigned code);
 
 /* questions */
 unsigned relay_reply_code(const RelayReply *reply);    /* three digits, or 0 */

@@ -36,7 +36,12 @@ bool sending_is_allowed(Sending *sending) {
         return !sending->allowed || sending->allowed(sending->userdata);
 }
 
-void sending_finish(Sending *sending, SendResult result, usec_t retry_after_usec, const char *answer) {
+void sending_skip(Sending *sending) {
+        sending->skipped = true;
+        sending_finish(sending, ATTEMPT_DELIVERED, /* retry_after_usec= */ 0, ANSWER_NOT_NEEDED);
+}
+
+void sending_finish(Sending *sending, AttemptResult result, usec_t retry_after_usec, const char *answer) {
         SenderContext *context = sending->context;
 
         assert(!sending->finished);
@@ -107,9 +112,10 @@ static int on_deliver(sd_event_source *source, void *userdata) {
 
         for (; n > 0 && context->finished.head; n--) {
                 Sending *sending = context->finished.head->data;
-                SendOutcome outcome = {
+                AttemptOutcome outcome = {
                         .result = sending->result,
                         .retry_after_usec = sending->retry_after_usec,
+                        .skipped = sending->skipped,
                         .answer = sending->answer,
                 };
 

@@ -4,6 +4,7 @@
 /* A sender makes one attempt to deliver one message to one recipient. It never blocks the event loop.
  * Retries are in alerts/retry.h. */
 
+#include "alerts/alerts.h"
 #include "model/alert.h"
 #include "model/notice.h"
 #include "net/network.h"
@@ -11,24 +12,9 @@
 typedef struct SenderContext SenderContext;
 typedef struct Sending Sending; /* one attempt in flight */
 
-typedef enum SendResult {
-        SEND_DELIVERED,
-        SEND_RETRY, /* temporary failure; the server may set retry_after_usec */
-        /* the server was not reached from here, or this node lacks something: nothing was sent */
-        SEND_UNREACHED,
-        SEND_REFUSED,    /* permanent failure */
-        SEND_NEEDS_EDIT, /* rejected until the alert is edited: wrong password or URL */
-        SEND_UNKNOWN /* the last bytes went out and no answer came: treated as retry, a repeat is possible */
-} SendResult;
-
-typedef struct SendOutcome {
-        SendResult result;
-        usec_t retry_after_usec;
-        const char *answer; /* server reply or local error; redacted, at most DETAIL_MAX_BYTES */
-} SendOutcome;
-
-typedef void (*send_done_t)(void *userdata, const SendOutcome *outcome);
-/* Called right before the last bytes are sent; false aborts with SEND_RETRY. Must not start or cancel a
+/* The outcome has a result, an answer without secrets, and perhaps retry_after_usec and skipped. */
+typedef void (*send_done_t)(void *userdata, const AttemptOutcome *outcome);
+/* Called right before the last bytes are sent; false aborts with ATTEMPT_RETRY. Must not start or cancel a
  * Sending. */
 typedef bool (*send_allowed_t)(void *userdata);
 
@@ -51,7 +37,7 @@ DEFINE_CLEANUP(SenderContext, sender_context_free);
 int send_start(SenderContext *context, const Alert *alert, const char *recipient, const Message *message,
                 send_allowed_t allowed, send_done_t done, void *userdata, Sending **ret);
 /* Connects to the alert's server as for a message, as far as TLS, and sends neither a message nor a secret.
- * SEND_DELIVERED: it answers. */
+ * ATTEMPT_DELIVERED: it answers. */
 int send_connect(
                 SenderContext *context, const Alert *alert, send_done_t done, void *userdata, Sending **ret);
 Sending *send_cancel(Sending *sending); /* no call-back follows; returns NULL */

@@ -78,7 +78,7 @@ static SmtpMode next_mode(const SmtpConnection *connection) {
         return may_go_bare(connection) ? SMTP_MODE_BARE : SMTP_MODE_USUAL;
 }
 
-static void fail(SmtpConnection *connection, SendResult result, const char *text) {
+static void fail(SmtpConnection *connection, AttemptResult result, const char *text) {
         connection->opened(connection->userdata, &(SmtpFailure){ result, text, next_mode(connection) });
 }
 
@@ -93,14 +93,14 @@ static void fail_login(SmtpConnection *connection) {
                                 "authentication failed: the mail server offers no login with a password "
                                 "(offered: %s); see MAIL in quctl(1)",
                                 *offer->mechanisms ? offer->mechanisms : "none");
-                return fail(connection, SEND_UNREACHED, text);
+                return fail(connection, ATTEMPT_UNREACHED, text);
         }
         text = g_strdup_printf("authentication failed: %s (mechanism: %s; offered: %s)",
                         relay_reply_text(connection->reply), mechanism->name, offer->mechanisms);
         fail(connection,
-                        status >= 500   ? SEND_NEEDS_EDIT
-                        : status >= 400 ? SEND_RETRY
-                                        : SEND_UNREACHED,
+                        status >= 500   ? ATTEMPT_NEEDS_EDIT
+                        : status >= 400 ? ATTEMPT_RETRY
+                                        : ATTEMPT_UNREACHED,
                         text);
 }
 
@@ -110,7 +110,7 @@ static void fail_starttls(SmtpConnection *connection, const char *reason) {
                         g_str_has_prefix(reason, "TLS: ") ? reason + strlen("TLS: ") : reason,
                         withholds ? "; the password is not sent without TLS" : "");
 
-        fail(connection, SEND_UNREACHED, text);
+        fail(connection, ATTEMPT_UNREACHED, text);
 }
 
 /* A server that expects TLS from the first byte waits for the client, and the client for its greeting. */
@@ -130,17 +130,17 @@ static void fail_transfer(SmtpConnection *connection, CURLcode code) {
         if (code == CURLE_LOGIN_DENIED)
                 return fail_login(connection);
         if (connection->tls_error)
-                return fail(connection, SEND_UNREACHED, connection->tls_error);
+                return fail(connection, ATTEMPT_UNREACHED, connection->tls_error);
         if (awaits_tls(connection))
                 return fail_starttls(connection, connection->refuses_starttls ? reply : text);
         if (code == CURLE_USE_SSL_FAILED)
-                return fail(connection, SEND_UNREACHED,
+                return fail(connection, ATTEMPT_UNREACHED,
                                 "TLS: the mail server does not offer STARTTLS; check --smtp-port, or send "
                                 "unencrypted with --smtp-starttls=false");
         if (relay_reply_code(connection->reply) >= 400)
-                return fail(connection, SEND_RETRY, reply);
+                return fail(connection, ATTEMPT_RETRY, reply);
         hinted = with_greeting_hint(connection, text);
-        fail(connection, SEND_UNREACHED, hinted);
+        fail(connection, ATTEMPT_UNREACHED, hinted);
 }
 
 /* ---- libcurl's dialogue ---- */
@@ -152,7 +152,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         if (code != CURLE_OK)
                 return fail_transfer(connection, code);
         if (requires_tls(connection) && !connection->has_tls)
-                return fail(connection, SEND_UNREACHED, "TLS: the certificate was not verified");
+                return fail(connection, ATTEMPT_UNREACHED, "TLS: the certificate was not verified");
         connection->is_ready = true;
         connection->opened(connection->userdata, NULL);
 }
@@ -262,7 +262,7 @@ static void fail_dial(SmtpConnection *connection, const DialOutcome *outcome, bo
 
         connection->route = NULL;
         connection->opened(connection->userdata,
-                        &(SmtpFailure){ SEND_UNREACHED, text, .is_silent = is_silent });
+                        &(SmtpFailure){ ATTEMPT_UNREACHED, text, .is_silent = is_silent });
 }
 
 static void on_dialled(void *userdata, const DialOutcome *outcome) {
@@ -276,7 +276,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
         connection->timer = sd_event_source_disable_unref(connection->timer);
         connection->fd = fcntl(*outcome->fd, F_DUPFD_CLOEXEC, 3);
         if (connection->fd < 0)
-                return fail(connection, SEND_UNREACHED, "no file descriptors left");
+                return fail(connection, ATTEMPT_UNREACHED, "no file descriptors left");
         r = transfer_new(connection->options.network->curl, outcome->address, TAKE_FD(*outcome->fd),
                         on_transferred, connection, &connection->transfer);
         if (r >= 0) {
@@ -285,7 +285,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 r = transfer_start(connection->transfer);
         }
         if (r < 0)
-                fail(connection, SEND_UNREACHED, "this node has no memory left for a connection");
+                fail(connection, ATTEMPT_UNREACHED, "this node has no memory left for a connection");
 }
 
 static void on_not_dialled(void *userdata, const DialOutcome *outcome) {
@@ -364,7 +364,7 @@ void smtp_connection_expire(SmtpConnection *connection, const char *timeout) {
                 return fail_starttls(connection, timeout);
         text = with_greeting_hint(connection, timeout);
         connection->opened(connection->userdata,
-                        &(SmtpFailure){ SEND_UNREACHED, text, .is_silent = !connection->is_greeted });
+                        &(SmtpFailure){ ATTEMPT_UNREACHED, text, .is_silent = !connection->is_greeted });
 }
 
 CURL *smtp_connection_easy(const SmtpConnection *connection) {

@@ -21,7 +21,7 @@ typedef enum SmtpMode {
 } SmtpMode;
 
 typedef struct SmtpFailure {
-        SendResult result;
+        AttemptResult result;
         const char *text;
         SmtpMode next_mode; /* that may succeed at once; SMTP_MODE_USUAL: none */
         bool is_silent;     /* the time ran out before the server said anything */

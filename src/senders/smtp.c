@@ -35,10 +35,10 @@ typedef struct Smtp {
 
         /* why the connection with optional STARTTLS failed, if the mail goes without it */
         char *tls_problem;
-        SendResult tls_result;
+        AttemptResult tls_result;
 } Smtp;
 
-static void smtp_finish(Smtp *smtp, SendResult result, const char *answer) {
+static void smtp_finish(Smtp *smtp, AttemptResult result, const char *answer) {
         sending_finish(smtp->sending, result, 0, answer); /* frees smtp */
 }
 
@@ -50,7 +50,7 @@ static bool has_login(const Smtp *smtp) {
 
 /* Without a reply, the result depends on whether the whole message was sent. */
 static void smtp_lost(Smtp *smtp, const char *text) {
-        smtp_finish(smtp, smtp_session_is_complete(smtp->session) ? SEND_UNKNOWN : SEND_RETRY, text);
+        smtp_finish(smtp, smtp_session_is_complete(smtp->session) ? ATTEMPT_UNKNOWN : ATTEMPT_RETRY, text);
 }
 
 static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -64,7 +64,7 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         else if (smtp->connection)
                 smtp_connection_expire(smtp->connection, text);
         else
-                smtp_finish(smtp, SEND_RETRY,
+                smtp_finish(smtp, ATTEMPT_RETRY,
                                 "not sent: earlier mails occupy all connections to the mail server");
         return 0;
 }
@@ -130,14 +130,14 @@ static void smtp_quit(Smtp *smtp) {
 }
 
 static void smtp_conclude(Smtp *smtp) {
-        const SendResult result = relay_result(smtp_session_code(smtp->session));
+        const AttemptResult result = relay_result(smtp_session_code(smtp->session));
         const char *reply = smtp_session_reply(smtp->session);
         g_autofree char *both = NULL;
 
         smtp_quit(smtp);
         /* The missing TLS or login may be the reason for a refusal. The first failure then counts. */
-        if (smtp->tls_problem && result != SEND_DELIVERED &&
-                        (result == SEND_NEEDS_EDIT || has_login(smtp))) {
+        if (smtp->tls_problem && result != ATTEMPT_DELIVERED &&
+                        (result == ATTEMPT_NEEDS_EDIT || has_login(smtp))) {
                 both = g_strdup_printf("%s; without TLS: %s", smtp->tls_problem, reply);
                 return smtp_finish(smtp, smtp->tls_result, both);
         }
@@ -151,7 +151,7 @@ static void smtp_pump(Smtp *smtp) {
         do {
                 w = write_some(smtp);
                 if (w == -EPERM)
-                        return smtp_finish(smtp, SEND_RETRY, ANSWER_NOT_ALLOWED);
+                        return smtp_finish(smtp, ATTEMPT_RETRY, ANSWER_NOT_ALLOWED);
                 r = read_some(smtp); /* a reply may be readable even if writing failed */
                 if (smtp_session_is_over(smtp->session))
                         return smtp_conclude(smtp);
@@ -177,11 +177,11 @@ static void smtp_begin(Smtp *smtp) {
                 /* only a mail can show whether the server accepts mail without the login */
                 if (smtp->tls_problem && has_login(smtp))
                         return smtp_finish(smtp, smtp->tls_result, smtp->tls_problem);
-                return smtp_finish(smtp, SEND_DELIVERED, "");
+                return smtp_finish(smtp, ATTEMPT_DELIVERED, "");
         }
         if (sd_event_add_io(smtp->sending->context->network->event, &smtp->io,
                             smtp_connection_fd(smtp->connection), EPOLLIN, on_ready, smtp) < 0)
-                return smtp_finish(smtp, SEND_UNREACHED, "out of memory");
+                return smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
         smtp->is_open = true;
         smtp_pump(smtp);
 }
@@ -218,16 +218,16 @@ static void smtp_connect(Smtp *smtp, SmtpMode mode) {
 
         smtp->connection = smtp_connection_free(smtp->connection);
         if (smtp_connection_new(&options, on_opened, smtp, &smtp->connection) < 0)
-                smtp_finish(smtp, SEND_UNREACHED, "out of memory");
+                smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
 }
 
 static void on_slot(void *userdata, const char *problem) {
         Smtp *smtp = userdata;
 
         if (problem)
-                return smtp_finish(smtp, SEND_UNREACHED, problem);
+                return smtp_finish(smtp, ATTEMPT_UNREACHED, problem);
         if (arm(smtp, smtp->sending->context->mail_deadline_usec) < 0)
-                return smtp_finish(smtp, SEND_UNREACHED, "out of memory");
+                return smtp_finish(smtp, ATTEMPT_UNREACHED, "out of memory");
         smtp_connect(smtp, SMTP_MODE_USUAL);
 }
 
@@ -257,7 +257,7 @@ static int smtp_start(Sending *sending) {
         smtp->end_usec = is_test(sending->message) ? now_boottime() + MAIL_TEST_USEC : USEC_INFINITY;
         smtp->session = sending->message ? make_session(sending) : NULL;
         if ((sending->message && !smtp->session) || !text_is_set(alert->smtp_host)) {
-                smtp_finish(smtp, SEND_REFUSED, "not sent: invalid mail server, sender or recipient");
+                smtp_finish(smtp, ATTEMPT_REFUSED, "not sent: invalid mail server, sender or recipient");
                 return 0;
         }
 

@@ -113,14 +113,14 @@ static usec_t asked_to_wait(const HttpHead *head, JsonNode *json, usec_t now_rea
         return MAX(by_header, by_body);
 }
 
-static SendResult result_of_status(unsigned status) {
+static AttemptResult result_of_status(unsigned status) {
         if (status >= 200 && status < 300)
-                return SEND_DELIVERED;
+                return ATTEMPT_DELIVERED;
         if (status == 401 || status == 403 || status == 404)
-                return SEND_NEEDS_EDIT;
+                return ATTEMPT_NEEDS_EDIT;
         if (status >= 400 && status < 500 && status != 408 && status != 425 && status != 429)
-                return SEND_REFUSED;
-        return SEND_RETRY;
+                return ATTEMPT_REFUSED;
+        return ATTEMPT_RETRY;
 }
 
 /* One rule of the preset's "results". */
@@ -150,14 +150,14 @@ static const Tree *find_rule(
         return NULL;
 }
 
-static SendResult result_of_rule(const Tree *rule) {
+static AttemptResult result_of_rule(const Tree *rule) {
         const char *name = tree_get(rule, "is")->text;
 
         if (g_str_equal(name, "delivered"))
-                return SEND_DELIVERED;
+                return ATTEMPT_DELIVERED;
         if (g_str_equal(name, "retry"))
-                return SEND_RETRY;
-        return g_str_equal(name, "blocked") ? SEND_NEEDS_EDIT : SEND_REFUSED;
+                return ATTEMPT_RETRY;
+        return g_str_equal(name, "blocked") ? ATTEMPT_NEEDS_EDIT : ATTEMPT_REFUSED;
 }
 
 static char *reason_of(const HttpRequest *request, JsonNode *json, const char *body, size_t size) {
@@ -171,20 +171,20 @@ static char *reason_of(const HttpRequest *request, JsonNode *json, const char *b
         return text_shorten(redacted, REASON_UNITS);
 }
 
-SendResult webhook_judge(const HttpRequest *request, const HttpHead *head, const char *body,
+AttemptResult webhook_judge(const HttpRequest *request, const HttpHead *head, const char *body,
                 size_t body_size, usec_t now_realtime_usec, usec_t *ret_retry_after_usec, char **ret_text) {
         g_autoptr(JsonParser) parser = json_parser_new();
         JsonNode *json = parse_body(body, body_size, parser);
         const Tree *wanted = tree_get(request->preset, "answer");
         const Tree *rule = find_rule(request, head->status, json, body, body_size);
-        SendResult result = rule ? result_of_rule(rule) : result_of_status(head->status);
+        AttemptResult result = rule ? result_of_rule(rule) : result_of_status(head->status);
         g_autofree char *reason = NULL;
 
-        if (!rule && result == SEND_DELIVERED && wanted && !contains(json, wanted))
-                result = SEND_REFUSED;
-        if (rule || result != SEND_DELIVERED)
+        if (!rule && result == ATTEMPT_DELIVERED && wanted && !contains(json, wanted))
+                result = ATTEMPT_REFUSED;
+        if (rule || result != ATTEMPT_DELIVERED)
                 reason = reason_of(request, json, body, body_size);
-        *ret_retry_after_usec = result == SEND_RETRY ? asked_to_wait(head, json, now_realtime_usec) : 0;
+        *ret_retry_after_usec = result == ATTEMPT_RETRY ? asked_to_wait(head, json, now_realtime_usec) : 0;
         *ret_text = g_strdup_printf(
                         "status %u%s%s", head->status, text_is_set(reason) ? ": " : "", reason ?: "");
         return result;

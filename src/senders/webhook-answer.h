@@ -9,7 +9,7 @@
 
 /* head->value is Retry-After. *ret_retry_after_usec is 0 if the server set no delay. The caller frees
  * *ret_text. */
-SendResult webhook_judge(const HttpRequest *request, const HttpHead *head, const char *body,
+AttemptResult webhook_judge(const HttpRequest *request, const HttpHead *head, const char *body,
                 size_t body_size, usec_t now_realtime_usec, usec_t *ret_retry_after_usec, char **ret_text);
 
 /* Parses Retry-After (RFC 9110 section 10.2.3). Returns at most RETRY_AFTER_MAX_USEC, or 0 if invalid. */

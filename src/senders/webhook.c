@@ -37,7 +37,7 @@ typedef struct Webhook {
 /* ---- the result ---- */
 
 static void webhook_finish(
-                Webhook *webhook, SendResult result, usec_t retry_after_usec, const char *answer) {
+                Webhook *webhook, AttemptResult result, usec_t retry_after_usec, const char *answer) {
         sending_finish(webhook->sending, result, retry_after_usec, answer); /* frees webhook */
 }
 
@@ -47,18 +47,18 @@ static bool is_released(const Webhook *webhook) {
 
 /* Without a reply, the result depends on whether the whole message was sent. */
 static void webhook_lost(Webhook *webhook, const char *text) {
-        webhook_finish(webhook, is_released(webhook) ? SEND_UNKNOWN : SEND_UNREACHED, 0, text);
+        webhook_finish(webhook, is_released(webhook) ? ATTEMPT_UNKNOWN : ATTEMPT_UNREACHED, 0, text);
 }
 
 static void webhook_answered(Webhook *webhook) {
         g_autofree char *text = NULL;
         usec_t retry_after_usec;
-        SendResult result = webhook_judge(webhook->request, &webhook->head, webhook->body->str,
+        AttemptResult result = webhook_judge(webhook->request, &webhook->head, webhook->body->str,
                         webhook->body->len, (usec_t) g_get_real_time(), &retry_after_usec, &text);
 
         /* after a 5xx (RFC 9110 section 15.6), the message may still have been delivered */
-        if (result == SEND_RETRY && webhook->head.status >= 500 && is_released(webhook))
-                result = SEND_UNKNOWN;
+        if (result == ATTEMPT_RETRY && webhook->head.status >= 500 && is_released(webhook))
+                result = ATTEMPT_UNKNOWN;
         webhook_finish(webhook, result, retry_after_usec, text);
 }
 
@@ -68,16 +68,16 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         g_autofree char *text = NULL;
 
         if (webhook->tls_error)
-                return webhook_finish(webhook, SEND_UNREACHED, 0, webhook->tls_error);
+                return webhook_finish(webhook, ATTEMPT_UNREACHED, 0, webhook->tls_error);
         if (webhook->forbidden)
-                return webhook_finish(webhook, SEND_RETRY, 0, ANSWER_NOT_ALLOWED);
+                return webhook_finish(webhook, ATTEMPT_RETRY, 0, ANSWER_NOT_ALLOWED);
         if (webhook->reached && !webhook->content)
-                return webhook_finish(webhook, SEND_DELIVERED, 0, "");
+                return webhook_finish(webhook, ATTEMPT_DELIVERED, 0, "");
         if (proxy_forwards(webhook->proxy, webhook->url) && proxy_has_refused(&webhook->head)) {
                 g_autofree char *status = http_head_status_text(&webhook->head);
 
                 text = proxy_text(webhook->proxy, status);
-                return webhook_finish(webhook, SEND_UNREACHED, 0, text);
+                return webhook_finish(webhook, ATTEMPT_UNREACHED, 0, text);
         }
         if (webhook->head.is_complete) /* the status counts, whatever becomes of the body */
                 return webhook_answered(webhook);
@@ -153,7 +153,7 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
 
         webhook->route = NULL;
         if (outcome->result != DIAL_CONNECTED)
-                return webhook_finish(webhook, SEND_UNREACHED, 0, outcome->detail);
+                return webhook_finish(webhook, ATTEMPT_UNREACHED, 0, outcome->detail);
 
         r = transfer_new(webhook->sending->context->network->curl, outcome->address, TAKE_FD(*outcome->fd),
                         on_transferred, webhook, &webhook->transfer);
@@ -165,7 +165,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 r = transfer_start(webhook->transfer);
         }
         if (r < 0)
-                webhook_finish(webhook, SEND_UNREACHED, 0, "this node has no memory left for a connection");
+                webhook_finish(webhook, ATTEMPT_UNREACHED, 0,
+                                "this node has no memory left for a connection");
 }
 
 /* Once for the connection, and once more for the answer. */
@@ -197,14 +198,14 @@ static bool prepare(Webhook *webhook) {
         if (http_request_new(sending->alert, sending->recipient, sending->message, &webhook->request,
                             &fault) < 0) {
                 text = diagnostic_to_string(fault, "not sent: preset");
-                webhook_finish(webhook, SEND_NEEDS_EDIT, 0, text);
+                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0, text);
         } else if (!webhook->request)
-                webhook_finish(webhook, SEND_DELIVERED, 0, ANSWER_NOT_NEEDED);
+                sending_skip(webhook->sending);
         else if (http_url_new(webhook->request->url, &webhook->url) < 0)
-                webhook_finish(webhook, SEND_NEEDS_EDIT, 0, "not sent: the webhook URL is invalid");
+                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0, "not sent: the webhook URL is invalid");
         else if (proxy_is_set(sending->alert->proxy) &&
                         proxy_new(sending->alert->proxy, &webhook->proxy, &(const char *){ NULL }) < 0)
-                webhook_finish(webhook, SEND_NEEDS_EDIT, 0, "not sent: the URL of the proxy is invalid");
+                webhook_finish(webhook, ATTEMPT_NEEDS_EDIT, 0, "not sent: the URL of the proxy is invalid");
         else
                 return true;
         return false;

@@ -14,7 +14,7 @@ static void try_answer(const HttpRequest *request, unsigned status, const char *
         usec_t wait;
 
         PROMISE(webhook_judge(request, &(HttpHead){ .status = status }, body, strlen(body), 0, &wait,
-                                &text) != SEND_UNKNOWN);
+                                &text) != ATTEMPT_UNKNOWN);
 }
 
 static void try_event(const Alert *alert, NoticeEvent event) {

@@ -48,13 +48,13 @@ static void try_webhook(Input *input) {
                 .value = *retry_after ? retry_after : NULL,
         };
         usec_t wait = USEC_INFINITY;
-        SendResult result = webhook_judge(the_request(), &head, input->p,
+        AttemptResult result = webhook_judge(the_request(), &head, input->p,
                         MIN(input->n, RELAY_ANSWER_MAX_BYTES), 1700000000 * USEC_PER_SEC, &wait, &words);
 
         PROMISE(wait <= RETRY_AFTER_MAX_USEC);
-        PROMISE((result == SEND_DELIVERED) == (head.status / 100 == 2));
-        PROMISE(result != SEND_UNKNOWN);
-        PROMISE(result != SEND_REFUSED || head.status / 100 == 4);
+        PROMISE((result == ATTEMPT_DELIVERED) == (head.status / 100 == 2));
+        PROMISE(result != ATTEMPT_UNKNOWN);
+        PROMISE(result != ATTEMPT_REFUSED || head.status / 100 == 4);
         PROMISE(words && *words);
         check_told(words);
 }

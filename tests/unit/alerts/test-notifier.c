@@ -395,9 +395,7 @@ static void test_edit_is_no_delivery(void) {
 }
 
 static void test_skipped_event_is_no_delivery(void) {
-        const AttemptOutcome skipped = {
-                .result = ATTEMPT_DELIVERED, .term = TERM, .answer = ANSWER_NOT_NEEDED
-        };
+        const AttemptOutcome skipped = { .result = ATTEMPT_DELIVERED, .term = TERM, .skipped = true };
         DeliveryState state;
 
         start(2);

@@ -310,6 +310,24 @@ static void test_the_host_of_a_unit(void) {
         cluster_end();
 }
 
+static bool is_skipped(const char *members) {
+        g_autofree char *json = g_strdup_printf(
+                        "{\"notice\":\"n\",\"recipient\":\"r\",\"attempt\":1,\"result\":\"delivered\",%s}",
+                        members);
+        _cleanup_(delivered_params_freep) DeliveredParams *params = NULL;
+        g_autofree char *error = NULL;
+
+        g_assert_cmpint(codec_decode(&delivered_params_type, json, strlen(json), (void **) &params, &error),
+                        >=, 0);
+        return delivered_params_is_skipped(params);
+}
+
+static void test_a_released_node_skips_in_words(void) {
+        g_assert_true(is_skipped("\"answer\":\"not sent: the service does not take this event\""));
+        g_assert_true(is_skipped("\"skipped\":true"));
+        g_assert_false(is_skipped("\"answer\":\"status 200\""));
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/mails/durations/time-up", test_time_up_is_not_counted);
@@ -326,5 +344,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/cause-first", test_a_cause_comes_first);
         g_test_add_func("/mails/several/down-again", test_each_line_says_if_it_is_down_again);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
+        g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
         return g_test_run();
 }

@@ -85,7 +85,7 @@ static inline void fixture_close(Fixture *f) {
 
 typedef struct Sent {
         bool done;
-        SendResult result;
+        AttemptResult result;
         usec_t retry_after_usec;
         char *answer;
         unsigned n_asked;
@@ -100,7 +100,7 @@ static inline bool sent_allowed(void *userdata) {
         return sent->refused_at == 0 || sent->n_asked < sent->refused_at;
 }
 
-static inline void sent_done(void *userdata, const SendOutcome *outcome) {
+static inline void sent_done(void *userdata, const AttemptOutcome *outcome) {
         Sent *sent = userdata;
 
         g_assert_false(sent->done);

@@ -49,7 +49,7 @@ static Message make_message(void) {
 }
 
 static void expect_message(
-                Fixture *f, const Alert *alert, const char *to, SendResult result, const char *answer) {
+                Fixture *f, const Alert *alert, const char *to, AttemptResult result, const char *answer) {
         Message message = make_message();
         Sent sent = {};
 
@@ -60,7 +60,7 @@ static void expect_message(
         g_assert_cmpuint(n_stray_shutdowns, ==, 0);
         if (answer)
                 g_assert_cmpstr(sent.answer, ==, answer);
-        if (result == SEND_DELIVERED)
+        if (result == ATTEMPT_DELIVERED)
                 n_mails++;
         sent_clear(&sent);
 }
@@ -79,7 +79,7 @@ static void test_delivered(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, answer);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_DELIVERED, answer);
         mail = last_mail();
         g_assert_cmpstr(mail, ==,
                         "monitor@four.test ops@four.test\n"
@@ -115,24 +115,24 @@ static void test_security(void) {
         starttls.smtp_password = foreign.smtp_password = name.smtp_password = (char *) "hunter22secret";
 
         fixture_open(&f);
-        expect_message(&f, &starttls, "ops@four.test", SEND_DELIVERED, NULL);
-        expect_message(&f, &foreign, "ops@four.test", SEND_UNREACHED,
+        expect_message(&f, &starttls, "ops@four.test", ATTEMPT_DELIVERED, NULL);
+        expect_message(&f, &foreign, "ops@four.test", ATTEMPT_UNREACHED,
                         "TLS: certificate issuer is not trusted: \"stranger\"; the server may omit an "
                         "intermediate certificate");
         g_assert_cmpint(g_access(stolen, F_OK), <, 0); /* it was not shown the password */
-        expect_message(&f, &name, "ops@four.test", SEND_UNREACHED, NULL);
-        expect_message(&f, &plain, "ops@four.test", SEND_UNREACHED,
+        expect_message(&f, &name, "ops@four.test", ATTEMPT_UNREACHED, NULL);
+        expect_message(&f, &plain, "ops@four.test", ATTEMPT_UNREACHED,
                         "TLS: the mail server does not offer STARTTLS; check --smtp-port, or send "
                         "unencrypted with --smtp-starttls=false");
-        expect_message(&f, &open, "ops@four.test", SEND_NEEDS_EDIT, NULL); /* the relay insists */
+        expect_message(&f, &open, "ops@four.test", ATTEMPT_NEEDS_EDIT, NULL); /* the relay insists */
         starttls.smtp_password = (char *) "wrong-password";
-        expect_message(&f, &starttls, "ops@four.test", SEND_NEEDS_EDIT,
+        expect_message(&f, &starttls, "ops@four.test", ATTEMPT_NEEDS_EDIT,
                         "authentication failed: 535 5.7.8 Authentication credentials invalid (mechanism: "
                         "PLAIN; offered: LOGIN PLAIN)");
         fixture_close(&f);
 
         fixture_open_with(&f, "/nonexistent/ca.pem", NULL);
-        expect_message(&f, &starttls, "ops@four.test", SEND_UNREACHED,
+        expect_message(&f, &starttls, "ops@four.test", ATTEMPT_UNREACHED,
                         "no trusted certificates on this node (/nonexistent/ca.pem)");
         fixture_close(&f);
 }
@@ -146,7 +146,7 @@ static Alert make_login(const char *host, const char *socket) {
 }
 
 static void expect_login(
-                Fixture *f, const char *socket, bool starttls, SendResult result, const char *answer) {
+                Fixture *f, const char *socket, bool starttls, AttemptResult result, const char *answer) {
         Alert alert = make_login("four.test", socket);
         g_autofree char *stolen = in_folder("stolen");
 
@@ -161,15 +161,15 @@ static void test_optional_tls(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_login(&f, "untrusted", /* starttls= */ false, SEND_DELIVERED, NULL);
-        expect_login(&f, "expired", /* starttls= */ false, SEND_DELIVERED, NULL);
-        expect_login(&f, "expired", /* starttls= */ true, SEND_UNREACHED, NULL);
-        expect_message(&f, &other_name, "ops@four.test", SEND_DELIVERED, NULL);
+        expect_login(&f, "untrusted", /* starttls= */ false, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "expired", /* starttls= */ false, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "expired", /* starttls= */ true, ATTEMPT_UNREACHED, NULL);
+        expect_message(&f, &other_name, "ops@four.test", ATTEMPT_DELIVERED, NULL);
         fixture_close(&f);
 
         fixture_open_with(&f, "/nonexistent/ca.pem", NULL);
-        expect_login(&f, "starttls", /* starttls= */ false, SEND_DELIVERED, NULL);
-        expect_login(&f, "no-tls", /* starttls= */ false, SEND_DELIVERED, NULL);
+        expect_login(&f, "starttls", /* starttls= */ false, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "no-tls", /* starttls= */ false, ATTEMPT_DELIVERED, NULL);
         fixture_close(&f);
 }
 
@@ -179,28 +179,28 @@ static void test_optional_tls_fails(void) {
         Fixture f;
 
         fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_starttls_usec = 300 * USEC_PER_MSEC });
-        expect_message(&f, &stalls, "ops@four.test", SEND_DELIVERED, NULL);
+        expect_message(&f, &stalls, "ops@four.test", ATTEMPT_DELIVERED, NULL);
         fixture_close(&f);
 
         fixture_open(&f);
         for (size_t i = 0; i < G_N_ELEMENTS(sockets); i++) {
                 Alert alert = make_alert("four.test", sockets[i]);
 
-                expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, NULL);
-                expect_message(&f, &alert, "refuse@four.test", SEND_REFUSED, "550 5.1.1 no such user");
+                expect_message(&f, &alert, "ops@four.test", ATTEMPT_DELIVERED, NULL);
+                expect_message(&f, &alert, "refuse@four.test", ATTEMPT_REFUSED, "550 5.1.1 no such user");
         }
-        expect_login(&f, "refuses", /* starttls= */ false, SEND_UNREACHED,
+        expect_login(&f, "refuses", /* starttls= */ false, ATTEMPT_UNREACHED,
                         "TLS: STARTTLS failed: 454 4.7.0 TLS not available; the password is not sent "
                         "without TLS");
-        expect_login(&f, "refuses", /* starttls= */ true, SEND_UNREACHED,
+        expect_login(&f, "refuses", /* starttls= */ true, ATTEMPT_UNREACHED,
                         "TLS: STARTTLS failed: 454 4.7.0 TLS not available");
-        expect_login(&f, "breaks", /* starttls= */ false, SEND_UNREACHED, NULL);
-        expect_login(&f, "lower-case", /* starttls= */ false, SEND_UNREACHED, NULL);
+        expect_login(&f, "breaks", /* starttls= */ false, ATTEMPT_UNREACHED, NULL);
+        expect_login(&f, "lower-case", /* starttls= */ false, ATTEMPT_UNREACHED, NULL);
 
         /* These offer no login without TLS, so the mail goes without the password. */
-        expect_login(&f, "refuses-open", /* starttls= */ false, SEND_DELIVERED, NULL);
-        expect_login(&f, "refuses-open", /* starttls= */ true, SEND_UNREACHED, NULL);
-        expect_login(&f, "refuses-closed", /* starttls= */ false, SEND_UNREACHED,
+        expect_login(&f, "refuses-open", /* starttls= */ false, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "refuses-open", /* starttls= */ true, ATTEMPT_UNREACHED, NULL);
+        expect_login(&f, "refuses-closed", /* starttls= */ false, ATTEMPT_UNREACHED,
                         "TLS: STARTTLS failed: 454 4.7.0 TLS not available; the password is not sent "
                         "without "
                         "TLS; without TLS: 530 5.7.0 Authentication required");
@@ -212,16 +212,16 @@ static void test_mechanisms(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_login(&f, "cyrus", /* starttls= */ true, SEND_DELIVERED, NULL);
-        expect_login(&f, "cyrus", /* starttls= */ false, SEND_DELIVERED, NULL);
-        expect_login(&f, "hashed", /* starttls= */ true, SEND_DELIVERED, NULL);
-        expect_login(&f, "hashed-no-tls", /* starttls= */ false, SEND_DELIVERED, NULL);
-        expect_login(&f, "oauth", /* starttls= */ true, SEND_UNREACHED,
+        expect_login(&f, "cyrus", /* starttls= */ true, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "cyrus", /* starttls= */ false, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "hashed", /* starttls= */ true, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "hashed-no-tls", /* starttls= */ false, ATTEMPT_DELIVERED, NULL);
+        expect_login(&f, "oauth", /* starttls= */ true, ATTEMPT_UNREACHED,
                         "authentication failed: the mail server offers no login with a password (offered: "
                         "XOAUTH2); see MAIL in quctl(1)");
         wrong.smtp_starttls = true;
         wrong.smtp_password = (char *) "wrong-password";
-        expect_message(&f, &wrong, "ops@four.test", SEND_NEEDS_EDIT,
+        expect_message(&f, &wrong, "ops@four.test", ATTEMPT_NEEDS_EDIT,
                         "authentication failed: 535 5.7.8 Authentication credentials invalid (mechanism: "
                         "CRAM-MD5; offered: CRAM-MD5)");
         fixture_close(&f);
@@ -236,7 +236,7 @@ static void test_kerberos_offered(void) {
         alert.smtp_user = (char *) "mailbot@four.test";
         alert.smtp_password = (char *) "hunter22secret";
         fixture_open(&f);
-        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, NULL);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_DELIVERED, NULL);
         fixture_close(&f);
 }
 
@@ -251,7 +251,7 @@ static void test_costly_tls(void) {
                 evil_start(&evil, evil_servers + i, /* is_mail= */ true);
                 alert.smtp_port = (int) evil.port;
                 alert.smtp_starttls = true;
-                expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, NULL);
+                expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, NULL);
                 evil_stop(&evil);
         }
         fixture_close(&f);
@@ -269,11 +269,11 @@ static void test_implicit_tls(void) {
         alert.smtp_user = (char *) "mailbot";
         alert.smtp_password = (char *) "hunter22secret";
         fixture_open(&f);
-        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, NULL);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_DELIVERED, NULL);
         alert.smtp_starttls = true; /* says nothing more */
-        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, NULL);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_DELIVERED, NULL);
         alert.smtp_host = (char *) "localhost";
-        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, NULL);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, NULL);
         fixture_close(&f);
 }
 
@@ -282,16 +282,16 @@ static void test_refusals(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_message(&f, &alert, "refuse@four.test", SEND_REFUSED, "550 5.1.1 no such user");
-        expect_message(&f, &alert, "later@four.test", SEND_RETRY, "450 4.2.0 come back");
-        expect_message(&f, &alert, "data550@four.test", SEND_REFUSED, "554 5.7.1 spam");
-        expect_message(&f, &alert, "data450@four.test", SEND_RETRY, "451 4.3.0 disk full");
-        expect_message(&f, &alert, "drop@four.test", SEND_UNKNOWN, NULL);
-        expect_message(&f, &alert, "no address", SEND_REFUSED, NULL);
-        expect_message(&f, &alert, "a@b\r\nRCPT TO:<c@d>", SEND_REFUSED, NULL);
+        expect_message(&f, &alert, "refuse@four.test", ATTEMPT_REFUSED, "550 5.1.1 no such user");
+        expect_message(&f, &alert, "later@four.test", ATTEMPT_RETRY, "450 4.2.0 come back");
+        expect_message(&f, &alert, "data550@four.test", ATTEMPT_REFUSED, "554 5.7.1 spam");
+        expect_message(&f, &alert, "data450@four.test", ATTEMPT_RETRY, "451 4.3.0 disk full");
+        expect_message(&f, &alert, "drop@four.test", ATTEMPT_UNKNOWN, NULL);
+        expect_message(&f, &alert, "no address", ATTEMPT_REFUSED, NULL);
+        expect_message(&f, &alert, "a@b\r\nRCPT TO:<c@d>", ATTEMPT_REFUSED, NULL);
 
         alert.smtp_password = (char *) "hunter22secret"; /* what the relay repeats of it is blotted out */
-        expect_message(&f, &alert, "echo@four.test", SEND_REFUSED, "550 you said *** or ***\\x1b[31m");
+        expect_message(&f, &alert, "echo@four.test", ATTEMPT_REFUSED, "550 you said *** or ***\\x1b[31m");
         fixture_close(&f);
 }
 
@@ -308,13 +308,13 @@ static void test_network(void) {
                         &(SenderOptions){ .mail_deadline_usec = 300 * USEC_PER_MSEC,
                                         .mail_reply_usec = 400 * USEC_PER_MSEC });
         alert.smtp_port = port_of(closed);
-        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, refused);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, refused);
         alert.smtp_port = port_of(silent);
-        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, NO_GREETING);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, NO_GREETING);
         alert.smtp_host = (char *) "nowhere.test";
-        expect_message(&f, &alert, "ops@four.test", SEND_UNREACHED, unknown);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_UNREACHED, unknown);
         alert = make_alert("127.0.0.1", "plain");
-        expect_message(&f, &alert, "hang@four.test", SEND_UNKNOWN, "timeout after 400ms");
+        expect_message(&f, &alert, "hang@four.test", ATTEMPT_UNKNOWN, "timeout after 400ms");
         fixture_close(&f);
         (void) close_fd(closed);
 }
@@ -324,11 +324,11 @@ static void test_slow_reply(void) {
         Fixture f;
 
         fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = USEC_PER_SEC });
-        expect_message(&f, &alert, "slow@four.test", SEND_DELIVERED, NULL);
+        expect_message(&f, &alert, "slow@four.test", ATTEMPT_DELIVERED, NULL);
         fixture_close(&f);
 }
 
-static void expect_many(Fixture *f, const Alert *alert, SendResult result, const char *answer) {
+static void expect_many(Fixture *f, const Alert *alert, AttemptResult result, const char *answer) {
         Message message = make_message();
         Sent sent[12] = {};
 
@@ -340,7 +340,7 @@ static void expect_many(Fixture *f, const Alert *alert, SendResult result, const
                 g_assert_cmpint(sent[i].result, ==, result);
                 if (answer)
                         g_assert_cmpstr(sent[i].answer, ==, answer);
-                n_mails += result == SEND_DELIVERED;
+                n_mails += result == ATTEMPT_DELIVERED;
                 sent_clear(sent + i);
         }
 }
@@ -350,7 +350,7 @@ static void test_connections(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_many(&f, &alert, SEND_DELIVERED, NULL);
+        expect_many(&f, &alert, ATTEMPT_DELIVERED, NULL);
         fixture_close(&f);
 }
 
@@ -363,7 +363,7 @@ static void test_connections_to_a_silent_server(void) {
 
         alert.smtp_port = port_of(silent);
         fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = 300 * USEC_PER_MSEC });
-        expect_many(&f, &alert, SEND_UNREACHED, NO_GREETING);
+        expect_many(&f, &alert, ATTEMPT_UNREACHED, NO_GREETING);
         fixture_close(&f);
         for (int fd; (fd = accept(silent, NULL, NULL)) >= 0; n++)
                 (void) close_fd(fd);
@@ -379,12 +379,12 @@ static void test_connections_occupied(void) {
         fixture_open_with(&f, ca_file, &(SenderOptions){ .mail_deadline_usec = USEC_PER_SEC });
         for (size_t i = 0; i < G_N_ELEMENTS(hanging); i++)
                 sent_start(&f, &alert, "hang@four.test", &message, hanging + i);
-        expect_message(&f, &other, "ops@four.test", SEND_DELIVERED, NULL);
-        expect_message(&f, &alert, "ops@four.test", SEND_RETRY,
+        expect_message(&f, &other, "ops@four.test", ATTEMPT_DELIVERED, NULL);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_RETRY,
                         "not sent: earlier mails occupy all connections to the mail server");
         g_assert_false(hanging[0].done);
         hanging[0].sending = send_cancel(hanging[0].sending);
-        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, NULL);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_DELIVERED, NULL);
         fixture_close(&f);
 }
 
@@ -401,7 +401,7 @@ static void test_not_allowed(void) {
 
                 sent_start(&f, &alert, "ops@four.test", &message, &sent);
                 turn_until(&f, &sent.done);
-                g_assert_cmpint(sent.result, ==, SEND_RETRY);
+                g_assert_cmpint(sent.result, ==, ATTEMPT_RETRY);
                 g_assert_cmpstr(sent.answer, ==,
                                 "not sent: this node is no longer responsible for the notification");
                 g_assert_cmpuint(sent.n_asked, ==, at);
@@ -409,7 +409,7 @@ static void test_not_allowed(void) {
         }
         /* the next one to arrive is the next one sent, so none of those did */
         answer = g_strdup_printf("250 2.0.0 queued as %u", n_mails + 1);
-        expect_message(&f, &alert, "ops@four.test", SEND_DELIVERED, answer);
+        expect_message(&f, &alert, "ops@four.test", ATTEMPT_DELIVERED, answer);
         fixture_close(&f);
 }
 
@@ -422,7 +422,8 @@ static void test_no_goodbye(void) {
         fixture_open(&f);
         for (size_t i = 0; i < G_N_ELEMENTS(recipients); i++) {
                 (void) loop_longest_turn(f.loop, /* reset= */ true);
-                expect_message(&f, &alert, recipients[i], i == 0 ? SEND_DELIVERED : SEND_REFUSED, NULL);
+                expect_message(&f, &alert, recipients[i], i == 0 ? ATTEMPT_DELIVERED : ATTEMPT_REFUSED,
+                                NULL);
                 g_assert_cmpuint(loop_longest_turn(f.loop, /* reset= */ true), <, LOOP_STALL_USEC);
         }
         fixture_close(&f);
@@ -439,7 +440,7 @@ static void test_flood(void) {
         (void) loop_longest_turn(f.loop, /* reset= */ true);
         sent_start(&f, &alert, "flood@four.test", &message, &sent);
         turn_until(&f, &sent.done);
-        g_assert_cmpint(sent.result, ==, SEND_DELIVERED);
+        g_assert_cmpint(sent.result, ==, ATTEMPT_DELIVERED);
         g_assert_cmpuint(loop_longest_turn(f.loop, /* reset= */ true), <,
                         3 * USEC_PER_SEC); /* it goes on for five */
         sent_clear(&sent);

@@ -28,7 +28,7 @@ static char *webhook(const char *scheme, const char *host, const char *socket, c
 
 static Message message = { .body_template = "héllo" };
 
-static void expect_url(Fixture *f, const char *url, SendResult result, usec_t retry_after_usec,
+static void expect_url(Fixture *f, const char *url, AttemptResult result, usec_t retry_after_usec,
                 const char *answer) {
         _cleanup_(alert_freep) Alert *alert = make_alert(url);
         Sent sent = {};
@@ -49,24 +49,24 @@ static void expect_url(Fixture *f, const char *url, SendResult result, usec_t re
 static void test_answers(void) {
         static const struct {
                 const char *verb;
-                SendResult result;
+                AttemptResult result;
                 usec_t retry_after_usec;
                 const char *answer;
         } cases[] = {
-                { "ok", SEND_DELIVERED, 0, "status 204" },
-                { "wait", SEND_RETRY, 7 * USEC_PER_SEC, "status 429: You are being rate limited." },
-                { "waitbody", SEND_RETRY, 2500 * USEC_PER_MSEC, "status 429: {\"retry_after\": 2.5}" },
-                { "waitforever", SEND_RETRY, RETRY_AFTER_MAX_USEC, NULL },
-                { "gone", SEND_NEEDS_EDIT, 0, "status 404: Unknown Webhook" },
-                { "echo", SEND_REFUSED, 0, "status 400: bad token *** at ***" },
-                { "timeout", SEND_RETRY, 0, NULL },
-                { "early", SEND_RETRY, 0, NULL },
-                { "broken", SEND_UNKNOWN, 0, "status 500" },
-                { "busy", SEND_UNKNOWN, 3 * USEC_PER_SEC, NULL },
-                { "moved", SEND_RETRY, 0, "status 302" },
-                { "deep", SEND_REFUSED, 0, "status 400: [[[[*[…" },
-                { "huge", SEND_REFUSED, 0, "status 400: xxxx*x…" },
-                { "close", SEND_UNKNOWN, 0, NULL },
+                { "ok", ATTEMPT_DELIVERED, 0, "status 204" },
+                { "wait", ATTEMPT_RETRY, 7 * USEC_PER_SEC, "status 429: You are being rate limited." },
+                { "waitbody", ATTEMPT_RETRY, 2500 * USEC_PER_MSEC, "status 429: {\"retry_after\": 2.5}" },
+                { "waitforever", ATTEMPT_RETRY, RETRY_AFTER_MAX_USEC, NULL },
+                { "gone", ATTEMPT_NEEDS_EDIT, 0, "status 404: Unknown Webhook" },
+                { "echo", ATTEMPT_REFUSED, 0, "status 400: bad token *** at ***" },
+                { "timeout", ATTEMPT_RETRY, 0, NULL },
+                { "early", ATTEMPT_RETRY, 0, NULL },
+                { "broken", ATTEMPT_UNKNOWN, 0, "status 500" },
+                { "busy", ATTEMPT_UNKNOWN, 3 * USEC_PER_SEC, NULL },
+                { "moved", ATTEMPT_RETRY, 0, "status 302" },
+                { "deep", ATTEMPT_REFUSED, 0, "status 400: [[[[*[…" },
+                { "huge", ATTEMPT_REFUSED, 0, "status 400: xxxx*x…" },
+                { "close", ATTEMPT_UNKNOWN, 0, NULL },
         };
         Fixture f;
 
@@ -89,7 +89,7 @@ static void test_posted(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_url(&f, url, SEND_DELIVERED, 0, NULL);
+        expect_url(&f, url, ATTEMPT_DELIVERED, 0, NULL);
         fixture_close(&f);
 
         dir = g_dir_open(folder, 0, NULL);
@@ -115,9 +115,9 @@ static void test_tls(void) {
         Fixture f;
 
         fixture_open(&f);
-        expect_url(&f, good, SEND_DELIVERED, 0, NULL);
-        expect_url(&f, other, SEND_UNREACHED, 0, NULL);
-        expect_url(&f, foreign, SEND_UNREACHED, 0, NULL);
+        expect_url(&f, good, ATTEMPT_DELIVERED, 0, NULL);
+        expect_url(&f, other, ATTEMPT_UNREACHED, 0, NULL);
+        expect_url(&f, foreign, ATTEMPT_UNREACHED, 0, NULL);
         fixture_close(&f);
 }
 
@@ -131,7 +131,7 @@ static void test_costly_tls(void) {
 
                 evil_start(&evil, evil_servers + i, /* is_mail= */ false);
                 url = g_strdup_printf("https://127.0.0.1:%u/hooks/ok/" TOKEN, evil.port);
-                expect_url(&f, url, SEND_UNREACHED, 0, NULL);
+                expect_url(&f, url, ATTEMPT_UNREACHED, 0, NULL);
                 evil_stop(&evil);
         }
         fixture_close(&f);
@@ -146,11 +146,11 @@ static void test_network(void) {
         Fixture f;
 
         fixture_open_with(&f, ca_file, &(SenderOptions){ .webhook_deadline_usec = 300 * USEC_PER_MSEC });
-        expect_url(&f, refused, SEND_UNREACHED, 0, NULL);
-        expect_url(&f, "http://nowhere.test/x", SEND_UNREACHED, 0, NULL);
-        expect_url(&f, "no url at all", SEND_NEEDS_EDIT, 0, "not sent: the webhook URL is invalid");
-        expect_url(&f, hanging, SEND_UNREACHED, 0, "timeout after 300ms");
-        expect_url(&f, mute, SEND_UNKNOWN, 0, "timeout after 300ms");
+        expect_url(&f, refused, ATTEMPT_UNREACHED, 0, NULL);
+        expect_url(&f, "http://nowhere.test/x", ATTEMPT_UNREACHED, 0, NULL);
+        expect_url(&f, "no url at all", ATTEMPT_NEEDS_EDIT, 0, "not sent: the webhook URL is invalid");
+        expect_url(&f, hanging, ATTEMPT_UNREACHED, 0, "timeout after 300ms");
+        expect_url(&f, mute, ATTEMPT_UNKNOWN, 0, "timeout after 300ms");
         fixture_close(&f);
         (void) close_fd(closed);
 }
@@ -164,7 +164,7 @@ static void test_not_allowed(void) {
         fixture_open(&f);
         sent_start(&f, alert, "webhook", &message, &sent);
         turn_until(&f, &sent.done);
-        g_assert_cmpint(sent.result, ==, SEND_RETRY);
+        g_assert_cmpint(sent.result, ==, ATTEMPT_RETRY);
         g_assert_cmpstr(sent.answer, ==,
                         "not sent: this node is no longer responsible for the notification");
         sent_clear(&sent);
@@ -184,7 +184,7 @@ static void test_together(void) {
                 sent_start(&f, alert, "webhook", &message, sent + i);
         for (size_t i = 0; i < G_N_ELEMENTS(sent); i++) {
                 turn_until(&f, &sent[i].done);
-                g_assert_cmpint(sent[i].result, ==, SEND_DELIVERED);
+                g_assert_cmpint(sent[i].result, ==, ATTEMPT_DELIVERED);
                 sent_clear(sent + i);
         }
         fixture_close(&f);
