@@ -46,12 +46,12 @@ static GHashTable *weigh_causes(Holds *holds) {
 
         for (size_t i = 0; i < n; i++)
                 for (char **p = ((const Check *) records[i]->object)->depends_on; p && *p; p++) {
-                        Check *cause = dependencies_find(&holds->dependencies, *p);
+                        Check *cause = dependencies_find(holds->value, *p);
                         g_autoptr(GPtrArray) further = NULL;
 
                         if (!cause || g_hash_table_contains(weights, cause))
                                 continue;
-                        further = dependencies_of(&holds->dependencies, cause);
+                        further = dependencies_of(holds->value, cause);
                         (void) g_hash_table_insert(
                                         weights, cause, GINT_TO_POINTER(G_MAXINT - (int) further->len));
                 }

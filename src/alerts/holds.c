@@ -47,7 +47,6 @@ Holds *holds_new(
                 .periods = g_ptr_array_new(),
                 .period_by_check = g_hash_table_new(g_str_hash, g_str_equal),
                 .period_by_tag = g_hash_table_new(g_str_hash, g_str_equal),
-                .dependencies = { .value = value },
         };
         for (size_t i = 0; i < n; i++)
                 if (!holds_before(holds, ((const Period *) periods[i]->object)->start))
@@ -69,7 +68,6 @@ Holds *holds_free(Holds *holds) {
         g_ptr_array_unref(holds->periods);
         g_hash_table_unref(holds->period_by_check);
         g_hash_table_unref(holds->period_by_tag);
-        dependencies_done(&holds->dependencies);
         g_free(holds);
         return NULL;
 }
@@ -129,7 +127,7 @@ static bool explains(Holds *holds, const CheckStatus *status, bool *is_probing) 
 }
 
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
-        g_autoptr(GPtrArray) dependencies = dependencies_of(&holds->dependencies, check);
+        g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
         usec_t grace = holds->timing->grace;
         Hold hold = { .maintenance = holds_period(holds, check, grace) };
 

@@ -41,7 +41,6 @@ typedef struct Holds {
         GHashTable *period_by_check;
         GHashTable *period_by_tag;
 
-        Dependencies dependencies;
 } Holds;
 
 /* The arguments are borrowed. Use one Holds for many checks. */

@@ -5,6 +5,8 @@
 #include "cluster/value.h"
 #include "model/notice.h"
 
+#define SKIP_RECORDS 128 /* that one memcmp() compares */
+
 static void op_free(void *data) {
         DeltaOp *op = data;
 
@@ -56,31 +58,62 @@ bool delta_is_empty(const Delta *delta) {
 }
 
 static bool same_record(const Record *a, const Record *b) {
-        return a == b || memcmp(&a->digest, &b->digest, sizeof(a->digest)) == 0;
+        return memcmp(&a->digest, &b->digest, sizeof(a->digest)) == 0;
+}
+
+void record_walk_init(RecordWalk *walk, const Value *from, const Value *to, RecordKind kind) {
+        *walk = (RecordWalk){};
+        walk->olds = value_slice(from, kind, &walk->n_olds);
+        walk->news = value_slice(to, kind, &walk->n_news);
+        if (walk->olds == walk->news) /* values share unchanged slices */
+                walk->n_olds = walk->n_news = 0;
+}
+
+static Record *take_first(Record *const **records, size_t *n) {
+        (*n)--;
+        return *(*records)++;
+}
+
+static void skip_shared(RecordWalk *walk) {
+        size_t i = 0, n = MIN(walk->n_olds, walk->n_news);
+
+        if (n == 0)
+                return;
+        while (i + SKIP_RECORDS <= n &&
+                        memcmp(walk->olds + i, walk->news + i, SKIP_RECORDS * sizeof(Record *)) == 0)
+                i += SKIP_RECORDS;
+        while (i < n && walk->olds[i] == walk->news[i])
+                i++;
+        walk->olds += i;
+        walk->news += i;
+        walk->n_olds -= i;
+        walk->n_news -= i;
+}
+
+bool record_walk_next(RecordWalk *walk) {
+        int order;
+
+        skip_shared(walk);
+        if (walk->n_olds == 0 && walk->n_news == 0)
+                return false;
+        if (walk->n_olds == 0 || walk->n_news == 0)
+                order = walk->n_olds == 0 ? 1 : -1;
+        else
+                order = strcmp((*walk->olds)->id, (*walk->news)->id);
+        walk->old = order <= 0 ? take_first(&walk->olds, &walk->n_olds) : NULL;
+        walk->new = order >= 0 ? take_first(&walk->news, &walk->n_news) : NULL;
+        return true;
 }
 
 static void add_slice_difference(Delta *delta, const Value *from, const Value *to, RecordKind kind) {
-        size_t n_old, n_new, i = 0, j = 0;
-        Record *const *olds = value_slice(from, kind, &n_old), *const *news = value_slice(to, kind, &n_new);
+        RecordWalk walk;
 
-        if (olds == news) /* values share unchanged slices */
-                return;
-
-        while (i < n_old || j < n_new) {
-                int order;
-
-                if (i == n_old || j == n_new)
-                        order = i == n_old ? 1 : -1;
-                else
-                        order = olds[i] == news[j] ? 0 : strcmp(olds[i]->id, news[j]->id);
-
-                if (order < 0)
-                        delta_delete(delta, kind, olds[i]->id);
-                else if (order > 0 || !same_record(olds[i], news[j]))
-                        delta_put(delta, record_ref(news[j]));
-                i += order <= 0;
-                j += order >= 0;
-        }
+        record_walk_init(&walk, from, to, kind);
+        while (record_walk_next(&walk))
+                if (!walk.new)
+                        delta_delete(delta, kind, walk.old->id);
+                else if (!walk.old || !same_record(walk.old, walk.new))
+                        delta_put(delta, record_ref(walk.new));
 }
 
 Delta *delta_between(const Value *from, const Value *to) {

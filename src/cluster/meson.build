@@ -2,6 +2,7 @@
 room_sources = files(
         'change-answer.c',
         'change.c',
+        'changed-checks.c',
         'delta.c',
         'dependencies.c',
         'draft.c',
@@ -23,6 +24,7 @@ room_sources = files(
         'plan-window.c',
         'plan.c',
         'record.c',
+        'slice.c',
         'value.c',
         'voters.c',
         'window-changes.c',

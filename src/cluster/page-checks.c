@@ -10,9 +10,9 @@ typedef struct Section {
         GPtrArray *checks;
 } Section;
 
-static void add_named(Section *section, Dependencies *all, GHashTable *placed) {
+static void add_named(Section *section, const Value *value, GHashTable *placed) {
         for (char **name = section->group->checks; name && *name; name++) {
-                Check *check = dependencies_find(all, *name);
+                Check *check = dependencies_find(value, *name);
 
                 if (check && g_hash_table_add(placed, check))
                         g_ptr_array_add(section->checks, check);
@@ -34,7 +34,6 @@ static const char *label_of(const Page *page, const Check *check) {
 
 GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted) {
         GArray *shown = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(PageCheck));
-        _cleanup_(dependencies_done) Dependencies all = { .value = value };
         g_autoptr(GPtrArray) ordered = value_in_order(value, RECORD_CHECK);
         g_autoptr(GHashTable) placed = g_hash_table_new(NULL, NULL);
         const PageGroup own = { .checks = page->checks, .tags = page->tags };
@@ -45,7 +44,7 @@ GArray *page_checks(const Value *value, const Page *page, size_t *ret_omitted) {
                 sections[i] = (Section){ i == 0 ? &own : page->groups->pdata[i - 1], g_ptr_array_new() };
         /* The page's own lists are shown first, but choose last. */
         for (unsigned i = 1; i <= n; i++)
-                add_named(&sections[i % n], &all, placed);
+                add_named(&sections[i % n], value, placed);
         for (unsigned i = 1; i <= n; i++)
                 add_tagged(&sections[i % n], ordered, placed);
 

@@ -33,7 +33,7 @@ static usec_t end_of(const Maintenance *window, usec_t start) {
         return MIN(usec_add(start, maintenance_duration(window)), RFC3339_LAST_USEC);
 }
 
-static void put(Dependencies *checks, const Maintenance *window, usec_t start, usec_t end, Delta *delta) {
+static void put(const Value *value, const Maintenance *window, usec_t start, usec_t end, Delta *delta) {
         g_autoptr(GPtrArray) ids = g_ptr_array_new();
         g_autofree char *id = id_of(window, start);
         Period period = { .id = id,
@@ -45,14 +45,14 @@ static void put(Dependencies *checks, const Maintenance *window, usec_t start, u
                 .reason = window->reason };
 
         for (char **p = window->checks; p && *p; p++) {
-                const Check *check = dependencies_find(checks, *p);
+                const Check *check = dependencies_find(value, *p);
 
                 if (check)
                         g_ptr_array_add(ids, check->id);
         }
         g_ptr_array_add(ids, NULL);
         period.checks = (char **) ids->pdata;
-        if (!period_equal(&period, value_object(checks->value, RECORD_PERIOD, id)))
+        if (!period_equal(&period, value_object(value, RECORD_PERIOD, id)))
                 delta_put_object(delta, RECORD_PERIOD, period_copy(&period));
 }
 
@@ -78,33 +78,33 @@ static bool still_occurs(
                (period->start <= now || (old && g_strcmp0(old->schedule, window->schedule) == 0));
 }
 
-void periods_follow(Dependencies *checks, const Maintenance *old, const Maintenance *window, usec_t now,
+void periods_follow(const Value *value, const Maintenance *old, const Maintenance *window, usec_t now,
                 Delta *delta) {
-        g_autoptr(GPtrArray) periods = periods_of(checks->value, (window ?: old)->id);
+        g_autoptr(GPtrArray) periods = periods_of(value, (window ?: old)->id);
 
         FOREACH (const Period, period, periods)
                 if (!still_occurs(period, old, window, now))
                         cancel(period, now, delta);
                 else if (window->start == 0 && old && old->duration == window->duration)
-                        put(checks, window, period->start, period->end,
+                        put(value, window, period->start, period->end,
                                         delta); /* it may have been extended */
                 else
-                        put(checks, window, period->start,
+                        put(value, window, period->start,
                                         MAX(end_of(window, period->start), MIN(period->end, now)), delta);
         if (window && window->start > 0 && end_of(window, window->start) > now)
-                put(checks, window, window->start, end_of(window, window->start), delta);
+                put(value, window, window->start, end_of(window, window->start), delta);
 }
 
-void periods_schedule(Dependencies *checks, const Maintenance *window, const usec_t *starts, size_t n_starts,
+void periods_schedule(const Value *value, const Maintenance *window, const usec_t *starts, size_t n_starts,
                 usec_t now, Delta *delta) {
-        g_autoptr(GPtrArray) others = periods_of(checks->value, window->id);
+        g_autoptr(GPtrArray) others = periods_of(value, window->id);
 
         for (size_t i = 0; i < n_starts; i++) {
                 g_autofree char *id = id_of(window, starts[i]);
 
-                if (!g_ptr_array_remove(others, (void *) value_object(checks->value, RECORD_PERIOD, id)) &&
+                if (!g_ptr_array_remove(others, (void *) value_object(value, RECORD_PERIOD, id)) &&
                                 starts[i] > window->ended)
-                        put(checks, window, starts[i], end_of(window, starts[i]), delta);
+                        put(value, window, starts[i], end_of(window, starts[i]), delta);
         }
         FOREACH (const Period, period, others)
                 if (period->start > now)

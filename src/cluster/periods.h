@@ -20,10 +20,10 @@ const char *period_label(const Value *value, const Period *period);
 /* These add to the delta. `checks` resolves names, and its value has the existing periods. */
 
 /* Follows a change of a window. old or window is NULL if the window was added or removed. */
-void periods_follow(Dependencies *checks, const Maintenance *old, const Maintenance *window, usec_t now,
+void periods_follow(const Value *value, const Maintenance *old, const Maintenance *window, usec_t now,
                 Delta *delta);
 /* Adds the missing periods with these starts, and deletes the window's other future periods. */
-void periods_schedule(Dependencies *checks, const Maintenance *window, const usec_t *starts, size_t n_starts,
+void periods_schedule(const Value *value, const Maintenance *window, const usec_t *starts, size_t n_starts,
                 usec_t now, Delta *delta);
 
 /* Of MaintenanceInfo: the windows, then the periods without one. The array frees its elements. */

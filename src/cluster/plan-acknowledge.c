@@ -45,26 +45,48 @@ static bool find_named(Plan *plan, const Acknowledgement *request, GHashTable *n
         return true;
 }
 
+static int compare_ids(const void *a, const void *b) {
+        return strcmp((*(const Check *const *) a)->id, (*(const Check *const *) b)->id);
+}
+
+/* Sorted by ID. */
+static GPtrArray *select_checks(const Value *value, const Acknowledgement *request, GHashTable *named) {
+        const bool has_tags = request->tags && *request->tags;
+        GPtrArray *selected = g_ptr_array_new();
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_CHECK, &n);
+        GHashTableIter iter;
+        void *check;
+
+        for (g_hash_table_iter_init(&iter, named); g_hash_table_iter_next(&iter, &check, NULL);)
+                g_ptr_array_add(selected, check);
+        for (size_t i = 0; i < n && (request->all || has_tags); i++) {
+                Check *other = records[i]->object;
+
+                if ((request->all || strv_overlap(request->tags, other->tags)) &&
+                                !g_hash_table_contains(named, other))
+                        g_ptr_array_add(selected, other);
+        }
+        g_ptr_array_sort(selected, compare_ids);
+        return selected;
+}
+
 bool plan_acknowledge(Plan *plan) {
         _cleanup_(acknowledgement_freep) Acknowledgement *request = NULL;
         g_autoptr(GHashTable) named = g_hash_table_new(NULL, NULL);
         const char *body = plan->change->body ?: "";
         g_autofree char *error = NULL;
-        size_t n;
-        Record *const *checks = value_slice(plan->value, RECORD_CHECK, &n);
+        g_autoptr(GPtrArray) checks = NULL;
 
         if (codec_decode(&acknowledgement_type, body, strlen(body), (void **) &request, &error) < 0)
                 return plan_refuse(plan, CHANGE_INVALID, "%s", error);
         if (!find_named(plan, request, named))
                 return false;
 
-        for (size_t i = 0; i < n; i++) {
-                const Check *check = checks[i]->object;
+        checks = select_checks(plan->value, request, named);
+        FOREACH (const Check, check, checks) {
                 Incident *incident;
 
-                if (!request->all && !g_hash_table_contains(named, check) &&
-                                !strv_overlap(request->tags, check->tags))
-                        continue;
                 if (!applies_to(request, value_incident(plan->value, check->id)))
                         continue;
                 incident = incident_copy(value_incident(plan->value, check->id));

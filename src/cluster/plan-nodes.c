@@ -144,18 +144,37 @@ void plan_node_entries(Plan *plan, Document *document) {
         }
 }
 
+static void add_known_as(GPtrArray *checks, const Value *value, const char *id_or_name) {
+        const Record *by_id = value_find(value, RECORD_CHECK, id_or_name);
+        size_t n;
+        Record *const *named = value_named(value, RECORD_CHECK, id_or_name, &n);
+
+        if (by_id)
+                g_ptr_array_add(checks, by_id->object);
+        for (size_t i = 0; i < n; i++)
+                g_ptr_array_add(checks, named[i]->object);
+}
+
+/* Only the checks that have one of its possible names matter. */
+static Check *check_of_peer(const Value *value, const Peer *peer, const Check *old) {
+        g_autofree char *prefixed = g_strconcat(NODE_CHECK_PREFIX, peer->name, NULL);
+        g_autoptr(GPtrArray) rivals = g_ptr_array_new();
+
+        add_known_as(rivals, value, peer_name(peer));
+        add_known_as(rivals, value, prefixed);
+        return node_check_new(peer, rivals, old);
+}
+
 /* A node that is alone gets no check, because no other node could report it. */
 static void follow_checks(Plan *plan) {
         _cleanup_(value_unrefp) Value *after = value_apply(plan->value, plan->delta);
-        g_autoptr(GPtrArray) checks = g_ptr_array_new();
         size_t n;
-        Record *const *records = value_slice(after, RECORD_CHECK, &n);
+        Record *const *records = value_index(after, RECORD_CHECK, VALUE_NODE_CHECKS, &n);
 
         for (size_t i = 0; i < n; i++) {
-                Check *check = records[i]->object;
+                const Check *check = records[i]->object;
 
-                g_ptr_array_add(checks, check);
-                if (check->type != CHECK_NODE || value_peer(after, check->id))
+                if (value_peer(after, check->id))
                         continue;
                 delta_delete(plan->delta, RECORD_CHECK, check->id);
                 delta_delete(plan->delta, RECORD_STATUS, check->id);
@@ -165,7 +184,7 @@ static void follow_checks(Plan *plan) {
                 const Check *old = value_object(after, RECORD_CHECK, peer->node_id);
 
                 if (old ? old->type == CHECK_NODE : text_is_set(peer->name) && value_n_voters(after) > 1)
-                        put_check(plan, old, node_check_new(peer, checks, old));
+                        put_check(plan, old, check_of_peer(after, peer, old));
         }
 }
 

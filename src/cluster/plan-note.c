@@ -32,10 +32,8 @@ static bool is_acceptable(Plan *plan, const StatusNote *note) {
 
 /* A note that continues a thread, or is edited, may name a check that was removed since. */
 static bool resolve_checks(Plan *plan, StatusNote *note) {
-        _cleanup_(dependencies_done) Dependencies all = { .value = plan->value };
-
         for (char **name = note->checks; name && *name; name++) {
-                const Check *check = dependencies_find(&all, *name);
+                const Check *check = dependencies_find(plan->value, *name);
 
                 if (check) {
                         g_free(*name);

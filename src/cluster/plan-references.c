@@ -9,6 +9,19 @@
 #include "cluster/plan.h"
 #include "config/validate.h"
 
+/* Appends all checks that those in the list depend on, directly or not. */
+static void add_dependencies(const Value *value, GPtrArray *checks, const Check *except) {
+        g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
+
+        for (unsigned i = 0; i < checks->len; i++)
+                for (char **p = ((const Check *) checks->pdata[i])->depends_on; p && *p; p++) {
+                        Check *other = dependencies_find(value, *p);
+
+                        if (other && other != except && g_hash_table_add(seen, other))
+                                g_ptr_array_add(checks, other);
+                }
+}
+
 bool plan_dependencies(Plan *plan, const Check *check) {
         const Check *old = value_object(plan->value, RECORD_CHECK, check->id);
         const Field *field = object_field(&check_type, "depends_on");
@@ -16,8 +29,6 @@ bool plan_dependencies(Plan *plan, const Check *check) {
         g_autofree char *text = NULL;
         Check edited = *check;
         unsigned index;
-        size_t n;
-        Record *const *records = value_slice(plan->value, RECORD_CHECK, &n);
 
         if (object_field_is_empty(field, check) || (old && object_field_equal(field, old, check)))
                 return true;
@@ -25,21 +36,20 @@ bool plan_dependencies(Plan *plan, const Check *check) {
         if (old) /* other checks still use the previous name */
                 edited.name = old->name;
         g_ptr_array_add(checks, &edited);
-        for (size_t i = 0; i < n; i++)
-                if (records[i]->object != old)
-                        g_ptr_array_add(checks, records[i]->object);
+        add_dependencies(plan->value, checks, old);
         return dependencies_validate(checks, /* n_first= */ 1, &index, &text) >= 0 ||
                plan_refuse(plan, CHANGE_INVALID, "depends_on: %s", text);
 }
 
 typedef struct Renaming {
-        Dependencies before, after;
+        const Value *before, *after;
+        GHashTable *dropped; /* the previous names and the IDs of the renamed and the removed checks */
 } Renaming;
 
 static bool is_outdated(Renaming *renaming, char *const *references) {
         for (; references && *references; references++)
-                if (!dependencies_find(&renaming->after, *references) &&
-                                dependencies_find(&renaming->before, *references))
+                if (g_hash_table_contains(renaming->dropped, *references) &&
+                                !dependencies_find(renaming->after, *references))
                         return true;
         return false;
 }
@@ -59,9 +69,9 @@ static void update(Renaming *renaming, char ***references, const Check *dependen
         enqueue(queue, *references);
         for (unsigned i = 0; i < queue->len && n < REFERENCES_MAX; i++) {
                 const char *name = g_ptr_array_index(queue, i);
-                const Check *same = dependencies_find(&renaming->after, name);
-                const Check *old = same ?: dependencies_find(&renaming->before, name);
-                const Check *check = old ? value_object(renaming->after.value, RECORD_CHECK, old->id) : NULL;
+                const Check *same = dependencies_find(renaming->after, name);
+                const Check *old = same ?: dependencies_find(renaming->before, name);
+                const Check *check = old ? value_object(renaming->after, RECORD_CHECK, old->id) : NULL;
 
                 if (old && ((check && check == dependent) ||
                                            !g_hash_table_add(seen, (void *) (check ?: old))))
@@ -78,7 +88,7 @@ static void update(Renaming *renaming, char ***references, const Check *dependen
 
 static void update_checks(Plan *plan, Renaming *renaming) {
         size_t n;
-        Record *const *records = value_slice(renaming->after.value, RECORD_CHECK, &n);
+        Record *const *records = value_index(renaming->after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
 
         for (size_t i = 0; i < n; i++) {
                 Check *check = records[i]->object;
@@ -95,7 +105,7 @@ static void update_checks(Plan *plan, Renaming *renaming) {
 
 /* A window that covers nothing any more is removed. */
 static void update_windows(Plan *plan, Renaming *renaming) {
-        g_autoptr(GPtrArray) windows = value_in_order(renaming->after.value, RECORD_WINDOW);
+        g_autoptr(GPtrArray) windows = value_in_order(renaming->after, RECORD_WINDOW);
 
         FOREACH (const Maintenance, old, windows) {
                 _cleanup_(maintenance_freep) Maintenance *window = NULL;
@@ -114,11 +124,11 @@ static void update_windows(Plan *plan, Renaming *renaming) {
 
 /* Follows a rename. Returns false if the check was removed. An unknown name stays as it is. */
 static bool follow(Renaming *renaming, char **reference) {
-        const Check *old = dependencies_find(&renaming->before, *reference ?: ""), *check;
+        const Check *old = dependencies_find(renaming->before, *reference ?: ""), *check;
 
-        if (!old || dependencies_find(&renaming->after, *reference))
+        if (!old || dependencies_find(renaming->after, *reference))
                 return true;
-        check = value_object(renaming->after.value, RECORD_CHECK, old->id);
+        check = value_object(renaming->after, RECORD_CHECK, old->id);
         if (check) {
                 g_free(*reference);
                 *reference = g_strdup(check->name ?: check->id);
@@ -140,7 +150,7 @@ static void follow_all(Renaming *renaming, char **references) {
 
 /* A page stays, even if it shows nothing any more, because visitors know its address. */
 static void update_pages(Plan *plan, Renaming *renaming) {
-        g_autoptr(GPtrArray) pages = value_in_order(renaming->after.value, RECORD_PAGE);
+        g_autoptr(GPtrArray) pages = value_in_order(renaming->after, RECORD_PAGE);
 
         FOREACH (const Page, old, pages) {
                 _cleanup_(page_freep) Page *page = page_copy(old);
@@ -158,29 +168,31 @@ static void update_pages(Plan *plan, Renaming *renaming) {
         }
 }
 
-static bool drops_a_name(const Plan *plan) {
-        FOREACH (const DeltaOp, op, plan->delta->ops) {
-                const Check *old = op->kind == RECORD_CHECK ? value_object(plan->value, op->kind, op->id)
-                                                            : NULL;
+static GHashTable *dropped_references(const Plan *plan) {
+        GHashTable *dropped = g_hash_table_new(g_str_hash, g_str_equal);
 
-                if (old && (!op->record || g_strcmp0(old->name,
-                                                           ((const Check *) op->record->object)->name) != 0))
-                        return true;
+        FOREACH (const DeltaOp, op, plan->delta->ops) {
+                const Record *old =
+                                op->kind == RECORD_CHECK ? value_find(plan->value, op->kind, op->id) : NULL;
+
+                if (!old || (op->record && strcmp(old->name, op->record->name) == 0))
+                        continue;
+                (void) g_hash_table_add(dropped, old->id);
+                (void) g_hash_table_add(dropped, (char *) old->name);
         }
-        return false;
+        return dropped;
 }
 
 void plan_update_references(Plan *plan) {
+        g_autoptr(GHashTable) dropped = dropped_references(plan);
         _cleanup_(value_unrefp) Value *after = NULL;
-        Renaming renaming = { .before.value = plan->value };
+        Renaming renaming = { .before = plan->value, .dropped = dropped };
 
-        if (!drops_a_name(plan))
+        if (g_hash_table_size(dropped) == 0)
                 return;
 
-        renaming.after.value = after = value_apply(plan->value, plan->delta);
+        renaming.after = after = value_apply(plan->value, plan->delta);
         update_checks(plan, &renaming);
         update_windows(plan, &renaming);
         update_pages(plan, &renaming);
-        dependencies_done(&renaming.before);
-        dependencies_done(&renaming.after);
 }

@@ -52,7 +52,6 @@ static bool is_expired(const Plan *plan, const Replacement *replacement) {
 /* ---- a node is removed ---- */
 
 static void keep_dependents(const Value *value, const Check *own, Replacement *replacement) {
-        _cleanup_(dependencies_done) Dependencies known = { .value = value };
         g_autoptr(GPtrArray) checks = value_in_order(value, RECORD_CHECK);
         g_autoptr(GStrvBuilder) dependents = g_strv_builder_new(), direct = g_strv_builder_new();
 
@@ -62,7 +61,7 @@ static void keep_dependents(const Value *value, const Check *own, Replacement *r
                 if (!names(check->depends_on, own))
                         continue;
                 for (char **p = check->depends_on; *p; p++) {
-                        const Check *other = dependencies_find(&known, *p);
+                        const Check *other = dependencies_find(value, *p);
 
                         is_direct = is_direct || (other && names(own->depends_on, other));
                 }
@@ -143,12 +142,12 @@ static void keep(Plan *plan, const Value *after, const Peer *peer) {
 /* ---- a node takes over ---- */
 
 /* The dependent inherited the dependencies of the node when that was removed. It returns them. */
-static Check *depend_again(Dependencies *known, const Check *dependent, const Check *own, bool is_direct) {
+static Check *depend_again(const Value *value, const Check *dependent, const Check *own, bool is_direct) {
         Check *check = check_copy(dependent);
         g_auto(GStrv) old = TAKE_PTR(check->depends_on);
 
         for (char **p = old; p && *p; p++) {
-                const Check *other = dependencies_find(known, *p);
+                const Check *other = dependencies_find(value, *p);
 
                 if (is_direct || !other || !names(own->depends_on, other))
                         append(&check->depends_on, *p);
@@ -161,14 +160,13 @@ static Check *depend_again(Dependencies *known, const Check *dependent, const Ch
 
 /* Whether the node's dependencies lead back to it, after edits in the meantime. */
 static bool has_cycle(const Value *after, const Replacement *replacement, const Check *own) {
-        _cleanup_(dependencies_done) Dependencies known = { .value = after };
         g_autoptr(GHashTable) seen = g_hash_table_new(NULL, NULL);
         g_autoptr(GPtrArray) queue = g_ptr_array_new();
 
         g_ptr_array_add(queue, (void *) own);
         for (unsigned i = 0; i < queue->len; i++)
                 for (char **p = ((const Check *) queue->pdata[i])->depends_on; p && *p; p++) {
-                        Check *other = dependencies_find(&known, *p);
+                        Check *other = dependencies_find(after, *p);
 
                         if (!other || !g_hash_table_add(seen, other))
                                 continue;
@@ -181,7 +179,6 @@ static bool has_cycle(const Value *after, const Replacement *replacement, const 
 
 static void restore_checks(
                 Plan *plan, const Value *after, const Replacement *replacement, const Peer *peer) {
-        _cleanup_(dependencies_done) Dependencies known = { .value = after };
         g_autoptr(GPtrArray) checks = value_in_order(after, RECORD_CHECK);
         Check *own = node_check_new(peer, checks, replacement->check);
 
@@ -194,7 +191,7 @@ static void restore_checks(
 
                 if (!dependent || names(dependent->depends_on, own))
                         continue;
-                check = depend_again(&known, dependent, own, strv_has(replacement->direct, *id));
+                check = depend_again(after, dependent, own, strv_has(replacement->direct, *id));
                 if (!check)
                         continue;
                 check->revision = plan->meta->version;

@@ -33,10 +33,8 @@ void plan_complete_window(Plan *plan, Maintenance *window) {
 }
 
 bool plan_accepts_window(Plan *plan, const Maintenance *window) {
-        _cleanup_(dependencies_done) Dependencies checks = { .value = plan->value };
-
         for (char **p = window->checks; p && *p; p++)
-                if (!dependencies_find(&checks, *p))
+                if (!dependencies_find(plan->value, *p))
                         return plan_refuse(plan, CHANGE_NOT_FOUND, "There is no check \"%s\".", *p);
         if (window->start > 0 &&
                         usec_add(window->start, maintenance_duration(window)) <= plan->change->asked_at)
@@ -113,7 +111,6 @@ bool plan_window_end(Plan *plan) {
 
 void plan_update_periods(Plan *plan) {
         _cleanup_(value_unrefp) Value *after = NULL;
-        _cleanup_(dependencies_done) Dependencies checks = {};
         g_autoptr(GPtrArray) olds = NULL, windows = NULL;
         const bool is_whole = plan->change->kind == CHANGE_DOCUMENT ||
                               plan->change->kind == CHANGE_DOCUMENT_WITH_PAGES;
@@ -127,14 +124,13 @@ void plan_update_periods(Plan *plan) {
         if (!affected)
                 return;
 
-        checks.value = after = value_apply(plan->value, plan->delta);
+        after = value_apply(plan->value, plan->delta);
         olds = value_in_order(plan->value, RECORD_WINDOW);
         windows = value_in_order(after, RECORD_WINDOW);
         FOREACH (const Maintenance, old, olds)
                 if (!value_find(after, RECORD_WINDOW, old->id))
-                        periods_follow(&checks, old, /* window= */ NULL, plan->change->asked_at,
-                                        plan->delta);
+                        periods_follow(after, old, /* window= */ NULL, plan->change->asked_at, plan->delta);
         FOREACH (const Maintenance, window, windows)
-                periods_follow(&checks, value_object(plan->value, RECORD_WINDOW, window->id), window,
+                periods_follow(after, value_object(plan->value, RECORD_WINDOW, window->id), window,
                                 plan->change->asked_at, plan->delta);
 }

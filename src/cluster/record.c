@@ -138,17 +138,19 @@ char *record_digest_to_string(const RecordDigest *digest, char buffer[static REC
 
 /* body and object are consumed */
 static Record *record_make(RecordKind kind, char *body, size_t size, void *object) {
+        const DocumentList *list = document_list_of(kinds[kind].type->name);
         Record *record = g_new(Record, 1);
 
         *record = (Record){
                 .n_ref = 1,
                 .kind = kind,
                 .id = g_strdup(object_id(kind, object)),
+                .name = list ? document_list_label(list, object) : NULL,
                 .body = body,
                 .body_size = size,
                 .object = object,
         };
-        if (kind == RECORD_META || document_list_of(kinds[kind].type->name))
+        if (kind == RECORD_META || list)
                 record->newer = newer_part(kinds[kind].type, object);
         else if (kind == RECORD_NEWER)
                 record->newer = g_strdup_printf(

@@ -80,7 +80,8 @@ typedef struct Record {
         unsigned n_ref;
         RecordKind kind;
         char *id;
-        char *body; /* canonical JSON, or as received */
+        const char *name; /* of an object in the configuration, borrowed; otherwise NULL */
+        char *body;       /* canonical JSON, or as received */
         size_t body_size;
         RecordDigest digest;
         char *newer;  /* like newer_part(); NULL for known kinds that are not configuration */

@@ -11,15 +11,8 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "cluster/slice.h"
 #include "model/node-check.h"
-
-typedef struct Slice {
-        unsigned n_ref;
-        size_t n, n_newer;
-        const Record *first_newer;
-        RecordDigest hash;
-        Record *records[];
-} Slice;
 
 struct Value {
         unsigned n_ref;
@@ -28,72 +21,6 @@ struct Value {
         const char **voters; /* node IDs, borrowed from the peers, sorted */
         size_t n_voters;
 };
-
-/* slices */
-
-static Slice *slice_alloc(size_t n) {
-        Slice *slice = g_malloc(sizeof(Slice) + n * sizeof(Record *));
-
-        *slice = (Slice){ .n_ref = 1 };
-        return slice;
-}
-
-static Slice *slice_ref(Slice *slice) {
-        if (slice)
-                (void) __atomic_add_fetch(&slice->n_ref, 1, __ATOMIC_RELAXED);
-        return slice;
-}
-
-static void slice_unref(Slice *slice) {
-        if (!slice || __atomic_sub_fetch(&slice->n_ref, 1, __ATOMIC_ACQ_REL) > 0)
-                return;
-        for (size_t i = 0; i < slice->n; i++)
-                (void) record_unref(slice->records[i]);
-        g_free(slice);
-}
-
-static void hash_add(RecordDigest *hash, const RecordDigest *digest) {
-        for (size_t i = 0; i < G_N_ELEMENTS(hash->lane); i++)
-                hash->lane[i] += digest->lane[i];
-}
-
-static void hash_subtract(RecordDigest *hash, const RecordDigest *digest) {
-        for (size_t i = 0; i < G_N_ELEMENTS(hash->lane); i++)
-                hash->lane[i] -= digest->lane[i];
-}
-
-/* ops: of one kind, sorted by id, no id twice */
-static Slice *slice_apply(const Slice *old, DeltaOp *const *ops, size_t n_ops) {
-        size_t n_old = old ? old->n : 0, i = 0, j = 0;
-        Slice *slice = slice_alloc(n_old + n_ops);
-
-        if (old)
-                slice->hash = old->hash;
-        while (i < n_old || j < n_ops) {
-                int order = i == n_old ? 1 : j == n_ops ? -1 : strcmp(old->records[i]->id, ops[j]->id);
-
-                if (order < 0) {
-                        slice->records[slice->n++] = record_ref(old->records[i++]);
-                        continue;
-                }
-                if (order == 0)
-                        hash_subtract(&slice->hash, &old->records[i++]->digest);
-                if (ops[j]->record) {
-                        hash_add(&slice->hash, &ops[j]->record->digest);
-                        slice->records[slice->n++] = record_ref(ops[j]->record);
-                }
-                j++;
-        }
-
-        for (i = 0; i < slice->n; i++)
-                if (slice->records[i]->newer && slice->n_newer++ == 0)
-                        slice->first_newer = slice->records[i];
-        if (slice->n == 0) {
-                slice_unref(slice);
-                return NULL;
-        }
-        return slice;
-}
 
 /* lifecycle */
 
@@ -125,9 +52,9 @@ static void list_voters(Value *value) {
 
         if (!peers)
                 return;
-        value->voters = g_new(const char *, peers->n);
-        for (size_t i = 0; i < peers->n; i++) {
-                const Peer *peer = peers->records[i]->object;
+        value->voters = g_new(const char *, peers->all.n);
+        for (size_t i = 0; i < peers->all.n; i++) {
+                const Peer *peer = peers->all.records[i]->object;
 
                 if (!peer->joining)
                         value->voters[value->n_voters++] = peer->node_id;
@@ -213,37 +140,39 @@ Record *const *value_slice(const Value *value, RecordKind kind, size_t *ret_n) {
         assert(ret_n);
 
         slice = value->slices[kind];
-        *ret_n = slice ? slice->n : 0;
-        return slice ? slice->records : NULL;
+        *ret_n = slice ? slice->all.n : 0;
+        return slice ? slice->all.records : NULL;
+}
+
+Record *const *value_index(const Value *value, RecordKind kind, ValueIndex index, size_t *ret_n) {
+        const Slice *slice = value->slices[kind];
+
+        *ret_n = slice ? slice->indexes[index].n : 0;
+        return slice ? slice->indexes[index].records : NULL;
+}
+
+size_t value_index_weight(const Value *value, RecordKind kind, ValueIndex index) {
+        return value->slices[kind] ? value->slices[kind]->indexes[index].weight : 0;
+}
+
+Record *const *value_named(const Value *value, RecordKind kind, const char *name, size_t *ret_n) {
+        assert(name);
+        return slice_named(value->slices[kind], name, ret_n);
 }
 
 size_t value_n_records(const Value *value) {
         size_t n = 0;
 
         for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
-                n += value->slices[kind] ? value->slices[kind]->n : 0;
+                n += value->slices[kind] ? value->slices[kind]->all.n : 0;
         return n;
 }
 
 const Record *value_find(const Value *value, RecordKind kind, const char *id) {
-        size_t low = 0, high;
-        Record *const *records;
+        assert(value);
+        assert(kind >= 0 && kind < _RECORD_KIND_MAX);
 
-        if (!id) /* a reference that another node left out */
-                return NULL;
-        records = value_slice(value, kind, &high);
-        while (low < high) {
-                size_t middle = low + (high - low) / 2;
-                int order = strcmp(records[middle]->id, id);
-
-                if (order == 0)
-                        return records[middle];
-                if (order < 0)
-                        low = middle + 1;
-                else
-                        high = middle;
-        }
-        return NULL;
+        return id ? slice_find(value->slices[kind], id) : NULL; /* another node may leave a reference out */
 }
 
 const void *value_object(const Value *value, RecordKind kind, const char *id) {
@@ -264,6 +193,11 @@ const RecordDigest *value_hash(const Value *value) {
         return &value->hash;
 }
 
+static void hash_add(RecordDigest *hash, const RecordDigest *digest) {
+        for (size_t i = 0; i < G_N_ELEMENTS(hash->lane); i++)
+                hash->lane[i] += digest->lane[i];
+}
+
 RecordDigest value_hash_of(const Value *value, RecordKinds kinds) {
         RecordDigest hash = {};
 
@@ -271,6 +205,12 @@ RecordDigest value_hash_of(const Value *value, RecordKinds kinds) {
                 if (value->slices[kind] && kinds & RECORD_BIT(kind))
                         hash_add(&hash, &value->slices[kind]->hash);
         return hash;
+}
+
+bool value_differs(const Value *a, const Value *b, RecordKinds kinds) {
+        RecordDigest x = value_hash_of(a, kinds), y = value_hash_of(b, kinds);
+
+        return memcmp(&x, &y, sizeof(x)) != 0;
 }
 
 const History *value_history(const Value *value) {
@@ -301,13 +241,13 @@ int value_voter_rank(const Value *value, const char *node_id) {
 const void *value_listed(const Value *value, const DocumentList *list, const char *id_or_name) {
         RecordKind kind = record_kind_of(list->type);
         const void *object = value_object(value, kind, id_or_name);
+        Record *const *named;
         size_t n;
-        Record *const *records = value_slice(value, kind, &n);
 
-        for (size_t i = 0; i < n && !object && id_or_name; i++)
-                if (strcmp(document_list_label(list, records[i]->object), id_or_name) == 0)
-                        object = records[i]->object;
-        return object;
+        if (object || !id_or_name)
+                return object;
+        named = value_named(value, kind, id_or_name, &n);
+        return n > 0 ? named[0]->object : NULL;
 }
 
 const Check *value_check(const Value *value, const char *id_or_name) {
@@ -371,11 +311,12 @@ const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprin
 }
 
 const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret_n) {
-        const Slice *slice = value->slices[kind];
+        size_t n;
+        Record *const *records = value_index(value, kind, VALUE_NEWER, &n);
 
         if (ret_n)
-                *ret_n = slice ? slice->n_newer : 0;
-        return slice ? slice->first_newer : NULL;
+                *ret_n = n;
+        return n > 0 ? records[0] : NULL;
 }
 
 const Invitation *value_invitation(const Value *value, const char *id, usec_t now) {

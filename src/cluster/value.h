@@ -15,6 +15,17 @@ typedef uint64_t RecordKinds;
 #define RECORD_BIT(kind) ((RecordKinds) 1 << (kind))
 #define RECORD_KINDS_ALL (RECORD_BIT(_RECORD_KIND_MAX) - 1)
 
+/* The records of a kind that have some property. A value keeps these lists, so that finding them takes no
+ * pass over all records. */
+typedef enum ValueIndex {
+        VALUE_NEWER,       /* of any kind: this version does not fully understand them */
+        VALUE_NODE_CHECKS, /* RECORD_CHECK: of type node */
+        VALUE_DEPENDENTS,  /* RECORD_CHECK: with depends_on */
+        VALUE_WITH_ALERTS, /* RECORD_CHECK: with alert_ids, each of which weighs 1 */
+        VALUE_DOWN,        /* RECORD_STATUS: down */
+        _VALUE_INDEX_MAX
+} ValueIndex;
+
 typedef struct DeltaOp {
         RecordKind kind;
         char *id;
@@ -37,14 +48,19 @@ Value *value_apply(const Value *value, const Delta *delta);
 /* questions; results are borrowed from the value */
 size_t value_n_records(const Value *value);
 Record *const *value_slice(const Value *value, RecordKind kind, size_t *ret_n); /* sorted by id */
+Record *const *value_index(const Value *value, RecordKind kind, ValueIndex index, size_t *ret_n); /* by id */
+size_t value_index_weight(const Value *value, RecordKind kind, ValueIndex index); /* usually its length */
+/* The records with this Record.name, sorted by id. Only a change that is being planned has several. */
+Record *const *value_named(const Value *value, RecordKind kind, const char *name, size_t *ret_n);
 /* Returns NULL if there is no such record, or if id is NULL. */
 const Record *value_find(const Value *value, RecordKind kind, const char *id);
 const void *value_object(const Value *value, RecordKind kind, const char *id); /* NULL: none */
 const ClusterMeta *value_meta(const Value *value);                             /* NULL: empty value */
 const RecordDigest *value_hash(const Value *value);
-RecordDigest value_hash_of(const Value *value, RecordKinds kinds); /* in constant time */
-const History *value_history(const Value *value);                  /* NULL: no master has begun it */
-size_t value_n_voters(const Value *value);                         /* peers that are not joining */
+RecordDigest value_hash_of(const Value *value, RecordKinds kinds);     /* in constant time */
+bool value_differs(const Value *a, const Value *b, RecordKinds kinds); /* likewise */
+const History *value_history(const Value *value);                      /* NULL: no master has begun it */
+size_t value_n_voters(const Value *value);                             /* peers that are not joining */
 const char *value_voter(const Value *value, size_t i);         /* sorted by node ID; the index is the rank */
 int value_voter_rank(const Value *value, const char *node_id); /* -ENOENT */
 /* Finds a check, alert or peer. */
@@ -83,3 +99,13 @@ void delta_delete_unused_templates(Delta *delta, const Value *base);
 bool delta_is_empty(const Delta *delta);
 /* The delta that turns `from` into `to`. */
 Delta *delta_between(const Value *from, const Value *to);
+
+/* Visits the records of one kind that two values do not share, in the order of their IDs. A pair can have
+ * equal contents. */
+typedef struct RecordWalk {
+        Record *old, *new; /* the current pair; one is NULL if the record was added or removed */
+        Record *const *olds, *const *news;
+        size_t n_olds, n_news;
+} RecordWalk;
+void record_walk_init(RecordWalk *walk, const Value *from, const Value *to, RecordKind kind);
+bool record_walk_next(RecordWalk *walk);

@@ -7,9 +7,9 @@
 #define STARTS_AHEAD 3 /* including the current one */
 
 /* Returns false if the window is over. */
-static bool schedule_window(Dependencies *checks, const Maintenance *window, const Calendar *calendar,
+static bool schedule_window(const Value *value, const Maintenance *window, const Calendar *calendar,
                 usec_t now, Delta *delta) {
-        g_autoptr(GPtrArray) periods = periods_of(checks->value, window->id);
+        g_autoptr(GPtrArray) periods = periods_of(value, window->id);
         usec_t starts[STARTS_AHEAD], after = usec_sub(now, maintenance_duration(window));
         size_t n = 0;
 
@@ -20,7 +20,7 @@ static bool schedule_window(Dependencies *checks, const Maintenance *window, con
                         starts[n++] = after;
         } else if (window->start > after)
                 starts[n++] = window->start;
-        periods_schedule(checks, window, starts, n, now, delta);
+        periods_schedule(value, window, starts, n, now, delta);
         /* The notification rules delete a period shortly after its end. Until then it can be extended. */
         return n > 0 || periods->len > 0;
 }
@@ -34,7 +34,6 @@ static Change *removal_of(const Maintenance *window) {
 
 GPtrArray *window_changes(const Value *value, usec_t now, window_calendar_t calendar_of, void *userdata) {
         g_autoptr(GPtrArray) windows = value_in_order(value, RECORD_WINDOW);
-        _cleanup_(dependencies_done) Dependencies checks = { .value = value };
         _cleanup_(delta_freep) Delta *delta = delta_new();
         GPtrArray *changes = g_ptr_array_new();
 
@@ -42,7 +41,7 @@ GPtrArray *window_changes(const Value *value, usec_t now, window_calendar_t cale
         FOREACH (const Maintenance, window, windows) {
                 const Calendar *calendar = window->start == 0 ? calendar_of(userdata, window) : NULL;
 
-                if (!schedule_window(&checks, window, calendar, now, delta))
+                if (!schedule_window(value, window, calendar, now, delta))
                         g_ptr_array_add(changes, removal_of(window));
         }
         if (!delta_is_empty(delta) && value_meta(value)) {

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "cluster/changed-checks.h"
 #include "core/state.h"
 #include "wire/codec.h"
 
@@ -40,6 +41,7 @@ typedef struct BeatWatch {
 } BeatWatch;
 
 struct Beats {
+        Value *value;    /* that the watches follow; NULL before the first one */
         GTree *watches;  /* ID of a check -> BeatWatch */
         GPtrArray *busy; /* the watches with a report */
         uint64_t term;   /* of the last commit */
@@ -75,6 +77,7 @@ Beats *beats_new(void) {
 Beats *beats_free(Beats *beats) {
         g_tree_unref(beats->watches);
         g_ptr_array_unref(beats->busy);
+        (void) value_unref(beats->value);
         g_free(beats);
         return NULL;
 }
@@ -229,31 +232,14 @@ static void follow_beat(Core *core, Instant now, BeatWatch *watch, bool witnesse
         watch->last = beat_copy(beat);
 }
 
-static void drop_removed(Core *core) {
-        g_autoptr(GPtrArray) removed = g_ptr_array_new();
+static void drop_watch(Core *core, const char *check_id) {
+        BeatWatch *watch = g_tree_lookup(core->beats->watches, check_id);
 
-        for (GTreeNode *node = g_tree_node_first(core->beats->watches); node; node = g_tree_node_next(node))
-                if (!value_find(core->value, RECORD_CHECK, g_tree_node_key(node)))
-                        g_ptr_array_add(removed, g_tree_node_value(node));
-        FOREACH (BeatWatch, watch, removed) {
-                answer_callers(core, watch, watch->callers->len, CHANGE_NOT_FOUND, "The check was removed.");
-                (void) g_ptr_array_remove(core->beats->busy, watch);
-                (void) g_tree_remove(core->beats->watches, watch->check->id);
-        }
-}
-
-void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
-        /* The first commit of a master may contain what its predecessor accepted long ago. */
-        bool witnessed = !missed && term == core->beats->term;
-        size_t n;
-        Record *const *checks = value_slice(core->value, RECORD_CHECK, &n);
-
-        core->beats->term = term;
-        core->beats->look_at = now.boottime;
-        drop_removed(core);
-        for (size_t i = 0; i < n; i++)
-                if (((const Check *) checks[i]->object)->type == CHECK_BEAT)
-                        follow_beat(core, now, watch_check(core->beats, checks[i]), witnessed);
+        if (!watch)
+                return;
+        answer_callers(core, watch, watch->callers->len, CHANGE_NOT_FOUND, "The check was removed.");
+        (void) g_ptr_array_remove(core->beats->busy, watch);
+        (void) g_tree_remove(core->beats->watches, check_id);
 }
 
 /* ---- votes ---- */
@@ -348,20 +334,45 @@ static usec_t time_for_first_beat(const BeatWatch *watch, Instant now) {
 }
 
 /* The votes cannot tell the master that, because it need not be a voter of the check. */
+static void await_first_beat(Core *core, Instant now, const BeatWatch *watch) {
+        usec_t rest = time_for_first_beat(watch, now);
+
+        verdict_await_beat(coordinator_verdict(core->coordinator), watch->check->id, rest > 0, now.boottime);
+        if (rest > 0)
+                core->beats->look_at = MIN(core->beats->look_at, now.boottime + MIN(rest, LOOK_EVERY_USEC));
+}
+
+void beats_configure(Core *core, Instant now, uint64_t term, bool missed) {
+        /* The first commit of a master may contain what its predecessor accepted long ago. */
+        bool witnessed = !missed && term == core->beats->term;
+        _cleanup_(value_unrefp) Value *before = core->beats->value;
+        g_autoptr(GPtrArray) ids = changed_checks(
+                        before, core->value, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_BEAT));
+
+        core->beats->value = value_ref(core->value);
+        core->beats->term = term;
+        FOREACH (const char, id, ids) {
+                Record *check = (Record *) value_find(core->value, RECORD_CHECK, id);
+                BeatWatch *watch;
+
+                if (!check)
+                        drop_watch(core, id);
+                if (!check || ((const Check *) check->object)->type != CHECK_BEAT)
+                        continue;
+                watch = watch_check(core->beats, check);
+                follow_beat(core, now, watch, witnessed);
+                await_first_beat(core, now, watch);
+        }
+}
+
 bool beats_look(Core *core, Instant now) {
         Beats *beats = core->beats;
 
         if (now.boottime < beats->look_at)
                 return false;
         beats->look_at = USEC_INFINITY;
-        for (GTreeNode *node = g_tree_node_first(beats->watches); node; node = g_tree_node_next(node)) {
-                usec_t rest = time_for_first_beat(g_tree_node_value(node), now);
-
-                verdict_await_beat(coordinator_verdict(core->coordinator), g_tree_node_key(node), rest > 0,
-                                now.boottime);
-                if (rest > 0)
-                        beats->look_at = MIN(beats->look_at, now.boottime + MIN(rest, LOOK_EVERY_USEC));
-        }
+        for (GTreeNode *node = g_tree_node_first(beats->watches); node; node = g_tree_node_next(node))
+                await_first_beat(core, now, g_tree_node_value(node));
         return true;
 }
 

@@ -152,11 +152,8 @@ void manager_status(Manager *m, ManagerStatus *ret) {
 static int on_status(sd_event_source *source, void *userdata) {
         Manager *m = userdata;
         ManagerStatus status;
-        size_t n, n_down = 0;
-        Record *const *states = value_slice(m->local.value, RECORD_STATUS, &n);
+        size_t n_down = value_index_weight(m->local.value, RECORD_STATUS, VALUE_DOWN);
 
-        for (size_t i = 0; i < n; i++)
-                n_down += ((const CheckStatus *) states[i]->object)->state == CHECK_DOWN;
         manager_status(m, &status);
         if (!status.initialized)
                 (void) sd_notify(0, "STATUS=waiting for quctl init");

@@ -4,6 +4,8 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "base/list.h"
+#include "cluster/changed-checks.h"
 #include "cluster/voters.h"
 
 /* A probe's slot is an instant determined by check ID, rank and wall clock. The probe is due slightly later,
@@ -26,6 +28,7 @@ typedef struct Entry {
 struct Schedule {
         uint64_t seed;
         usec_t clock_offset; /* wall clock minus CLOCK_BOOTTIME, modulo 2^64 */
+        Value *value;        /* NULL before the first one */
         GPtrArray *entries;  /* by check id */
         GSequence *queue;    /* of the same, by (due, id) */
 };
@@ -146,6 +149,7 @@ Schedule *schedule_free(Schedule *schedule) {
 
         g_ptr_array_unref(schedule->entries);
         g_sequence_free(schedule->queue);
+        (void) value_unref(schedule->value);
         g_free(schedule);
         return NULL;
 }
@@ -171,46 +175,52 @@ static bool entry_update(Entry *entry, Record *record) {
         return changed;
 }
 
-/* Both lists are sorted by ID, so one pass is enough. Frees the entries that it passes. */
-static Entry *take_entry(GPtrArray *old, size_t *position, const Record *record) {
-        for (; *position < old->len; (*position)++) {
-                Entry *entry = g_ptr_array_index(old, *position);
-                int order = !record                   ? -1
-                            : entry->record == record ? 0
-                                                      : strcmp(entry->record->id, record->id);
+/* ret_position: where the check is or belongs in Schedule.entries */
+static Entry *find_entry(const Schedule *schedule, const char *check_id, guint *ret_position) {
+        guint low = 0, high = schedule->entries->len;
+        Entry *entry;
 
-                if (order >= 0)
-                        return order == 0 ? g_ptr_array_index(old, (*position)++) : NULL;
-                (void) entry_free(entry);
+        while (low < high) {
+                guint middle = low + (high - low) / 2;
+
+                entry = g_ptr_array_index(schedule->entries, middle);
+                if (strcmp(entry->record->id, check_id) < 0)
+                        low = middle + 1;
+                else
+                        high = middle;
         }
-        return NULL;
+        *ret_position = low;
+        entry = low < schedule->entries->len ? g_ptr_array_index(schedule->entries, low) : NULL;
+        return entry && strcmp(entry->record->id, check_id) == 0 ? entry : NULL;
 }
 
 static void merge_checks(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec) {
-        g_autoptr(GPtrArray) old = schedule->entries;
-        size_t n, position = 0;
-        Record *const *records = value_slice(value, RECORD_CHECK, &n);
+        g_autoptr(GPtrArray) ids = changed_checks(schedule->value, value, RECORD_BIT(RECORD_CHECK));
         int rank_among_all = value_voter_rank(value, node_id);
         usec_t start = now_usec;
 
-        schedule->entries = g_ptr_array_new_full((guint) n, entry_destroy);
-        g_ptr_array_set_free_func(old, NULL);
-        for (size_t i = 0; i < n; i++) {
-                const Check *check = records[i]->object;
-                Voters voters = check_voters(value, check);
+        FOREACH (const char, id, ids) {
+                Record *record = (Record *) value_find(value, RECORD_CHECK, id);
+                const Check *check = record ? record->object : NULL;
+                Voters voters = check && !check->disabled ? check_voters(value, check) : (Voters){};
                 int rank = voters_rank(voters, rank_among_all);
+                guint position;
+                Entry *entry = find_entry(schedule, id, &position);
                 bool is_new, has_moved;
-                Entry *entry;
 
-                if (check->disabled || rank < 0)
+                if (rank < 0) {
+                        if (entry)
+                                g_ptr_array_remove_index(schedule->entries, position);
                         continue;
-                entry = take_entry(old, &position, records[i]);
-                is_new = !entry || (entry->record != records[i] && entry_update(entry, records[i]));
-                entry = entry ?: entry_new(records[i]);
+                }
+                is_new = !entry || (entry->record != record && entry_update(entry, record));
+                if (!entry) {
+                        entry = entry_new(record);
+                        g_ptr_array_insert(schedule->entries, (gint) position, entry);
+                }
                 has_moved = entry->rank != (size_t) rank || entry->n_voters != voters.n;
                 entry->rank = (size_t) rank;
                 entry->n_voters = voters.n;
-                g_ptr_array_add(schedule->entries, entry);
 
                 if (is_new) {
                         entry_plan_at_once(schedule, entry, now_usec, start);
@@ -218,7 +228,6 @@ static void merge_checks(Schedule *schedule, const Value *value, const char *nod
                 } else if (has_moved)
                         entry_move(schedule, entry, now_usec);
         }
-        (void) take_entry(old, &position, NULL);
 }
 
 void schedule_configure(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec,
@@ -232,6 +241,8 @@ void schedule_configure(Schedule *schedule, const Value *value, const char *node
         else
                 (void) schedule_set_clock(schedule, now_usec, realtime_usec);
         merge_checks(schedule, value, node_id, now_usec);
+        (void) value_unref(schedule->value);
+        schedule->value = value_ref((Value *) value);
 }
 
 bool schedule_set_clock(Schedule *schedule, usec_t now_usec, usec_t realtime_usec) {
@@ -248,18 +259,13 @@ bool schedule_set_clock(Schedule *schedule, usec_t now_usec, usec_t realtime_use
         return true;
 }
 
-static int compare_id(const void *id, const void *entry) {
-        return strcmp(id, (*(Entry *const *) entry)->record->id);
-}
-
 void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec) {
-        const GPtrArray *all = schedule->entries;
-        Entry **found = all->len > 0 ? bsearch(check_id, all->pdata, all->len, sizeof(Entry *), compare_id)
-                                     : NULL;
-        usec_t when = found ? MAX(now_usec, (*found)->last + INTERVAL_MIN_USEC) : 0;
+        guint position;
+        Entry *entry = find_entry(schedule, check_id, &position);
+        usec_t when = entry ? MAX(now_usec, entry->last + INTERVAL_MIN_USEC) : 0;
 
-        if (found && tick_up(when) < (*found)->due)
-                entry_plan_at_once(schedule, *found, when, when);
+        if (entry && tick_up(when) < entry->due)
+                entry_plan_at_once(schedule, entry, when, when);
 }
 
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {

@@ -37,7 +37,8 @@ DEFINE_CLEANUP(Schedule, schedule_free);
  * check is due at once if it is new, or if its probe or interval changed. Other checks keep their phase.
  * Disabled checks are not probed, and only the voters of a check probe it.
  *
- * now_usec: CLOCK_BOOTTIME. realtime_usec: CLOCK_REALTIME at the same instant. */
+ * node_id: the same in each call. now_usec: CLOCK_BOOTTIME. realtime_usec: CLOCK_REALTIME at that
+ * instant. */
 void schedule_configure(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec,
                 usec_t realtime_usec);
 /* Call this periodically. If the wall clock moved by more than SCHEDULE_STEP_USEC, moves the probes to their

@@ -49,7 +49,7 @@ usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, 
         return vote_instant(now_usec, MAX(span, verdict->timing.stale_min));
 }
 
-CheckVotes *verdict_find(const Verdict *verdict, const char *check_id) {
+CheckVotes *verdict_locate(const Verdict *verdict, const char *check_id, guint *ret_position) {
         guint low = 0, high = verdict->checks->len;
 
         while (low < high) {
@@ -57,14 +57,23 @@ CheckVotes *verdict_find(const Verdict *verdict, const char *check_id) {
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, middle);
                 int order = g_strcmp0(votes->record->id, check_id);
 
-                if (order == 0)
+                if (order == 0) {
+                        *ret_position = middle;
                         return votes;
+                }
                 if (order < 0)
                         low = middle + 1;
                 else
                         high = middle;
         }
+        *ret_position = low;
         return NULL;
+}
+
+CheckVotes *verdict_find(const Verdict *verdict, const char *check_id) {
+        guint position;
+
+        return verdict_locate(verdict, check_id, &position);
 }
 
 int verdict_voter(const Verdict *verdict, const char *node_id) {

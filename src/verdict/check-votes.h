@@ -76,7 +76,6 @@ struct Verdict {
         char *node_id;
         VerdictTiming timing;
         Value *value;
-        Dependencies dependencies;
         GPtrArray *voters; /* of char *, sorted */
         GPtrArray *checks; /* of CheckVotes, by check id */
         GSequence *queue;  /* of CheckVotes with a deadline, by (due, check id) */
@@ -107,6 +106,8 @@ uint64_t check_votes_transitions(const CheckVotes *votes);
 usec_t vote_instant(usec_t now_usec, usec_t age); /* for BallotSlot.at */
 /* Votes from this instant on are fresh. */
 usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
+/* ret_position: where the check is or belongs in Verdict.checks */
+CheckVotes *verdict_locate(const Verdict *verdict, const char *check_id, guint *ret_position);
 CheckVotes *verdict_find(const Verdict *verdict, const char *check_id);
 int verdict_voter(const Verdict *verdict, const char *node_id); /* -ENOENT */
 /* the phase with its deadline, USEC_INFINITY: none */

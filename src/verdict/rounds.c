@@ -96,7 +96,7 @@ static void hurry(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
 /* A dependency may have failed too, long before its next probe is due. Skips those with a round since
  * then. */
 static void probe_dependencies(Verdict *verdict, const CheckVotes *votes, usec_t since, usec_t now_usec) {
-        g_autoptr(GPtrArray) dependencies = dependencies_of(&verdict->dependencies, votes->check);
+        g_autoptr(GPtrArray) dependencies = dependencies_of(verdict->value, votes->check);
 
         FOREACH (const Check, check, dependencies) {
                 CheckVotes *other = verdict_find(verdict, check->id);

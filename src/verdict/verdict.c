@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "cluster/changed-checks.h"
 #include "cluster/voters.h"
 #include "verdict/check-votes.h"
 
@@ -56,7 +57,6 @@ Verdict *verdict_free(Verdict *verdict) {
         g_sequence_free(verdict->doubts);
         g_ptr_array_unref(verdict->effects);
         g_ptr_array_unref(verdict->voters);
-        dependencies_done(&verdict->dependencies);
         (void) value_unref(verdict->value);
         g_free(verdict->node_id);
         g_free(verdict);
@@ -153,67 +153,47 @@ static void change_status(Verdict *verdict, CheckVotes *votes, Record *status, u
         check_votes_restart(verdict, votes, now_usec);
 }
 
-/* checks and their records are sorted by the same ids */
-static Record *record_of(Record *const *records, size_t n, size_t *position, const char *check_id) {
-        while (*position < n && strcmp(records[*position]->id, check_id) < 0)
-                (*position)++;
-        return *position < n && strcmp(records[*position]->id, check_id) == 0 ? records[*position] : NULL;
-}
+static void follow_check(Verdict *verdict, const Value *value, const char *check_id, usec_t now_usec) {
+        Record *record = (Record *) value_find(value, RECORD_CHECK, check_id);
+        guint position;
+        CheckVotes *votes = verdict_locate(verdict, check_id, &position);
 
-static void merge_checks(Verdict *verdict, const Value *value, usec_t now_usec) {
-        size_t n, n_states, n_certificates, i = 0, position = 0, next_certificate = 0;
-        Record *const *records = value_slice(value, RECORD_CHECK, &n);
-        Record *const *states = value_slice(value, RECORD_STATUS, &n_states);
-        Record *const *certificates = value_slice(value, RECORD_CERTIFICATE, &n_certificates);
-        GPtrArray *old = verdict->checks;
-        GPtrArray *merged = g_ptr_array_new_full((guint) n, check_votes_destroy);
-
-        g_ptr_array_set_free_func(old, NULL);
-        for (size_t j = 0; j < n; j++) {
-                CheckVotes *votes = NULL;
-                int order = -1;
-
-                for (; i < old->len; i++) {
-                        votes = g_ptr_array_index(old, i);
-                        order = votes->record == records[j] ? 0 : strcmp(votes->record->id, records[j]->id);
-                        if (order >= 0)
-                                break;
-                        (void) check_votes_free(votes); /* removed */
-                }
-                if (i < old->len && order == 0)
-                        i++;
-                else {
-                        votes = check_votes_new(verdict, records[j], now_usec);
-                        check_votes_changed(verdict, votes, now_usec);
-                }
-                g_ptr_array_add(merged, votes);
-
-                if (votes->record != records[j])
-                        change_check(verdict, votes, records[j], now_usec);
-                choose_voters(verdict, votes, value, now_usec);
-                certificates_configure(votes,
-                                record_of(certificates, n_certificates, &next_certificate, records[j]->id));
-                change_status(verdict, votes, record_of(states, n_states, &position, records[j]->id),
-                                now_usec);
+        if (!record) {
+                if (votes)
+                        g_ptr_array_remove_index(verdict->checks, position);
+                return;
         }
-        for (; i < old->len; i++)
-                (void) check_votes_free(g_ptr_array_index(old, i));
-        g_ptr_array_unref(old);
-        verdict->checks = merged;
+        if (!votes) {
+                votes = check_votes_new(verdict, record, now_usec);
+                check_votes_changed(verdict, votes, now_usec);
+                g_ptr_array_insert(verdict->checks, (gint) position, votes);
+        }
+
+        if (votes->record != record)
+                change_check(verdict, votes, record, now_usec);
+        choose_voters(verdict, votes, value, now_usec);
+        certificates_configure(votes, (Record *) value_find(value, RECORD_CERTIFICATE, check_id));
+        change_status(verdict, votes, (Record *) value_find(value, RECORD_STATUS, check_id), now_usec);
 }
 
 void verdict_configure(Verdict *verdict, const Value *value, usec_t now_usec) {
+        _cleanup_(value_unrefp) Value *before = NULL;
+        g_autoptr(GPtrArray) ids = NULL;
+
         assert(verdict);
         assert(value);
 
-        dependencies_done(&verdict->dependencies);
-        (void) value_unref(verdict->value);
-        verdict->dependencies.value = verdict->value = value_ref((Value *) value);
+        before = verdict->value;
+        verdict->value = value_ref((Value *) value);
         if (verdict->no_master_since == 0)
                 verdict->no_master_since = now_usec;
         if (!same_voters(verdict, value))
                 change_voters(verdict, value, now_usec);
-        merge_checks(verdict, value, now_usec);
+        ids = changed_checks(before, value,
+                        RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS) |
+                                        RECORD_BIT(RECORD_CERTIFICATE));
+        FOREACH (const char, id, ids)
+                follow_check(verdict, value, id, now_usec);
 }
 
 /* master or follower */

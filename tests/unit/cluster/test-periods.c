@@ -31,10 +31,9 @@ static const void *first(const Planner *p, RecordKind kind) {
 
 /* as the master's daemon does */
 static void schedule(Planner *p, unsigned a, unsigned b) {
-        _cleanup_(dependencies_done) Dependencies checks = { .value = p->value };
         Delta *delta = delta_new();
 
-        periods_schedule(&checks, first(p, RECORD_WINDOW), (usec_t[]){ MINUTE(a), MINUTE(b) }, 2, p->now,
+        periods_schedule(p->value, first(p, RECORD_WINDOW), (usec_t[]){ MINUTE(a), MINUTE(b) }, 2, p->now,
                         delta);
         fixture_apply(&p->value, delta);
 }

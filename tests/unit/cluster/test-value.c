@@ -3,6 +3,8 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/list.h"
+#include "cluster/changed-checks.h"
 #include "cluster/value.h"
 
 static Check *some_check(const char *id, const char *name, uint64_t order) {
@@ -139,6 +141,84 @@ static void test_document_is_in_order(void) {
         g_assert_cmpuint(document->alerts->len, ==, 0);
 }
 
+#define N_IDS 700 /* several chunks */
+
+static void put_random(Delta *delta, GRand *rand, Record **expected, unsigned i, bool removes) {
+        g_autofree char *id = g_strdup_printf("%04u", i),
+                        *name = g_strdup_printf("n%d", g_rand_int_range(rand, 0, N_IDS));
+        Check *check = some_check(id, name, i);
+
+        if (g_rand_boolean(rand))
+                check->alert_ids = g_strsplit(g_rand_boolean(rand) ? "a" : "a,b", ",", -1);
+        expected[i] = record_new(RECORD_CHECK, check);
+        if (removes) {
+                expected[i] = record_unref(expected[i]);
+                delta_delete(delta, RECORD_CHECK, id);
+        } else
+                delta_put(delta, expected[i]);
+}
+
+static void assert_lists(const Value *value, Record *const *expected) {
+        size_t n, n_indexed, n_named, weight = 0, at = 0, indexed_at = 0;
+        Record *const *all = value_slice(value, RECORD_CHECK, &n);
+        Record *const *indexed = value_index(value, RECORD_CHECK, VALUE_WITH_ALERTS, &n_indexed);
+
+        for (size_t i = 0; i < N_IDS; i++) {
+                const Check *check = expected[i] ? expected[i]->object : NULL;
+                Record *const *named =
+                                check ? value_named(value, RECORD_CHECK, check->name, &n_named) : NULL;
+                unsigned n_found = 0;
+
+                if (!check)
+                        continue;
+                g_assert_true(at < n && all[at++] == expected[i]);
+                g_assert_cmpuint(expected[i]->n_ref, ==, 1); /* all earlier values are gone */
+                for (size_t k = 0; k < n_named; k++) {
+                        g_assert_cmpstr(named[k]->name, ==, check->name);
+                        n_found += named[k] == expected[i];
+                }
+                g_assert_cmpuint(n_found, ==, 1);
+                if (check->alert_ids) {
+                        g_assert_true(indexed_at < n_indexed && indexed[indexed_at++] == expected[i]);
+                        weight += g_strv_length(check->alert_ids);
+                }
+        }
+        g_assert_cmpuint(at, ==, n);
+        g_assert_cmpuint(indexed_at, ==, n_indexed);
+        g_assert_cmpuint(weight, ==, value_index_weight(value, RECORD_CHECK, VALUE_WITH_ALERTS));
+}
+
+/* Runs and scattered changes, which split, join and empty the chunks. */
+static void test_random_changes(void) {
+        _cleanup_(value_unrefp) Value *value = value_new_empty();
+        g_autoptr(GRand) rand = g_rand_new_with_seed(1);
+        Record *expected[N_IDS] = {};
+
+        for (unsigned round = 0; round < 150; round++) {
+                unsigned step = g_rand_boolean(rand) ? 1 : (unsigned) g_rand_int_range(rand, 2, 200);
+                unsigned i = (unsigned) g_rand_int_range(rand, 0, N_IDS), n = 1U << round % 9, n_changed = 0;
+                g_autoptr(GPtrArray) ids = NULL;
+                Delta *delta = delta_new();
+                Value *before = value;
+
+                for (; n > 0 && i < N_IDS; n--, i += step) {
+                        bool existed = expected[i];
+
+                        put_random(delta, rand, expected, i, /* removes= */ round % 4 == 3);
+                        n_changed += existed || expected[i];
+                }
+                value = value_apply(before, delta);
+                ids = changed_checks(before, value, RECORD_BIT(RECORD_CHECK));
+                g_assert_cmpuint(ids->len, ==, n_changed);
+                FOREACH (const char, id, ids)
+                        g_assert_true(value_find(before, RECORD_CHECK, id) !=
+                                        value_find(value, RECORD_CHECK, id));
+                (void) delta_free(delta);
+                (void) value_unref(before);
+                assert_lists(value, expected);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/value/find", test_find);
@@ -147,5 +227,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/value/last-op-wins", test_the_last_op_of_a_key_wins);
         g_test_add_func("/value/hash-and-difference", test_hash_and_difference);
         g_test_add_func("/value/document-in-order", test_document_is_in_order);
+        g_test_add_func("/value/random-changes", test_random_changes);
         return g_test_run();
 }

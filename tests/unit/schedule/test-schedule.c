@@ -311,10 +311,12 @@ static void test_who_is_no_voter_probes_nothing(void) {
         g_assert_cmpuint(schedule_next_deadline(schedule), ==, USEC_INFINITY);
         joining->joining = true;
         fixture_put(&value, RECORD_PEER, joining);
-        schedule_configure(schedule, value, "node-5", BOOT, WALL);
+        (void) schedule_free(schedule);
+        schedule = make(value, "node-5");
         g_assert_cmpuint(schedule_n_checks(schedule), ==, 0);
 
-        schedule_configure(schedule, value, "node-0", BOOT, WALL);
+        (void) schedule_free(schedule);
+        schedule = make(value, "node-0");
         g_assert_cmpuint(schedule_n_checks(schedule), ==, 10);
         fixture_delete(&value, RECORD_PEER, "node-0");
         schedule_configure(schedule, value, "node-0", BOOT, WALL);

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "cluster/changed-checks.h"
+
+#include <string.h>
+
+/* Whether check_voters() may have another result for an unchanged check. */
+static bool voters_may_differ(const Value *before, const Value *after) {
+        return value_differs(before, after, RECORD_BIT(RECORD_PEER));
+}
+
+static int compare_ids(const void *a, const void *b) {
+        return strcmp(*(char *const *) a, *(char *const *) b);
+}
+
+static void drop_repeats(GPtrArray *ids) {
+        unsigned n = 0;
+
+        for (unsigned i = 0; i < ids->len; i++)
+                if (n == 0 || strcmp(ids->pdata[n - 1], ids->pdata[i]) != 0)
+                        ids->pdata[n++] = ids->pdata[i];
+        g_ptr_array_set_size(ids, (gint) n);
+}
+
+static void add_changed(GPtrArray *ids, const Value *before, const Value *after, RecordKinds kinds) {
+        for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++) {
+                RecordWalk walk;
+
+                if (!(kinds & RECORD_BIT(kind)))
+                        continue;
+                record_walk_init(&walk, before, after, kind);
+                while (record_walk_next(&walk))
+                        g_ptr_array_add(ids, (walk.new ?: walk.old)->id);
+        }
+}
+
+GPtrArray *changed_checks(const Value *before, const Value *after, RecordKinds kinds) {
+        GPtrArray *ids = g_ptr_array_new();
+        size_t n;
+        Record *const *checks = value_slice(after, RECORD_CHECK, &n);
+
+        if (!before || voters_may_differ(before, after))
+                for (size_t i = 0; i < n; i++)
+                        g_ptr_array_add(ids, checks[i]->id);
+        if (before)
+                add_changed(ids, before, after, kinds);
+        g_ptr_array_sort(ids, compare_ids);
+        drop_repeats(ids);
+        return ids;
+}
