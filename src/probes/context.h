@@ -73,10 +73,16 @@ struct Probe {
         void *work;       /* private to the kind */
 };
 
+/* probe-progress.c */
+Probe *probe_context_next(const ProbeContext *context); /* the probe to begin next; NULL: none waits */
+void probe_move(Probe *probe, GQueue *to);              /* to: NULL only unlinks */
+void probe_release(Probe *probe);                       /* stops all work of an unfinished probe */
 /* The target of the check has changed its state. */
 void probe_context_hasten(ProbeContext *context, const char *check_id);
 /* Ends the probe; call it only once. detail is copied and cleaned. done is called asynchronously. */
 void probe_finish(Probe *probe, ObservationResult result, const char *detail);
+
+/* probe-connection.c */
 /* Connects as the check says, within the probe's timeout. */
 Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata);
 DialOptions probe_dial_options(const Probe *probe);

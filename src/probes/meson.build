@@ -12,6 +12,8 @@ room_sources = files(
         'icmp-packet.c',
         'icmp-socket.c',
         'icmp.c',
+        'probe-connection.c',
+        'probe-progress.c',
         'probe-request.c',
         'probe.c',
         'proxy-control.c',

@@ -3,20 +3,15 @@
 
 #include <assert.h>
 #include <string.h>
-#include <sys/socket.h>
 
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/text.h"
-#include "config/condition.h"
 #include "config/validate.h"
 #include "model/credential.h"
 #include "model/dns.h"
 #include "model/kinds.h"
-#include "net/authorities.h"
 #include "net/clock.h"
-#include "net/curl-loop.h"
-#include "net/detail.h"
 #include "net/dns-name.h"
 #include "probes/context.h"
 #include "probes/icmp-socket.h"
@@ -34,45 +29,7 @@ static const ProbeVTable *const probe_vtables[_CHECK_KIND_MAX] = { CHECK_KINDS(L
 #define TIMER_PRIORITY (SD_EVENT_PRIORITY_NORMAL + 10)
 #define TIMER_ACCURACY_USEC (10 * USEC_PER_MSEC)
 
-/* ---- how many at a time ---- */
-
-/* the one to begin next; NULL: none waits */
-static Probe *next_waiting(const ProbeContext *context) {
-        const GList *first = context->asked.head ?: context->waiting.head;
-
-        return first ? first->data : NULL;
-}
-
-/* to: NULL only unlinks */
-static void probe_move(Probe *probe, GQueue *to) {
-        ProbeContext *context = probe->context;
-
-        if (probe->queue == &context->young)
-                context->young_cost -= probe->cost;
-        if (probe->queue == &context->young || probe->queue == &context->running)
-                context->cost -= probe->cost;
-        if (probe->queue)
-                g_queue_unlink(probe->queue, &probe->link);
-
-        probe->queue = to;
-        if (to == &context->young)
-                context->young_cost += probe->cost;
-        if (to == &context->young || to == &context->running)
-                context->cost += probe->cost;
-        if (to)
-                g_queue_push_tail_link(to, &probe->link);
-        if (next_waiting(context))
-                (void) sd_event_source_set_enabled(context->begin, SD_EVENT_ONESHOT);
-}
-
 /* ---- one probe ---- */
-
-static void probe_release(Probe *probe) {
-        probe->timer = sd_event_source_disable_unref(probe->timer);
-        probe->search = dns_servers_free(probe->search);
-        probe->vtable->cancel(probe);
-        probe->resolver = resolver_release(probe->resolver);
-}
 
 static Probe *probe_free(Probe *probe) {
         if (!probe)
@@ -88,151 +45,6 @@ static Probe *probe_free(Probe *probe) {
         return NULL;
 }
 DEFINE_CLEANUP(Probe, probe_free);
-
-/* Why this node may have caused the failure, or NULL. */
-static const char *probe_doubt(const Probe *probe) {
-        const ProbeContext *context = probe->context;
-
-        if (probe->late)
-                return "probe started late";
-        if (context->loop_stalled(context->userdata) >= probe->began_usec)
-                return "this node stalled";
-        if (now_boottime() >= probe->deadline_usec && probe->own_delay > probe->timeout / 4 * 3)
-                return RESOLVER_IS_SLOW;
-        return NULL;
-}
-
-static char *slowness(usec_t took_usec, usec_t limit_usec) {
-        g_autofree char *took = usec_to_duration((took_usec / USEC_PER_MSEC + 1) * USEC_PER_MSEC);
-        g_autofree char *limit = usec_to_duration(limit_usec);
-
-        return g_strdup_printf("too slow: took %s, the limit is %s", took, limit);
-}
-
-/* Why the certificate or registration fails a condition, or NULL. */
-static char *expiry_failure(const Probe *probe) {
-        const usec_t end = probe->observation->certificate_end;
-
-        if (!check_has_condition(probe->check, SUBJECT_EXPIRY))
-                return NULL;
-        if (end == 0)
-                return g_strdup("expiry is unknown, because the target used no certificate");
-        return conditions_failure(probe->check, SUBJECT_EXPIRY, usec_sub(end, (usec_t) g_get_real_time()));
-}
-
-/* An abstention says nothing about the target, so it stays. */
-static void invert(Observation *observation, CheckKind kind) {
-        const bool passed = observation->result == OBSERVATION_OK;
-
-        observation->certificate_end = 0;
-        if (observation->result == OBSERVATION_ABSTAINED)
-                return;
-        observation->result = passed ? OBSERVATION_FAILED : OBSERVATION_OK;
-        g_free(observation->detail);
-        observation->detail = passed ? g_strdup_printf("%s, but the check expects a failure",
-                                                       check_kinds[kind].example.up)
-                                     : g_strdup("");
-}
-
-void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
-        ProbeContext *context = probe->context;
-        Observation *observation = probe->observation;
-        const usec_t limit = probe->check->slower_than;
-        g_autofree char *slow = NULL, *ending = NULL;
-        const char *doubt;
-
-        assert(!probe->finished);
-        assert(detail);
-
-        if (result == OBSERVATION_OK && probe->answered_usec > 0)
-                observation->total = probe->answered_usec - probe->began_usec;
-        observation->total = observation->total ?: now_boottime() - probe->began_usec;
-        if (result == OBSERVATION_OK && (ending = expiry_failure(probe))) {
-                result = OBSERVATION_FAILED;
-                detail = ending;
-        }
-        if (result == OBSERVATION_OK && limit > 0 && observation->total > limit) {
-                result = OBSERVATION_FAILED;
-                detail = slow = slowness(observation->total, limit);
-        }
-        doubt = result == OBSERVATION_FAILED ? probe_doubt(probe) : NULL;
-        if (slow && observation->total - probe->own_delay <= limit)
-                doubt = RESOLVER_IS_SLOW;
-        observation->result = doubt ? OBSERVATION_ABSTAINED : result;
-        g_free(observation->detail);
-        observation->detail = doubt ? detail_clean_printf("%s: %s", doubt, detail)
-                                    : detail_clean(detail, strlen(detail));
-        if (probe->check->invert)
-                invert(observation, probe->check->type);
-
-        context->n_late += probe->late;
-        probe_release(probe);
-        probe->finished = true;
-        probe_move(probe, &context->finished);
-        (void) sd_event_source_set_enabled(context->deliver, SD_EVENT_ONESHOT);
-}
-
-DialOptions probe_dial_options(const Probe *probe) {
-        DialOptions options = probe->context->network->dial;
-
-        options.resolver = probe->resolver;
-        options.family = probe->check->ip == 4 ? AF_INET : probe->check->ip == 6 ? AF_INET6 : AF_UNSPEC;
-        return options;
-}
-
-Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata) {
-        DialOptions options = probe_dial_options(probe);
-
-        return dial_start(&options, host, port, probe->deadline_usec, probe->patience, done, userdata);
-}
-
-void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
-        Observation *observation = probe->observation;
-
-        observation->resolve += outcome->resolve;
-        observation->connect += outcome->connect;
-        probe->own_delay += outcome->own_delay;
-        if (probe->reply && outcome->result == DIAL_CONNECTED)
-                probe->reply->was_reached = true;
-        g_free(observation->address);
-        observation->address = g_strdup(outcome->address);
-}
-
-ObservationResult probe_result_of_dial(DialResult result) {
-        static const ObservationResult results[] = {
-                [DIAL_CONNECTED] = OBSERVATION_OK,
-                [DIAL_FAILED] = OBSERVATION_FAILED,
-                [DIAL_UNABLE] = OBSERVATION_ABSTAINED,
-        };
-        return results[result];
-}
-
-ObservationResult probe_result_of_lookup(ResolveResult result) {
-        return result == RESOLVE_FAILED ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
-}
-
-ObservationResult probe_verify(
-                Probe *probe, gnutls_session_t session, const char *host, char **reterr_detail) {
-        _cleanup_(authorities_freep) Authorities *own = NULL;
-        _cleanup_(trust_clear) Trust trust = {};
-
-        if (probe->check->insecure)
-                trust.end = session_certificate_end(session);
-        else {
-                own = text_is_set(probe->check->ca) ? authorities_new_from_pem(probe->check->ca) : NULL;
-                trust = authorities_trust(own ?: probe->context->network->authorities, session, host);
-        }
-        /* An invalid chain has no end: the fallback certificate of a server must not pass for a renewal. */
-        if (probe->observation->certificate_end == 0 && !probe->check->ignore_expiry) {
-                probe->observation->certificate_end = trust.end;
-                probe->observation->certificate_name = TAKE_PTR(trust.end_name);
-        }
-
-        if (trust.result == TRUST_GOOD)
-                return OBSERVATION_OK;
-        *reterr_detail = TAKE_PTR(trust.problem);
-        return trust.result == TRUST_UNABLE ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED;
-}
 
 static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         Probe *probe = userdata;
@@ -401,7 +213,7 @@ static char *read_credentials(Check *check) {
 
 /* A probe that has waited longer than its timeout abstains. */
 static void begin_next(ProbeContext *context) {
-        Probe *probe = next_waiting(context);
+        Probe *probe = probe_context_next(context);
         g_autofree char *detail = NULL;
         int r;
 
@@ -427,7 +239,7 @@ static int on_begin(sd_event_source *source, void *userdata) {
 
         while (context->young.head && ((Probe *) context->young.head->data)->began_usec <= young_since)
                 probe_move(context->young.head->data, &context->running);
-        for (unsigned n = 0; n < PROBES_BEGUN_AT_ONCE && next_waiting(context); n++) {
+        for (unsigned n = 0; n < PROBES_BEGUN_AT_ONCE && probe_context_next(context); n++) {
                 if (context->young_cost >= PROBES_YOUNG_COST_MAX || context->cost >= PROBES_COST_MAX) {
                         /* the end of a probe wakes this, too */
                         (void) sd_event_source_set_enabled(source, SD_EVENT_OFF);
@@ -546,11 +358,6 @@ uint64_t probe_context_n_late(const ProbeContext *context) {
 
 void probe_context_set_hasten(ProbeContext *context, probe_hasten_t hasten) {
         context->hasten = hasten;
-}
-
-void probe_context_hasten(ProbeContext *context, const char *check_id) {
-        if (context->hasten)
-                context->hasten(context->userdata, check_id);
 }
 
 char **probe_context_readings(const ProbeContext *context, const char *check_id) {

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What the kinds share for their connections: dialling as the check says, and verifying certificates. */
+
+#include <sys/socket.h>
+
+#include "base/text.h"
+#include "net/authorities.h"
+#include "probes/context.h"
+
+DialOptions probe_dial_options(const Probe *probe) {
+        DialOptions options = probe->context->network->dial;
+
+        options.resolver = probe->resolver;
+        options.family = probe->check->ip == 4 ? AF_INET : probe->check->ip == 6 ? AF_INET6 : AF_UNSPEC;
+        return options;
+}
+
+Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata) {
+        DialOptions options = probe_dial_options(probe);
+
+        return dial_start(&options, host, port, probe->deadline_usec, probe->patience, done, userdata);
+}
+
+void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
+        Observation *observation = probe->observation;
+
+        observation->resolve += outcome->resolve;
+        observation->connect += outcome->connect;
+        probe->own_delay += outcome->own_delay;
+        if (probe->reply && outcome->result == DIAL_CONNECTED)
+                probe->reply->was_reached = true;
+        g_free(observation->address);
+        observation->address = g_strdup(outcome->address);
+}
+
+ObservationResult probe_result_of_dial(DialResult result) {
+        static const ObservationResult results[] = {
+                [DIAL_CONNECTED] = OBSERVATION_OK,
+                [DIAL_FAILED] = OBSERVATION_FAILED,
+                [DIAL_UNABLE] = OBSERVATION_ABSTAINED,
+        };
+        return results[result];
+}
+
+ObservationResult probe_result_of_lookup(ResolveResult result) {
+        return result == RESOLVE_FAILED ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
+}
+
+ObservationResult probe_verify(
+                Probe *probe, gnutls_session_t session, const char *host, char **reterr_detail) {
+        _cleanup_(authorities_freep) Authorities *own = NULL;
+        _cleanup_(trust_clear) Trust trust = {};
+
+        if (probe->check->insecure)
+                trust.end = session_certificate_end(session);
+        else {
+                own = text_is_set(probe->check->ca) ? authorities_new_from_pem(probe->check->ca) : NULL;
+                trust = authorities_trust(own ?: probe->context->network->authorities, session, host);
+        }
+        /* An invalid chain has no end: the fallback certificate of a server must not pass for a renewal. */
+        if (probe->observation->certificate_end == 0 && !probe->check->ignore_expiry) {
+                probe->observation->certificate_end = trust.end;
+                probe->observation->certificate_name = TAKE_PTR(trust.end_name);
+        }
+
+        if (trust.result == TRUST_GOOD)
+                return OBSERVATION_OK;
+        *reterr_detail = TAKE_PTR(trust.problem);
+        return trust.result == TRUST_UNABLE ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED;
+}
