@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Attempts to send that meet a change of the master, or a request that comes late. */
+
+#include <string.h>
+
+#include "cluster.h"
+#include "core/messages.h"
+
+#define A (&cluster.hosts[0])
+#define B (&cluster.hosts[1])
+
+static uint64_t held_number; /* of an attempt that neither fails nor succeeds */
+static char *request_to_b;
+
+static void begin_outage(bool (*intercept)(Host *host, const CoreEffect *effect)) {
+        cluster_options.intercept = NULL;
+        cluster_begin(3);
+        assert_done(cluster_change(
+                        CHANGE_ADD, "check", NULL, "{'name':'web','type':'tcp','target':'web:80'}"));
+        cluster_play(MINUTE);
+        for (unsigned i = 0; i < 3; i++)
+                cluster.hosts[i].failing = "web";
+        held_number = 0;
+        cluster_options.intercept = intercept;
+}
+
+#define play_until(condition)                                                                               \
+        for (usec_t end = cluster.now + 5 * MINUTE; !(condition); cluster_play(SEC / 10))                   \
+        g_assert_cmpuint(cluster.now, <, end)
+
+static unsigned count_mails(const char *subject) {
+        unsigned n = 0;
+
+        FOREACH (const Message, mail, cluster.mails)
+                n += strstr(mail->subject, subject) != NULL;
+        return n;
+}
+
+static bool hold_attempts(Host *host, const CoreEffect *effect) {
+        if (effect->kind != CORE_DELIVER)
+                return false;
+        held_number = effect->number;
+        return true;
+}
+
+static void test_the_lease_ends_before_the_last_bytes(void) {
+        Instant after_a_stall;
+
+        begin_outage(hold_attempts);
+        play_until(held_number > 0);
+
+        after_a_stall = (Instant){ cluster.now + MINUTE, cluster_now().realtime + MINUTE };
+        g_assert_true(core_may_deliver(A->core, cluster_now(), held_number));
+        g_assert_false(core_may_deliver(A->core, after_a_stall, held_number));
+        cluster_end();
+}
+
+static bool cut_off_a_when_another_sends(Host *host, const CoreEffect *effect) {
+        if (effect->kind == CORE_DELIVER && host != A)
+                A->is_cut_off = true;
+        return false;
+}
+
+static void test_the_sender_becomes_master(void) {
+        begin_outage(cut_off_a_when_another_sends);
+        A->sending_fails = true;
+        play_until(A->is_cut_off);
+        g_assert_cmpuint(B->n_attempts, ==, 1);
+
+        cluster_play(3 * MINUTE);
+        g_assert_true(core_is_master(B->core, cluster_now()));
+        g_assert_cmpuint(count_mails("DOWN web"), ==, 1);
+        cluster_end();
+}
+
+static bool copy_request_to_b(Host *host, const CoreEffect *effect) {
+        if (!request_to_b && effect->kind == CORE_SEND && strcmp(effect->send.method, METHOD_DELIVER) == 0 &&
+                        strcmp(effect->send.node, B->id) == 0)
+                request_to_b = g_strdup(effect->send.params);
+        return false;
+}
+
+static void test_a_request_comes_again(void) {
+        begin_outage(copy_request_to_b);
+        for (unsigned i = 0; i < 3; i++)
+                cluster.hosts[i].sending_fails = true;
+        play_until(B->n_attempts > 0);
+
+        g_assert_cmpint(core_receive(B->core, cluster_now(), A->id, METHOD_DELIVER, request_to_b,
+                                        strlen(request_to_b), NULL),
+                        ==, 0);
+        cluster_play(0);
+        g_assert_cmpuint(B->n_attempts, ==, 1);
+        g_clear_pointer(&request_to_b, g_free);
+        cluster_end();
+}
+
+static const Recipient *first_recipient(const Host *host) {
+        size_t n;
+        Record *const *records = value_slice(core_value(host->core), RECORD_NOTICE, &n);
+        const Notice *notice;
+
+        g_assert_cmpuint(n, ==, 1);
+        notice = records[0]->object;
+        return notice->recipients->pdata[0];
+}
+
+/* The next master has begun an attempt of its own, so the message may arrive although the first one
+ * failed. */
+static void test_a_failure_is_committed_by_the_next_master(void) {
+        begin_outage(hold_attempts);
+        play_until(held_number > 0);
+        A->is_cut_off = true;
+        core_delivered(A->core, cluster_now(), held_number,
+                        &(AttemptOutcome){ .result = ATTEMPT_UNREACHED, .answer = "connection refused" });
+        held_number = 0;
+        play_until(held_number > 0);
+
+        A->is_cut_off = false;
+        play_until(first_recipient(B)->attempts > 0);
+        g_assert_true(first_recipient(B)->in_doubt);
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/deliveries/lease-ends", test_the_lease_ends_before_the_last_bytes);
+        g_test_add_func("/deliveries/sender-becomes-master", test_the_sender_becomes_master);
+        g_test_add_func("/deliveries/request-again", test_a_request_comes_again);
+        g_test_add_func("/deliveries/late-failure", test_a_failure_is_committed_by_the_next_master);
+        return g_test_run();
+}
