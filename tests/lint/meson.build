@@ -23,7 +23,7 @@ foreach linter, args : {'clang-tidy': [meson.project_build_root()], 'flake8': []
                 python,
                 args: [files('new_files.py'), lint_root, linter] + args,
                 suite: ['lint', 'plain'],
-                timeout: 600,
+                timeout: 1800,
         )
 endforeach
 

@@ -8,7 +8,8 @@
     new_files.py ROOT mypy               Python outside tests/, by .mypy.ini
     new_files.py ROOT shellcheck         shell
 
-Skipped (77) where the linter is not installed.
+With QUPTIME_LINT_CHANGED=1, clang-tidy reads only the files that differ from the last commit, because all of them take
+minutes. Skipped (77) where the linter is not installed.
 """
 
 import os
@@ -60,6 +61,17 @@ def check_list(root):
     return report(complaints, f"list of {len(old)} old files")
 
 
+def only_changed(root, files):
+    """All files if root is no Git checkout."""
+    if not os.path.exists(os.path.join(root, ".git")) or not shutil.which("git"):
+        return files
+    status = subprocess.check_output(
+        ["git", "status", "--porcelain", "-z", "--no-renames", "--untracked-files=all"], cwd=root, text=True
+    )
+    changed = {entry[len("XY "):] for entry in status.split("\0")}
+    return [path for path in files if path in changed]
+
+
 def new_files(root, linter):
     old = read_old_files(root)
     # The source package has a copy of packaging/debian/ at its top.
@@ -67,6 +79,8 @@ def new_files(root, linter):
     files = [path for path in files if language_of(root, path) == LANGUAGES[linter]]
     if linter == "mypy":
         return [path for path in files if not path.startswith("tests/")]
+    if linter == "clang-tidy" and os.environ.get("QUPTIME_LINT_CHANGED") == "1":
+        return only_changed(root, files)
     return files
 
 
