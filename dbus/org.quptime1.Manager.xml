@@ -568,6 +568,26 @@
     </method>
 
     <!--
+      GetResponseTimes: Returns how long this node's successful scheduled probes of a check took. The check is an ID or
+      a name, also of a removed check. A node keeps 336 hours and 730 days, so the answer always has one part. All keys
+      of the range are optional:
+      - from, to (s): RFC 3339; the default is everything up to now
+      - days (b): return UTC days instead of hours
+
+      There is a row for each hour or day that overlaps the range and has such a probe, oldest first:
+      - start (s): RFC 3339
+      - count (t): the number of probes
+      - sum, minimum, maximum (t): their durations in microseconds
+
+      If 16 requests to the history already wait, the error is org.quptime1.Error.Refused.
+    -->
+    <method name="GetResponseTimes">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="a{sv}" name="range" direction="in"/>
+      <arg type="aa{sv}" name="response_times" direction="out"/>
+    </method>
+
+    <!--
       ExportHistory: Returns the history as text for ImportHistory(), in parts of about 1 MiB. Join the texts of all
       parts. The cursors and range are those of GetReport().
 

@@ -62,6 +62,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, explanation, FIELD_OBJECT, .object = &explanation_type),
         FIELD(Answer, report, FIELD_LIST, .object = &report_row_type),
         FIELD(Answer, incidents, FIELD_LIST, .object = &incident_row_type),
+        FIELD(Answer, response_times, FIELD_LIST, .object = &response_time_type),
         FIELD(Answer, next_cursor, FIELD_STRING),
         FIELD(Answer, range, FIELD_OBJECT, .object = &report_range_type),
         FIELD(Answer, pages, FIELD_LIST, .object = &page_type),

@@ -76,9 +76,10 @@ typedef struct Answer {
         GPtrArray *warnings;
         Explanation *explanation;
         /* of the history */
-        GPtrArray *report;    /* of ReportRow */
-        GPtrArray *incidents; /* of IncidentRow */
-        char *next_cursor;    /* empty: this is the last part */
+        GPtrArray *report;         /* of ReportRow */
+        GPtrArray *incidents;      /* of IncidentRow */
+        GPtrArray *response_times; /* of ResponseTime */
+        char *next_cursor;         /* empty: this is the last part */
         ReportRange *range;
         /* of status pages */
         GPtrArray *pages; /* of Page */

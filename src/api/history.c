@@ -101,6 +101,13 @@ static const Field export_fields[] = {
 };
 const ObjectType history_export_type = OBJECT_TYPE(HistoryExport, "export", export_fields);
 
+static const Field response_range_fields[] = {
+        FIELD(ResponseRange, from, FIELD_TIME),
+        FIELD(ResponseRange, to, FIELD_TIME),
+        FIELD(ResponseRange, days, FIELD_BOOL),
+};
+const ObjectType response_range_type = OBJECT_TYPE(ResponseRange, "range", response_range_fields);
+
 static const Field response_time_fields[] = {
         FIELD(ResponseTime, start, FIELD_TIME),
         FIELD(ResponseTime, count, FIELD_UINT),
@@ -109,3 +116,10 @@ static const Field response_time_fields[] = {
         FIELD(ResponseTime, maximum, FIELD_USEC),
 };
 const ObjectType response_time_type = OBJECT_TYPE(ResponseTime, "response time", response_time_fields);
+
+void response_time_merge(ResponseTime *total, const ResponseTime *more) {
+        total->minimum = total->count > 0 ? MIN(total->minimum, more->minimum) : more->minimum;
+        total->maximum = MAX(total->maximum, more->maximum);
+        total->sum = usec_add(total->sum, more->sum);
+        total->count += more->count;
+}

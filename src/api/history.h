@@ -12,6 +12,7 @@
 #define HISTORY_PART_SLOTS_MAX 20000
 
 #define INVALID_CURSOR_TEXT "The cursor is invalid. Pass an empty one, or the one from the previous part."
+#define REVERSED_RANGE_TEXT "The range ends before it begins. Swap \"from\" and \"to\"."
 
 /* Without checks and tags it selects all checks, including removed ones. */
 typedef struct HistoryFilter {
@@ -104,7 +105,14 @@ DECLARE_OBJECT(HistoryExport, history_export);
 
 /* ---- GetResponseTimes ---- */
 
-/* The successful probes of one node in an hour or a UTC day. */
+typedef struct ResponseRange {
+        usec_t from; /* 0: the oldest that the node has */
+        usec_t to;   /* 0: now */
+        bool days;   /* instead of hours */
+} ResponseRange;
+DECLARE_OBJECT(ResponseRange, response_range);
+
+/* The successful scheduled probes of one node in an hour or a UTC day. */
 typedef struct ResponseTime {
         usec_t start;
         uint64_t count;
@@ -113,3 +121,5 @@ typedef struct ResponseTime {
         usec_t maximum;
 } ResponseTime;
 DECLARE_OBJECT(ResponseTime, response_time);
+
+void response_time_merge(ResponseTime *total, const ResponseTime *more); /* keeps total->start */

@@ -54,6 +54,7 @@ const Method methods[] = {
           NULL, METHOD_LONG_ANSWER },
         { "ListIncidents", "a{sv} filter, s cursor, t limit", "aa{sv} incidents, s next_cursor, a{sv} range",
           NULL, METHOD_LONG_ANSWER },
+        { "GetResponseTimes", "s id_or_name, a{sv} range", "aa{sv} response_times", NULL, METHOD_LONG_ANSWER },
         { "ExportHistory", "s cursor", "s text, s next_cursor, a{sv} range", BUS_ACTION_CONFIGURE,
           METHOD_LONG_ANSWER },
         { "ImportHistory", "s text, s cursor", "s next_cursor", BUS_ACTION_CONFIGURE, 0 },

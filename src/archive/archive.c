@@ -4,6 +4,7 @@
 #include <errno.h>
 
 #include "archive/entry-table.h"
+#include "archive/response-table.h"
 #include "archive/worker.h"
 #include "base/names.h"
 #include "core/history.h"
@@ -13,6 +14,7 @@
 #include "store/store.h"
 
 #define REOPEN_USEC USEC_PER_MINUTE
+#define SAVE_DELAY_MAX_USEC (2 * USEC_PER_MINUTE)
 
 struct Archive {
         LocalNode *local;
@@ -25,6 +27,8 @@ struct Archive {
         uint64_t first;   /* History.first, as last seen */
         uint64_t expired; /* the entries before it have expired */
         bool is_tidying;
+        usec_t save_at; /* CLOCK_BOOTTIME from which the response times are due */
+        sd_event_source *save_timer;
 };
 
 /* ---- jobs ---- */
@@ -212,6 +216,57 @@ void archive_fail_call(Call *call, int error) {
                                 archive_error_text(error));
 }
 
+/* ---- response times ---- */
+
+void archive_probed(Archive *archive, const Observation *observation) {
+        if (observation->result == OBSERVATION_OK && observation->round == 0)
+                unsaved_times_add(archive->db->unsaved, observation->check_id, now_realtime(),
+                                observation->total);
+}
+
+static int on_save_overdue(sd_event_source *source, uint64_t usec, void *userdata);
+
+/* The next commit starts the save, so that an idle node writes only once in that minute too. The timer is
+ * for a node that sees no commit. */
+static void plan_save(Archive *archive, usec_t delay) {
+        archive->save_at = now_boottime() + delay;
+        (void) timer_arm(archive->local->event, &archive->save_timer, archive->save_at + SAVE_DELAY_MAX_USEC,
+                        TIMER_RELAXED, on_save_overdue, archive);
+}
+
+static usec_t rest_of_hour(void) {
+        return USEC_PER_HOUR - now_realtime() % USEC_PER_HOUR;
+}
+
+static int run_save_ended(HistoryDb *db, const History *history, void *userdata) {
+        return response_table_save(db, /* spared= */ now_realtime());
+}
+
+static int run_save_all(HistoryDb *db, const History *history, void *userdata) {
+        return response_table_save(db, /* spared= */ USEC_INFINITY);
+}
+
+static void on_saved(void *userdata, int r) {
+        Archive *archive = userdata;
+
+        if (archive->stops)
+                return;
+        if (r != 0)
+                set_error(archive, r);
+        if (r < 0)
+                plan_save(archive, REOPEN_USEC);
+}
+
+static void save_ended_hours(Archive *archive) {
+        plan_save(archive, rest_of_hour());
+        archive_write(archive, run_save_ended, on_saved, archive);
+}
+
+static int on_save_overdue(sd_event_source *source, uint64_t usec, void *userdata) {
+        save_ended_hours(userdata);
+        return 0;
+}
+
 /* ---- work in small steps: imports and expiry ---- */
 
 typedef struct Tidying {
@@ -254,6 +309,8 @@ static void tidy(Archive *archive) {
 void archive_committed(Archive *archive) {
         const History *history = value_history(archive->local->value);
 
+        if (now_boottime() >= archive->save_at)
+                save_ended_hours(archive);
         if (!history || history->first == archive->first)
                 return;
         archive->first = history->first;
@@ -339,6 +396,7 @@ int archive_new(LocalNode *local, Archive **ret) {
         if (r < 0)
                 return r;
         tidy(archive);
+        plan_save(archive, rest_of_hour());
 
         *ret = TAKE_PTR(archive);
         return 0;
@@ -348,12 +406,15 @@ Archive *archive_free(Archive *archive) {
         if (!archive)
                 return NULL;
 
+        if (unsaved_times_has_hour(archive->db->unsaved, /* spared= */ USEC_INFINITY))
+                archive_write(archive, run_save_all, on_saved, archive);
         archive->stops = true;
         atomic_store(&archive->db->stops, true);
         (void) worker_free(archive->worker);
         (void) history_db_free(archive->db);
         upload_done(&archive->upload);
         (void) sd_event_source_disable_unref(archive->reopen_timer);
+        (void) sd_event_source_disable_unref(archive->save_timer);
         g_free(archive);
         return NULL;
 }

@@ -9,6 +9,7 @@
 
 #include "archive/import.h"
 #include "history/file.h"
+#include "model/observation.h"
 #include "node/local.h"
 
 typedef struct Archive Archive;
@@ -24,6 +25,8 @@ DEFINE_CLEANUP(Archive, archive_free);
 void archive_store(Archive *archive, const HistoryStore *store);
 void archive_read(Archive *archive, const HistoryRead *read);
 void archive_committed(Archive *archive);
+/* Counts the duration of a successful scheduled probe. It touches no file: the sums are saved each hour. */
+void archive_probed(Archive *archive, const Observation *observation);
 
 /* ---- questions ---- */
 
@@ -40,12 +43,12 @@ const char *archive_error_text(int error);
  * or Value of the loop. history: as it was committed when the job was added. It is empty, with first equal
  * to next, if the cluster has none yet. After -EBADMSG it runs once more, with a new file. */
 typedef int (*archive_run_t)(HistoryDb *db, const History *history, void *userdata);
-/* Runs on the loop, exactly once, and never from within the functions below. r is the result of the job,
- * the error of opening the file, or -ECANCELED: the archive is being freed, and takes no more jobs. */
+/* Called once on the loop, after the function that added the job has returned. r is the job's result, or
+ * the error of opening the file. It is -ECANCELED while the archive is being freed: add no job then. */
 typedef void (*archive_done_t)(void *userdata, int r);
 
-/* The file then has all committed entries that it can store. -EBUSY: too many queries wait, and `done` is
- * not called. */
+/* Adds a job that reads. Committed entries that the file lacks are stored first, if there is room.
+ * -EBUSY: too many queries wait, and `done` is not called. */
 int archive_query(Archive *archive, archive_run_t run, archive_done_t done, void *userdata);
 /* Runs before all queries, and also if the daemon stops. */
 void archive_write(Archive *archive, archive_run_t run, archive_done_t done, void *userdata);

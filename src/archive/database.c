@@ -28,6 +28,14 @@ static const char tables[] =
                 "  size INTEGER NOT NULL, at INTEGER NOT NULL, sum INTEGER NOT NULL,"
                 "  PRIMARY KEY (block, subject, number, start)"
                 ") WITHOUT ROWID;"
+                "CREATE TABLE IF NOT EXISTS period ("
+                "  id INTEGER PRIMARY KEY, length INTEGER NOT NULL, start INTEGER NOT NULL,"
+                "  UNIQUE (length, start)"
+                ");"
+                "CREATE TABLE IF NOT EXISTS response ("
+                "  period INTEGER, subject INTEGER, count INTEGER NOT NULL, sum INTEGER NOT NULL,"
+                "  minimum INTEGER NOT NULL, maximum INTEGER NOT NULL, PRIMARY KEY (period, subject)"
+                ") WITHOUT ROWID;"
                 "CREATE TABLE IF NOT EXISTS import (number INTEGER PRIMARY KEY, body TEXT NOT NULL);";
 
 /* ---- statements ---- */
@@ -204,6 +212,7 @@ HistoryDb *history_db_new(const char *path, const char *cluster_id) {
         db->cluster_id = g_strdup(cluster_id);
         db->statements = g_hash_table_new_full(NULL, NULL, NULL, finalize);
         db->held = g_array_new(FALSE, FALSE, sizeof(HistoryRange));
+        db->unsaved = unsaved_times_new();
         return db;
 }
 
@@ -214,6 +223,7 @@ HistoryDb *history_db_free(HistoryDb *db) {
         history_db_close(db);
         g_hash_table_unref(db->statements);
         g_array_unref(db->held);
+        (void) unsaved_times_free(db->unsaved);
         g_free(db->path);
         g_free(db->cluster_id);
         g_free(db);

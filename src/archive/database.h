@@ -8,6 +8,7 @@
 #include <sqlite3.h>
 #include <stdatomic.h>
 
+#include "archive/unsaved-times.h"
 #include "model/history.h"
 
 #define HISTORY_FREE_MIN_BYTES (256 * 1024 * 1024) /* left on the disk for the cluster state */
@@ -20,6 +21,7 @@ typedef struct HistoryDb {
         GArray *held;           /* the numbers of all entries: history/numbers.h */
         bool renewed;           /* `held` has changed in a way that the core cannot know */
         atomic_bool stops;      /* set by the loop: abort the check of the file */
+        UnsavedTimes *unsaved;  /* the loop adds to them */
 } HistoryDb;
 
 HistoryDb *history_db_new(const char *path, const char *cluster_id); /* touches no file */

@@ -181,6 +181,12 @@ static uint64_t number_of(const Record *record) {
         return ((const HistoryEntry *) record->object)->number;
 }
 
+static int compare_numbers(const void *a, const void *b) {
+        const uint64_t x = number_of(*(Record *const *) a), y = number_of(*(Record *const *) b);
+
+        return (x > y) - (x < y);
+}
+
 static int insert(HistoryDb *db, const Record *record) {
         const HistoryEntry *entry = record->object;
         int r;
@@ -246,6 +252,9 @@ int entry_table_store(HistoryDb *db, const GPtrArray *records) {
                         g_ptr_array_add(missing, record);
         if (missing->len == 0)
                 return 0;
+        /* Fetched and imported entries come newest first. In that order, SQLite leaves its pages half
+         * empty. */
+        g_ptr_array_sort(missing, compare_numbers);
 
         r = history_db_check_space(db);
         if (r >= 0)

@@ -7,8 +7,11 @@ room_sources = files(
         'queries.c',
         'reader.c',
         'requests.c',
+        'response-query.c',
+        'response-table.c',
         'rows.c',
         'subjects.c',
         'transfer.c',
+        'unsaved-times.c',
         'worker.c',
 )

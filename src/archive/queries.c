@@ -222,10 +222,7 @@ static void on_done(void *userdata, int r) {
         if (r >= 0)
                 call_answer_results(query->call, TAKE_PTR(query->answer));
         else if (r == -ENOENT && query->unknown)
-                call_fail(query->call, CHANGE_NOT_FOUND,
-                                "The history on this node has no check \"%s\". To list its checks, run "
-                                "\"quctl report\".",
-                                query->unknown);
+                call_fail(query->call, CHANGE_NOT_FOUND, UNKNOWN_SUBJECT_FORMAT, query->unknown);
         else if (r == -E2BIG)
                 call_fail(query->call, CHANGE_INVALID,
                                 "The range has more than %d days or hours. Use a shorter range.",
@@ -247,7 +244,7 @@ static char *read_request(Query *query, const HistoryRequest *request) {
                 return error;
         filter = query->filter;
         if (filter->to > 0 && filter->from > filter->to)
-                return g_strdup("The range ends before it begins. Swap \"from\" and \"to\".");
+                return g_strdup(REVERSED_RANGE_TEXT);
         query->zone = zone_from_name(text_is_set(filter->time_zone) ? filter->time_zone : "UTC");
         if (!query->zone)
                 return g_strdup("The time zone is unknown. Use UTC or a name from \"timedatectl "

@@ -2,12 +2,14 @@
 #include "archive/requests.h"
 
 #include "archive/queries.h"
+#include "archive/response-query.h"
 #include "archive/transfer.h"
 
 void archive_request(Archive *archive, const HistoryRequest *request, Call *call) {
         static void (*const verbs[])(Archive *, const HistoryRequest *, Call *) = {
                 [HISTORY_GET_REPORT] = archive_get_report,
                 [HISTORY_LIST_INCIDENTS] = archive_list_incidents,
+                [HISTORY_GET_RESPONSE_TIMES] = archive_get_response_times,
                 [HISTORY_EXPORT] = archive_export,
                 [HISTORY_IMPORT] = archive_import,
                 [HISTORY_REWIND_CLOCK] = archive_rewind,

@@ -6,6 +6,9 @@
 #include "api/history.h"
 #include "archive/database.h"
 
+#define UNKNOWN_SUBJECT_FORMAT                                                                              \
+        "The history on this node has no check \"%s\". To list its checks, run \"quctl report\"."
+
 typedef struct Subject {
         char *check_id;
         char *name;

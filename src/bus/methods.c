@@ -59,6 +59,7 @@ static int call_history(const Request *request, sd_bus_error *reterr) {
         const HistoryRequest arguments = {
                 .verb = verb_find(request->method)->history,
                 .filter = request->dictionary ? request->dictionary->str : "",
+                .check = request->id ?: "",
                 .text = request->text ?: "",
                 .cursor = request->cursor ?: "",
                 .limit = request->limit,
@@ -317,6 +318,7 @@ static const Verb verbs[] = {
         { "Unacknowledge", change_object, .read_change = read_unacknowledge, .type = &check_type },
         { "ListIncidents", call_history, .history = HISTORY_LIST_INCIDENTS },
         { "GetReport", call_history, .history = HISTORY_GET_REPORT },
+        { "GetResponseTimes", call_history, .history = HISTORY_GET_RESPONSE_TIMES },
         { "ExportHistory", call_history, .history = HISTORY_EXPORT },
         { "ImportHistory", call_history, .history = HISTORY_IMPORT },
         { "RewindHistory", call_history, .history = HISTORY_REWIND_CLOCK },

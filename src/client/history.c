@@ -82,3 +82,26 @@ int client_read_incidents(Client *client, const HistoryFilter *filter, GPtrArray
         *ret = g_steal_pointer(&rows);
         return 0;
 }
+
+char *client_response_times_arguments(const char *id_or_name, const ResponseRange *range) {
+        GString *json = g_string_new("{\"id_or_name\":");
+
+        codec_append_text(json, id_or_name);
+        g_string_append(json, ",\"range\":");
+        codec_encode(&response_range_type, range, json);
+        g_string_append_c(json, '}');
+        return g_string_free(json, /* free_segment= */ FALSE);
+}
+
+int client_read_response_times(Client *client, const char *id_or_name, const ResponseRange *range,
+                GPtrArray **ret, ClientError *reterr) {
+        g_autofree char *json = client_response_times_arguments(id_or_name, range);
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        int r;
+
+        r = client_call(client, "GetResponseTimes", json, &answer, reterr);
+        if (r < 0)
+                return r;
+        *ret = answer_take(&answer->response_times, response_time_free_item);
+        return 0;
+}

@@ -15,3 +15,9 @@ int client_read_report(Client *client, const HistoryFilter *filter, GPtrArray **
 /* Of IncidentRow, oldest first: */
 int client_read_incidents(Client *client, const HistoryFilter *filter, GPtrArray **ret,
                 ReportRange *ret_range, ClientError *reterr);
+
+/* GetResponseTimes() has one part. Its arguments for client_ask(), which the caller frees: */
+char *client_response_times_arguments(const char *id_or_name, const ResponseRange *range);
+/* Waits. Of ResponseTime, oldest first. */
+int client_read_response_times(Client *client, const char *id_or_name, const ResponseRange *range,
+                GPtrArray **ret, ClientError *reterr);

@@ -18,6 +18,8 @@ typedef struct Running {
 struct Prober {
         LocalNode *local;
         Measurements *measurements;
+        prober_probed_t probed;
+        void *userdata;
         Network *network;
         ProbeContext *context;
         GHashTable *running;   /* number -> Running */
@@ -45,7 +47,8 @@ static void on_hasten(void *userdata, const char *check_id) {
         local_defer(local);
 }
 
-int prober_new(LocalNode *local, Measurements *measurements, Prober **ret) {
+int prober_new(LocalNode *local, Measurements *measurements, prober_probed_t probed, void *userdata,
+                Prober **ret) {
         _cleanup_(prober_freep) Prober *prober = NULL;
         int r;
 
@@ -55,6 +58,8 @@ int prober_new(LocalNode *local, Measurements *measurements, Prober **ret) {
         prober = g_new0(Prober, 1);
         prober->local = local;
         prober->measurements = measurements;
+        prober->probed = probed;
+        prober->userdata = userdata;
         prober->running = g_hash_table_new_full(g_int64_hash, g_int64_equal, NULL, running_free);
         prober->abstained = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
 
@@ -149,6 +154,7 @@ static void on_probe_done(void *userdata, const Observation *observation) {
 
         running->probe = NULL; /* frees itself after this call */
         measurements_probed(prober->measurements, local->value, observation);
+        prober->probed(prober->userdata, observation);
         log_overload(prober);
         log_abstention(prober, check, observation);
         if (observation->round != 0)

@@ -9,7 +9,11 @@
 
 typedef struct Prober Prober;
 
-int prober_new(LocalNode *local, Measurements *measurements, Prober **ret);
+/* Learns the result of each probe, before the core does. */
+typedef void (*prober_probed_t)(void *userdata, const Observation *observation);
+
+int prober_new(LocalNode *local, Measurements *measurements, prober_probed_t probed, void *userdata,
+                Prober **ret);
 Prober *prober_free(Prober *prober);
 DEFINE_CLEANUP(Prober, prober_free);
 

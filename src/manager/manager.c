@@ -25,6 +25,10 @@
 #include "store/error.h"
 #include "store/nodefile.h"
 
+static void on_probed(void *userdata, const Observation *observation) {
+        archive_probed(((Manager *) userdata)->archive, observation);
+}
+
 /* The transport is not one of the parts: it survives joining another cluster. */
 int manager_start_parts(Manager *m, Store *store, const Durable *durable, char **reterr_text) {
         int r;
@@ -48,7 +52,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot start the thread of the history: %s.", g_strerror(-r));
         m->pages = pages_new(m->archive);
-        r = prober_new(&m->local, m->measurements, &m->prober);
+        r = prober_new(&m->local, m->measurements, on_probed, m, &m->prober);
         if (r >= 0)
                 r = sender_context_new(m->local.network, /* options= */ NULL, &m->senders);
         if (r < 0)

@@ -71,6 +71,7 @@ typedef void (*manager_answer_t)(void *userdata, const ManagerAnswer *answer);
 typedef enum HistoryVerb {
         HISTORY_GET_REPORT,
         HISTORY_LIST_INCIDENTS,
+        HISTORY_GET_RESPONSE_TIMES,
         HISTORY_EXPORT,
         HISTORY_IMPORT,
         HISTORY_REWIND_CLOCK
@@ -79,7 +80,8 @@ typedef enum HistoryVerb {
 /* The arguments of a method of the history. Those that it lacks are "" or 0. */
 typedef struct HistoryRequest {
         HistoryVerb verb;
-        const char *filter; /* JSON */
+        const char *filter; /* or the range, as JSON */
+        const char *check;
         const char *text;
         const char *cursor;
         uint64_t limit;
