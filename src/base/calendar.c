@@ -9,6 +9,7 @@
 
 #include "base/cron.h"
 #include "base/text.h"
+#include "base/zone.h"
 
 #define SECOND ((int64_t) USEC_PER_SEC)
 #define MINUTE ((int64_t) USEC_PER_MINUTE)
@@ -169,18 +170,6 @@ static bool parse_time(Calendar *calendar, const char *text) {
                read_part(calendar, &p, SECONDS, false) && !*p;
 }
 
-/* GLib would also accept any path, and "UTC+2", which POSIX puts two hours behind UTC. */
-static GTimeZone *zone_new(const char *name) {
-        char after_area = name[strspn(name, G_CSET_A_2_Z G_CSET_a_2_z)];
-
-        if (g_ascii_strcasecmp(name, "UTC") == 0)
-                return g_time_zone_new_utc();
-        if (!g_ascii_isupper(*name) || (after_area && after_area != '/') ||
-                        name[strspn(name, G_CSET_A_2_Z G_CSET_a_2_z G_CSET_DIGITS "/_+-")])
-                return NULL;
-        return g_time_zone_new_identifier(name);
-}
-
 /* The words of an expression, with a shorthand or "@SECONDS" written out. */
 static char **split(const char *text) {
         int length = (int) strcspn(text, " ");
@@ -221,7 +210,7 @@ static const char *parse(Calendar *calendar, const char *text) {
                        "crontab(5).";
 
         calendar->names_zone = *word;
-        calendar->zone = zone_new(*word ?: "UTC");
+        calendar->zone = zone_from_name(*word ?: "UTC");
         if (!calendar->zone)
                 return "The time zone of the schedule is unknown. "
                        "Use UTC or a name from \"timedatectl list-timezones\".";
