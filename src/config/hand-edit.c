@@ -185,6 +185,8 @@ static bool parse_text(Judge *judge) {
                 return reject_diagnostic(judge, diagnostic);
         if (!lists_are_present(judge, tree))
                 return false;
+        if (judge->input->warnings)
+                whole_text_warn(tree, judge->input->warnings);
         document_normalize(judge->edited);
         return !judge->input->adopt || adopt_text(judge);
 }

@@ -53,7 +53,7 @@ typedef struct HandEditInput {
          * do not change, and nothing is removed. */
         bool adopt;
         bool replace;             /* config/replace.h */
-        GPtrArray *warnings;      /* adopt: Diagnostics are added; may be NULL */
+        GPtrArray *warnings;      /* Diagnostics are added; may be NULL */
         usec_t now;               /* CLOCK_REALTIME */
         const char *last_text;    /* what this node wrote last; NULL: nothing yet */
         const Document *current;  /* the committed document */

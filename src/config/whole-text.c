@@ -6,6 +6,8 @@
 #include "base/list.h"
 #include "config/replace.h"
 
+#define MISREAD_MAX 20 /* values that are reported for one text */
+
 static bool is_content(const Field *field) {
         return field->type == FIELD_LIST ? field->object != &peer_type : replace_is_setting(field);
 }
@@ -35,6 +37,11 @@ static const Tree *find_lone_key(const Tree *tree) {
         return found;
 }
 
+/* ---- valid YAML that loses a part of an unquoted value ---- */
+
+/* field is NULL for the setting of a preset. */
+typedef bool (*is_misread_t)(const Tree *scalar, const Field *field);
+
 /* Whether the comment is likely to be the rest of the value, as in a password or "Order #1". */
 static bool is_cut_by_comment(const Tree *scalar, const Field *field) {
         static const char *const free_texts[] = { "TEXT", "REGEX", "NAME:VALUE", NULL };
@@ -51,37 +58,53 @@ static bool is_cut_by_comment(const Tree *scalar, const Field *field) {
         return field->flags & (FIELD_SECRET | FIELD_TEXT) || g_strv_contains(free_texts, field->value ?: "");
 }
 
-/* field is NULL for the setting of a preset. Returns the problem, or NULL. */
-static const char *misreading(const Tree *scalar, const Field *field) {
+static bool is_cut_by_anchor(const Tree *scalar, const Field *field) {
         const bool is_text = !field || field->type == FIELD_STRING || field->type == FIELD_STRV;
 
-        if (is_text && scalar->plain && scalar->has_unused_anchor)
-                return "no alias uses this anchor (&name); remove it, or put the value in quotes if the & "
-                       "is "
-                       "part of it";
-        if (is_cut_by_comment(scalar, field))
-                return "the # begins a comment; put the value in quotes if the # is part of it, or else put "
-                       "a "
-                       "space after the #";
-        return NULL;
+        return is_text && scalar->plain && scalar->has_unused_anchor;
 }
 
-/* Finds valid YAML that silently loses a part of an unquoted value. */
-static Diagnostic *find_misread(const Tree *tree, const ObjectType *type, const Field *field) {
-        const char *problem = tree->kind == TREE_SCALAR ? misreading(tree, field) : NULL;
-        Diagnostic *found = NULL;
-
-        if (problem)
-                return diagnostic_new(tree->line, tree->column, /* field= */ NULL, g_strdup(problem));
-        for (unsigned i = 0; !found && tree->kind == TREE_SEQUENCE && i < tree->items->len; i++)
-                found = find_misread(tree->items->pdata[i], type, field);
-        for (size_t i = 0; !found && i < tree_n_pairs(tree); i++) {
+/* Adds the scalars to `found`, each once. */
+static void find_misread(const Tree *tree, const ObjectType *type, const Field *field,
+                is_misread_t is_misread, GPtrArray *found) {
+        if (tree->kind == TREE_SCALAR && is_misread(tree, field) && found->len < MISREAD_MAX &&
+                        !g_ptr_array_find(found, tree, /* index_= */ NULL))
+                g_ptr_array_add(found, (Tree *) tree);
+        for (unsigned i = 0; tree->kind == TREE_SEQUENCE && i < tree->items->len; i++)
+                find_misread(tree->items->pdata[i], type, field, is_misread, found);
+        for (size_t i = 0; i < tree_n_pairs(tree); i++) {
                 const Field *member = type ? object_field(type, tree_key(tree, i)->text) : field;
 
-                found = find_misread(tree_value(tree, i), member ? member->object : NULL, member);
+                find_misread(tree_value(tree, i), member ? member->object : NULL, member, is_misread, found);
         }
-        return found;
 }
+
+static Diagnostic *find_false_anchor(const Tree *tree) {
+        g_autoptr(GPtrArray) found = g_ptr_array_new();
+        const Tree *first;
+
+        find_misread(tree, &document_type, /* field= */ NULL, is_cut_by_anchor, found);
+        if (found->len == 0)
+                return NULL;
+        first = found->pdata[0];
+        return diagnostic_new(first->line, first->column, /* field= */ NULL,
+                        g_strdup("no alias uses this anchor (&name); remove it, or put the value in "
+                                 "quotes if the & is part of it"));
+}
+
+void whole_text_warn(const Tree *tree, GPtrArray *warnings) {
+        g_autoptr(GPtrArray) found = g_ptr_array_new();
+
+        find_misread(tree, &document_type, /* field= */ NULL, is_cut_by_comment, found);
+        FOREACH (const Tree, scalar, found)
+                g_ptr_array_add(warnings,
+                                diagnostic_new(scalar->line, scalar->column, /* field= */ NULL,
+                                                g_strdup("the value ends before the #, which begins a "
+                                                         "comment; put the value in quotes if the # is "
+                                                         "part of it, or else put a space after the #")));
+}
+
+/* ---- parsing ---- */
 
 /* As in Docker Compose, such keys only hold anchors. */
 static void drop_extensions(Tree *tree) {
@@ -134,7 +157,7 @@ int whole_text_parse(const char *text, size_t size, Tree **ret, Diagnostic **ret
                 return r;
 
         drop_extensions(tree);
-        problem = find_problem(tree) ?: find_misread(tree, &document_type, /* field= */ NULL);
+        problem = find_problem(tree) ?: find_false_anchor(tree);
         if (problem) {
                 *reterr = problem;
                 return -EBADMSG;

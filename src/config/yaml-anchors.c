@@ -26,7 +26,8 @@ void anchors_define(Anchors *anchors, const char *name, Tree *tree) {
         (void) g_hash_table_replace(anchors->by_name, g_strdup(name), share(tree));
 }
 
-/* Stops at a limit, so all aliases of a file together cost no more time than the limits allow. */
+/* Adds the nodes and bytes of the tree to the totals of the file. Returns the problem as soon as a total
+ * exceeds its limit, so nested aliases cannot make the counting slow. */
 static const char *count_copy(Anchors *anchors, const Tree *tree, unsigned depth) {
         anchors->n_nodes++;
         anchors->n_bytes += strlen(tree->text);
@@ -51,9 +52,8 @@ const char *anchors_resolve(Anchors *anchors, const char *name, unsigned depth, 
         const char *problem;
 
         if (!tree)
-                return "the alias (*name) has no anchor (&name) above it in this file; if the value is "
-                       "text, "
-                       "put it in quotes";
+                return "the alias (*name) has no anchor (&name) above it in this file; "
+                       "if the value is text, put it in quotes";
         problem = count_copy(anchors, tree, depth);
         if (problem)
                 return problem;

@@ -166,6 +166,17 @@ static ExitStatus add_document(ConfigFiles *files, const File *file, const Docum
 
 /* ---- reading ---- */
 
+static void warn_of_comments(const Tree *tree, const char *label) {
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+
+        whole_text_warn(tree, warnings);
+        FOREACH (const Diagnostic, warning, warnings) {
+                g_autofree char *text = diagnostic_to_string(warning, label);
+
+                warn("%s", text);
+        }
+}
+
 static ExitStatus add_file(ConfigFiles *files, Context *context, const char *path) {
         _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
         _cleanup_(document_freep) Document *document = NULL;
@@ -178,8 +189,10 @@ static ExitStatus add_file(ConfigFiles *files, Context *context, const char *pat
         file->directory = g_path_get_dirname(path);
         g_ptr_array_add(files->files, file);
         status = read_text(files, context, path, file->label, &text);
-        if (status == STATUS_DONE && whole_text_parse(text, strlen(text), &file->tree, &diagnostic) >= 0)
+        if (status == STATUS_DONE && whole_text_parse(text, strlen(text), &file->tree, &diagnostic) >= 0) {
+                warn_of_comments(file->tree, file->label);
                 status = include_files(files, context, file, file->tree);
+        }
         if (status != STATUS_DONE)
                 return status;
 

@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/names.h"
+#include "config/diagnostic.h"
 #include "effects/document-texts.h"
 #include "loop/journal.h"
 #include "node/identity-files.h"
@@ -100,8 +101,14 @@ void document_file_edited(DocumentFile *file, const CoreEffect *effect) {
         file->edit = 0;
         if (effect->result->outcome != CHANGE_DONE)
                 reject(file, effect->result);
-        FOREACH (const Diagnostic, warning, effect->result->warnings)
-                journal_event(EVENT_WARNING, NULL, "manual-edit: %s: %s.", file->path, warning->text);
+        FOREACH (const Diagnostic, warning, effect->result->warnings) {
+                const Diagnostic located = {
+                        .line = warning->line, .column = warning->column, .text = warning->text
+                };
+                g_autofree char *text = diagnostic_to_string(&located, file->path);
+
+                journal_event(EVENT_WARNING, NULL, "manual-edit: %s.", text);
+        }
         write_file(file);
 }
 

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "base/list.h"
 #include "config/hand-edit.h"
 #include "config/portable.h"
 #include "config/validate.h"
@@ -21,16 +22,22 @@ static char *next_id(void *userdata) {
         return g_strdup_printf("id-%u", ++*(unsigned *) userdata);
 }
 
-/* The resulting configuration, or the error. */
-static char *apply(const char *text, bool *ret_accepted) {
+static HandEdit *judge(const char *text, GPtrArray *warnings) {
         const HandEditInput input = { .text = text,
                 .size = strlen(text),
                 .asked = true,
                 .replace = true,
+                .warnings = warnings,
                 .current = &(Document){},
                 .next_id = next_id,
                 .userdata = &(unsigned){ 0 } };
-        _cleanup_(hand_edit_freep) HandEdit *edit = hand_edit_judge(&input);
+
+        return hand_edit_judge(&input);
+}
+
+/* The resulting configuration, or the error. */
+static char *apply(const char *text, bool *ret_accepted) {
+        _cleanup_(hand_edit_freep) HandEdit *edit = judge(text, /* warnings= */ NULL);
 
         *ret_accepted = edit->merged;
         return edit->merged ? yaml_emit(&document_type, edit->merged, NULL, 0) : g_strdup(edit->reason);
@@ -90,8 +97,8 @@ static void test_missing_quotes(void) {
         static const char *const values[] = { "[2001:db8::1]:22", "2001:db8::", "{{.Check.Name}}",
                 "{{.Verb}} hunter", "{\"a\": \"hunter\"}", "{hunter}", "[hunter]", "[hunter", "!hunter",
                 "*hunter", "*/5 * * * *", "&hunter", "&hunter 2", "&hunter;", "@hunter", "%hunter",
-                "`hunter", "|hunter", ">hunter", "- hunter", "hunter: 2", "#hunter", "hunter #2", "'hunter",
-                "'it's hunter'", "\"hunter\"2", "\"\\d+ hunter\"" };
+                "`hunter", "|hunter", ">hunter", "- hunter", "hunter: 2", "'hunter", "'it's hunter'",
+                "\"hunter\"2", "\"\\d+ hunter\"" };
 
         for (size_t i = 0; i < G_N_ELEMENTS(values); i++) {
                 g_autofree char *secret = g_strconcat(HTTP "password: ", values[i], "\n  user: a\n", NULL);
@@ -100,10 +107,34 @@ static void test_missing_quotes(void) {
                 assert_error(secret, "quote");
                 assert_error(text, "quote");
         }
-        assert_error(SLACK "channel: #hunter", "line 5:11: the # begins a comment");
-        assert_error("checks:\n- name: web #2", "quote");
-        assert_same("checks:\n- name: a #shop\n  type: http\n  target: http://a/ #1\n  tags: #[x]", HTTP);
         assert_error(HTTP "json:\n  - status: hunter", "quote");
+}
+
+/* The releases accept these texts, so they still apply. */
+static void test_comments(void) {
+        static const struct {
+                const char *typed, *plain;
+                unsigned line; /* of the warning; 0: none */
+        } cases[] = {
+                { HTTP "user: a\n  password: hunter #2", HTTP "user: a\n  password: hunter", 6 },
+                { HTTP "body_match: #hunter", HTTP, 5 },
+                { SLACK "channel: #hunter", SLACK "channel:", 5 },
+                { "checks:\n- name: a #2\n  type: http\n  target: http://a/", HTTP, 2 },
+                { "checks:\n- name: a #shop\n  type: http\n  target: http://a/ #1\n  tags: #[x]", HTTP, 0 },
+                { HTTP "body_match: &a a #1\n  data: *a", HTTP "body_match: a\n  data: a", 5 },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+
+                (void) hand_edit_free(judge(cases[i].typed, warnings));
+                assert_same(cases[i].typed, cases[i].plain);
+                g_assert_cmpuint(warnings->len, ==, cases[i].line > 0);
+                FOREACH (const Diagnostic, warning, warnings) {
+                        g_assert_cmpuint(warning->line, ==, cases[i].line);
+                        g_assert_nonnull(strstr(warning->text, "quotes"));
+                }
+        }
 }
 
 static void test_mistakes(void) {
@@ -229,6 +260,7 @@ int main(int argc, char **argv) {
         g_test_set_nonfatal_assertions();
         g_test_add_func("/input/other-forms", test_other_forms);
         g_test_add_func("/input/missing-quotes", test_missing_quotes);
+        g_test_add_func("/input/comments", test_comments);
         g_test_add_func("/input/mistakes", test_mistakes);
         g_test_add_func("/input/unusable", test_unusable);
         g_test_add_func("/input/anchors", test_anchors);
