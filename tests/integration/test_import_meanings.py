@@ -60,6 +60,7 @@ GATUS = [
     (HTTP, ["[BODY] == any(ok, up)"], {"body_regex": r"\A\s*(?:ok|up)\s*\z"}, None),
     (HTTP, ["has([BODY].id) == true", "len([BODY].a) >= 2", "[BODY][0].b == any(x, y)", "[BODY].c == d e"],
      {"json": ["id != null", "len(a) >= 2", r"[0].b matches \A(?:x|y)\z", "c == d e"]}, None),
+    (HTTP, ["[BODY] != pat(*a or b=1*)"], {"conditions": ['body !contains "a or b=1"']}, None),
     (HTTP, ["[BODY].state != down"], {"json": ["state != down"]}, "missing"),
     (HTTP, ["[BODY].a == [BODY].b"], {"json": None}, "not carried over"),
     (HTTP, ["[CERTIFICATE_EXPIRATION] > 48h"], {"conditions": ["expiry > 48h"]}, None),
@@ -112,6 +113,35 @@ def test_gatus_directory():
         expect(done, {"slack (db)": ({"url": "https://a.test/2"}, None)}, "alerts")
         (place / "e.yaml").write_text("alerting: {slack: {webhook-url: hunter}}")
         assert "e.yaml sets alerting.slack.webhook-url again" in run("gatus", place).stderr
+
+
+def test_gatus_alerts():
+    default = {"description": "call {{ops", "minimum-reminder-interval": "90m"}
+    own = {"plain": {}, "own": {"description": "disk"}, "same": {"description": "disk"},
+           "unset": {"description": "${QUPTIME_UNSET}"}, "sms": {"type": "twilio", "description": "a\nb"},
+           **{f"e{i}": {"description": f"text {i}"} for i in range(498)}}
+    with folder({"config.yaml": yaml.safe_dump({
+        "alerting": {"slack": {"webhook-url": "https://a.test/", "default-alert": default},
+                     "twilio": {"sid": "AC" + "0" * 32, "token": "hunter", "from": "+1", "to": "+2"},
+                     "signal": {"api-url": "http://a.test/v2/send", "number": "+1", "recipients": ["+2", "+3"]}},
+        "endpoints": [{**TCP, "name": name, "alerts": [{"type": "slack", **alert}]} for name, alert in own.items()],
+    })}) as place:
+        done = run("gatus", place)
+    expect(done, {
+        "plain": ({"alert_ids": ["slack"]}, None),
+        "own": ({"alert_ids": ["slack (own)"]}, None),
+        "same": ({"alert_ids": ["slack (own)"]}, None),
+        "unset": ({"type": "tcp"}, "description of an alert"),
+        "e496": ({"alert_ids": ["slack (e496)"]}, None),
+        "e497": ({"alert_ids": ["slack"]}, "500 alerts"),
+    })
+    chat = "{{if gt .Count 1}}{{.Summary}}{{else}}{{.Sign}}{{.Message}}{{end}}\n"
+    expect(done, {
+        "slack": ({"body_template": chat + 'call {{"{{"}}ops', "remind": ["90m"]}, None),
+        "slack (own)": ({"body_template": chat + "disk", "remind": ["90m"], "url": "https://a.test/"}, None),
+        "twilio (sms)": ({"subject_template": "{{.Summary}} - a b"}, None),
+        "signal": ({"server": "http://a.test", "to": ["+2", "+3"]}, None),
+    }, "alerts")
 
 
 def test_errors_name_the_cause():
@@ -179,6 +209,7 @@ def test_blackbox():
 KUMA_2 = """
 ALTER TABLE monitor ADD json_path_operator; ALTER TABLE monitor ADD invert_keyword; ALTER TABLE monitor ADD body;
 ALTER TABLE monitor ADD smtp_security; ALTER TABLE monitor ADD proxy_id; ALTER TABLE monitor ADD retry_interval;
+ALTER TABLE monitor ADD resend_interval DEFAULT 0; ALTER TABLE monitor ADD domain_expiry_notification DEFAULT 0;
 CREATE TABLE proxy (id, protocol, host, port, auth, username, password, active);
 INSERT INTO proxy VALUES (1, 'http', 'p.test', 3128, 1, 'u', 'hunter@', 1);
 INSERT INTO monitor (name, type, url, json_path, json_path_operator, expected_value) VALUES
@@ -191,6 +222,16 @@ INSERT INTO monitor (name, type, hostname, dns_resolve_type, dns_resolve_server,
   ('mx', 'dns', 'a.test', 'MX', 'ns1.test, ::1', '[{"variable":"record","operator":"ends_with","value":"b.test"}]');
 INSERT INTO monitor (name, type, hostname, port, smtp_security) VALUES ('mail', 'smtp', 'a.test', 25, 'starttls');
 INSERT INTO monitor (name, type, maxretries, retry_interval) VALUES ('job', 'push', 3, 20);
+INSERT INTO monitor (name, type, url, json_path, expected_value, upside_down) VALUES
+  ('inverted filter', 'json-query', 'http://a.test', 'items[id=1].state', 'down', 1);
+INSERT INTO monitor (id, name, type, hostname, resend_interval, domain_expiry_notification) VALUES
+  (50, 'nas', 'ping', 'nas.lan', 10, 1), (51, 'router', 'ping', '192.0.2.1', 0, 1),
+  (52, 'mx 2', 'smtp', 'a.test', 0, 1);
+INSERT INTO monitor_notification VALUES (2, 50, 2);
+INSERT INTO notification (name, active, config) VALUES
+  ('pager', 1, '{"type":"Opsgenie","opsgenieApiKey":"hunter","opsgenieRegion":"eu"}'),
+  ('home', 1, '{"type":"HomeAssistant","homeAssistantUrl":"http://a.test/","longLivedAccessToken":"hunter"}'),
+  ('topic', 1, '{"type":"ntfy","ntfytopic":"a","ntfyAuthenticationMethod":"usernamePassword"}');
 INSERT INTO maintenance VALUES
   (3, 'steps', 1, 'cron', NULL, NULL, '*/30 2 * * *', 'UTC', 600),
   (4, 'month', 1, 'recurring-day-of-month', NULL, NULL, '5 2 L * *', 'UTC', 600),
@@ -214,7 +255,14 @@ def test_kuma_2():
         "mx": ({"dns_answers": ["* *b.test"], "resolvers": ["ns1.test:53", "[::1]:53"]}, None),
         "mail": ({"type": "tls", "starttls": "smtp"}, None),
         "job": ({"grace": "1m"}, "quctl beat"),
+        "inverted filter": (None, "upside down"),
+        "nas": ({"alert_ids": ["phone (every 10m)"]}, None),
+        "router": ({"type": "icmp"}, None),
+        "mx 2": ({"target": "a.test:25"}, "type domain"),
     })
+    expect(done, {"phone (every 10m)": ({"remind": ["10m"]}, None), "topic": (None, "access token"),
+                  "pager": ({"priority": "P3", "server": "https://api.eu.opsgenie.com"}, None),
+                  "home": ({"server": "http://a.test", "service": "notify"}, None)}, "alerts")
     expect(done, {"steps": ({"schedule": "*/30 2 * * * UTC"}, None), "month": ({"schedule": "*-*~01 2:05 UTC"}, None),
                   "past": (None, "has ended")}, "maintenance")
 

@@ -48,7 +48,8 @@ def regex_of(text: str) -> str:
 
 def comparison(subject: str, operator: str, value: str) -> str:
     """An entry of conditions or json. A value in quotes equals only a string, so numbers stay bare."""
-    if re.fullmatch(r"[^\s\"'](.*\S)?", value) and value.isprintable():
+    if re.fullmatch(r"[^\s\"'](.*\S)?", value) and value.isprintable() and \
+            not re.search(r" (&&|\|\||and|or) ", value):
         return f"{subject} {operator} {value}"
     return f"{subject} {operator} {json.dumps(value, ensure_ascii=False)}"
 

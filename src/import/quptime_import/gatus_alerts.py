@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The providers of Gatus. Each set of overrides that an endpoint uses becomes an alert of its own."""
+"""The providers of Gatus. Each override, description and reminder that an endpoint uses needs an alert of its own."""
 
 import json
 from typing import Any
 
-from .fields import Entry, mapped
+from .fields import Entry, duration, mapped
 from .result import Result
 from .source import Skip, Source
 
@@ -12,18 +12,25 @@ PROVIDERS = {
     "email": ("smtp", "smtp_host=host smtp_port=port smtp_user=username smtp_password=password smtp_from=from "
                       "smtp_to=to"),
     "gotify": ("gotify", "server=server-url token=token priority=priority"),
+    "incident-io": ("incidentio", "url=url token=auth-token"),
     "matrix": ("matrix", "server=server-url token=access-token room=internal-room-id"),
     "ntfy": ("ntfy", "server=url topic=topic token=token priority=priority"),
     "opsgenie": ("opsgenie", "key=api-key priority=priority"),
     "pagerduty": ("pagerduty", "key=integration-key"),
     "pushover": ("pushover", "token=application-token user=user-key priority=priority"),
+    "signal": ("signal", "server=api-url from=number"),
     "teams-workflows": ("teams", "url=webhook-url"),
     "telegram": ("telegram", "token=token to=id topic=topic-id server=api-url"),
     "twilio": ("twilio", "account=sid token=token from=from to=to"),
+    "vonage": ("vonage", "key=api-key secret=api-secret from=from"),
     **{name: (name, "url=webhook-url") for name in ("discord", "googlechat", "slack")},
     **{name: (name, "url=webhook-url channel=channel") for name in ("mattermost", "rocketchat")},
 }
-HANDLED = "type enabled failure-threshold success-threshold send-on-resolved provider-override"  # of an alert
+HANDLED = ("type enabled failure-threshold success-threshold send-on-resolved provider-override description "
+           "minimum-reminder-interval")  # of an alert
+# The types whose messages have no title, and those whose messages have only a title.
+CHATS = "discord googlechat matrix mattermost rocketchat signal slack telegram".split()
+SMS = "twilio vonage".split()
 
 
 def convert_provider(provider: str, source: Source) -> Entry:
@@ -36,7 +43,36 @@ def convert_provider(provider: str, source: Source) -> Entry:
                      smtp_user=alert["smtp_password"] and (alert["smtp_user"] or alert["smtp_from"]))
     elif provider == "matrix":
         alert["server"] = alert["server"] or "https://matrix-client.matrix.org"
+    elif provider == "signal":
+        alert.update(server=alert["server"].removesuffix("/v2/send"), to=source.texts("recipients"))
+    elif provider == "vonage":
+        alert["to"] = [number.removeprefix("+") for number in source.texts("to")]
     return alert
+
+
+def templates(kind: str, description: str) -> Entry:
+    """The default text with the description after it. In a message about several checks, each has a line."""
+    text = description.replace("{{", '{{"{{"}}')
+    if kind in SMS:
+        return {"subject_template": text and "{{.Summary}} - " + " ".join(text.split())}
+    default = "{{.Sign}}{{.Message}}" if kind in CHATS else "{{.Text}}"
+    return {"body_template": text and "{{if gt .Count 1}}{{.Summary}}{{else}}" + default + "{{end}}\n" + text}
+
+
+def message_fields(result: Result, kind: str, alert: Source) -> Entry:
+    reminder = alert.seconds("minimum-reminder-interval")
+    try:
+        description = alert.text("description").strip()
+    except Skip as why:  # not worth the check
+        result.note(f"the description of an alert is not carried over: {why}")
+        description = ""
+    return {**templates(kind, description), "remind": reminder and [duration(reminder)]}
+
+
+def flat(value: Any) -> list[str]:
+    """The texts in a value, without descending: aliases can nest it without end."""
+    parts = value if isinstance(value, list) else value.values() if isinstance(value, dict) else [value]
+    return [part for part in parts if isinstance(part, str)]
 
 
 class Alerts:
@@ -48,13 +84,15 @@ class Alerts:
             self.name_of(provider, provider, {})
 
     def name_of(self, provider: str, wanted: str, overrides: dict[str, Any]) -> str | None:
-        key = json.dumps([provider, {name: value for name, value in overrides.items() if isinstance(value, str)}])
+        key = json.dumps([provider, {name: flat(value) for name, value in overrides.items()}])
         if key not in self.names:
             self.names[key] = None
             with self.result.converting(wanted):
                 source = Source({**Source(self.providers[provider]).values, **overrides}, "overrides")
-                source.section("default-alert").ignore(HANDLED)
-                self.names[key] = self.result.add_alert(wanted, convert_provider(provider, source))
+                alert, default = convert_provider(provider, source), source.section("default-alert")
+                alert.update(message_fields(self.result, alert["type"], default))
+                self.names[key] = self.result.add_alert(wanted, alert)
+                default.ignore(HANDLED)
                 self.result.note_rest(source)
         return self.names[key]
 
@@ -74,7 +112,9 @@ class Alerts:
             of_group = Source(overrides[0], "group").values if overrides else {}
             of_alert = Source(alert.mapping("provider-override")).values
             suffix = f" ({name})" if of_alert else f" ({group})" if of_group else ""
-            names.append(self.name_of(provider, provider + suffix, {**of_group, **of_alert}))
+            base = self.name_of(provider, provider + suffix, {**of_group, **of_alert})
+            names.append(base and self.result.alert_variant(
+                base, name, message_fields(self.result, PROVIDERS[provider][0], alert)))
             self.note_losses(alert, own)
         return list(dict.fromkeys(names))
 

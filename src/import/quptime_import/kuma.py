@@ -20,6 +20,9 @@ ALERTS = {
     "discord": ("discord", "url=discordWebhookUrl"),
     "GoogleChat": ("googlechat", "url=googleChatWebhookURL"),
     "gotify": ("gotify", "server=gotifyserverurl token=gotifyapplicationToken priority=gotifyPriority"),
+    "GrafanaOncall": ("grafana-oncall", "url=GrafanaOncallURL"),
+    "HomeAssistant": ("homeassistant", "server=homeAssistantUrl token=longLivedAccessToken "
+                                       "service=notificationService"),
     "matrix": ("matrix", "server=homeserverUrl token=accessToken room=internalRoomId"),
     "mattermost": ("mattermost", "url=mattermostWebhookUrl channel=mattermostchannel"),
     "ntfy": ("ntfy", "server=ntfyserverurl topic=ntfytopic token=ntfyaccesstoken priority=ntfyPriority"),
@@ -27,12 +30,35 @@ ALERTS = {
     "PagerDuty": ("pagerduty", "key=pagerdutyIntegrationKey severity=pagerdutyPriority"),
     "pushover": ("pushover", "token=pushoverapptoken user=pushoveruserkey priority=pushoverpriority"),
     "rocket.chat": ("rocketchat", "url=rocketwebhookURL channel=rocketchannel"),
+    "SevenIO": ("seven", "key=sevenioApiKey from=sevenioSender to=sevenioReceiver"),
+    "signal": ("signal", "server=signalURL from=signalNumber to=signalRecipients"),
     "slack": ("slack", "url=slackwebhookURL"),
     "teams": ("teams", "url=webhookUrl"),
     "telegram": ("telegram", "token=telegramBotToken to=telegramChatID topic=telegramMessageThreadID"),
     "twilio": ("twilio", "account=twilioAccountSID token=twilioAuthToken from=twilioFromNumber to=twilioToNumber"),
     "webhook": ("webhook", "url=webhookURL"),
 }
+TELEGRAM = "https://api.telegram.org"
+
+
+def derived_fields(alert: Entry, source: Source) -> Entry:
+    match alert["type"]:
+        case "opsgenie":
+            return {"server": source.text("opsgenieRegion") == "eu" and "https://api.eu.opsgenie.com",
+                    "priority": "P" + source.text("opsgeniePriority", "3")}
+        case "homeassistant":
+            return {"service": alert["service"] or "notify"}
+        case "signal":
+            return {"server": alert["server"].removesuffix("/v2/send")}
+        case "ntfy":
+            if source.text("ntfyAuthenticationMethod") == "usernamePassword":
+                raise Skip("ntfy with a password is not supported; use an access token")
+            return {"priority": source.text("ntfyPriorityDown", alert["priority"])}
+        case "telegram" if source.text("telegramServerUrl", TELEGRAM).rstrip("/") != TELEGRAM:
+            raise Skip("another server than that of Telegram is not supported")
+        case "twilio" if "twilioApiKey" in source:
+            raise Skip("an API key of Twilio is not supported; use the token of the account")
+    return {}
 
 
 def convert_alert(result: Result, row: Row) -> Entry:
@@ -50,10 +76,10 @@ def convert_alert(result: Result, row: Row) -> Entry:
         alert["smtp_starttls"] = not source.flag("smtpIgnoreSTARTTLS")
         if alert["smtp_port"] == "465":
             source.ignore("smtpSecure")
-    elif kind == "opsgenie" and source.text("opsgenieRegion") == "eu":
-        alert["server"] = "https://api.eu.opsgenie.com"
     elif kind == "webhook":
         result.note("the webhook gets other JSON than from Kuma: see quptime-channels(7)")
+    else:
+        alert.update(derived_fields(alert, source))
     result.note_rest(source)
     return alert
 
@@ -100,12 +126,23 @@ def family_of(monitor: Row, monitors: dict[int, Row]) -> list[Row]:
     return list(family.values())
 
 
-def from_family(family: list[Row], alerts: dict[str, str]) -> Entry:
+def alerts_of(result: Result, monitor: Row, alerts: dict[str, str]) -> list[str | None]:
+    """Kuma repeats its notifications after resend_interval failed probes. None: the alert was skipped."""
+    names = [alerts.get(key) for key in monitor["notifications"]]
+    settings = Source(monitor)
+    seconds = settings.number("resend_interval") * settings.number("interval", 60)
+    if seconds <= 0:
+        return names
+    every = duration(seconds)
+    return [name and result.alert_variant(name, f"every {every}", {"remind": [every]}) for name in names]
+
+
+def from_family(result: Result, family: list[Row], alerts: dict[str, str]) -> Entry:
     """Groups become tags, and their notifications apply to their members."""
     tags = [own["name"] + (f":{own['value']}" if own.get("value") else "") for own in family[0].get("tags") or []]
     tags += [group["name"] for group in family[1:] if group.get("name")]
     return {"tags": list(dict.fromkeys(map(tag, tags))),
-            "alert_ids": list(dict.fromkeys(alerts.get(key) for member in family for key in member["notifications"])),
+            "alert_ids": list(dict.fromkeys(name for member in family for name in alerts_of(result, member, alerts))),
             "disabled": not all(member.get("active", True) for member in family)}
 
 
@@ -124,7 +161,8 @@ def convert(result: Result, path: pathlib.Path) -> None:
                 continue
             family = family_of(row, monitors)
             check, interval, timeout = kuma_checks.convert(result, row, proxies)
-            name = result.add_check(row.get("name") or "", {**check, **from_family(family, alerts)}, interval, timeout)
+            check.update(from_family(result, family, alerts))
+            name = result.add_check(row.get("name") or "", check, interval, timeout)
             for member in family:
                 checks_below[member["id"]].append(name)
     for window in data.windows or []:

@@ -17,6 +17,7 @@ CONTENT_TYPES = {"json": "application/json", "form": "application/x-www-form-url
                  "xml": "text/xml; charset=utf-8"}
 ACCEPT = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"  # Kuma asks as a browser does
 STARTTLS_PORTS = {"143": "imap", "25": "smtp", "587": "smtp"}
+PRIVATE_SUFFIXES = "arpa corp home internal lan local localdomain localhost".split()
 # The part of a record that Kuma compares, and how it compares.
 DNS_PARTS = {"MX": "* {}", "SRV": "* {}", "CAA": "* issue {}", "SOA": "{} *", "TXT": '"{}"'}
 DNS_OPERATORS = {"equals": "{}", "contains": "*{}*", "starts_with": "{}*", "ends_with": "*{}"}
@@ -28,6 +29,13 @@ def proxy_url(proxy: Row | None) -> str:
     login = ":".join(urllib.parse.quote(proxy.get(key) or "", safe="") for key in ("username", "password"))
     scheme = {"socks": "socks5h"}.get(proxy["protocol"], proxy["protocol"])
     return f"{scheme}://{login + '@' if proxy.get('auth') else ''}{address(proxy['host'], proxy['port'])}"
+
+
+def lose_condition(result: Result, monitor: Source, text: str) -> None:
+    """An inverted check without its condition would be down while the monitor is up."""
+    if Source(monitor.values).flag("upside_down"):
+        raise Skip(f"{text}, and upside down mode depends on that")
+    result.note(text)
 
 
 def expect_keyword(check: Entry, monitor: Source) -> None:
@@ -48,7 +56,7 @@ def expect_query(result: Result, check: Entry, monitor: Source) -> None:
     elif parts:
         check["json"] = [json_comparison(f"len({parts[2]})" if parts[1] else parts[2], operator, value)]
     else:
-        result.note("the JSON query is not carried over")
+        lose_condition(result, monitor, "the JSON query is not carried over")
 
 
 def log_in(result: Result, monitor: Source, row: Row) -> Entry:
@@ -98,7 +106,8 @@ def websocket(result: Result, monitor: Source, row: Row) -> Entry:
 
 
 def port(kind: str, monitor: Source) -> Entry:
-    number, security = monitor.required("port"), monitor.text("smtp_security")
+    number = monitor.text("port", "25") if kind == "smtp" else monitor.required("port")
+    security = monitor.text("smtp_security")
     target = address(monitor.required("hostname").strip(), number)
     if monitor.text("expected_tls_alert", "none") != "none":
         raise Skip("expecting a TLS alert is not supported")
@@ -120,7 +129,7 @@ def dns(result: Result, monitor: Source) -> Entry:
         pattern = DNS_OPERATORS[conditions[0]["operator"]].format(dns_text(str(conditions[0]["value"])))
         check["dns_answers"] = [DNS_PARTS.get(record, "{}").format(pattern)]
     elif conditions:
-        result.note("the conditions on the records are not carried over")
+        lose_condition(result, monitor, "the conditions on the records are not carried over")
     return check
 
 
@@ -149,12 +158,22 @@ def convert_kind(result: Result, kind: str, monitor: Source, row: Row) -> Entry:
     raise Skip(f"the type {kind} is not supported")
 
 
+def has_public_name(check: Entry) -> bool:
+    """Otherwise Kuma watches no registration, although each new monitor asks for that."""
+    target = check.get("target", "")
+    host = urllib.parse.urlsplit(target if "://" in target else f"//{target}").hostname or ""
+    suffix = re.search(r"\.([^\W\d][\w-]*)\.?$", host)
+    return bool(suffix and suffix[1] not in PRIVATE_SUFFIXES)
+
+
 def convert(result: Result, row: Row, proxies: dict[int, Row]) -> tuple[Entry, float, float]:
     """Returns the check, its interval and its timeout. A row has defaults for the columns of all types."""
     monitor = Source(row)
     kind = monitor.required("type")
     check: Entry = {**convert_kind(result, kind, monitor, row), "invert": monitor.flag("upside_down")}
-    lost = ["resend_interval", "description", "domain_expiry_notification"]
+    lost = ["description"]
+    if monitor.flag("domain_expiry_notification") and has_public_name(check):
+        result.note("domain_expiry_notification is not carried over; add a check of the type domain")
     if check["type"] == "beat" and check["invert"]:
         raise Skip("upside down mode is not supported for push monitors")
     if check["type"] != "beat":

@@ -19,11 +19,12 @@ from .source import Skip, Source, as_text, parse_duration
 NAME_MAX_BYTES = 128
 ENTRIES_MAX = {"checks": 20000, "alerts": 1000, "maintenance": 128}
 WINDOW_CHECKS_MAX = 64
+VARIANTS_MAX = 500  # leaves room for the other alerts
 TIMEOUT_DEFAULT = 10
 
 REDIRECTS = {301, 302, 303, 307, 308}
 SECRETS = {"checks": "password bearer secret_headers secret_data client_key token".split(),
-           "alerts": "smtp_password url token key user topic authorization".split()}
+           "alerts": "smtp_password url token key user topic authorization secret".split()}
 MALFORMED = (AttributeError, KeyError, IndexError, TypeError, ValueError, OverflowError)
 WHOLE_FILE = "the file"
 
@@ -34,6 +35,8 @@ class Result:
         self.lists: dict[str, list[Entry]] = {kind: [] for kind in ENTRIES_MAX}
         self.resolvers: list[str] = []
         self.names: dict[str, dict[str, int]] = {kind: {} for kind in ENTRIES_MAX}  # name -> its last suffix
+        self.alerts: dict[str, Entry] = {}  # by name
+        self.variants: dict[tuple[str, str], str] = {}  # an alert and other values for its fields -> name
         self.notes: dict[str, dict[str, None]] = {}  # text -> subjects
         self.subject = WHOLE_FILE
 
@@ -132,7 +135,23 @@ class Result:
             alert["smtp_to"] = [to for to in recipients if "@" in to]
             if alert["smtp_to"] != recipients:
                 self.note("an invalid recipient was removed")
-        return self.add("alerts", name, alert)
+        name = self.add("alerts", name, alert)
+        self.alerts[name] = alert
+        return name
+
+    def alert_variant(self, name: str, suffix: str, fields: Entry) -> str:
+        """The other monitors keep some settings of an alert with each check. Returns an alert that has them."""
+        key = name, json.dumps(fields)
+        if all((self.alerts[name].get(field) or None) == (value or None) for field, value in fields.items()):
+            return name
+        if key not in self.variants and len(self.variants) >= VARIANTS_MAX:
+            self.note(f"its own text or reminders are not carried over, because {VARIANTS_MAX} alerts have been "
+                      "added for those of other checks")
+            return name
+        if key not in self.variants:
+            with self.converting(name):
+                self.variants[key] = self.add("alerts", f"{name} ({suffix})", {**self.alerts[name], **fields})
+        return self.variants.get(key, name)
 
     def add_window(self, name: str, times: Entry, checks: list[str]) -> None:
         if not checks:
