@@ -122,7 +122,7 @@ ObservationResult expectations_judge_body(const Check *check, const GString *bod
                                               : json_compare(check->json_comparisons, body->str, body->len,
                                                                 may_quote(check), limit, ret_detail);
         if (r == 0)
-                return OBSERVATION_FAILED;
+                return json_is_too_deep(body->str, body->len) ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED;
         if (r < 0 || is_costly)
                 return search_is_too_costly(ret_detail);
         if (is_open)

@@ -14,6 +14,7 @@ bool expectations_only_search(const Check *check); /* of the body, they expect o
 /* These write *ret_detail unless the result is OBSERVATION_OK. The caller frees it. */
 ObservationResult expectations_judge_headers(
                 const Check *check, const HttpHead *head, const SearchLimit *limit, char **ret_detail);
-/* is_cut: the body goes on after these bytes. If the rest could change the result, the node abstains. */
+/* is_cut: `body` is only the beginning of the response body. The result is then OBSERVATION_ABSTAINED if
+ * it depends on the unread part. */
 ObservationResult expectations_judge_body(const Check *check, const GString *body, bool is_cut,
                 const SearchLimit *limit, char **ret_detail);

@@ -68,12 +68,18 @@ static const char *iconv_name(const char *label) {
                 const char *labels;
                 const char *name;
         } aliases[] = {
-                { " utf-8 utf8 ", NULL },
-                { " iso-8859-1 iso8859-1 iso88591 iso_8859-1 latin1 l1 us-ascii ascii cp1252 windows-1252 ",
+                { " utf-8 utf8 unicode-1-1-utf-8 ", NULL },
+                { " iso-8859-1 iso8859-1 iso88591 iso_8859-1 latin1 l1 us-ascii ascii cp1252 windows-1252 "
+                  "x-cp1252 latin-1 ansi_x3.4-1968 cp819 ibm819 ",
                                 WESTERN },
                 { " iso-8859-9 latin5 ", "WINDOWS-1254" },
-                { " iso-8859-8-i ", "ISO-8859-8" },
-                { " iso-8859-11 tis-620 windows-874 ", "CP874" },
+                { " x-cp1250 win-1250 ", "WINDOWS-1250" },
+                { " x-cp1251 win-1251 cp-1251 ", "WINDOWS-1251" },
+                { " x-mac-roman ", "MACINTOSH" },
+                { " x-mac-cyrillic x-mac-ukrainian ", "MAC-CYRILLIC" },
+                { " iso-8859-8-i iso-8859-8-e logical visual ", "ISO-8859-8" },
+                { " iso-8859-6-i iso-8859-6-e ", "ISO-8859-6" },
+                { " iso-8859-11 tis-620 windows-874 dos-874 ", "CP874" },
                 { " gb2312 gb_2312 gb_2312-80 gbk x-gbk chinese ", "GB18030" },
                 { " big5 cn-big5 x-x-big5 ", "BIG5-HKSCS" },
                 { " shift_jis shift-jis sjis x-sjis ms_kanji ms932 ", "CP932" },
@@ -113,7 +119,9 @@ static bool can_decide(const HttpCharset *charset) {
 }
 
 static void decide(HttpCharset *charset) {
-        const char *label = take_bom(charset->input) ?: charset->label, *name;
+        /* The mark of UTF-32 begins like that of UTF-16. */
+        const char *marked = g_strcmp0(charset->label, "utf-32") == 0 ? NULL : take_bom(charset->input);
+        const char *label = marked ?: charset->label, *name;
         g_autofree char *declared = !label && charset->is_markup ? label_in_markup(charset->input) : NULL;
 
         name = label || declared ? iconv_name(label ?: declared) : NULL;

@@ -324,7 +324,7 @@ static ResponseVerdict judge_body(const HttpResponse *response, char **ret_detai
                 *ret_detail = json_mismatch(check->json, body->str, body->len,
                                 !check_has_secret(check, /* or_credential= */ true));
                 if (*ret_detail)
-                        return RESPONSE_FAILED;
+                        return json_is_too_deep(body->str, body->len) ? RESPONSE_UNABLE : RESPONSE_FAILED;
         }
         if (!text_is_set(check->body_regex))
                 return RESPONSE_OK;

@@ -167,6 +167,23 @@ static bool has_foreign_operator(const Comparison *comparison) {
                g_str_has_prefix(written, "<>");
 }
 
+/* In "a == 1 && b == 2", all after the first operator would be the value. */
+static bool joins_comparisons(const Comparison *comparison) {
+        static const char *const joints[] = { " && ", " || ", " and ", " or " };
+
+        if (comparison->is_quoted || comparison->is_plain || comparison->op == OPERATOR_MATCHES)
+                return false;
+        for (size_t i = 0; i < G_N_ELEMENTS(joints); i++) {
+                const char *rest = strstr(comparison->value, joints[i]);
+                _cleanup_(comparison_done) Comparison second = {};
+
+                if (rest && comparison_init(&second, rest + strlen(joints[i])) &&
+                                second.op != OPERATOR_EXISTS && !strchr(second.subject, ' '))
+                        return true;
+        }
+        return false;
+}
+
 static char *length_problem(const Comparison *comparison) {
         if (comparison->op > OPERATOR_AT_LEAST ||
                         !g_ascii_string_to_unsigned(comparison->value, 10, 0, G_MAXINT64, NULL, NULL))
@@ -182,6 +199,9 @@ char *comparison_problem(const Comparison *comparison) {
 
         if (has_foreign_operator(comparison))
                 return g_strdup("unknown operator; use ==, !=, <, <=, > or >=, or put the value in quotes");
+        if (joins_comparisons(comparison))
+                return g_strdup("give each comparison as an entry of its own, and all must hold; for one of "
+                                "several values use matches, and put a text with an operator in quotes");
         if (comparison->of_length)
                 return length_problem(comparison);
         if (comparison_is_ordering(comparison) && !read_number(comparison->value, &number))

@@ -77,8 +77,7 @@ char *json_comparison_problem(const char *text) {
                 return g_strdup("the only function is len(); if the parenthesis is part of a key, write "
                                 "\\(");
         if (g_strv_length(path.steps) > DEPTH_MAX_JSON)
-                return g_strdup_printf("the path is deeper than the %d levels that a body may have",
-                                DEPTH_MAX_JSON);
+                return g_strdup_printf("the path is deeper than %d levels", DEPTH_MAX_JSON);
         return comparison_problem(&comparison);
 }
 
@@ -138,15 +137,34 @@ static int walk(Scan *scan, Expectation *const *here, size_t depth) {
         return r;
 }
 
-/* Returns why the text is not JSON, or NULL. */
-static char *find_all(Expectation *const *all, const char *text, size_t size) {
+static bool walk_text(Scan *scan, Expectation *const *all, const char *text, size_t size) {
         const size_t mark =
                         size >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0; /* RFC 8259 section 8.1 */
+
+        return scan_init_foreign(scan, text + mark, size - mark) >= 0 && walk(scan, all, 0) >= 0 &&
+               scan_end(scan) >= 0;
+}
+
+static bool is_at_depth_limit(Scan *scan) {
+        return scan->depth == SCAN_FOREIGN_DEPTH_MAX && (scan_peek(scan) == '[' || scan_peek(scan) == '{');
+}
+
+/* Returns why the text cannot be read, or NULL. */
+static char *find_all(Expectation *const *all, const char *text, size_t size) {
         _cleanup_(scan_done) Scan scan = {};
 
-        if (scan_init(&scan, text + mark, size - mark) < 0 || walk(&scan, all, 0) < 0 || scan_end(&scan) < 0)
-                return g_strdup_printf("body is not valid JSON: %s", scan.error);
-        return NULL;
+        if (walk_text(&scan, all, text, size))
+                return NULL;
+        if (is_at_depth_limit(&scan))
+                return g_strdup_printf("JSON body is deeper than %d levels, the most that quptime reads",
+                                SCAN_FOREIGN_DEPTH_MAX);
+        return g_strdup_printf("body is not valid JSON: %s", scan.error);
+}
+
+bool json_is_too_deep(const char *text, size_t size) {
+        _cleanup_(scan_done) Scan scan = {};
+
+        return !walk_text(&scan, (Expectation *[]){ NULL }, text, size) && is_at_depth_limit(&scan);
 }
 
 static char *absence(const char *path) {
@@ -218,7 +236,8 @@ static long length_of(const char *json) {
 
         if (string)
                 return g_utf8_strlen(string, -1);
-        if (!strchr("[{", *json) || scan_init(&scan, json, strlen(json)) < 0 || scan_enter(&scan, *json) < 0)
+        if (!strchr("[{", *json) || scan_init_foreign(&scan, json, strlen(json)) < 0 ||
+                        scan_enter(&scan, *json) < 0)
                 return -1;
         for (; scan_next(&scan, *json == '[' ? ']' : '}', &first) > 0; n++)
                 if ((*json == '{' && scan_name(&scan, &name) < 0) || scan_skip(&scan) < 0)

@@ -22,3 +22,5 @@ char *json_mismatch(char *const *expectations, const char *text, size_t size, bo
  * limit. */
 int json_compare(char *const *comparisons, const char *text, size_t size, bool may_quote,
                 const SearchLimit *limit, char **ret_detail);
+/* Whether these two fail only because of a limit of quptime. Their detail then names the limit. */
+bool json_is_too_deep(const char *text, size_t size);

@@ -15,7 +15,7 @@ static int fail(Scan *scan, const char *error) {
         return -EBADMSG;
 }
 
-int scan_init(Scan *scan, const char *bytes, size_t size) {
+static int init(Scan *scan, const char *bytes, size_t size, bool is_foreign) {
         const char *invalid;
 
         assert(scan);
@@ -23,17 +23,25 @@ int scan_init(Scan *scan, const char *bytes, size_t size) {
 
         if (!bytes) /* NULL + 0 is undefined */
                 bytes = "";
-        *scan = (Scan){ .start = bytes, .p = bytes, .end = bytes + size };
+        *scan = (Scan){ .start = bytes, .p = bytes, .end = bytes + size, .is_foreign = is_foreign };
         if (size > 0 && !g_utf8_validate_len(bytes, size, &invalid)) {
                 scan->p = invalid;
                 return fail(scan, *invalid == 0 ? "a NUL byte" : "not UTF-8");
         }
-        invalid = noncharacter_find(bytes, size);
+        invalid = is_foreign ? NULL : noncharacter_find(bytes, size);
         if (invalid) {
                 scan->p = invalid;
                 return fail(scan, "a Unicode noncharacter");
         }
         return 0;
+}
+
+int scan_init(Scan *scan, const char *bytes, size_t size) {
+        return init(scan, bytes, size, /* is_foreign= */ false);
+}
+
+int scan_init_foreign(Scan *scan, const char *bytes, size_t size) {
+        return init(scan, bytes, size, /* is_foreign= */ true);
 }
 
 static void drop_names(Scan *scan, size_t mark) {
@@ -77,6 +85,8 @@ static int scan_unicode_escape(Scan *scan) {
 
         if (unit < 0)
                 return unit;
+        if (scan->is_foreign)
+                return 0;
         if (unit == 0)
                 return fail(scan, "a NUL character");
         if (unit >= 0xDC00 && unit <= 0xDFFF)
@@ -167,7 +177,7 @@ static int scan_whole(Scan *scan, uint64_t limit, uint64_t *ret) {
         for (; is_digit(scan); scan->p++) {
                 uint64_t digit = (uint64_t) (*scan->p - '0');
 
-                if (value > (limit - digit) / 10)
+                if (value > (limit - digit) / 10 && !scan->is_foreign)
                         return fail(scan, "a number that does not fit into 64 bits");
                 value = value * 10 + digit;
         }
@@ -246,7 +256,7 @@ int scan_literal(Scan *scan, const char *literal) {
 int scan_enter(Scan *scan, char bracket) {
         if (scan_peek(scan) != bracket)
                 return fail(scan, bracket == '{' ? "not an object" : "not a list");
-        if (scan->depth >= DEPTH_MAX_JSON)
+        if (scan->depth >= (scan->is_foreign ? SCAN_FOREIGN_DEPTH_MAX : DEPTH_MAX_JSON))
                 return fail(scan, "nested too deeply");
         scan->depth++;
         scan->p++;
@@ -337,7 +347,8 @@ static int skip_object(Scan *scan) {
                 r = scan_name(scan, &name);
                 if (r < 0)
                         return r;
-                scan_remember(scan, &name);
+                if (!scan->is_foreign)
+                        scan_remember(scan, &name);
                 r = scan_skip(scan);
                 if (r < 0)
                         return r;
@@ -414,11 +425,12 @@ static const char *unescape(const char *p, char **out) {
 
         c = hex4(p + 1);
         p += 5;
-        if (c >= 0xD800 && c <= 0xDBFF) {
+        /* At least the closing quote follows. */
+        if (c >> 10 == 0xD800 >> 10 && p[0] == '\\' && p[1] == 'u' && hex4(p + 2) >> 10 == 0xDC00 >> 10) {
                 c = 0x10000 + ((c - 0xD800) << 10) + (hex4(p + 2) - 0xDC00);
                 p += 6;
         }
-        *out += g_unichar_to_utf8(c, *out);
+        *out += g_unichar_to_utf8(c != 0 && g_unichar_validate(c) ? c : 0xFFFD, *out);
         return p;
 }
 

@@ -9,6 +9,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#define SCAN_FOREIGN_DEPTH_MAX 256
+
 /* The raw bytes between the quotes. */
 typedef struct ScanText {
         const char *text;
@@ -21,6 +23,7 @@ typedef struct Scan {
         const char *p;
         const char *end;
         unsigned depth;
+        bool is_foreign; /* see scan_init_foreign() */
         const char *error;
         ScanText *names; /* of the members of all objects that are open; escaped ones are owned copies */
         size_t n_names;
@@ -29,6 +32,9 @@ typedef struct Scan {
 
 /* Checks that all of it is UTF-8 without NUL. The bytes are borrowed. */
 int scan_init(Scan *scan, const char *bytes, size_t size);
+/* For the JSON of other programs: accepts all that RFC 8259 allows, up to SCAN_FOREIGN_DEPTH_MAX levels.
+ * That includes duplicate keys and numbers of any size, so do not use scan_integer(). */
+int scan_init_foreign(Scan *scan, const char *bytes, size_t size);
 void scan_done(Scan *scan);
 
 /* values; each skips white space before it */
@@ -50,5 +56,6 @@ int scan_name(Scan *scan, ScanText *ret);
 void scan_remember(Scan *scan, const ScanText *name);
 int scan_forget(Scan *scan, size_t mark);
 
-/* The string's value; the caller frees it. ret_size may be NULL. */
+/* The string's value, with U+FFFD for a NUL or a lone surrogate. The caller frees it. ret_size may be
+ * NULL. */
 char *scan_text_value(const ScanText *text, size_t *ret_size);

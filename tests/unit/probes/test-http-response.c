@@ -7,6 +7,7 @@
 #include "probes/http-charset.h"
 #include "probes/http-digest.h"
 #include "probes/http-response.h"
+#include "wire/scan.h"
 
 static size_t kept_bytes;
 
@@ -54,13 +55,25 @@ static void test_json(void) {
         assert_json("a.b=ok", "{\"a\":\"ok\"}", "JSON has no a.b");
         assert_json("a=ok", "{\"a\":\"ok\"", "body is not valid JSON: *");
         assert_json("a=ok", "", "body is not valid JSON: *");
+
+        /* valid, although the nodes reject it from each other */
+        assert_json("a=18446744073709551616", "{\"a\":18446744073709551616}", "");
+        assert_json("a=1", "{\"\\u0000\":\"\\ud83d\",\"b\":\"\\uffff\uffff\",\"a\":1}", "");
+        assert_json("a=\ufffd\ufffdA\ufffd😀", "{\"a\":\"\\u0000\\ud83d\\u0041\\ude00\\ud83d\\ude00\"}", "");
+        assert_json("a=ok", "{\"a\":\"ok\\u0000\"}", "JSON a is *");
 }
 
 static void test_json_limits(void) {
         g_autofree char *deep = g_strnfill(BODY_MATCH_WINDOW_BYTES, '[');
         g_autoptr(GString) wide = g_string_new("[10");
 
-        assert_json("a=1", deep, "body is not valid JSON: *");
+        assert_body(&(Check){ .json = (char *[]){ (char *) "a=1", NULL } }, deep, RESPONSE_UNABLE,
+                        "JSON body is deeper than 256 levels*");
+        assert_body(&(Check){ .json_comparisons = (char *[]){ (char *) "a>1", NULL } }, deep,
+                        RESPONSE_UNABLE, "JSON body is deeper than 256 levels*");
+        memset(deep + SCAN_FOREIGN_DEPTH_MAX, ']', SCAN_FOREIGN_DEPTH_MAX);
+        deep[(size_t) 2 * SCAN_FOREIGN_DEPTH_MAX] = 0;
+        assert_json("a=1", deep, "JSON has no a");
         while (wide->len < BODY_MATCH_WINDOW_BYTES - 1)
                 g_string_append(wide, ",0");
         assert_json("[0]=10", g_string_append_c(wide, ']')->str, "");
@@ -111,6 +124,10 @@ static void test_charsets(void) {
                 { "text/xml", BYTES("<?xml encoding=\"latin2\"?>\xb3"), "<?xml encoding=\"latin2\"?>ł" },
                 { "text/html; charset=utf-8", BYTES("<meta charset=gbk>é"), "<meta charset=gbk>é" },
                 { "text/plain", BYTES("<meta charset=gbk>\xff"), "<meta charset=gbk>\xff" },
+                { "text/plain; charset=x-cp1250", BYTES("\x9e"), "ž" },
+                { "text/plain; charset=x-mac-cyrillic", BYTES("\x8f"), "П" },
+                { "text/plain; charset=latin-1", BYTES("\xfc"), "ü" },
+                { "text/plain; charset=utf-32", BYTES("\xff\xfe\0\0k\0\0\0"), "k" },
                 { "text/plain; charset=nonsense", BYTES("é\xff"), "é\xff" },
         };
 
