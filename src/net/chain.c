@@ -71,6 +71,23 @@ static char *name_of(gnutls_x509_crt_t certificate, bool of_issuer) {
         return g_strdup("unnamed");
 }
 
+/* Without alternative names, curl compares an address with the common name. Many devices have only that. */
+static bool is_valid_for(gnutls_x509_crt_t certificate, const char *host) {
+        char name[ADVERTISE_MAX_BYTES];
+        size_t size = 0;
+
+        if (gnutls_x509_crt_check_hostname(certificate, host))
+                return true;
+        if (!g_hostname_is_ip_address(host) ||
+                        gnutls_x509_crt_get_subject_alt_name(certificate, 0, NULL, &size, NULL) !=
+                                        GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE)
+                return false;
+        size = sizeof(name);
+        return gnutls_x509_crt_get_dn_by_oid(certificate, GNUTLS_OID_X520_COMMON_NAME, 0, 0, name, &size) >=
+                               0 &&
+               size == strlen(host) && g_ascii_strncasecmp(name, host, size) == 0;
+}
+
 /* ---- one path ---- */
 
 static unsigned first_to_end(const Path *path) {
@@ -313,7 +330,7 @@ Trust chain_verify(const gnutls_datum_t *sent, unsigned n_sent, const Anchors *a
                                        ? over_limit()
                                        : (Trust){ TRUST_BAD,
                                                  g_strdup("TLS: the server sent no readable certificate") };
-        if (!gnutls_x509_crt_check_hostname(search.sent[0], host))
+        if (!is_valid_for(search.sent[0], host))
                 return (Trust){ TRUST_BAD, wrong_name(search.sent[0], host) };
 
         search.is_incomplete = n_sent > CHAIN_CERTIFICATES_MAX;

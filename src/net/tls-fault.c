@@ -38,11 +38,24 @@ void tls_watch_note(gnutls_session_t session, int error, bool in_handshake) {
         };
 }
 
+/* OpenSSL accepts a signature by a key that is certified only for encryption, as the self-signed keys of IIS
+ * are. GnuTLS does so only in its compatibility mode. From the start, that mode would also turn off the
+ * extended master secret, which is agreed by now. */
+static int on_certificate(gnutls_session_t session, unsigned type, unsigned when, unsigned is_incoming,
+                const gnutls_datum_t *message) {
+        gnutls_session_enable_compatibility_mode(session);
+        return 0;
+}
+
 int gnutls_handshake(gnutls_session_t session) {
         int (*next)(gnutls_session_t) = dlsym(RTLD_NEXT, "gnutls_handshake");
         const uint64_t n_refused = key_cost_n_refused();
-        int r = next(session);
+        int r;
 
+        if (is_watching)
+                gnutls_handshake_set_hook_function(
+                                session, GNUTLS_HANDSHAKE_CERTIFICATE_PKT, GNUTLS_HOOK_PRE, on_certificate);
+        r = next(session);
         if (is_watching && key_cost_n_refused() != n_refused) {
                 last_session = session;
                 last_fault = (TlsFault){

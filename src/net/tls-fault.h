@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 /* What OpenSSL accepts, and GnuTLS by default does not. An addition to a priority string. */
-#define TLS_PRIORITY_OF_OPENSSL "+SHA256:+SHA384:%DEBUG_ALLOW_KEY_USAGE_VIOLATIONS"
+#define TLS_PRIORITY_OF_OPENSSL "+SHA256:+SHA384"
 
 typedef struct TlsFault {
         int error; /* of GnuTLS; 0: none */

@@ -3,6 +3,10 @@
 
 import json
 import signal
+import types
+
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric import rsa
 
 import harness
 from harness import Cluster, Failure, SmtpReceiver, wait_for
@@ -107,6 +111,24 @@ def test_certificates():
         node.quctl("check", "edit", "tls-expired", "--target", f"127.0.0.1:{servers.port('good')}",
                    "--server-name", "other.test")
         expect_end(node, "tls-expired", other)
+
+
+def test_certificates_of_devices():
+    """curl with OpenSSL accepts an address as the common name, and a key that is not certified for signatures."""
+    no_signatures = x509.KeyUsage(False, False, True, False, False, False, False, False, False)
+    key = types.SimpleNamespace(private=rsa.generate_private_key(65537, 2048))
+    with Servers() as servers, Cluster(1, timing=TIMING) as cluster:
+        servers.issue("device", "127.0.0.1", like=key, extension=no_signatures)
+        servers.issue("other", "127.0.0.10", extension=no_signatures)
+        servers.issue("named", "127.0.0.1", extension=x509.SubjectAlternativeName([x509.DNSName("a.test")]))
+        servers.nginx(("new", "device", ""), ("old", "device", "ssl_protocols TLSv1.2;"), ("other", "other", ""),
+                      ("named", "named", ""))
+        node = cluster.up().nodes[0]
+        details = {"new": "", "old": "", "other": "not valid for 127.0.0.1", "named": "not valid for 127.0.0.1"}
+        for name in details:
+            node.quctl("check", "add", "tls", name, f"127.0.0.1:{servers.port(name)}", "--ca", servers.ca)
+        node.quctl("check", "add", "http", "https", f"https://127.0.0.1:{servers.port('new')}/", "--ca", servers.ca)
+        expect(node, details | {"https": ""})
 
 
 def test_chains():

@@ -25,9 +25,9 @@ AS_USER = {"user": USER.pw_uid, "group": USER.pw_gid, "extra_groups": []} if os.
 
 class Certificate:
     """Valid from `begin` to `end`, in days from now. Without an issuer it is self-signed.
-    `like` is a certificate whose key it has."""
+    `like` is a certificate whose key it has. `extension` replaces the alternative name."""
 
-    def __init__(self, name, issuer=None, begin=-30, end=90.5, is_ca=False, like=None):
+    def __init__(self, name, issuer=None, begin=-30, end=90.5, is_ca=False, like=None, extension=None):
         now = datetime.datetime.now(datetime.timezone.utc).replace(microsecond=0)
         self.end = now + datetime.timedelta(days=end)
         self.expires = self.end.strftime("%Y-%m-%dT%H:%M:%SZ")
@@ -36,8 +36,8 @@ class Certificate:
         builder = x509.CertificateBuilder(
             (issuer or self).subject, self.subject, self.private.public_key(), x509.random_serial_number())
         builder = builder.not_valid_before(now + datetime.timedelta(days=begin)).not_valid_after(self.end)
-        builder = builder.add_extension(
-            x509.BasicConstraints(True, None) if is_ca else x509.SubjectAlternativeName([x509.DNSName(name)]), is_ca)
+        usual = x509.BasicConstraints(True, None) if is_ca else x509.SubjectAlternativeName([x509.DNSName(name)])
+        builder = builder.add_extension(extension or usual, is_ca)
         pem = serialization.Encoding.PEM
         self.pem = builder.sign((issuer or self).private, hashes.SHA256()).public_bytes(pem).decode()
         self.key = self.private.private_bytes(
@@ -88,8 +88,8 @@ class Servers(contextlib.ExitStack):
                 return True
         wait_for(f"{name} listens", listens, 60)
 
-    def signal(self, number):
-        for process in self.processes:
+    def signal(self, number, processes=None):
+        for process in processes or self.processes:
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(process.pid, number)
 
