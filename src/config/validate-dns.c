@@ -42,6 +42,9 @@ Diagnostic *dns_settings_problem(const Check *check) {
         const DnsRecordType *type = dns_record_type(check->dns_record);
         const bool has_answers = check->dns_answers && *check->dns_answers;
 
+        if (g_ascii_strcasecmp(check->dns_record ?: "", "ANY") == 0)
+                return REFUSE("dns_record",
+                                "servers need not answer ANY completely; name one type, such as A");
         if (!type)
                 return refuse_unknown("dns_record", &dns_record_table);
         if (dns_rcode(check->dns_rcode) < 0)

@@ -129,6 +129,15 @@ static char *canonical_address(const char *word) {
                                         : word);
 }
 
+/* The caller frees the result. */
+static char *canonical_word(const DnsRecordType *type, const char *word) {
+        if (is_address(type))
+                return canonical_address(word);
+        if (last_letter(type) == 'p' && g_str_has_prefix(word, "key7=")) /* as dig 9.18 prints it */
+                return g_strconcat("dohpath", strchr(word, '='), NULL);
+        return g_strdup(word);
+}
+
 char **dns_answer_parts(const DnsRecordType *type, const char *answer) {
         g_autoptr(GPtrArray) words = words_of(type, answer);
         g_autoptr(GStrvBuilder) done = g_strv_builder_new();
@@ -137,8 +146,7 @@ char **dns_answer_parts(const DnsRecordType *type, const char *answer) {
         char **result;
 
         for (unsigned i = 0; i < words->len; i++) {
-                g_autofree char *word = is_address(type) ? canonical_address(words->pdata[i])
-                                                         : g_strdup(words->pdata[i]);
+                g_autofree char *word = canonical_word(type, words->pdata[i]);
                 const bool is_name = may_be_name(type, word);
 
                 if (is_name && strlen(word) > 1 && g_str_has_suffix(word, "."))
@@ -240,7 +248,7 @@ bool dns_answer_is_possible(const DnsRecordType *type, const char *answer) {
         g_autoptr(GPtrArray) words = words_of(type, answer);
         const size_t n_letters = strlen(type->layout);
 
-        if (words->len > n_letters && !strchr("Stp", last_letter(type)))
+        if (words->len > n_letters && !strchr("StpLM", last_letter(type)))
                 return false;
         for (unsigned i = 0; i < MIN(words->len, n_letters); i++) {
                 g_autofree char *word = g_strdup(words->pdata[i]);
@@ -253,7 +261,7 @@ bool dns_answer_is_possible(const DnsRecordType *type, const char *answer) {
                 if (!is_whole(type->layout[i], word))
                         return false;
         }
-        return words->len >= n_letters - (last_letter(type) == 'p');
+        return words->len >= n_letters - !!strchr("pM", last_letter(type));
 }
 
 bool dns_answer_is_wide(const DnsRecordType *type, const char *answer) {

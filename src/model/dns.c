@@ -18,16 +18,22 @@ static const DnsRecordType types[] = {
         { "CDNSKEY", 60, "211b", "257 3 13 mdsswUyr*", .is_wide = true },
         { "CDS", 59, "211x", "2371 13 2 C988EC42*", .is_wide = true },
         { "CNAME", 5, "n", "www.example.com." },
+        { "CSYNC", 62, "42M", "66 3 A NS AAAA", .is_wide = true },
         { "DNAME", 39, "n", "example.com.", .is_wide = true },
         { "DNSKEY", 48, "211b", "257 3 13 mdsswUyr*", .is_wide = true },
         { "DS", 43, "211x", "2371 13 2 C988EC42*" },
         { "HINFO", 13, "ss", "\"PC\" \"Linux\"", .is_wide = true },
         { "HTTPS", 65, "2np", "1 . alpn=\"h3,h2\"", .is_wide = true },
+        { "LOC", 29, "L", "52 22 23.000 N 4 53 32.000 E *", .is_wide = true },
         { "MX", 15, "2n", "10 mail.example.com." },
         { "NAPTR", 35, "22sssn", "10 0 \"s\" \"SIP+D2U\" \"\" _sip._udp.example.com.", .is_wide = true },
         { "NS", 2, "n", "ns1.example.com." },
+        { "NSEC", 47, "nM", "www.example.com. A RRSIG NSEC", .is_wide = true },
+        { "NSEC3PARAM", 51, "112X", "1 0 0 -", .is_wide = true },
         { "OPENPGPKEY", 61, "b", "mQINBFit*", .is_wide = true },
         { "PTR", 12, "n", "www.example.com." },
+        { "RP", 17, "nn", "admin.example.com. .", .is_wide = true },
+        { "RRSIG", 46, "T114DD2nb", "SOA 13 2 *", .is_wide = true },
         { "SMIMEA", 53, "111x", "3 1 1 0C72AC70*", .is_wide = true },
         { "SOA", 6, "nn44444", "ns1.example.com. admin.example.com. *" },
         { "SPF", 99, "S", "\"v=spf1 -all\"", .is_wide = true },
@@ -37,6 +43,7 @@ static const DnsRecordType types[] = {
         { "TLSA", 52, "111x", "3 1 1 0C72AC70*" },
         { "TXT", 16, "S", "\"v=spf1 -all\"" },
         { "URI", 256, "22t", "10 1 \"https://example.com/\"", .is_wide = true },
+        { "ZONEMD", 63, "411x", "2026051200 1 1 C68090D9*", .is_wide = true },
 };
 const StrTab dns_record_table = { types, sizeof *types, G_N_ELEMENTS(types) };
 
@@ -54,6 +61,13 @@ const DnsRecordType *dns_record_type(const char *name) {
         int i = find(&dns_record_table, name);
 
         return i < 0 ? NULL : &types[i];
+}
+
+const DnsRecordType *dns_record_type_by_number(unsigned number) {
+        for (size_t i = 0; i < G_N_ELEMENTS(types); i++)
+                if (types[i].number == number)
+                        return &types[i];
+        return NULL;
 }
 
 int dns_rcode(const char *name) {

@@ -13,7 +13,8 @@ typedef struct DnsRecordType {
         unsigned number;
         /* One letter for each part of the data. 1, 2, 4: a number of so many bytes. a, A: an IPv4 or IPv6
          * address. n: a name. s: a string with its length. S: any number of these. t, x, b: the rest, as
-         * text, in hexadecimal or in base64. p: the parameters of a service (RFC 9460). */
+         * text, in hexadecimal or in base64. p: the parameters of a service (RFC 9460). D: a date. L: a
+         * location. M: a bitmap of types. T: a type. X: bytes with their length, in hexadecimal. */
         const char *layout;
         const char *example;
         bool is_wide; /* the second release does not know it */
@@ -21,8 +22,9 @@ typedef struct DnsRecordType {
 
 extern const StrTab dns_record_table, dns_rcode_table;
 
-const DnsRecordType *dns_record_type(const char *name); /* A for none; NULL: unknown */
-int dns_rcode(const char *name);                        /* NOERROR for none; -EINVAL: unknown */
+const DnsRecordType *dns_record_type(const char *name);          /* A for none; NULL: unknown */
+const DnsRecordType *dns_record_type_by_number(unsigned number); /* NULL: unknown */
+int dns_rcode(const char *name);                                 /* NOERROR for none; -EINVAL: unknown */
 
 /* Reads what follows a backslash, "X" or "DDD" (RFC 1035 section 5.1), and moves *text past it. */
 char dns_unescape(const char **text);

@@ -59,6 +59,86 @@ static void take_base64(Reader *reader, GString *s) {
         reader->p = reader->end;
 }
 
+static void take_hexadecimal(Reader *reader, size_t n, GString *s) {
+        const uint8_t *bytes = take(reader, n);
+
+        for (size_t i = 0; bytes && i < n; i++) {
+                g_string_append_c(s, "0123456789abcdef"[bytes[i] >> 4]);
+                g_string_append_c(s, "0123456789abcdef"[bytes[i] & 15]);
+        }
+}
+
+/* RFC 5155 section 4.3 */
+static void take_salt(Reader *reader, GString *s) {
+        const size_t n = take_number(reader, 1);
+
+        take_hexadecimal(reader, n, n > 0 ? s : g_string_append_c(s, '-'));
+}
+
+/* RFC 4034 section 3.2 */
+static void take_date(Reader *reader, GString *s) {
+        g_autoptr(GDateTime) date = g_date_time_new_from_unix_utc(take_number(reader, 4));
+        g_autofree char *text = g_date_time_format(date, "%Y%m%d%H%M%S");
+
+        g_string_append(s, text);
+}
+
+static void append_type(GString *s, unsigned number) {
+        const DnsRecordType *type = dns_record_type_by_number(number);
+
+        if (type)
+                g_string_append(s, type->name);
+        else
+                g_string_append_printf(s, "TYPE%u", number);
+}
+
+/* RFC 4034 section 4.1.2 */
+static void take_type_bitmap(Reader *reader, GString *s) {
+        while (!reader->broken && reader->p < reader->end) {
+                const unsigned window = take_number(reader, 1), n = take_number(reader, 1);
+                const uint8_t *bytes = take(reader, n);
+
+                for (unsigned bit = 0; bytes && bit < 8 * n && s->len <= DNS_ANSWER_MAX_BYTES; bit++)
+                        if (bytes[bit / 8] & 0x80 >> bit % 8)
+                                append_type(g_string_append_c(s, ' '), window * 256 + bit);
+        }
+}
+
+/* ---- LOC: RFC 1876 sections 2 and 3 ---- */
+
+static void take_angle(Reader *reader, const char *directions, GString *s) {
+        const int64_t angle = (int64_t) take_number(reader, 4) - (INT64_C(1) << 31);
+        const unsigned ms = (unsigned) ABS(angle); /* thousandths of a second of arc */
+
+        g_string_append_printf(s, "%u %u %u.%03u %c ", ms / 3600000, ms / 60000 % 60, ms / 1000 % 60,
+                        ms % 1000, directions[angle < 0]);
+}
+
+/* size: centimeters, as a digit and a power of ten */
+static void append_size(GString *s, unsigned size) {
+        const unsigned digit = size >> 4, power = size & 15;
+
+        if (power < 2)
+                g_string_append_printf(s, " 0.%02um", power == 1 ? 10 * digit : digit);
+        else
+                g_string_append_printf(s, " %u%.*sm", digit, (int) power - 2, "0000000");
+}
+
+static void take_location(Reader *reader, GString *s) {
+        const uint8_t *head = take(reader, 4); /* the version, the size and two precisions */
+        int64_t altitude_cm;
+
+        take_angle(reader, "NS", s);
+        take_angle(reader, "EW", s);
+        altitude_cm = (int64_t) take_number(reader, 4) - 10000000;
+        g_string_append_printf(s, "%s%u.%02um", altitude_cm < 0 ? "-" : "",
+                        (unsigned) (ABS(altitude_cm) / 100), (unsigned) (ABS(altitude_cm) % 100));
+        for (size_t i = 1; head && i < 4; i++)
+                append_size(s, head[i]);
+}
+
+/* ---- SVCB and HTTPS ---- */
+
 /* RFC 9460 section 14.3.2, RFC 9461 section 5 */
 enum { KEY_MANDATORY, KEY_ALPN, KEY_NO_DEFAULT_ALPN, KEY_PORT, KEY_IPV4HINT, KEY_ECH, KEY_IPV6HINT };
 
@@ -103,6 +183,8 @@ static void take_parameters(Reader *reader, GString *s) {
         }
 }
 
+/* ---- records ---- */
+
 /* letter: of DnsRecordType.layout */
 static void take_part(Reader *reader, char letter, GString *s) {
         char text[NS_MAXDNAME];
@@ -132,10 +214,22 @@ static void take_part(Reader *reader, char letter, GString *s) {
                 take_text(reader, (size_t) (reader->end - reader->p), s);
                 break;
         case 'x':
-                for (; reader->p < reader->end; reader->p++) {
-                        g_string_append_c(s, "0123456789abcdef"[*reader->p >> 4]);
-                        g_string_append_c(s, "0123456789abcdef"[*reader->p & 15]);
-                }
+                take_hexadecimal(reader, (size_t) (reader->end - reader->p), s);
+                break;
+        case 'X':
+                take_salt(reader, s);
+                break;
+        case 'D':
+                take_date(reader, s);
+                break;
+        case 'L':
+                take_location(reader, s);
+                break;
+        case 'M':
+                take_type_bitmap(reader, s);
+                break;
+        case 'T':
+                append_type(s, take_number(reader, 2));
                 break;
         default:
                 g_string_append_printf(
@@ -148,7 +242,7 @@ static char *take_data(Reader *reader, const char *layout) {
 
         for (const char *letter = layout; *letter; letter++)
                 take_part(reader, *letter,
-                                letter == layout || *letter == 'p' ? s : g_string_append_c(s, ' '));
+                                letter == layout || strchr("pM", *letter) ? s : g_string_append_c(s, ' '));
         reader->broken = reader->broken || reader->p != reader->end;
         return g_string_free(s, /* free_segment= */ FALSE);
 }
