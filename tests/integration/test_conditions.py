@@ -7,9 +7,7 @@ import signal
 
 import harness
 from harness import wait_for
-from test_endpoints import UP, World
-
-INVERTED = "failed: *, but the check expects a failure"
+from test_endpoints import INVERTED, UP, World
 
 
 def test_http():
@@ -37,7 +35,7 @@ def test_http():
         })
         world.decay([f"{health} --condition 'body !contains error' --condition 'header.Server contains nginx' "
                      "--json 'status != down' --json db[0].up=true"],
-                    "failed: timeout after 2s", "failed: connection refused")
+                    "failed: timeout after 2s", "failed: connection refused", inverted=health)
 
 
 def test_comparisons_are_stored_apart():

@@ -15,6 +15,8 @@ from harness import Cluster, wait_for
 from tls_servers import AS_USER, Servers
 
 UP = "ok: "
+INVERTED = "failed: *, but the check expects a failure"
+TOO_SLOW = "failed: too slow: took *s, the limit is 250ms"
 SECRET = "hush-4711"
 
 
@@ -57,15 +59,15 @@ class World(Servers):
             self.quctl(f"check remove {name}")
 
     @contextlib.contextmanager
-    def stuttering(self):
-        """The servers run only for a moment in every 0.9 s."""
+    def stuttering(self, processes=None):
+        """The servers, or only these, run only for a moment in every 0.9 s."""
         done = threading.Event()
 
         def stutter():
             while not done.wait(0.15):
-                self.signal(signal.SIGSTOP)
+                self.signal(signal.SIGSTOP, processes)
                 done.wait(0.75)
-                self.signal(signal.SIGCONT)
+                self.signal(signal.SIGCONT, processes)
         thread = threading.Thread(target=stutter)
         thread.start()
         try:
@@ -74,16 +76,19 @@ class World(Servers):
             done.set()
             thread.join()
 
-    def decay(self, lines, silent, down):
-        """Each check is up. Then its server is slow, silent and gone."""
+    def decay(self, lines, silent, down, inverted=None):
+        """Each check is up. Then its server is slow, silent and gone. `inverted` is a line for the opposite."""
         names = [self.add(f"{line} --slower-than 250ms") for line in lines]
+        opposite = inverted and self.add(f"{inverted} --invert")
 
         def all_vote(pattern):
             for name in names:
                 self.votes(name, pattern)
+            if opposite:
+                self.votes(opposite, INVERTED if pattern in (UP, TOO_SLOW) else UP)
         all_vote(UP)
         with self.stuttering():
-            all_vote("failed: too slow: took *s, the limit is 250ms")
+            all_vote(TOO_SLOW)
         self.signal(signal.SIGSTOP)
         all_vote(silent)
         self.stop()
@@ -233,6 +238,9 @@ def test_dns():
             "--mx-host=idn.test,xn--bcher-kva.test,5", f"--txt-record=s._domainkey.test,p={'Ab1+' * 184}",
             "--dns-rr=a.test,65,000100" "00010006026833026832" "0003000201bb" "00040008c0000201c0000202",
             "--naptr-record=a.test,10,0,s,SIP+D2U,,_sip._udp.test", "--dns-rr=a.test,48,0101030d414243",
+            "--dns-rr=a.test,29,001216138b3cf0187ef34320009895b8", "--dns-rr=a.test,51,0100000000",
+            "--dns-rr=a.test,47,016200" "000140" "010140", "--dns-rr=a.test,64,000100" "000700022f71",
+            "--dns-rr=a.test,46,00010d020000003c713fb3006b49d2000007016200414243",
             "--txt-record=*.test,any", "--txt-record=my printer.test,here",
             *(f"--txt-record=large.test,{i}{'x' * 200}" for i in range(10)))
         world.expect({f"dns {line} --resolver {{ns}}": vote for line, vote in {
@@ -256,6 +264,11 @@ def test_dns():
             "a.test --record HTTPS --answer '1 . alpn=\"h3,h2\" port=443 ipv4hint=192.0.2.1,192.0.2.2'": UP,
             "a.test --record NAPTR --answer '10 0 \"s\" \"SIP+D2U\" \"\" _sip._udp.test.'": UP,
             "a.test --record DNSKEY --answer '257 3 13 QUJD'": UP,
+            "a.test --record LOC --answer '52 22 23.000 N 4 53 32.000 W -2.00m 1m 10000m 10m'": UP,
+            "a.test --record NSEC --answer 'b. A CAA'": UP,
+            "a.test --record NSEC3PARAM --answer '1 0 0 -'": UP,
+            "a.test --record RRSIG --answer 'A 13 2 60 20300317174640 20270115080000 7 b. QUJD'": UP,
+            "a.test --record SVCB --answer '1 . key7=\"/q\"'": UP,
             "'*.test' --record TXT --answer any": UP,
             r"'my\032printer.test.' --record TXT --answer here": UP,
             ". --record NS": "failed: rcode REFUSED",
@@ -295,6 +308,25 @@ def test_resolvers():
         for name in names:
             world.votes(name, "abstained: no answer from any resolver")
         assert world["dead"] in world.quctl("config show").stdout
+
+
+def test_resolver_decays():
+    """A name server, here given by name, is not the target of an http check."""
+    with World() as world:
+        world.site()
+        world.dnsmasq("ns", "--local=/test/", "--host-record=a.test,127.0.0.1")
+        server = world.processes[-1]
+        name = world.add(f"http http://a.test:{world.port('web')}/echo --slower-than 250ms "
+                         f"--resolver localhost:{world.port('ns')}")
+        world.votes(name, UP)
+        with world.stuttering([server]):
+            world.votes(name, "abstained: this node's resolver is slow: too slow*")
+        world.signal(signal.SIGSTOP, [server])
+        world.votes(name, "abstained: no answer from any resolver")
+        world.signal(signal.SIGCONT)
+        world.votes(name, UP)
+        server.kill()
+        world.votes(name, "abstained: no answer from any resolver")
 
 
 def test_forwarder():

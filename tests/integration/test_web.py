@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Compression, digest logins, server names and proxies, against nginx, Apache and Tinyproxy."""
+"""Compression, digest logins, server names and proxies, against nginx, Apache, Tinyproxy and MicroSocks."""
 
 import gzip
 import hashlib
@@ -10,7 +10,7 @@ import socket
 
 import harness
 from harness import HttpTarget, SmtpReceiver
-from test_endpoints import SECRET, UP, World
+from test_endpoints import SECRET, TOO_SLOW, UP, World
 
 PROXY_SECRET = "pro@xy/4711"
 
@@ -69,6 +69,9 @@ def test_nginx():
         world.quctl(f"check edit {name} --server-name '' --bearer ''")
         assert "server_name" not in world.quctl("config show").stdout
 
+        world.decay(["http https://{tls}/host " + named, "http http://{web}/latin --body-match Grüße"],
+                    "failed: timeout after 2s*", "failed: connection refused")
+
 
 def test_digest():
     with World() as world:
@@ -98,6 +101,7 @@ def test_digest():
             "http http://{web}/ --user joe --password wrong": "failed: status 401 Unauthorized",
             "http http://{web}/": "failed: status 401 Unauthorized",
         })
+        world.decay(["http http://{web}/ " + login], "failed: timeout after 2s", "failed: connection refused")
 
 
 def test_proxy_of_checks():
@@ -132,6 +136,32 @@ def test_proxy_of_checks():
         world.votes(direct, UP)
 
 
+def test_proxies_decay():
+    with World() as world:
+        nginx(world)
+        proxies = tinyproxy(world), f"socks5://joe:{SECRET}@{world['socks']}"
+        world.run("socks", "/usr/bin/microsocks", "-i", "127.0.0.1", "-p", world.port("socks"),
+                  "-u", "joe", "-P", SECRET)
+        web, *both = world.processes
+        world.expect({"http http://{web}/host --proxy socks5://joe:wrong@{socks}": "abstained: proxy *password*",
+                      f"http http://{{dead}}/ --proxy {proxies[1]}": "failed: proxy *refused the connection"})
+        names = [world.add(f"http {url} --proxy {proxy} --slower-than 250ms") for proxy in proxies
+                 for url in ("http://{web}/host", "https://{local}/host --insecure")]
+
+        def all_vote(pattern):
+            for name in names:
+                world.votes(name, pattern)
+        all_vote(UP)
+        with world.stuttering(both):
+            all_vote(TOO_SLOW)
+        world.signal(signal.SIGSTOP, [web])
+        all_vote("failed: timeout after 2s*")
+        world.signal(signal.SIGSTOP, both)
+        all_vote("abstained: proxy *: no answer")
+        world.signal(signal.SIGKILL, both)
+        all_vote("abstained: proxy *: connection refused")
+
+
 def test_proxy_guards_redirects():
     """The test's own server plays the proxy, and the site behind it."""
     with World() as world:
@@ -154,9 +184,10 @@ def test_proxy_of_alerts():
         lines = {"mail": f"smtp mail --host {smtp.address} --port {smtp.port} --starttls=false "
                          "--from a@example.com --to b@example.com",
                  "hook": "webhook hook --url http://{web}/host"}
-        for name, line in lines.items():
-            world.quctl(f"alert add {line} --proxy {proxy}")
-            world.quctl(f"alert test {name}")
+        with world.stuttering():
+            for name, line in lines.items():
+                world.quctl(f"alert add {line} --proxy {proxy}")
+                world.quctl(f"alert test {name}")
         assert len(smtp.mails) == 1
 
         assert "enter this secret again" in world.quctl("alert edit hook --proxy {dead}", check=False).stderr
