@@ -15,6 +15,7 @@
 typedef struct Story {
         GPtrArray *notes;   /* of NoteInfo, oldest first; may be empty */
         GPtrArray *outages; /* of Outage */
+        usec_t resolved;    /* when a note resolved the thread; 0: none did */
 } Story;
 
 /* From the strongest claim of a thread to the weakest. */
@@ -31,7 +32,7 @@ static void story_free(void *p) {
 static Story *add_story(GPtrArray *stories) {
         Story *story = g_new(Story, 1);
 
-        *story = (Story){ g_ptr_array_new(), g_ptr_array_new() };
+        *story = (Story){ .notes = g_ptr_array_new(), .outages = g_ptr_array_new() };
         g_ptr_array_add(stories, story);
         return story;
 }
@@ -53,17 +54,21 @@ static bool is_public(const PageBuilder *builder, const StatusNote *note) {
         return note->all;
 }
 
+/* A note that this page does not show still resolves its thread, because no further note will follow. */
 static void add_threads(const PageBuilder *builder, GPtrArray *stories) {
         g_autoptr(GHashTable) by_thread = g_hash_table_new(g_str_hash, g_str_equal);
 
         FOREACH (NoteInfo, info, builder->notes) {
                 Story *story = g_hash_table_lookup(by_thread, info->note.thread);
+                const usec_t resolved = info->note.status == NOTE_RESOLVED ? info->at : 0;
 
-                if (!is_public(builder, &info->note))
-                        continue;
-                story = story ?: add_story(stories);
-                g_hash_table_insert(by_thread, info->note.thread, story);
-                g_ptr_array_add(story->notes, info);
+                if (is_public(builder, &info->note)) {
+                        story = story ?: add_story(stories);
+                        g_hash_table_insert(by_thread, info->note.thread, story);
+                        g_ptr_array_add(story->notes, info);
+                        story->resolved = resolved;
+                } else if (story && story->resolved == 0)
+                        story->resolved = resolved;
         }
 }
 
@@ -88,12 +93,13 @@ static bool names_check(const Story *thread, const Source *source) {
 static bool claims(const Story *thread, const Outage *outage, Claim claim) {
         const NoteInfo *first = thread->notes->pdata[0],
                        *last = thread->notes->pdata[thread->notes->len - 1];
-        const bool is_over = last->note.status == NOTE_RESOLVED || last->note.all;
+        const bool is_over = thread->resolved > 0 || last->note.all;
+        const int64_t end = seconds_of(thread->resolved ?: last->at);
         const int64_t start = seconds_of(first->at) - (claim == CLAIM_PRECEDES ? LATE_NOTE_SEC : 0);
 
         if (claim == CLAIM_NAMED)
                 return names_incident(thread, outage);
-        if (is_over && (list_length(first->note.incidents) > 0 || outage->time.start > seconds_of(last->at)))
+        if (is_over && (list_length(first->note.incidents) > 0 || outage->time.start > end))
                 return false;
         return outage->time.end >= start && names_check(thread, outage->source);
 }
@@ -168,6 +174,8 @@ static void publish_outages(const Story *story, PageIncident *incident) {
 static void publish_notes(const PageBuilder *builder, const Story *story, PageIncident *incident) {
         const Field *status = object_field(&status_note_type, "status");
 
+        if (story->notes->len > 0)
+                incident->until = MAX(incident->until, story->resolved ?: USEC_INFINITY);
         incident->updates = object_list_new(&page_update_type);
         for (unsigned i = story->notes->len; i > 0; i--) {
                 const NoteInfo *info = story->notes->pdata[i - 1];
@@ -179,9 +187,6 @@ static void publish_notes(const PageBuilder *builder, const Story *story, PageIn
                 });
 
                 update->id = public_id("%s %s", builder->data->id, info->note.id);
-                if (incident->updates->len == 0)
-                        incident->until = MAX(incident->until,
-                                        info->note.status == NOTE_RESOLVED ? info->at : USEC_INFINITY);
                 g_ptr_array_add(incident->updates, update);
                 incident->since = MIN(incident->since, info->at);
                 if (!incident->title && text_is_set(info->note.title))

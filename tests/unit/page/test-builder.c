@@ -1,0 +1,329 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* From the cluster state, the history and the notes to the public data. The page shows the checks 0 and 1 as
+ * A and B. Check 2 is private. Times are minutes relative to NOW. */
+
+#include "../cluster/planner.h"
+#include "page/builder.h"
+
+#define NOW INT64_C(1794916800) /* 2026-11-17 12:00 UTC */
+#define AT(minute) (NOW + INT64_C(60) * (minute))
+#define USEC_AT(minute) ((usec_t) AT(minute) * USEC_PER_SEC)
+#define LONG_AGO (-200 * 24 * 60)
+#define OPEN 1 /* as the end of an outage */
+
+#define SHOP                                                                                                \
+        "{'id':'p','name':'shop','checks':['name-0','name-1'],"                                             \
+        "'labels':[{'check':'name-0','label':'A'},{'check':'name-1','label':'B'}]}"
+
+enum { A, B, PRIVATE, N_CHECKS };
+static const char *const ids[] = { "check-0000", "check-0001", "check-0002" };
+
+typedef struct Scene {
+        Planner planner;
+        CheckPast pasts[N_CHECKS];
+        GPtrArray *notes;
+        CheckView votes; /* on every check */
+        usec_t unknown_since;
+        int64_t until; /* of the history; 0: there is none */
+        PageData *data;
+} Scene;
+
+static void past_incident_free(void *p) {
+        PastIncident *incident = p;
+
+        (void) history_incident_free(incident->key);
+        g_free(incident);
+}
+
+static void scene_init(Scene *scene, const void *unused) {
+        scene->planner = (Planner){ .value = fixture_value(3, N_CHECKS, 0), .now = USEC_AT(0) };
+        scene->notes = g_ptr_array_new_with_free_func(note_info_free_item);
+        scene->votes = (CheckView){ .live = true, .total = 3 };
+        scene->until = NOW;
+        assert_done(planner_ask(&scene->planner, CHANGE_ADD_PAGE, "page", NULL, SHOP));
+        for (unsigned i = 0; i < N_CHECKS; i++) {
+                fixture_commit_status(&scene->planner.value, ids[i], CHECK_UP, 1);
+                scene->pasts[i].timeline = timeline_new(AT(LONG_AGO), NOW);
+                scene->pasts[i].incidents = g_ptr_array_new_with_free_func(past_incident_free);
+                timeline_set_state(scene->pasts[i].timeline, AT(LONG_AGO), CHECK_UP, 0);
+        }
+}
+
+static void scene_done(Scene *scene, const void *unused) {
+        planner_done(&scene->planner);
+        g_ptr_array_unref(scene->notes);
+        (void) page_data_free(scene->data);
+        for (unsigned i = 0; i < N_CHECKS; i++) {
+                (void) timeline_free(scene->pasts[i].timeline);
+                g_ptr_array_unref(scene->pasts[i].incidents);
+        }
+}
+
+static void outage(Scene *scene, unsigned check, int start, int end) {
+        CheckPast *past = &scene->pasts[check];
+        g_autofree char *id = g_strdup_printf("%s-%u", ids[check], past->incidents->len);
+        PastIncident *incident = g_new0(PastIncident, 1);
+        CheckStatus *status;
+
+        incident->key = history_incident_copy(&(HistoryIncident){ .id = id, .since = USEC_AT(start) });
+        incident->time = (Interval){ AT(start), end == OPEN ? TIME_OPEN : AT(end) };
+        timeline_set_state(past->timeline, AT(start), CHECK_DOWN, past->incidents->len);
+        g_ptr_array_add(past->incidents, incident);
+        if (end != OPEN)
+                return timeline_set_state(past->timeline, AT(end), CHECK_UP, 0);
+
+        status = fixture_status(ids[check], CHECK_DOWN, 2);
+        status->since = USEC_AT(start);
+        status->incident = g_strdup(id);
+        status->detail = g_strdup("secret detail");
+        fixture_put(&scene->planner.value, RECORD_STATUS, status);
+}
+
+/* The text is also the ID. check: N_CHECKS for a note about everything. */
+static StatusNote *note(Scene *scene, const char *thread, int minute, unsigned check, NoteStatus status,
+                const char *text) {
+        NoteInfo *info = note_info_copy(&(NoteInfo){ .at = USEC_AT(minute),
+                        .note = { .id = (char *) text,
+                                        .thread = (char *) thread,
+                                        .all = check == N_CHECKS,
+                                        .checks = (char *[]){ check < N_CHECKS ? (char *) ids[check] : NULL,
+                                                        NULL },
+                                        .status = status,
+                                        .text = (char *) text } });
+
+        g_ptr_array_add(scene->notes, info);
+        return &info->note;
+}
+
+static CheckView *view_of(const char *check_id, void *userdata) {
+        return check_view_copy(&((Scene *) userdata)->votes);
+}
+
+static const PageData *build(Scene *scene) {
+        const PagePresent present = { .value = scene->planner.value,
+                .now = USEC_AT(0),
+                .unknown_since = scene->unknown_since,
+                .view = view_of,
+                .userdata = scene };
+        _cleanup_(page_builder_freep) PageBuilder *builder =
+                        page_builder_new(value_object(present.value, RECORD_PAGE, "p"), &present);
+
+        for (unsigned i = 0; scene->until > 0 && page_builder_check(builder, i); i++)
+                page_builder_set_past(builder, i, &scene->pasts[i], scene->until);
+        page_builder_set_notes(builder, g_ptr_array_ref(scene->notes));
+        (void) page_data_free(scene->data);
+        scene->data = page_builder_finish(builder);
+        return scene->data;
+}
+
+static const PageService *service(Scene *scene, unsigned check) {
+        return build(scene)->services->pdata[check];
+}
+
+static int minute_of(usec_t instant) {
+        return (int) (((int64_t) (instant / USEC_PER_SEC) - NOW) / 60);
+}
+
+/* "SINCE..UNTIL", then the label of each outage and the text of each note; "; " separates incidents. */
+static const char *incidents(Scene *scene) {
+        const PageData *data = build(scene);
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        FOREACH (const PageIncident, incident, data->incidents) {
+                g_string_append_printf(
+                                text, "%s%d..", text->len > 0 ? "; " : "", minute_of(incident->since));
+                if (incident->until > 0)
+                        g_string_append_printf(text, "%d", minute_of(incident->until));
+                FOREACH (const PageOutage, down, incident->outages)
+                        FOREACH (const PageService, each, data->services)
+                                if (g_str_equal(each->id, down->service))
+                                        g_string_append_printf(text, " %s", each->label);
+                FOREACH (const PageUpdate, update, incident->updates)
+                        g_string_append_printf(text, " %s", update->text);
+        }
+        return g_intern_string(text->str);
+}
+#define assert_incidents(scene, expected) g_assert_cmpstr(incidents(scene), ==, expected)
+
+/* ---- the builder ---- */
+
+static void test_states(Scene *scene, const void *unused) {
+        Value **value = &scene->planner.value;
+
+        g_assert_cmpint(service(scene, A)->state, ==, SERVICE_UP);
+        scene->votes.stale = true;
+        g_assert_cmpint(service(scene, A)->state, ==, SERVICE_UNKNOWN);
+        scene->votes.stale = false;
+
+        fixture_put(value, RECORD_BLIND, blind_copy(&(Blind){ .check_id = (char *) ids[A], .since = NOW }));
+        g_assert_cmpint(service(scene, A)->state, ==, SERVICE_UNKNOWN);
+        scene->votes.ok = 2;
+        g_assert_cmpint(service(scene, A)->state, ==, SERVICE_UP);
+
+        scene->unknown_since = USEC_AT(-1);
+        g_assert_cmpint(service(scene, B)->state, ==, SERVICE_UNKNOWN);
+        scene->unknown_since = 0;
+        assert_done(planner_ask(&scene->planner, CHANGE_EDIT, "check", "name-1", "{'disabled':true}"));
+        g_assert_cmpint(service(scene, B)->state, ==, SERVICE_PAUSED);
+}
+
+static void test_days(Scene *scene, const void *unused) {
+        const PageService *a;
+        const PageDays *const *days;
+
+        outage(scene, A, -13 * 60, -11 * 60); /* around midnight */
+        a = service(scene, A);
+        days = (const PageDays *const *) a->days->pdata;
+        g_assert_cmpuint(a->days->len, ==, 2);
+        g_assert_true(days[0]->count == 88 && days[0]->up && days[0]->down == 0);
+        g_assert_true(days[1]->count == 2 && days[1]->down == 3600);
+        g_assert_true(a->incidents == 1 && a->longest == 7200 && a->down == 7200);
+        g_assert_cmpuint(a->up + a->down, ==, 89 * 86400 + 12 * 3600);
+
+        assert_done(planner_ask(
+                        &scene->planner, CHANGE_EDIT_PAGE, "page", "p", "{'time_zone':'Asia/Tokyo'}"));
+        days = (const PageDays *const *) service(scene, A)->days->pdata;
+        g_assert_true(days[1]->count == 1 && days[1]->down == 7200);
+}
+
+/* Time that is not recorded yet is never up. */
+static void test_unrecorded_time(Scene *scene, const void *unused) {
+        const uint64_t up = service(scene, A)->up;
+
+        scene->until = AT(-1);
+        g_assert_cmpuint(service(scene, A)->up, ==, up - 60);
+        g_assert_cmpuint(service(scene, A)->blind, ==, 0);
+        outage(scene, B, -5, OPEN);
+        g_assert_cmpuint(service(scene, B)->down, ==, 5 * 60 + 1);
+
+        scene->until = AT(-10);
+        g_assert_cmpuint(service(scene, A)->blind, ==, 10 * 60 + 1);
+        assert_incidents(scene, "-5.. B");
+        scene->until = 0;
+        assert_incidents(scene, "-5.. B");
+}
+
+static void test_maintenance(Scene *scene, const void *unused) {
+        outage(scene, A, -100, -90);
+        outage(scene, A, -60, -40);
+        timeline_cover(scene->pasts[A].timeline, TIME_MAINTENANCE, AT(-110), AT(-50));
+        assert_incidents(scene, "-50..-40 A");
+
+        outage(scene, B, -5, OPEN);
+        timeline_cover(scene->pasts[B].timeline, TIME_MAINTENANCE, AT(-5), AT(60));
+        assert_done(planner_ask(&scene->planner, CHANGE_ADD, "window", NULL,
+                        "{'name':'w','checks':['name-1'],'start':'2026-11-17T11:55:00Z'}"));
+        g_assert_cmpint(service(scene, B)->state, ==, SERVICE_MAINTENANCE);
+        g_assert_cmpuint(scene->data->maintenance->len, ==, 0);
+        assert_incidents(scene, "-50..-40 A");
+}
+
+static void test_privacy(Scene *scene, const void *unused) {
+        g_autofree char *json = NULL;
+
+        outage(scene, A, -5, OPEN);
+        outage(scene, PRIVATE, -5, OPEN);
+        note(scene, "secret-thread", -4, A, NOTE_INVESTIGATING, "one");
+        note(scene, "secret-thread", -3, PRIVATE, NOTE_IDENTIFIED, "secret")->title = g_strdup("secret");
+        assert_done(planner_ask(&scene->planner, CHANGE_ADD, "window", NULL,
+                        "{'name':'secret-1','checks':['name-2'],'start':'2026-12-01T00:00:00Z','announce':'"
+                        "secret'}"));
+        assert_done(planner_ask(&scene->planner, CHANGE_ADD, "window", NULL,
+                        "{'name':'secret-2','all':true,'start':'2026-12-01T00:00:00Z','announce':'Upgrade',"
+                        "'reason':'secret'}"));
+
+        assert_incidents(scene, "-5.. A one");
+        g_assert_cmpuint(scene->data->maintenance->len, ==, 1);
+        json = codec_encode_text(&page_data_type, scene->data);
+        g_assert_false(g_regex_match_simple("secret|check-|name-|node-|192\\.0", json, 0, 0));
+}
+
+/* ---- incidents ---- */
+
+static void test_together(Scene *scene, const void *unused) {
+        const PageIncident *open;
+
+        outage(scene, A, -100, -90);
+        outage(scene, B, -98, -80);
+        outage(scene, A, -20, -15);
+        outage(scene, B, -17, OPEN);
+        scene->votes.not_ok = 2;
+        assert_incidents(scene, "-17.. B; -20..-15 A; -100..-80 A B");
+        open = scene->data->incidents->pdata[0];
+        g_assert_true(open->confirmed == 2 && open->locations == 3);
+        g_assert_cmpuint(((const PageIncident *) scene->data->incidents->pdata[2])->down, ==, 18 * 60);
+}
+
+static void test_thread(Scene *scene, const void *unused) {
+        outage(scene, A, -300, -290);
+        outage(scene, A, -100, -90);
+        note(scene, "t", -70, A, NOTE_INVESTIGATING, "late");
+        outage(scene, A, -60, -50);
+        outage(scene, B, -60, -55);
+        assert_incidents(scene, "-60..-55 B; -100.. A A late; -300..-290 A");
+
+        note(scene, "t", -40, A, NOTE_RESOLVED, "done");
+        outage(scene, A, -30, -20);
+        assert_incidents(scene, "-30..-20 A; -60..-55 B; -100..-40 A A done late; -300..-290 A");
+}
+
+static void test_resolved_while_down(Scene *scene, const void *unused) {
+        outage(scene, A, -10, OPEN);
+        note(scene, "t", -5, A, NOTE_RESOLVED, "done");
+        assert_incidents(scene, "-10.. A done");
+}
+
+static void test_resolved_by_a_private_note(Scene *scene, const void *unused) {
+        note(scene, "t", -50, A, NOTE_INVESTIGATING, "slow");
+        note(scene, "t", -40, PRIVATE, NOTE_RESOLVED, "secret-1");
+        note(scene, "t", -30, PRIVATE, NOTE_INVESTIGATING, "secret-2");
+        outage(scene, A, -20, -10);
+        assert_incidents(scene, "-20..-10 A; -50..-40 slow");
+}
+
+static void test_named_outage(Scene *scene, const void *unused) {
+        StatusNote *why = note(scene, "t", -5, A, NOTE_RESOLVED, "why");
+
+        outage(scene, A, -3000, -2990);
+        outage(scene, A, -10, -4);
+        why->incidents = object_list_new(&note_incident_type);
+        g_ptr_array_add(why->incidents,
+                        note_incident_copy(&(NoteIncident){ (char *) "check-0000-0", USEC_AT(-3000) }));
+        assert_incidents(scene, "-10..-4 A; -3000..-5 A why");
+}
+
+static void test_note_about_everything(Scene *scene, const void *unused) {
+        note(scene, "old", LONG_AGO, N_CHECKS, NOTE_RESOLVED, "old");
+        outage(scene, A, -60, -40);
+        note(scene, "t", -50, N_CHECKS, NOTE_INVESTIGATING, "all");
+        outage(scene, B, -20, -10);
+        assert_incidents(scene, "-20..-10 B; -60.. A all");
+}
+
+static void test_most_incidents(Scene *scene, const void *unused) {
+        outage(scene, B, -1000, OPEN);
+        for (int i = 60; i > 0; i--)
+                outage(scene, A, -10 * i, -10 * i + 1);
+        g_assert_true(g_str_has_suffix(incidents(scene), "; -500..-499 A; -1000.. B"));
+        g_assert_cmpuint(scene->data->incidents->len, ==, 51);
+}
+
+#define ADD(path, test) g_test_add(path, Scene, NULL, scene_init, test, scene_done)
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        ADD("/page/builder/states", test_states);
+        ADD("/page/builder/days", test_days);
+        ADD("/page/builder/unrecorded-time", test_unrecorded_time);
+        ADD("/page/builder/maintenance", test_maintenance);
+        ADD("/page/builder/privacy", test_privacy);
+        ADD("/page/incidents/together", test_together);
+        ADD("/page/incidents/thread", test_thread);
+        ADD("/page/incidents/resolved-while-down", test_resolved_while_down);
+        ADD("/page/incidents/resolved-by-a-private-note", test_resolved_by_a_private_note);
+        ADD("/page/incidents/named-outage", test_named_outage);
+        ADD("/page/incidents/note-about-everything", test_note_about_everything);
+        ADD("/page/incidents/most", test_most_incidents);
+        return g_test_run();
+}
