@@ -12,6 +12,7 @@
 #define HOUR_WIDTH 10 /* in the units of the plot */
 #define PLOT_WIDTH (PAGE_HOURS * HOUR_WIDTH)
 #define PLOT_HEIGHT 100
+#define OUTAGE_MIN_WIDTH 2U
 
 /* ---- bars ---- */
 
@@ -66,6 +67,7 @@ static void put_bars(Writer *out, View *view, const PageService *service) {
 
 typedef struct Plot {
         usec_t from;
+        usec_t until;
         usec_t averages[PAGE_HOURS]; /* 0: none */
         usec_t least;
         usec_t most;
@@ -76,6 +78,7 @@ typedef struct Plot {
 static Plot plot_of(const View *view, const PageService *service) {
         Plot plot = {
                 .from = usec_sub(view->data->at / USEC_PER_HOUR, PAGE_HOURS - 1) * USEC_PER_HOUR,
+                .until = view->data->at,
                 .least = USEC_INFINITY,
         };
         usec_t sum = 0, step = 1;
@@ -134,24 +137,32 @@ static void put_curve(Writer *out, const Plot *plot) {
                 put_line(out, plot, first, end);
                 emit(out, "V%uH%u\"/><path d=\"", PLOT_HEIGHT, first * HOUR_WIDTH);
                 put_line(out, plot, first, end);
-                emit(out, "\"/>");
+                emit(out, "\" vector-effect=\"non-scaling-stroke\"/>");
         }
 }
 
+/* The running hour is as wide as the others, so the right edge is the present. */
 static unsigned x_of(const Plot *plot, usec_t instant) {
-        return (unsigned) MIN(usec_sub(instant, plot->from) / (USEC_PER_HOUR / HOUR_WIDTH), PLOT_WIDTH - 1);
+        const usec_t last = plot->from + (PAGE_HOURS - 1) * USEC_PER_HOUR;
+
+        if (instant >= plot->until)
+                return PLOT_WIDTH;
+        if (instant > last)
+                return PLOT_WIDTH - HOUR_WIDTH +
+                       (unsigned) ((instant - last) * HOUR_WIDTH / (plot->until - last));
+        return (unsigned) (usec_sub(instant, plot->from) / (USEC_PER_HOUR / HOUR_WIDTH));
 }
 
 static void put_outages(Writer *out, const View *view, const Plot *plot, const PageService *service) {
         FOREACH (const PageIncident, incident, view->data->incidents)
                 FOREACH (const PageOutage, outage, incident->outages) {
                         const usec_t until = outage->until ?: view->data->unknown_since ?: view->data->at;
-                        const unsigned x = x_of(plot, outage->since);
+                        const unsigned x = MIN(x_of(plot, outage->since), PLOT_WIDTH - OUTAGE_MIN_WIDTH);
 
                         if (until >= MAX(plot->from, outage->since) &&
                                         g_strcmp0(outage->service, service->id) == 0)
                                 emit(out, "<rect x=\"%u\" width=\"%u\" height=\"%u\"/>", x,
-                                                MAX(x_of(plot, until) - x, 2U), PLOT_HEIGHT);
+                                                MAX(x_of(plot, until) - x, OUTAGE_MIN_WIDTH), PLOT_HEIGHT);
                 }
 }
 
@@ -173,7 +184,7 @@ static void put_plot(Writer *out, View *view, const PageService *service) {
         emit(out, "</svg></div><p class=\"x\">");
         for (unsigned hour = 0; hour <= PAGE_HOURS; hour += PAGE_HOURS / 2)
                 emit(out, "<span>%s</span>",
-                                view_time(view, usec_add(plot.from, hour * USEC_PER_HOUR),
+                                view_time(view, MIN(usec_add(plot.from, hour * USEC_PER_HOUR), plot.until),
                                                 FORM_DAY | FORM_CLOCK));
         emit(out, "</p></figure>");
 }

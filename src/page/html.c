@@ -83,6 +83,16 @@ static void put_hero(Writer *out, View *view) {
 
 /* ---- incidents and maintenance ---- */
 
+/* The page's own sentences are English, also if they begin with a name in Arabic or Hebrew. */
+static const char *direction(bool is_by_user) {
+        return is_by_user ? "auto" : "ltr";
+}
+
+static void put_title(Writer *out, View *view, const PageIncident *incident) {
+        emit(out, "<bdi dir=\"%s\">%s</bdi>", direction(text_is_set(incident->title)),
+                        view_incident_title(view, incident));
+}
+
 static void put_steps(Writer *out, View *view, const PageIncident *incident) {
         g_autoptr(GArray) steps = view_steps(view, incident);
 
@@ -90,9 +100,9 @@ static void put_steps(Writer *out, View *view, const PageIncident *incident) {
         for (unsigned i = 0; i < steps->len; i++) {
                 const Step *step = &g_array_index(steps, Step, i);
 
-                emit(out, "<li><b>%s</b> <small>%s%s</small><p dir=\"auto\">%s</p></li>", step->heading,
+                emit(out, "<li><b>%s</b> <small>%s%s</small><p dir=\"%s\">%s</p></li>", step->heading,
                                 view_time(view, step->at, FORM_DAY | FORM_CLOCK | FORM_ZONE),
-                                step->edited > 0 ? " (edited)" : "", step->text);
+                                step->edited > 0 ? " (edited)" : "", direction(step->is_note), step->text);
         }
         emit(out, "</ol>");
 }
@@ -114,8 +124,9 @@ static void put_open_incident(Writer *out, View *view, const PageIncident *incid
         day = view_same_day(view, since, view->data->at) ? 0 : FORM_DAY;
         emit(out, "<section class=\"card open\" id=\"i-%s\"><div>", incident->id);
         put_tag(out, SERVICE_DOWN, "Open incident");
-        emit(out, "<h2><bdi>%s</bdi></h2>\n<p class=\"dim\"><span>%s %s</span>",
-                        view_incident_title(view, incident), is_down ? "Down since" : "Since",
+        emit(out, "<h2>");
+        put_title(out, view, incident);
+        emit(out, "</h2>\n<p class=\"dim\"><span>%s %s</span>", is_down ? "Down since" : "Since",
                         view_time(view, since, day | FORM_CLOCK | FORM_ZONE));
         if (is_down && incident->confirmed > 0)
                 emit(out, " <span>Confirmed by %u of %u location%s</span>", (unsigned) incident->confirmed,
@@ -166,8 +177,9 @@ static void put_past(Writer *out, View *view) {
                 has_any = true;
                 emit(out, "<details id=\"i-%s\"><summary><small>%s</small>", incident->id,
                                 view_time(view, incident->since, FORM_DAY | FORM_YEAR));
-                emit(out, "<span class=\"name\"><bdi>%s</bdi></span><small>",
-                                view_incident_title(view, incident));
+                emit(out, "<span class=\"name\">");
+                put_title(out, view, incident);
+                emit(out, "</span><small>");
                 if (incident->down > 0)
                         emit(out, "down for %s", view_duration(view, incident->down));
                 emit(out, "</small></summary>");

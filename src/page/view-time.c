@@ -79,7 +79,8 @@ const char *view_duration(View *view, uint64_t seconds) {
         if (hours == 0)
                 return view_text(view, "%u min", minutes);
         if (hours >= 48)
-                return view_text(view, "%u d %u h", hours / 24, hours % 24);
+                return hours % 24 == 0 ? view_text(view, "%u d", hours / 24)
+                                       : view_text(view, "%u d %u h", hours / 24, hours % 24);
         return minutes % 60 == 0 ? view_text(view, "%u h", hours)
                                  : view_text(view, "%u h %u min", hours, minutes % 60);
 }

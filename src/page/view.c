@@ -134,8 +134,6 @@ static int compare_steps(const void *a, const void *b) {
 
 static void add_observations(View *view, const PageIncident *incident, GArray *steps) {
         const char *resolved = note_status_to_string(NOTE_RESOLVED);
-        const bool has_closing_note =
-                        steps->len > 0 && g_strcmp0(g_array_index(steps, Step, 0).status, resolved) == 0;
         Step detected = {
                 .id = view_text(view, "%s-down", incident->id ?: ""),
                 .at = USEC_INFINITY,
@@ -155,7 +153,7 @@ static void add_observations(View *view, const PageIncident *incident, GArray *s
                 detected.at = MIN(detected.at, outage->since);
                 recovered.at = MAX(recovered.at, outage->until);
         }
-        if (!incident_is_down(incident) && !has_closing_note)
+        if (!incident_is_down(incident))
                 g_array_append_val(steps, recovered);
         g_array_append_val(steps, detected);
 }
@@ -172,6 +170,7 @@ GArray *view_steps(View *view, const PageIncident *incident) {
                         .heading = view_text(view, "%c%s", g_ascii_toupper(*status), status + 1),
                         .text = update->text,
                         .edited = update->edited,
+                        .is_note = true,
                 };
 
                 g_array_append_val(steps, step);

@@ -49,6 +49,7 @@ typedef struct Step {
         const char *heading; /* "Identified", "Detected" */
         const char *text;
         usec_t edited;
+        bool is_note; /* so its text may be in any language */
 } Step;
 
 const char *view_incident_title(View *view, const PageIncident *incident);

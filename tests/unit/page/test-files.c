@@ -94,7 +94,22 @@ static void test_plot(void) {
         EXPECT(NOW ",'services':[{'hours':[{'at':1794909600000000,'average':100000},"
                    "{'at':1794913200000000,'average':200000},{'at':1794920400000000,'average':300000}]}]",
                         PAGE_INDEX, "average 200 ms", "<span>340 ms</span>",
-                        "<path d='M440 71 445 71 455 42H460'/>", "<path d='M470 12 475 12H480'/>");
+                        "<path d='M440 71 445 71 455 42H460' ", "<path d='M470 12 475 12H480' ",
+                        "<span>16 Nov, 15:00</span><span>17 Nov, 14:32</span>");
+        EXPECT(NOW ",'services':[{'id':'c','hours':[{'at':1794920400000000,'average':1}]}]," OUTAGE,
+                        PAGE_INDEX, "<rect x='472' width='8' ");
+}
+
+/* A note that was written days later does not tell when the outage ended. */
+static void test_past_incident(void) {
+        EXPECT(NOW ",'services':[{'id':'c','label':'שרת'}],'incidents':[{'id':'i1','down':259200,"
+                   "'since':'2026-11-01T10:00:00Z','until':'2026-11-09T10:00:00Z',"
+                   "'outages':[{'service':'c','since':'2026-11-01T10:00:00Z','until':'2026-11-04T10:00:00Z'}"
+                   "],"
+                   "'updates':[{'id':'u','at':'2026-11-09T10:00:00Z','status':'resolved','text':'תודה'}]}]",
+                        PAGE_INDEX, "<bdi dir='ltr'>שרת was down</bdi>", "down for 3 d<",
+                        "<p dir='auto'>תודה</p>",
+                        "<b>Ended</b> <small>4 Nov, 11:00 CET</small><p dir='ltr'>");
 }
 
 static void test_maintenance(void) {
@@ -125,6 +140,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/page/files/no-master", test_no_master);
         g_test_add_func("/page/files/bars", test_bars);
         g_test_add_func("/page/files/plot", test_plot);
+        g_test_add_func("/page/files/past-incident", test_past_incident);
         g_test_add_func("/page/files/maintenance", test_maintenance);
         g_test_add_func("/page/files/badge-names", test_badge_names);
         return g_test_run();
