@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "http/probe-metrics.h"
 
+#include <gio/gio.h>
 #include <string.h>
 
 #include "base/text.h"
@@ -51,12 +52,34 @@ static void lookup_time(GString *text, Series series, const Subject *subject) {
         exposition_seconds(text, series, subject->probe->resolve);
 }
 
-/* The address may have a port. An IPv6 address has at least two colons. */
-static void ip_protocol(GString *text, Series series, const Subject *subject) {
-        const char *address = subject->probe->address;
+/* The text may have a port and a zone. NULL: the probe used no address. */
+static GInetAddress *address_of(const ProbeInfo *probe) {
+        const char *text = probe->address ?: "";
+        const bool is_ipv6 = strchr(text, ':') != strrchr(text, ':');
+        const char *start = text + (*text == '[');
+        g_autofree char *host = g_strndup(start, strcspn(start, is_ipv6 ? "%]" : ":"));
 
-        if (text_is_set(address))
-                exposition_number(text, series, strchr(address, ':') != strrchr(address, ':') ? 6 : 4);
+        return g_inet_address_new_from_string(host);
+}
+
+static void ip_protocol(GString *text, Series series, const Subject *subject) {
+        g_autoptr(GInetAddress) address = address_of(subject->probe);
+
+        if (address)
+                exposition_number(text, series,
+                                g_inet_address_get_family(address) == G_SOCKET_FAMILY_IPV6 ? 6 : 4);
+}
+
+/* 32 bits of FNV-1a, so the value stays the same when quptime replaces blackbox_exporter. */
+static void ip_hash(GString *text, Series series, const Subject *subject) {
+        g_autoptr(GInetAddress) address = address_of(subject->probe);
+        uint32_t hash = 2166136261U;
+
+        if (!address)
+                return;
+        for (size_t i = 0; i < g_inet_address_get_native_size(address); i++)
+                hash = (hash ^ g_inet_address_to_bytes(address)[i]) * 16777619U;
+        exposition_number(text, series, hash);
 }
 
 static void http_phases(GString *text, Series series, const Subject *subject) {
@@ -75,6 +98,10 @@ static void http_status(GString *text, Series series, const Subject *subject) {
         exposition_number(text, series, subject->probe->http_status);
 }
 
+static void http_tls(GString *text, Series series, const Subject *subject) {
+        exposition_number(text, series, subject->probe->http_status > 0 && subject->probe->tls > 0);
+}
+
 static void icmp_phases(GString *text, Series series, const Subject *subject) {
         append_phase(text, series, "resolve", subject->probe->resolve);
         append_phase(text, series, "rtt", subject->probe->first_byte);
@@ -87,6 +114,11 @@ static void dns_phases(GString *text, Series series, const Subject *subject) {
 
 static void certificate(GString *text, Series series, const Subject *subject) {
         exposition_instant(text, series, subject->probe->certificate_expires);
+}
+
+static void chain(GString *text, Series series, const Subject *subject) {
+        if (!subject->check->check.insecure)
+                certificate(text, series, subject);
 }
 
 static const struct {
@@ -104,14 +136,19 @@ static const struct {
                         KINDS_WITH_HOST, true },
         { "probe_ip_protocol", "The IP version that was used.", ip_protocol,
                         KINDS_WITH_HOST | KIND(CHECK_DNS), true },
+        { "probe_ip_addr_hash", "A hash of the IP address that was used.", ip_hash,
+                        KINDS_WITH_HOST | KIND(CHECK_DNS), true },
         { "probe_http_duration_seconds", "The phases of the request, with all redirects.", http_phases,
                         KIND(CHECK_HTTP), true },
         { "probe_http_status_code", "The status of the last response, or 0 without one.", http_status,
                         KIND(CHECK_HTTP), true },
+        { "probe_http_ssl", "Whether a response arrived over TLS.", http_tls, KIND(CHECK_HTTP), true },
         { "probe_icmp_duration_seconds", "The phases of the echo request.", icmp_phases, KIND(CHECK_ICMP),
                         true },
         { "probe_dns_duration_seconds", "The phases of the query.", dns_phases, KIND(CHECK_DNS), true },
         { "probe_ssl_earliest_cert_expiry", "When the certificate expires, in Unix time.", certificate,
+                        KIND(CHECK_HTTP) | KIND(CHECK_TLS), true },
+        { "probe_ssl_last_chain_expiry_timestamp_seconds", "When the verified chain expires.", chain,
                         KIND(CHECK_HTTP) | KIND(CHECK_TLS), true },
         { "quptime_probe_ok", "Whether this node's last probe succeeded.", vote, ALL_KINDS, true },
         { "quptime_probe_timestamp_seconds", "When this node's last probe ended.", timestamp, ALL_KINDS,

@@ -117,10 +117,41 @@ static void test_phases(void) {
                         &check, &probe, "probe_http_duration_seconds{phase=\"transfer\"} 0.000000\n"));
 }
 
+/* The hashes are those of blackbox_exporter 0.23. */
+static void test_address(void) {
+        static const char *const cases[][2] = {
+                { "127.0.0.1", "probe_ip_addr_hash 3668918509\n" },
+                { "127.0.0.1:53", "probe_ip_addr_hash 3668918509\n" },
+                { "127.0.0.1:53", "probe_ip_protocol 4\n" },
+                { "::1", "probe_ip_addr_hash 1751717746\n" },
+                { "[::1]:53", "probe_ip_addr_hash 1751717746\n" },
+                { "fe80::1%eth0", "probe_ip_protocol 6\n" },
+        };
+        const CheckInfo check = CHECK("web", CHECK_HTTP, "", .id = (char *) "1");
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++)
+                g_assert_true(has_line(
+                                &check, &(ProbeInfo){ .address = (char *) cases[i][0] }, cases[i][1]));
+        g_assert_false(has_line(&check, &(ProbeInfo){ .address = (char *) "" }, "probe_ip_"));
+}
+
+static void test_tls(void) {
+        const ProbeInfo secure = { .tls = 1, .http_status = 200, .certificate_expires = USEC_PER_SEC };
+        CheckInfo check = CHECK("web", CHECK_HTTP, "", .id = (char *) "1");
+
+        g_assert_true(has_line(&check, &(ProbeInfo){ .http_status = 200 }, "probe_http_ssl 0\n"));
+        g_assert_true(has_line(&check, &secure, "probe_http_ssl 1\n"));
+        g_assert_true(has_line(&check, &secure, "probe_ssl_last_chain_expiry_timestamp_seconds 1.000\n"));
+        check.check.insecure = true;
+        g_assert_false(has_line(&check, &secure, "probe_ssl_last_chain_expiry"));
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/http/probe/targets", test_targets);
         g_test_add_func("/http/probe/success", test_success);
         g_test_add_func("/http/probe/phases", test_phases);
+        g_test_add_func("/http/probe/address", test_address);
+        g_test_add_func("/http/probe/tls", test_tls);
         return g_test_run();
 }
