@@ -178,6 +178,8 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
                 return status;
         inform(context, "added page %s — cluster version %" G_GUINT64_FORMAT, name, answer->version);
         print_services(context, answer->id);
+        inform(context, "to serve it at /%s/, run \"systemctl enable --now quptime-http-public.socket\"",
+                        name);
         return STATUS_DONE;
 }
 
