@@ -8,6 +8,7 @@ both keep working after the demo. The two exchange one line of JSON each way ove
 import json
 import os
 import pathlib
+import shlex
 import shutil
 import signal
 import socket
@@ -15,6 +16,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import urllib.request
 
 TOP = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(TOP / "tests" / "integration"))
@@ -283,6 +285,39 @@ def demo(cluster, processes, once):
     return master
 
 
+def page_text(address):
+    """Empty while the page is not served."""
+    try:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address, timeout=20) as response:
+            return response.read().decode()
+    except OSError:
+        return ""
+
+
+def publish_page(node, processes, once):
+    """Returns the address of a status page that shows both outages."""
+    say("Publish a status page, and explain the first outage")
+    title = "The homepage was unreachable"
+    for args in (("page", "add", "demo", "--title", "quptime demo", "--checks", "homepage,db,gateway"),
+                 ("note", "add", "The demo stopped the web server.", "homepage", "--title", title, "--status", "resolved")):
+        print(f"    quctl {shlex.join(args)}", flush=True)
+        print("        " + change(node, *args).replace("\n", "\n        "), flush=True)
+
+    listen = f"127.0.0.1:{harness.free_port()}"
+    with open(BASE / "http.log", "w") as log:
+        server = subprocess.Popen(
+            ["systemd-socket-activate", f"--listen={listen}", "--fdname=public", f"--setenv=QUPTIME_SOCKET={node.socket}",
+             harness.BUILD / "src/http/quptime-http"],
+            stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True,
+            preexec_fn=harness.die_with_parent if once else None)
+    processes.append(server.pid)
+    remember(processes)
+    address = f"http://{listen}/demo/"
+    waiting(f"{address} shows the outages", lambda: all(
+        text in page_text(address) for text in (title, "homepage is down.", "db is down.")), 40)
+    return address
+
+
 def reports(mail, verb, check):
     """A mail about several checks has a line for each."""
     return f"{verb} {check}" in mail["subject"] + "\n" + mail["text"]
@@ -329,6 +364,7 @@ def run(once):
     processes = []
     try:
         killed = demo(cluster, processes, once)
+        page = publish_page(cluster.running()[-1], processes, once)
         if not once:
             say(f"Start {killed.name} again")
             killed.start()
@@ -350,11 +386,13 @@ The cluster is running. Try next:
     export QUPTIME_SOCKET={node.socket}
     {harness.QUCTL} status             # and: why homepage, monitor, tui
     {harness.QUCTL} alert test ops && tools/quickstart mail
-    tools/quickstart break http     # stop the target, then watch `quctl status`
+    tools/quickstart break http     # stop the target, then watch `quctl status` or the page
     tools/quickstart fix http
     {harness.QUCTL} edit               # in $EDITOR; editing {node.dir}/cluster.yaml does the same
     busctl --address=unix:path={node.socket} tree org.quptime1
-    tools/quickstart stop""")
+    tools/quickstart stop
+
+The status page shows the outages: {page}""")
     return 0
 
 
