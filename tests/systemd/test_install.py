@@ -127,6 +127,25 @@ def test_metrics_over_http():
     return None
 
 
+def test_the_timer_writes_a_page():
+    """A web server can read the files, and the timer does not start a daemon that was stopped."""
+    if WHY:
+        return WHY
+    with one_node() as node:
+        node.systemctl("start", "quptime")
+        node.init()
+        node.sh("quctl page add my-shop --title Shop --time-zone Asia/Tokyo")
+        node.systemctl("enable", "--now", "quptime-page@my-shop.timer")
+        read = ("runuser", "-u", "nobody", "cat", "/var/lib/quptime-pages/my-shop/index.html")
+        wait_for("the page", lambda: " JST" in node.run(*read, check=False).stdout)
+
+        node.systemctl("stop", "quptime")
+        node.systemctl("start", "quptime-page@my-shop.service", check=False)
+        assert not node.is_active() and "Shop" in node.run(*read).stdout
+        node.systemctl("disable", "--now", "quptime-page@my-shop.timer")
+    return None
+
+
 def test_the_control_socket_alone_answers_the_first_status():
     if WHY:
         return WHY
