@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The example docs/examples/nginx.conf, before a real quptime-http."""
+"""The nginx example of docs/status-page.md, before a real quptime-http."""
 
 import pathlib
 import re
@@ -10,13 +10,14 @@ import tls_servers
 from harness import Cluster, wait_for
 from test_http import HTTP, served
 
-EXAMPLE = pathlib.Path(__file__).resolve().parents[2] / "docs" / "examples" / "nginx.conf"
+DOCS = pathlib.Path(__file__).resolve().parents[2] / "docs"
 HOST = "status.example.org"
 
 
 def start_nginx(servers, upstream):
     """Only addresses and files differ from the example."""
-    example = EXAMPLE.read_text()
+    example = re.search(r"^```nginx\n(.*?)^```$", (DOCS / "status-page.md").read_text(), re.M | re.S)[1]
+    assert (DOCS / "examples" / "nginx.conf").read_text().endswith(example), "the installed example differs"
     servers.issue("site", HOST)
     for old, new in (("    listen [::]:443 ssl;\n", ""), ("listen 443", f"listen 127.0.0.1:{servers.port('nginx')}"),
                      (f"/etc/letsencrypt/live/{HOST}/fullchain.pem", "site.crt"),
