@@ -299,15 +299,15 @@ def publish_page(node, processes, once):
     say("Publish a status page, and explain the first outage")
     title = "The homepage was unreachable"
     for args in (("page", "add", "demo", "--title", "quptime demo", "--checks", "homepage,db,gateway"),
-                 ("note", "add", "The demo stopped the web server.", "homepage", "--title", title, "--status", "resolved")):
+                 ("note", "add", "The demo stopped the server.", "homepage", "--title", title, "--status", "resolved")):
         print(f"    quctl {shlex.join(args)}", flush=True)
-        print("        " + change(node, *args).replace("\n", "\n        "), flush=True)
+        print(f"        {change(node, *args).splitlines()[0]}", flush=True)
 
     listen = f"127.0.0.1:{harness.free_port()}"
     with open(BASE / "http.log", "w") as log:
         server = subprocess.Popen(
-            ["systemd-socket-activate", f"--listen={listen}", "--fdname=public", f"--setenv=QUPTIME_SOCKET={node.socket}",
-             harness.BUILD / "src/http/quptime-http"],
+            ["systemd-socket-activate", f"--listen={listen}", "--fdname=public",
+             f"--setenv=QUPTIME_SOCKET={node.socket}", harness.BUILD / "src/http/quptime-http"],
             stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True,
             preexec_fn=harness.die_with_parent if once else None)
     processes.append(server.pid)
