@@ -5,6 +5,7 @@
 
 #include "api/answer.h"
 #include "archive/reader.h"
+#include "archive/response-table.h"
 #include "page/builder.h"
 #include "page/notes.h"
 
@@ -67,7 +68,26 @@ typedef struct Query {
         GPtrArray *notes;
 } Query;
 
-static int read_services(HistoryReader *reader, const History *history, PageBuilder *builder) {
+static int read_hours(HistoryDb *db, PageBuilder *builder, unsigned index) {
+        const usec_t end = (usec_t) page_builder_range(builder).end * USEC_PER_SEC;
+        const ResponseRange range = { .from = usec_sub(end, PAGE_HOURS * USEC_PER_HOUR), .to = end };
+        g_autoptr(GPtrArray) times = NULL;
+        GPtrArray *hours;
+        int r;
+
+        r = response_table_read(db, page_builder_check(builder, index), &range, &times);
+        if (r < 0)
+                return r;
+
+        hours = object_list_new(&page_hour_type);
+        FOREACH (const ResponseTime, time, times)
+                g_ptr_array_add(hours, page_hour_copy(&(PageHour){ time->start, time->sum / time->count }));
+        page_builder_set_hours(builder, index, hours);
+        return 0;
+}
+
+static int read_services(
+                HistoryDb *db, HistoryReader *reader, const History *history, PageBuilder *builder) {
         const char *id;
 
         for (unsigned i = 0; (id = page_builder_check(builder, i)); i++) {
@@ -78,6 +98,9 @@ static int read_services(HistoryReader *reader, const History *history, PageBuil
                 if (r < 0)
                         return r;
                 page_builder_set_past(builder, i, past, (int64_t) history->until);
+                r = read_hours(db, builder, i);
+                if (r < 0)
+                        return r;
         }
         return 0;
 }
@@ -101,7 +124,7 @@ static int run_query(HistoryDb *db, const History *history, void *userdata) {
                 return r;
         g_clear_pointer(&query->notes, g_ptr_array_unref);
         query->notes = notes_current(events);
-        return query->builder ? read_services(reader, history, query->builder) : 0;
+        return query->builder ? read_services(db, reader, history, query->builder) : 0;
 }
 
 static Answer *results_of(Query *query) {

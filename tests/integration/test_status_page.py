@@ -36,6 +36,7 @@ def test_an_outage_with_notes_is_on_every_node_and_nothing_private_is():
         second.quctl("maintenance", "start", "--all", "--at=2099-01-01T00:00:00Z", "--reason=private reason",
                      "--announce=New <database>")
         shows(second, www, "Checkout is operational")
+        shows(second, www, "<b>Response time</b>")
 
         target.stop()
         shows(third, www, "Confirmed by 3 of 3 locations")
