@@ -77,7 +77,7 @@ def main(picture):
     with tempfile.TemporaryDirectory() as directory:
         render(outage(), directory)
         subprocess.run(["chromium", "--headless", "--no-sandbox", "--hide-scrollbars", "--disable-lcd-text",
-                        f"--user-data-dir={directory}/profile", "--window-size=1120,1100",
+                        f"--user-data-dir={directory}/profile", "--window-size=1120,1024",
                         f"--screenshot={directory}/page.png", f"file://{directory}/index.html"], check=True)
         subprocess.run(["pngquant", "--force", "--strip", "--nofs", "--output", picture, "64", f"{directory}/page.png"],
                        check=True)
