@@ -24,6 +24,7 @@ room_sources = files(
         'plan-window.c',
         'plan.c',
         'record.c',
+        'recent-versions.c',
         'slice.c',
         'value.c',
         'voters.c',

@@ -19,6 +19,8 @@
 #include "store/watch.h"
 
 #define WRITE_RETRY_USEC (10 * USEC_PER_SEC)
+#define DELAY_USEC_PER_CHECK 200 /* about twenty times as long as writing takes */
+#define AT_ONCE_CHECKS_MAX 100
 
 /* One update of the file. The text is rendered on the computing thread and written on the storage thread. */
 typedef struct Writing {
@@ -40,7 +42,8 @@ struct DocumentFile {
         bool write_again;
         bool read_again; /* read the file when the write has finished */
         int write_error; /* of the last write, so that it is logged once */
-        sd_event_source *retry;
+        bool is_due;     /* the timer runs, for a delayed write or a retry */
+        sd_event_source *timer;
         uint64_t edit; /* number of the edit in progress, or 0 */
         /* the last edit, so that it is not submitted again when the exchange returns it */
         char *edited;
@@ -237,9 +240,18 @@ static void work(void *userdata) { /* on the storage thread */
                         DOCUMENT_MAX_BYTES, &writing->replaced, &writing->replaced_size);
 }
 
-static int on_retry(sd_event_source *source, uint64_t usec, void *userdata) {
-        write_file(userdata);
+static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
+        DocumentFile *file = userdata;
+
+        if (file->is_due)
+                write_file(file);
         return 0;
+}
+
+static void write_later(DocumentFile *file, usec_t delay) {
+        if (!file->is_due)
+                file->is_due = timer_arm(file->local->event, &file->timer, now_boottime() + delay,
+                                               TIMER_EXACT, on_timer, file) >= 0;
 }
 
 static void write_failed(DocumentFile *file, int error) {
@@ -248,8 +260,7 @@ static void write_failed(DocumentFile *file, int error) {
                                 "Cannot write %s: %s. The change is in effect, but the file is out of date.",
                                 file->path, g_strerror(-error));
         file->write_error = error;
-        (void) timer_arm(file->local->event, &file->retry, now_boottime() + WRITE_RETRY_USEC, TIMER_RELAXED,
-                        on_retry, file);
+        write_later(file, WRITE_RETRY_USEC);
 }
 
 static void was_written(DocumentFile *file, Writing *writing) {
@@ -307,6 +318,7 @@ static void on_text(void *userdata, char *text, uint64_t version) {
 static void write_file(DocumentFile *file) {
         LocalNode *local = file->local;
 
+        file->is_due = false;
         if (file->edit || !value_meta(local->value))
                 return; /* document_file_edited() writes instead */
         if (file->writing) {
@@ -319,9 +331,59 @@ static void write_file(DocumentFile *file) {
         document_text_make(local, /* masked= */ false, on_text, file->writing);
 }
 
-void document_file_committed(DocumentFile *file) {
+void document_file_committed(DocumentFile *file, bool at_once) {
+        size_t n_checks;
+
         assert(file);
-        write_file(file);
+
+        n_checks = local_count(file->local, RECORD_CHECK);
+        if (at_once || n_checks <= AT_ONCE_CHECKS_MAX)
+                write_file(file);
+        else
+                write_later(file, n_checks * DELAY_USEC_PER_CHECK);
+}
+
+/* ---- stop ---- */
+
+typedef struct Flush {
+        Writing *writing;
+        char *expected; /* the daemon's previous text, or NULL */
+} Flush;
+
+/* It is too late to submit an edit that the exchange finds. So it is put back for the next start. */
+static void flush_work(void *userdata) { /* on the storage thread */
+        const Flush *flush = userdata;
+        Writing *writing = flush->writing;
+
+        work(writing);
+        if (writing->replaced && g_strcmp0(writing->replaced, flush->expected) != 0)
+                (void) file_replace(writing->path, writing->replaced, writing->replaced_size, 0600);
+}
+
+static void on_flushed(void *userdata, int error) {
+        g_autofree Flush *flush = userdata;
+
+        writing_free(flush->writing);
+        g_free(flush->expected);
+}
+
+void document_file_flush(DocumentFile *file) {
+        LocalNode *local = file->local;
+        const char *in_progress = file->writing ? file->writing->text : NULL;
+        const bool is_rendering = file->writing && !in_progress;
+        Flush *flush;
+
+        if (file->edit || !(file->is_due || file->write_again || is_rendering) || !is_ours(file))
+                return;
+
+        flush = g_new0(Flush, 1);
+        flush->expected = g_strdup(in_progress ?: file->last_text);
+        flush->writing = g_new0(Writing, 1);
+        flush->writing->path = g_strdup(file->path);
+        flush->writing->text = document_text(local->value, /* masked= */ false);
+        store_put_document(
+                        local->store, value_meta(local->value)->version, flush->writing->text, NULL, NULL);
+        store_run(local->store, flush_work, on_flushed, flush);
 }
 
 /* ---- start ---- */
@@ -338,7 +400,8 @@ int document_file_new(LocalNode *local, DocumentFile **ret) {
         r = watch_new(local->event, file->path, on_changed, file, &file->watch);
         if (r < 0)
                 return r;
-        /* The file may have been edited while the daemon was stopped. */
+        /* The file may have been edited while the daemon was stopped. After a crash, it can be of an earlier
+         * version. */
         if (meta)
                 (void) store_get_document(local->store, meta->version, &file->last_text);
         read_file(file, EDIT_FOUND);
@@ -352,7 +415,7 @@ DocumentFile *document_file_free(DocumentFile *file) {
                 return NULL;
 
         (void) watch_free(file->watch);
-        sd_event_source_disable_unref(file->retry);
+        sd_event_source_disable_unref(file->timer);
         g_free(file->path);
         g_free(file->rejected_path);
         g_free(file->last_text);

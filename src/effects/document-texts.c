@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/limits.h"
+#include "cluster/recent-versions.h"
 #include "config/yaml.h"
 #include "store/store.h"
 
@@ -13,6 +14,15 @@ static const char file_comment[] =
 static const char masked_comment[] =
                 "The cluster configuration, from \"quctl config show\". {kept: true} replaces a secret "
                 "and\nleaves it unchanged. To apply your changes, run \"quctl config apply\".";
+
+struct DocumentTexts {
+        LocalNode *local;
+        RecentVersions *recent;
+        char *text; /* without secrets; NULL if not cached */
+        uint64_t version;
+        bool making;
+        GPtrArray *waiting; /* of Call */
+};
 
 /* ---- making ---- */
 
@@ -25,13 +35,19 @@ typedef struct Making {
         void *userdata;
 } Making;
 
+char *document_text(const Value *value, bool masked) {
+        _cleanup_(document_freep) Document *document = value_document(value);
+
+        return yaml_emit(&document_type, document, masked ? masked_comment : file_comment,
+                        masked ? YAML_END_MARK | YAML_MASK_SECRETS : YAML_END_MARK);
+}
+
 static void make(void *userdata) { /* on the computing thread */
         Making *making = userdata;
-        _cleanup_(document_freep) Document *document = value_document(making->value);
+        const ClusterMeta *meta = value_meta(making->value);
 
-        making->version = document->version;
-        making->text = yaml_emit(&document_type, document, making->masked ? masked_comment : file_comment,
-                        making->masked ? YAML_END_MARK | YAML_MASK_SECRETS : YAML_END_MARK);
+        making->version = meta ? meta->version : 0;
+        making->text = document_text(making->value, making->masked);
 }
 
 static void on_made(void *userdata, int error) {
@@ -56,15 +72,22 @@ void document_text_make(LocalNode *local, bool masked, document_text_done_t done
 typedef struct Judging {
         LocalNode *local;
         Store *store;
+        RecentVersions *recent;
         EditJob *job;
         char *kept; /* the last result of kept_text() */
 } Judging;
 
 static const char *kept_text(uint64_t version, void *userdata) {
         Judging *judging = userdata;
+        _cleanup_(value_unrefp) Value *value = NULL;
 
         g_clear_pointer(&judging->kept, g_free);
-        (void) store_get_document(judging->store, version, &judging->kept);
+        if (store_get_document(judging->store, version, &judging->kept) == 0)
+                return judging->kept;
+
+        g_free(judging->kept);
+        value = recent_versions_restore(judging->recent, version);
+        judging->kept = value ? document_text(value, /* masked= */ false) : NULL;
         return judging->kept;
 }
 
@@ -83,26 +106,23 @@ static void on_judged(void *userdata, int error) {
                 local_run(local);
         } else
                 (void) edit_job_free(judging->job);
+        (void) recent_versions_free(judging->recent);
         g_free(judging->kept);
         g_free(judging);
 }
 
-void document_texts_judge(LocalNode *local, EditJob *job) {
+void document_texts_judge(DocumentTexts *texts, EditJob *job) {
+        LocalNode *local = texts->local;
         Judging *judging = g_new0(Judging, 1);
 
-        *judging = (Judging){ .local = local, .store = local->store, .job = job };
+        *judging = (Judging){ .local = local,
+                .store = local->store,
+                .recent = recent_versions_copy(texts->recent),
+                .job = job };
         store_compute(local->store, judge, on_judged, judging);
 }
 
 /* ---- reading ---- */
-
-struct DocumentTexts {
-        LocalNode *local;
-        char *text; /* without secrets; NULL if not cached */
-        uint64_t version;
-        bool making;
-        GPtrArray *waiting; /* of Call */
-};
 
 DocumentTexts *document_texts_new(LocalNode *local) {
         DocumentTexts *texts = g_new0(DocumentTexts, 1);
@@ -110,6 +130,7 @@ DocumentTexts *document_texts_new(LocalNode *local) {
         assert(local);
 
         texts->local = local;
+        texts->recent = recent_versions_new();
         texts->waiting = g_ptr_array_new();
         return texts;
 }
@@ -120,6 +141,7 @@ DocumentTexts *document_texts_free(DocumentTexts *texts) {
 
         assert(texts->waiting->len == 0);
         g_ptr_array_unref(texts->waiting);
+        (void) recent_versions_free(texts->recent);
         g_free(texts->text);
         g_free(texts);
         return NULL;
@@ -141,7 +163,7 @@ static void on_text(void *userdata, char *text, uint64_t version) {
         texts->text = text;
         texts->version = version;
         if (!meta || meta->version != version)
-                document_texts_committed(texts);
+                g_clear_pointer(&texts->text, g_free);
 }
 
 void document_texts_read(DocumentTexts *texts, Call *call) {
@@ -165,7 +187,13 @@ void document_texts_read(DocumentTexts *texts, Call *call) {
         document_text_make(texts->local, /* masked= */ true, on_text, texts);
 }
 
-void document_texts_committed(DocumentTexts *texts) {
+void document_texts_committed(DocumentTexts *texts, const Value *before) {
+        const ClusterMeta *meta;
+
         assert(texts);
-        g_clear_pointer(&texts->text, g_free);
+
+        meta = value_meta(texts->local->value);
+        recent_versions_add(texts->recent, before, texts->local->value);
+        if (!meta || meta->version != texts->version)
+                g_clear_pointer(&texts->text, g_free);
 }

@@ -86,10 +86,9 @@ static void show(Manager *m, const CoreEffect *effect) {
         rotation_committed(m->rotation);
         prober_committed(m->prober, effect->commit.before, delta);
         measurements_committed(m->measurements, effect->commit.before, delta);
-        if (document)
-                document_texts_committed(m->texts);
+        document_texts_committed(m->texts, effect->commit.before);
         if (m->file && (document || members))
-                document_file_committed(m->file);
+                document_file_committed(m->file, /* at_once= */ members);
         announcements_after(m->announcements, events, effect->commit.before, effect->commit.after,
                         effect->commit.missed);
 }
@@ -146,7 +145,7 @@ static void run_effect(Manager *m, CoreEffect *effect) {
                 verbs_answered(m, effect->answer);
                 return;
         case CORE_JUDGE:
-                document_texts_judge(&m->local, TAKE_PTR(effect->job));
+                document_texts_judge(m->texts, TAKE_PTR(effect->job));
                 return;
         case CORE_EDITING:
                 document_file_proposed(m->file, effect);

@@ -289,6 +289,8 @@ Manager *manager_free(Manager *m) {
 
         manager_drop_adoptions(m);
         diagnosis_abort(m->diagnosis);
+        if (m->file)
+                document_file_flush(m->file);
         manager_stop_parts(m);
         (void) diagnosis_free(m->diagnosis);
         (void) adoptions_free(m->adoptions);

@@ -94,7 +94,10 @@ int documents_get(sqlite3 *db, uint64_t version, char **ret) {
         assert(db);
         assert(ret);
 
-        code = sqlite3_prepare_v2(db, "SELECT text FROM documents WHERE version = ?;", -1, &s, NULL);
+        code = sqlite3_prepare_v2(db,
+                        "SELECT text, version FROM documents WHERE version <= ? ORDER BY version DESC LIMIT "
+                        "1;",
+                        -1, &s, NULL);
         if (code == SQLITE_OK) {
                 (void) sqlite3_bind_int64(s, 1, (sqlite3_int64) version);
                 code = sqlite3_step(s);
@@ -103,6 +106,8 @@ int documents_get(sqlite3 *db, uint64_t version, char **ret) {
                 r = unpack(sqlite3_column_blob(s, 0), (size_t) sqlite3_column_bytes(s, 0), ret);
         else
                 r = code == SQLITE_DONE ? -ENOENT : schema_errno(db, code);
+        if (r >= 0)
+                r = (uint64_t) sqlite3_column_int64(s, 1) != version;
         (void) sqlite3_finalize(s);
         return r;
 }

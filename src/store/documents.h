@@ -8,5 +8,6 @@
 #include <stdint.h>
 
 int documents_put(sqlite3 *db, uint64_t version, const char *text); /* inside the caller's transaction */
-/* -ENOENT; -EBADMSG: damaged */
+/* Returns 1 if it has only an earlier version, and then gives the newest of those. -ENOENT; -EBADMSG:
+ * damaged */
 int documents_get(sqlite3 *db, uint64_t version, char **ret);

@@ -47,7 +47,8 @@ void store_reset(Store *store, const char *state_id, store_done_t done, void *us
 
 /* texts of cluster.yaml by version: the last DOCUMENTS_KEPT, at most DOCUMENTS_KEPT_BYTES when packed */
 void store_put_document(Store *store, uint64_t version, const char *text, store_done_t done, void *userdata);
-/* Blocks until earlier jobs are done. -ENOENT: not kept. May be called from store_compute(). */
+/* Returns 1 with the newest earlier text if this version is not kept. -ENOENT: there is none either. Blocks
+ * until earlier jobs are done. May be called from store_compute(). */
 int store_get_document(Store *store, uint64_t version, char **ret);
 
 /* Runs work() on the storage thread, then done() on the loop. work() may use only data that userdata

@@ -183,5 +183,45 @@ def test_a_file_that_cannot_be_written():
         node.stop()
 
 
+def test_a_large_file_is_written_later():
+    """With 2,000 checks the delay is 0.4 s. Each step acts within it if the machine is fast enough."""
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        draft = node.dir / "draft.yaml"
+
+        def target(name):
+            return harness.json.loads(node.quctl("--json=short", "check", "list", name).stdout)[0]["target"]
+
+        def move(name, host):
+            node.quctl("check", "edit", name, f"--target={host}:1")
+
+        entries = "".join(f"  - {{name: c{i}, type: tcp, target: 'h{i}:1', disabled: true}}\n" for i in range(2000))
+        save(node, text_of(node).replace("checks: []\n", "checks:\n" + entries))
+        wait_for("the file is rewritten", lambda: "  - id: " in text_of(node))
+
+        # an edit of a version that never was in the file
+        move("c1", "first")
+        shown = node.quctl("config", "show").stdout
+        move("c2", "second")
+        draft.write_text(shown.replace("h3:1", "third:1"))
+        node.quctl("config", "apply", draft, "--yes")
+        assert (target("c2"), target("c3")) == ("second:1", "third:1")
+
+        # a stop writes the file
+        move("c4", "fourth")
+        node.stop()
+        assert "fourth:1" in text_of(node)
+
+        # a crash does not, but an edit of the outdated file is merged
+        node.start()
+        move("c5", "fifth")
+        node.kill()
+        save(node, text_of(node).replace("h6:1", "sixth:1"))
+        node.start()
+        wait_for("the file has both", lambda: all(host in text_of(node) for host in ("fifth:1", "sixth:1")))
+        assert (target("c5"), target("c6")) == ("fifth:1", "sixth:1")
+        assert not (node.dir / "cluster.yaml.rejected").exists()
+
+
 if __name__ == "__main__":
     harness.main(globals())
