@@ -4,6 +4,7 @@
 #include "alerts/alerts.h"
 #include "alerts/notices.h"
 #include "base/list.h"
+#include "cluster/gap-scope.h"
 #include "config/gaps.h"
 
 Document configuration_borrow(const Value *value) {
@@ -68,4 +69,13 @@ void change_warn(const Value *before, const Document *after, usec_t now, GPtrArr
                                                                         n)));
         }
         gaps_warn(&whole, &old, now, warnings);
+}
+
+void change_warn_committed(Value *before, Value *after, usec_t now, GPtrArray *warnings) {
+        _cleanup_(value_unrefp) Value *few_before = NULL, *few_after = NULL;
+        _cleanup_(configuration_done) Document document = {};
+
+        gap_scope_reduce(before, after, now, &few_before, &few_after);
+        document = configuration_borrow(few_after);
+        change_warn(few_before, &document, now, warnings);
 }

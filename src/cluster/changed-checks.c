@@ -12,9 +12,10 @@ static int compare_ids(const void *a, const void *b) {
         return strcmp(*(char *const *) a, *(char *const *) b);
 }
 
-static void drop_repeats(GPtrArray *ids) {
+void ids_sort(GPtrArray *ids) {
         unsigned n = 0;
 
+        g_ptr_array_sort(ids, compare_ids);
         for (unsigned i = 0; i < ids->len; i++)
                 if (n == 0 || strcmp(ids->pdata[n - 1], ids->pdata[i]) != 0)
                         ids->pdata[n++] = ids->pdata[i];
@@ -43,7 +44,6 @@ GPtrArray *changed_checks(const Value *before, const Value *after, RecordKinds k
                         g_ptr_array_add(ids, checks[i]->id);
         if (before)
                 add_changed(ids, before, after, kinds);
-        g_ptr_array_sort(ids, compare_ids);
-        drop_repeats(ids);
+        ids_sort(ids);
         return ids;
 }

@@ -9,3 +9,5 @@
  * that have the ID of a check. If the voters of checks may differ, all checks are listed. before may be
  * NULL. The caller frees the array; the IDs are borrowed from both values. */
 GPtrArray *changed_checks(const Value *before, const Value *after, RecordKinds kinds);
+
+void ids_sort(GPtrArray *ids); /* also drops repeats */

@@ -7,6 +7,7 @@ room_sources = files(
         'dependencies.c',
         'draft.c',
         'events.c',
+        'gap-scope.c',
         'page-checks.c',
         'periods.c',
         'plan-acknowledge.c',

@@ -57,15 +57,13 @@ void recent_changes_submitted(RecentChanges *recent, const Change *change, Value
                 g_ptr_array_set_size(recent->entries, CHANGES_KEPT);
 }
 
-void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, const Value *value) {
+void recent_changes_answered(RecentChanges *recent, const ChangeAnswer *answer, Value *value) {
         FOREACH (Entry, entry, recent->entries) {
                 if (!entry->before || !g_str_equal(entry->id, answer->id))
                         continue;
                 if (answer->outcome == CHANGE_DONE) {
-                        _cleanup_(configuration_done) Document after = configuration_borrow(value);
-
                         entry->version = answer->version;
-                        change_warn(entry->before, &after, now_realtime(), entry->warnings);
+                        change_warn_committed(entry->before, value, now_realtime(), entry->warnings);
                 }
                 entry->before = value_unref(entry->before);
         }

@@ -3,6 +3,7 @@ unit_tests += [
         ['core-beats', files('test-beats.c'), pure_dep],
         ['core-core', files('test-core.c'), pure_dep],
         ['core-deliveries', files('test-deliveries.c', 'cluster.c'), pure_dep],
+        ['core-cost', files('test-cost.c', 'cluster.c'), pure_dep],
         ['core-history', files('test-history.c', 'archives.c', 'cluster.c', '../../sim/history-file.c'), pure_dep],
         ['core-mails', files('test-mails.c', 'cluster.c'), pure_dep],
         ['core-members', files('test-members.c', 'cluster.c'), pure_dep],

@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A gap is new if the configuration has it after the change, but not before. So the scope may lack any check
+ * that is the same on both sides, unless that check decides about a gap of something that has changed. */
+
+#include "cluster/gap-scope.h"
+
+#include "base/list.h"
+#include "cluster/changed-checks.h"
+#include "cluster/dependencies.h"
+#include "config/endless-windows.h"
+#include "config/gaps.h"
+
+#define CHANGED_MAX 64 /* checks; for more, finding the scope can cost more than it saves */
+
+typedef struct Scope {
+        const Value *before, *after;
+        GPtrArray *windows; /* after the change */
+        GPtrArray *ids;
+} Scope;
+
+/* ---- changes that concern all checks ---- */
+
+static size_t count_pairs(const Value *value, const char *check_id) {
+        const Check *check = value_object(value, RECORD_CHECK, check_id);
+        size_t n, n_pairs = 0;
+        Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n && check && !check->disabled; i++)
+                n_pairs += alert_applies(alerts[i]->object, check);
+        return n_pairs;
+}
+
+static size_t most_pairs(const Value *value) {
+        size_t n, n_checks, n_pairs = value_index_weight(value, RECORD_CHECK, VALUE_WITH_ALERTS);
+        Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
+
+        (void) value_slice(value, RECORD_CHECK, &n_checks);
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = alerts[i]->object;
+
+                n_pairs += alert->is_default && !alert->disabled ? n_checks : 0;
+        }
+        return n_pairs;
+}
+
+static bool may_exceed_pairs(const Scope *scope) {
+        if (most_pairs(scope->after) <= PAIRS_ADVISED_MAX)
+                return false;
+        FOREACH (const char, id, scope->ids)
+                if (count_pairs(scope->after, id) > count_pairs(scope->before, id))
+                        return true;
+        return false;
+}
+
+static bool may_make_windows_endless(const Scope *scope, usec_t now) {
+        _cleanup_(endless_windows_freep) EndlessWindows *endless = NULL;
+
+        if (value_differs(scope->before, scope->after, RECORD_BIT(RECORD_WINDOW)))
+                endless = endless_windows_new(scope->windows, now);
+        return endless;
+}
+
+/* ---- the checks that decide about a changed one ---- */
+
+static void add_named(Scope *scope, char *const *references) {
+        for (; references && *references; references++) {
+                const Check *check = dependencies_find(scope->after, *references);
+
+                if (check)
+                        g_ptr_array_add(scope->ids, check->id);
+        }
+}
+
+/* One enabled check is enough to show that a tag is still in use. */
+static void add_user_of_tag(Scope *scope, const char *tag) {
+        size_t n;
+        Record *const *records = value_slice(scope->after, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Check *check = records[i]->object;
+
+                if (!check->disabled && strv_has(check->tags, tag)) {
+                        g_ptr_array_add(scope->ids, check->id);
+                        return;
+                }
+        }
+}
+
+/* Likewise for an alert. */
+static void add_user_of_alert(Scope *scope, const Alert *alert) {
+        size_t n;
+        Record *const *records = value_index(scope->after, RECORD_CHECK, VALUE_WITH_ALERTS, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Check *check = records[i]->object;
+
+                if (!check->disabled && alert_applies(alert, check)) {
+                        g_ptr_array_add(scope->ids, check->id);
+                        return;
+                }
+        }
+}
+
+static void add_for_old(Scope *scope, const Check *old, const Check *check) {
+        const bool is_enabled = check && !check->disabled;
+
+        for (char **p = old->alert_ids; p && *p; p++) {
+                const Alert *alert = value_alert(scope->after, *p);
+
+                if (alert && !(is_enabled && alert_applies(alert, check)))
+                        add_user_of_alert(scope, alert);
+        }
+        FOREACH (const Maintenance, window, scope->windows)
+                for (char **tag = window->tags; tag && *tag; tag++)
+                        if (strv_has(old->tags, *tag) && !(is_enabled && strv_has(check->tags, *tag)))
+                                add_user_of_tag(scope, *tag);
+}
+
+static bool is_among(char *const *references, const Check *check) {
+        return strv_has(references, check->id) || strv_has(references, check->name);
+}
+
+static void add_for_disabled(Scope *scope, const Check *check) {
+        size_t n;
+        Record *const *dependents = value_index(scope->after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (is_among(((const Check *) dependents[i]->object)->depends_on, check))
+                        g_ptr_array_add(scope->ids, dependents[i]->id);
+        FOREACH (const Maintenance, window, scope->windows)
+                if (is_among(window->checks, check))
+                        add_named(scope, window->checks);
+}
+
+static void add_for_check(Scope *scope, const char *id) {
+        const Check *old = value_object(scope->before, RECORD_CHECK, id);
+        const Check *check = value_object(scope->after, RECORD_CHECK, id);
+
+        if (old)
+                add_for_old(scope, old, check);
+        if (check)
+                add_named(scope, check->depends_on);
+        if (check && check->disabled)
+                add_for_disabled(scope, check);
+}
+
+static void add_for_windows(Scope *scope) {
+        RecordWalk walk;
+
+        record_walk_init(&walk, scope->before, scope->after, RECORD_WINDOW);
+        while (record_walk_next(&walk)) {
+                const Maintenance *window = walk.new ? walk.new->object : NULL;
+
+                if (!window)
+                        continue;
+                if (walk.old)
+                        add_named(scope, ((const Maintenance *) walk.old->object)->checks);
+                add_named(scope, window->checks);
+                for (char **tag = window->tags; tag && *tag; tag++)
+                        add_user_of_tag(scope, *tag);
+        }
+}
+
+/* Sorted IDs, or NULL if all checks are needed. */
+static GPtrArray *find_scope(const Value *before, const Value *after, usec_t now) {
+        g_autoptr(GPtrArray) windows = value_in_order(after, RECORD_WINDOW), ids = NULL;
+        Scope scope = { .before = before, .after = after, .windows = windows };
+        size_t n;
+        Record *const *nodes = value_index(after, RECORD_CHECK, VALUE_NODE_CHECKS, &n);
+
+        if (value_differs(before, after, RECORD_BIT(RECORD_PEER) | RECORD_BIT(RECORD_ALERT)))
+                return NULL;
+        scope.ids = ids = changed_checks(before, after, RECORD_BIT(RECORD_CHECK));
+        if (ids->len > CHANGED_MAX || may_exceed_pairs(&scope) || may_make_windows_endless(&scope, now))
+                return NULL;
+
+        for (unsigned i = 0, n_changed = ids->len; i < n_changed; i++)
+                add_for_check(&scope, ids->pdata[i]);
+        add_for_windows(&scope);
+        for (size_t i = 0; i < n; i++) /* otherwise the survey assumes that they have their defaults */
+                g_ptr_array_add(ids, nodes[i]->id);
+        ids_sort(ids);
+        return g_steal_pointer(&ids);
+}
+
+static Value *reduce(const Value *value, const GPtrArray *check_ids) {
+        static const RecordKind kinds[] = { RECORD_META, RECORD_PEER, RECORD_ALERT, RECORD_WINDOW };
+        g_autoptr(GPtrArray) kept = g_ptr_array_new();
+
+        for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {
+                size_t n;
+                Record *const *records = value_slice(value, kinds[i], &n);
+
+                for (size_t j = 0; j < n; j++)
+                        g_ptr_array_add(kept, records[j]);
+        }
+        FOREACH (const char, id, check_ids) {
+                Record *check = (Record *) value_find(value, RECORD_CHECK, id);
+
+                if (check)
+                        g_ptr_array_add(kept, check);
+        }
+        return value_new((Record *const *) kept->pdata, kept->len);
+}
+
+void gap_scope_reduce(Value *before, Value *after, usec_t now, Value **ret_before, Value **ret_after) {
+        g_autoptr(GPtrArray) ids = find_scope(before, after, now);
+
+        *ret_before = ids ? reduce(before, ids) : value_ref(before);
+        *ret_after = ids ? reduce(after, ids) : value_ref(after);
+}

@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* To find the gaps that a small change opens (config/gaps.h), it is enough to survey a few checks. A new
+ * kind of gap that depends on other checks needs a rule in gap-scope.c. */
+
+#include "cluster/value.h"
+
+/* Returns two configurations with the same new gaps, and with as few checks as possible. now is
+ * CLOCK_REALTIME. */
+void gap_scope_reduce(Value *before, Value *after, usec_t now, Value **ret_before, Value **ret_after);
