@@ -74,6 +74,15 @@
     </method>
 
     <!--
+      FindChecks: Lists the check whose ID or name is text. If there is none, lists the first 10 checks whose IDs begin
+      with text, ignoring case. The rows are those of ListChecks(). The list is empty if nothing matches.
+    -->
+    <method name="FindChecks">
+      <arg type="s" name="text" direction="in"/>
+      <arg type="aa{sv}" name="checks" direction="out"/>
+    </method>
+
+    <!--
       ListProbes: Lists the last probe of this node for at most limit checks, skipping offset checks. If limit is 0 or
       above 1000, it is 1000. The result total is the number of all checks. A check has no row if this node has not
       probed it or abstains. Each row has "check_id", "at", "ok", "address", "http_status", "certificate_expires",

@@ -15,6 +15,7 @@ const Method methods[] = {
         { "ListPeers", "", "aa{sv} peers", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ListChecks", "t offset, t limit", "aa{sv} checks, t total", NULL,
           METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
+        { "FindChecks", "s text", "aa{sv} checks", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ListProbes", "t offset, t limit", "aa{sv} probes, t total", NULL, METHOD_LONG_ANSWER },
         { "GetCounters", "", "a{sv} counters", NULL, METHOD_LONG_ANSWER },
         { "ListAlerts", "", "aa{sv} alerts", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },

@@ -6,8 +6,11 @@
 #include "base/limits.h"
 #include "bus/internal.h"
 #include "bus/objects.h"
+#include "cluster/id-prefix.h"
 #include "cluster/periods.h"
 #include "config/preset.h"
+
+#define FOUND_MAX 10 /* rows of FindChecks */
 
 static int new_list(const Request *request, sd_bus_message **ret) {
         int r;
@@ -54,6 +57,19 @@ int list_peers(const Request *request, sd_bus_error *reterr) {
 
 int list_checks(const Request *request, sd_bus_error *reterr) {
         return list_objects(request, RECORD_CHECK);
+}
+
+int find_checks(const Request *request, sd_bus_error *reterr) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
+        g_autoptr(GPtrArray) checks = checks_meant_by(manager_value(request->manager), request->text);
+        int r;
+
+        r = new_list(request, &reply);
+        for (unsigned i = 0; r >= 0 && i < MIN(checks->len, FOUND_MAX); i++)
+                r = append_row(request, RECORD_CHECK, reply, checks->pdata[i]);
+        if (r >= 0)
+                r = sd_bus_message_close_container(reply);
+        return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }
 
 int list_alerts(const Request *request, sd_bus_error *reterr) {

@@ -6,4 +6,4 @@
 #include "bus/request.h"
 
 request_handler_t list_peers, list_checks, list_alerts, list_trust, list_invitations, list_windows;
-request_handler_t list_probes, list_pages, list_alert_types, get_counters;
+request_handler_t list_probes, list_pages, list_alert_types, get_counters, find_checks;

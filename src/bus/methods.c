@@ -289,6 +289,7 @@ static const Verb verbs[] = {
         { "Join", join },
         { "ListPeers", list_peers },
         { "ListChecks", list_checks },
+        { "FindChecks", find_checks },
         { "ListProbes", list_probes },
         { "GetCounters", get_counters },
         { "ListAlerts", list_alerts },

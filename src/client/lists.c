@@ -258,3 +258,20 @@ int client_read(Client *client, const char *method, GPtrArray **ret, ClientError
                                 (GPtrArray **) (void *) ((char *) answer + lists[i].offset), lists[i].free);
         return r;
 }
+
+int client_find_checks(Client *client, const char *text, GPtrArray **ret, ClientError *reterr) {
+        g_autofree char *json = client_arguments("text", text, NULL);
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        int r;
+
+        assert(ret);
+
+        r = client_call(client, "FindChecks", json, &answer, reterr);
+        if (r == -EBADR) { /* sd-bus's code for an unknown method */
+                client_error_done(reterr);
+                return client_read(client, "ListChecks", ret, reterr);
+        }
+        if (r >= 0)
+                *ret = answer_take(&answer->checks, check_info_free_item);
+        return r;
+}

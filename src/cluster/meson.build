@@ -8,6 +8,7 @@ room_sources = files(
         'draft.c',
         'events.c',
         'gap-scope.c',
+        'id-prefix.c',
         'page-checks.c',
         'periods.c',
         'plan-acknowledge.c',

@@ -127,6 +127,16 @@ ExitStatus daemon_list(Context *context, const char *method, GPtrArray **ret) {
         return error_print(&error);
 }
 
+ExitStatus daemon_find_checks(Context *context, const char *text, GPtrArray **ret) {
+        ClientError error;
+        ExitStatus status;
+
+        status = daemon_connect(context);
+        if (status != STATUS_DONE || client_find_checks(context->client, text, ret, &error) >= 0)
+                return status;
+        return error_print(&error);
+}
+
 ExitStatus daemon_list_checks(Context *context, client_page_t page, void *userdata) {
         ClientError error;
         ExitStatus status;

@@ -21,6 +21,8 @@ ExitStatus daemon_try(
 ExitStatus daemon_node(Context *context, NodeInfo **ret); /* fails if the node is not initialized */
 /* method: as for client_read() */
 ExitStatus daemon_list(Context *context, const char *method, GPtrArray **ret);
+/* See client_find_checks(). */
+ExitStatus daemon_find_checks(Context *context, const char *text, GPtrArray **ret);
 /* page: as for client_read_checks() */
 ExitStatus daemon_list_checks(Context *context, client_page_t page, void *userdata);
 

@@ -16,16 +16,19 @@ typedef struct JsonList {
         bool started;
 } JsonList;
 
-static ExitStatus add_named(CheckList *list, const GPtrArray *all, const char *argument) {
+static ExitStatus add_named(CheckList *list, Context *context, const char *argument) {
+        g_autoptr(GPtrArray) found = NULL;
         g_autofree char *id = NULL;
         const CheckInfo *check;
         ExitStatus status;
 
-        status = id_complete_in(all, &check_info_type, argument, &id);
+        status = daemon_find_checks(context, argument, &found);
+        if (status == STATUS_DONE)
+                status = id_complete_in(found, &check_info_type, argument, &id);
         if (status != STATUS_DONE)
                 return status;
 
-        check = row_find(all, &check_info_type, id);
+        check = row_find(found, &check_info_type, id);
         if (!check)
                 return fail(STATUS_FAILED,
                                 "No check named \"%s\". Run \"quctl check list\" to list the "
@@ -38,17 +41,15 @@ static ExitStatus add_named(CheckList *list, const GPtrArray *all, const char *a
 }
 
 ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *arguments) {
-        g_autoptr(GPtrArray) all = NULL;
-        ExitStatus status;
+        ExitStatus status = STATUS_DONE;
 
         *list = (CheckList){ .states = arguments_list(arguments, "state") };
         if (arguments_n_words(arguments) == 0)
                 return STATUS_DONE;
 
         list->named = g_ptr_array_new_with_free_func(check_info_free_item);
-        status = daemon_list(context, "ListChecks", &all);
         for (size_t i = 0; i < arguments_n_words(arguments) && status == STATUS_DONE; i++)
-                status = add_named(list, all, arguments_word(arguments, i));
+                status = add_named(list, context, arguments_word(arguments, i));
         return status;
 }
 

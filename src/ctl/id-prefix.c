@@ -128,6 +128,7 @@ ExitStatus id_complete(Context *context, const char *member, const char *typed, 
                 *ret = g_strdup(typed);
                 return STATUS_DONE;
         }
-        status = daemon_list(context, member, &rows);
+        status = client_type(member) == &check_info_type ? daemon_find_checks(context, typed, &rows)
+                                                         : daemon_list(context, member, &rows);
         return status == STATUS_DONE ? id_complete_in(rows, client_type(member), typed, ret) : status;
 }

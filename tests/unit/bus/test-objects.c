@@ -132,6 +132,7 @@ static char *call_text(
 }
 
 static void test_lists(void) {
+        static const char *const searches[] = { "homepage", "c-1", "C-", "home", "" }; /* three match */
         _cleanup_(sd_bus_unrefp) sd_bus *client = NULL;
         g_autofree char *checks = NULL, *peers = NULL, *trust = NULL;
         Alert *alert = fake_alert("a-1", "pager");
@@ -151,6 +152,13 @@ static void test_lists(void) {
                         "suppress_alert_ids *disabled 0 *revision 0 *state unknown since  *ok 0 total 0 "
                         "*detail  *performance *stale_since  *alerts name pager default 1 *1 ",
                         checks));
+        for (size_t i = 0; i < G_N_ELEMENTS(searches); i++) {
+                _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = world_call(
+                                &w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "FindChecks", "s", searches[i]);
+                g_autofree char *found = read_all(reply), *with_total = g_strconcat(found, "1 ", NULL);
+
+                g_assert_cmpstr(with_total, ==, i < 3 ? checks : "1 ");
+        }
         peers = call_text(&w, client, BUS_PATH, BUS_INTERFACE_MANAGER, "ListPeers");
         g_assert_cmpstr(peers, ==,
                         "node_id " FAKE_NODE " name " FAKE_NODE

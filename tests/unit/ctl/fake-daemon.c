@@ -221,6 +221,17 @@ static char *answer_list_checks(sd_bus_message *call) {
         return g_string_free(json, /* free_segment= */ FALSE);
 }
 
+/* The client must choose among the rows, so any superset will do. */
+static char *answer_find_checks(void) {
+        GString *json = g_string_new("{\"checks\":[");
+
+        for (int i = 0; i < opt_checks; i++) {
+                g_string_append(json, i > 0 ? "," : "");
+                append_check(json, (unsigned) i);
+        }
+        return g_string_free(g_string_append(json, "]}"), /* free_segment= */ FALSE);
+}
+
 static char *answer_list_alerts(void) {
         return g_strdup_printf(
                         "{\"alerts\":[{\"disabled\":%s,\"id\":\"aaaa\",\"name\":\"ops\",\"type\":\"smtp\","
@@ -340,6 +351,8 @@ static char *answer(sd_bus_message *call, const char *member) {
                 return answer_list_peers();
         if (g_str_equal(member, "ListChecks"))
                 return answer_list_checks(call);
+        if (g_str_equal(member, "FindChecks"))
+                return answer_find_checks();
         if (g_str_equal(member, "ListAlerts"))
                 return answer_list_alerts();
         if (g_str_equal(member, "ExplainCheck"))

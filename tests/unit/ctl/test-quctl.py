@@ -1345,6 +1345,19 @@ class Beginnings(Case):
         for args in ("status --check=quorum", "check list"):
             self.assertIn(self.FULL, self.out(*args.split(), env={"COLUMNS": "40"}))
 
+    def test_one_check_is_not_found_in_a_list_of_all(self):
+        self.daemon("--checks=3")
+        for words in ("why", "check disable", "check edit --timeout=1s", "check remove", "check list", "ack", "beat",
+                      "maintenance start"):
+            self.out(*words.split(), "00000002")
+        members = [call["member"] for call in self.calls()]
+        self.assertEqual((members.count("FindChecks"), members.count("ListChecks")), (8, 0))
+
+    def test_an_older_daemon_lists_all_checks(self):
+        self.daemon("--checks=3", "--fail=FindChecks=org.freedesktop.DBus.Error.UnknownMethod=no such method")
+        self.out("check", "disable", "00000002")
+        self.assertEqual(self.calls()[-1], {"member": "DisableCheck", "args": ["00000002-0000-4000-8000-000000000000"]})
+
 
 class Monitor(Case):
     """It ends when it is told to, so each test reads as many lines as it expects."""
