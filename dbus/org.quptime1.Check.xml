@@ -57,6 +57,10 @@
     <!-- Nodes: The names or IDs of the nodes that probe and vote. Empty means all nodes. -->
     <property name="Nodes" type="as" access="read"/>
 
+    <!-- Probes: How many of these nodes probe and vote: a number, or "all". If empty, the setting of the cluster
+      applies. Total is the number in effect. -->
+    <property name="Probes" type="s" access="read"/>
+
     <!-- BodyRegex: The regular expression that the HTTP body must match, or empty. -->
     <property name="BodyRegex" type="s" access="read"/>
 

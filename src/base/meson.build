@@ -4,6 +4,7 @@ room_sources = files(
         'calendar.c',
         'cron.c',
         'file-text.c',
+        'hash.c',
         'loglevel.c',
         'pattern.c',
         'strtab.c',

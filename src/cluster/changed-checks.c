@@ -3,10 +3,7 @@
 
 #include <string.h>
 
-/* Whether check_voters() may have another result for an unchanged check. */
-static bool voters_may_differ(const Value *before, const Value *after) {
-        return value_differs(before, after, RECORD_BIT(RECORD_PEER));
-}
+#include "cluster/voters.h"
 
 static int compare_ids(const void *a, const void *b) {
         return strcmp(*(char *const *) a, *(char *const *) b);

@@ -189,6 +189,7 @@ static void plan_top(Plan *plan, const Document *document) {
                         object_field_equal(object_field(&document_type, "resolvers"), document,
                                         &(Document){ .resolvers = current->resolvers }) &&
                         g_strcmp0(document->proxy ?: "", current->proxy ?: "") == 0 &&
+                        g_strcmp0(document->probes ?: "", current->probes ?: "") == 0 &&
                         g_strcmp0(document->extra ?: "", current->extra ?: "") == 0)
                 return;
         plan->meta->election_timeout = document->election_timeout;
@@ -198,6 +199,8 @@ static void plan_top(Plan *plan, const Document *document) {
         plan->meta->heartbeat_url = g_strdup(document->heartbeat_url);
         g_free(plan->meta->proxy);
         plan->meta->proxy = g_strdup(document->proxy);
+        g_free(plan->meta->probes);
+        plan->meta->probes = g_strdup(document->probes);
         g_free(plan->meta->extra);
         plan->meta->extra = g_strdup(document->extra);
         delta_put_object(plan->delta, RECORD_META, cluster_meta_copy(plan->meta));

@@ -55,7 +55,8 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
         Record *record = NULL;
 
         if (kind != RECORD_STATUS && kind != RECORD_NOTICE && kind != RECORD_TEMPLATE &&
-                        kind != RECORD_INCIDENT && kind != RECORD_PERIOD && kind != RECORD_CERTIFICATE)
+                        kind != RECORD_INCIDENT && kind != RECORD_PERIOD && kind != RECORD_CERTIFICATE &&
+                        kind != RECORD_PROBERS)
                 return plan_refuse(plan, CHANGE_INVALID,
                                 "Records of kind \"%s\" cannot be changed directly.", op->kind ?: "");
         if (plan->change->base_version > 0 && plan->change->base_version != plan->current->version)

@@ -14,7 +14,7 @@
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
                 "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
-                "replacement", "history", "entry", "blind", "note", "page", "newer");
+                "replacement", "history", "entry", "blind", "note", "page", "probers", "newer");
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -26,12 +26,20 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, heartbeat_url, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
                         .flags = FIELD_SECRET),
         FIELD(ClusterMeta, proxy, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_PROXY),
+        FIELD(ClusterMeta, probes, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ClusterMeta, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),
         FIELD(ClusterMeta, next_change, FIELD_UINT),
         FIELD(ClusterMeta, extra, FIELD_EXTRA, .max = EXTRA_FIELDS_MAX_BYTES),
 };
 const ObjectType cluster_meta_type = OBJECT_TYPE(ClusterMeta, "meta", cluster_meta_fields);
+
+static const Field probers_fields[] = {
+        FIELD(Probers, standby, FIELD_STRV, .max = PEERS_MAX),
+        FIELD(Probers, absent, FIELD_STRV, .max = PEERS_MAX),
+        FIELD(Probers, suspended, FIELD_BOOL),
+};
+const ObjectType probers_type = OBJECT_TYPE(Probers, "probers", probers_fields);
 
 static const Field template_text_fields[] = {
         FIELD(TemplateText, hash, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -69,6 +77,7 @@ static const struct {
         [RECORD_ENTRY] = { &history_entry_type, offsetof(HistoryEntry, id) },
         [RECORD_BLIND] = { &blind_type, offsetof(Blind, check_id) },
         [RECORD_PAGE] = { &page_type, offsetof(Page, id) },
+        [RECORD_PROBERS] = { &probers_type, 0, true },
         [RECORD_NOTE] = { &status_note_type, offsetof(StatusNote, id) },
 };
 

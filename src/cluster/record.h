@@ -36,6 +36,7 @@ typedef enum RecordKind {
         RECORD_BLIND,       /* Blind, by check_id */
         RECORD_NOTE,        /* StatusNote, by id, until it is moved into an entry */
         RECORD_PAGE,        /* Page, by id */
+        RECORD_PROBERS,     /* at most one, id "": Probers */
         RECORD_NEWER,       /* NewerRecord, by "KIND/ID": all kinds that this version does not know */
         _RECORD_KIND_MAX
 } RecordKind;
@@ -50,12 +51,21 @@ typedef struct ClusterMeta {
         char **resolvers;
         char *heartbeat_url;
         char *proxy;
+        char *probes;
         char *secret;         /* the cluster secret, from the first invitation or rotation on */
         uint64_t next_order;  /* for the next new peer, check or alert */
         uint64_t next_change; /* number of the next remembered change */
         char *extra;          /* unknown top-level fields of the configuration */
 } ClusterMeta;
 DECLARE_OBJECT(ClusterMeta, cluster_meta);
+
+/* The nodes that the master does not count on for probes: cluster/voters.h. Both lists have node IDs. */
+typedef struct Probers {
+        char **standby;
+        char **absent;
+        bool suspended; /* `probes` has no effect; a node sets this only for itself: core/probers.c */
+} Probers;
+DECLARE_OBJECT(Probers, probers);
 
 typedef struct TemplateText {
         char *hash; /* SHA-256 of text, hex */

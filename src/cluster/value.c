@@ -413,6 +413,7 @@ Document *value_settings(const Value *value) {
                 document->resolvers = g_strdupv(meta->resolvers);
                 document->heartbeat_url = g_strdup(meta->heartbeat_url);
                 document->proxy = g_strdup(meta->proxy);
+                document->probes = g_strdup(meta->probes);
                 document->extra = g_strdup(meta->extra);
         }
         return document;

@@ -1,7 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Who probes a check and votes on it. Everything that needs to know asks check_voters(). */
+/* Who probes a check and votes on it. Everything that needs to know asks check_voters().
+ *
+ * Check.nodes says which nodes are eligible. If `probes` asks for fewer, rendezvous hashing chooses among
+ * them: each node gets a score from its ID and that of the check, and the highest scores win. So a node that
+ * comes or goes changes only the checks that it wins. The choice follows from the committed value alone. */
 
 #include "cluster/value.h"
 
@@ -10,7 +14,16 @@ typedef struct Voters {
         size_t n;
 } Voters;
 
+/* A node is chosen only if the better standings have too few eligible nodes. Even absent nodes fill up the
+ * voters, so the majority never shrinks. */
+typedef enum Standing { STANDING_ACTIVE, STANDING_STANDBY, STANDING_ABSENT, _STANDING_MAX } Standing;
+
 Voters check_voters(const Value *value, const Check *check);
+/* Whether a check that is the same in both values may have other voters. Takes constant time. */
+bool voters_may_differ(const Value *before, const Value *after);
+/* Whether `probes` of the cluster or of any check is a number. Visits all checks. */
+bool voters_are_limited(const Value *value);
+Standing node_standing(const Value *value, const char *node_id);
 
 /* i: as for value_voter(), or negative for a node that is no voter of the cluster */
 bool voters_include(Voters voters, int i);

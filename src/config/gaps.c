@@ -20,6 +20,7 @@ typedef enum GapKind {
         GAP_SUPPRESSED_ALERT,
         GAP_TOO_MANY_PAIRS,
         GAP_NO_PROBER,
+        GAP_FEW_PROBES,
         GAP_NO_SENDER,
         GAP_UNKNOWN_NODE,
         GAP_DISABLED_DEPENDENCY,
@@ -42,6 +43,7 @@ static const Gap kinds[_GAP_KIND_MAX] = {
         [GAP_NO_PROBER] = { .is_failure = true,
                         .remedy = "add the node again, or choose other nodes with \"quctl check edit "
                                   "--nodes\"" },
+        [GAP_FEW_PROBES] = { .remedy = "set --probes to 3 or more" },
         [GAP_NO_SENDER] = { .is_failure = true,
                         .remedy = "add the node again, or choose other nodes with \"quctl alert edit "
                                   "--senders\"" },
@@ -265,11 +267,25 @@ static void survey_beat(Survey *survey, const Check *check) {
                                 "check %s expects no beat within the next 5 years", check->name);
 }
 
+/* id: of the check; NULL: the cluster */
+static void survey_probes(
+                Survey *survey, const char *id, const char *noun, const char *name, const char *probes) {
+        const size_t n = probes_count(probes);
+
+        if (n == 0 || n > 2 || !is_new(survey, GAP_FEW_PROBES, id, probes))
+                return;
+        report(survey, GAP_FEW_PROBES, noun, name, "%s %s is probed by %s", id ? "check" : "each",
+                        id ? name : "check",
+                        n == 1 ? "only 1 node, whose bad network can cause a false DOWN"
+                               : "only 2 nodes, so one bad network can prevent a verdict");
+}
+
 static void survey_checks(Survey *survey, GHashTable *checks) {
         FOREACH (const Check, check, survey->document->checks) {
                 if (check->disabled)
                         continue;
                 survey_nodes(survey, GAP_NO_PROBER, check->id, check->name, check->nodes);
+                survey_probes(survey, check->id, "check", check->name, check->probes);
                 if (check->type == CHECK_BEAT)
                         survey_beat(survey, check);
                 for (char **p = check->depends_on; p && *p; p++) {
@@ -370,6 +386,7 @@ static void survey_document(Survey *survey, const Document *document) {
         survey->document = document;
         if (document->checks && document->alerts)
                 survey_coverage(survey);
+        survey_probes(survey, /* id= */ NULL, "cluster", "probes", document->probes);
         survey_checks(survey, checks);
         FOREACH (const Alert, alert, document->alerts)
                 if (!alert->disabled)

@@ -127,6 +127,8 @@ static bool adopt_text(Judge *judge) {
                 edited->resolvers = g_strdupv(input->current->resolvers);
         if (!text_is_set(edited->proxy))
                 object_copy_field(object_field(&document_type, "proxy"), edited, input->current);
+        if (!text_is_set(edited->probes))
+                object_copy_field(object_field(&document_type, "probes"), edited, input->current);
         if (!text_is_set(edited->heartbeat_url))
                 object_copy_field(object_field(&document_type, "heartbeat_url"), edited, input->current);
         g_free(edited->extra);

@@ -239,6 +239,8 @@ int document_validate(const Document *document, Diagnostic **reterr) {
         if (r >= 0)
                 r = proxy_validate(document->proxy, reterr);
         if (r >= 0)
+                r = probes_validate(document->probes, reterr);
+        if (r >= 0)
                 r = node_entries_validate(document, reterr);
         if (r < 0)
                 return r;

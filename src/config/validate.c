@@ -51,6 +51,13 @@ int proxy_validate(const char *url, Diagnostic **reterr) {
         return refuse(reterr, "proxy", "%s", problem);
 }
 
+int probes_validate(const char *probes, Diagnostic **reterr) {
+        if (is_empty(probes) || probes_count(probes) > 0 || g_str_equal(probes, PROBES_ALL))
+                return 0;
+        return refuse(reterr, "probes", "not a number of nodes; use 1 to %d, or \"" PROBES_ALL "\"",
+                        PEERS_MAX);
+}
+
 static int validate_string(const Field *field, const char *text, Diagnostic **reterr) {
         size_t max = field->max > 0 ? field->max : DETAIL_MAX_BYTES;
 
@@ -264,6 +271,8 @@ int check_validate(const Check *check, Diagnostic **reterr) {
                 r = validate_target(check, reterr);
         if (r >= 0)
                 r = validate_times(check, reterr);
+        if (r >= 0)
+                r = probes_validate(check->probes, reterr);
         if (r >= 0 && check->type == CHECK_UNIT && (!check->nodes || g_strv_length(check->nodes) != 1))
                 r = refuse(reterr, "nodes",
                                 "name the one node that runs the unit; \"quctl node list\" shows the names");

@@ -15,6 +15,7 @@ int peer_validate(const Peer *peer, Diagnostic **reterr);
 int probe_settings_validate(const Check *check, Diagnostic **reterr);
 Diagnostic *resolvers_problem(char *const *resolvers); /* NULL: valid; the caller frees */
 int proxy_validate(const char *url, Diagnostic **reterr);
+int probes_validate(const char *probes, Diagnostic **reterr);
 int maintenance_validate(const Maintenance *window, Diagnostic **reterr);
 int page_validate(const Page *page, Diagnostic **reterr);
 /* Checks the references that base, which may be NULL, does not have. Older ones may name no check, and then

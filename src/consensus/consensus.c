@@ -349,6 +349,11 @@ int consensus_receive(Consensus *c, usec_t now, const char *from, const char *me
         return -EOPNOTSUPP;
 }
 
+void consensus_note_message(Consensus *c, usec_t now, const char *from) {
+        if (consensus_is_member(c, from))
+                liveness_note_message(&c->liveness, now, from);
+}
+
 /* questions */
 
 /* A single node sends no pings or heartbeats. */
@@ -419,6 +424,9 @@ void consensus_peer_life(const Consensus *c, usec_t now, const char *node, PeerL
                 .last_heard = self   ? now
                               : peer ? peer->last_heard
                                      : 0,
+                .last_message = self   ? now
+                                : peer ? peer->last_message
+                                       : 0,
                 .problem = view_problem(c, now, node),
                 .problem_since = peering ? peering->problem_since : 0,
                 .hosts = view_two_hosts(c, now, node),

@@ -76,6 +76,8 @@ void consensus_resign(Consensus *c, bool resigns);
 /* Reports the incarnation and host (copied) seen on a connection. If a peer reports that another host uses
  * this node's identity, `node` is this node. */
 void consensus_sighted(Consensus *c, usec_t now, const char *node, uint64_t incarnation, const char *host);
+/* Reports a message for another part of this node: see PeerLife.last_message. */
+void consensus_note_message(Consensus *c, usec_t now, const char *from);
 /* change: copied; must have an id. deadline: CLOCK_BOOTTIME. The answer may be among the effects already. */
 void consensus_submit(
                 Consensus *c, usec_t now, const Change *change, usec_t deadline, ConsensusEffects *effects);
@@ -104,6 +106,7 @@ bool consensus_is_rejected(const Consensus *c, usec_t now);
 typedef struct PeerLife {
         bool live;            /* a message arrived within dead_after; always true for this node */
         usec_t last_heard;    /* CLOCK_BOOTTIME; 0: never */
+        usec_t last_message;  /* likewise, including consensus_note_message() */
         PeerProblem problem;  /* why it does not count though it is live */
         usec_t problem_since; /* CLOCK_BOOTTIME, without a break; 0: not yet noted */
         const char *hosts;    /* of PEER_PROBLEM_TWO_HOSTS; borrowed until the next step */

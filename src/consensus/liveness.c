@@ -53,14 +53,13 @@ static LivePeer *find(const Liveness *liveness, const char *node_id) {
         return strcmp(peer->node_id, node_id) == 0 ? peer : NULL;
 }
 
-static LivePeer *get(Liveness *liveness, usec_t now, const char *node_id) {
+static LivePeer *get(Liveness *liveness, const char *node_id) {
         LivePeer *peer = find(liveness, node_id);
 
         if (peer)
                 return peer;
         peer = g_new0(LivePeer, 1);
         peer->node_id = g_strdup(node_id);
-        peer->last_heard = peer->alive_since = now;
         g_ptr_array_insert(liveness->peers, (int) place_of(liveness, node_id), peer);
         return peer;
 }
@@ -71,10 +70,14 @@ void liveness_heard(Liveness *liveness, usec_t now, const char *node_id) {
         assert(liveness);
         assert(node_id);
 
-        peer = get(liveness, now, node_id);
-        if (now - peer->last_heard > liveness->timing.dead_after)
+        peer = get(liveness, node_id);
+        if (!liveness_is_live(liveness, now, node_id))
                 peer->alive_since = now;
-        peer->last_heard = now;
+        peer->last_heard = peer->last_message = now;
+}
+
+void liveness_note_message(Liveness *liveness, usec_t now, const char *node_id) {
+        get(liveness, node_id)->last_message = now;
 }
 
 void liveness_said(Liveness *liveness, usec_t now, const char *node_id, Heartbeat *heartbeat_consumed) {
@@ -108,10 +111,14 @@ const LivePeer *liveness_find(const Liveness *liveness, const char *node_id) {
         return find(liveness, node_id);
 }
 
-bool liveness_is_live(const Liveness *liveness, usec_t now, const char *node_id) {
+bool liveness_heard_within(const Liveness *liveness, usec_t now, const char *node_id, usec_t span) {
         const LivePeer *peer = liveness_find(liveness, node_id);
 
-        return peer && now - peer->last_heard <= liveness->timing.dead_after;
+        return peer && peer->last_heard > 0 && now - peer->last_heard <= span;
+}
+
+bool liveness_is_live(const Liveness *liveness, usec_t now, const char *node_id) {
+        return liveness_heard_within(liveness, now, node_id, liveness->timing.dead_after);
 }
 
 usec_t liveness_unbroken(const Liveness *liveness, usec_t now, const char *node_id) {

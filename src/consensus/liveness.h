@@ -8,10 +8,11 @@
 
 typedef struct LivePeer {
         char *node_id;
-        usec_t last_heard;  /* any message */
-        usec_t alive_since; /* no restart and no silence longer than dead_after since then */
-        usec_t said_at;     /* when `said` came; 0: never */
-        Heartbeat *said;    /* its last heartbeat */
+        usec_t last_heard;   /* any message of the consensus; 0: never */
+        usec_t last_message; /* the same, or any other sign of life */
+        usec_t alive_since;  /* no restart and no silence longer than dead_after since then */
+        usec_t said_at;      /* when `said` came; 0: never */
+        Heartbeat *said;     /* its last heartbeat */
 } LivePeer;
 
 typedef struct Liveness {
@@ -25,12 +26,15 @@ void liveness_done(Liveness *liveness);
 
 /* steps */
 void liveness_heard(Liveness *liveness, usec_t now, const char *node_id);
+/* A message that is not of the consensus. It does not make the node live. */
+void liveness_note_message(Liveness *liveness, usec_t now, const char *node_id);
 void liveness_said(Liveness *liveness, usec_t now, const char *node_id, Heartbeat *heartbeat_consumed);
 /* Forgets nodes that are in neither value, so that non-members cannot fill the table. */
 void liveness_prune(Liveness *liveness, const Value *keep, const Value *keep_also);
 
 /* questions; results are borrowed until the next step. NULL: no message yet */
 const LivePeer *liveness_find(const Liveness *liveness, const char *node_id);
+bool liveness_heard_within(const Liveness *liveness, usec_t now, const char *node_id, usec_t span);
 bool liveness_is_live(const Liveness *liveness, usec_t now, const char *node_id);
 usec_t liveness_unbroken(const Liveness *liveness, usec_t now, const char *node_id); /* how long; 0: dead */
 /* its last heartbeat, unless that is older than dead_after */

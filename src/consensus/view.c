@@ -17,12 +17,9 @@ bool view_hears_majority(const Consensus *c) {
         usec_t recent = c->timing.heartbeat * 5 / 2;
         size_t n = 0;
 
-        for (size_t i = 0; i < value_n_voters(value); i++) {
-                const LivePeer *peer = liveness_find(&c->liveness, value_voter(value, i));
-
+        for (size_t i = 0; i < value_n_voters(value); i++)
                 n += strcmp(value_voter(value, i), c->node_id) == 0 ||
-                     (peer && c->now - peer->last_heard <= recent);
-        }
+                     liveness_heard_within(&c->liveness, c->now, value_voter(value, i), recent);
         return n * 2 > value_n_voters(value);
 }
 

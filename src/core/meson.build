@@ -12,6 +12,8 @@ room_sources = files(
         'heartbeat-url.c',
         'history.c',
         'messages.c',
+        'probers.c',
+        'probes-gate.c',
         'probing.c',
         'proxy-gate.c',
         'quorum.c',

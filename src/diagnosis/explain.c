@@ -24,7 +24,7 @@ static Explanation *explain_here(LocalNode *local, const Check *check) {
                 return NULL;
         local_status(local, &status);
         explanation = explanation_new_of(&(ExplanationSources){
-                        .value = local->value,
+                        .value = verdict_value(verdict),
                         .check = check,
                         .view = view,
                         .judgement = &judgement,

@@ -183,7 +183,8 @@ static void add_rule(Page *page) {
                                 interval, fresh);
         else
                 line_printf(lines_add(page->lines), COLOR_NONE,
-                                "Each node probes every %s, with a timeout of %s. A vote counts for %s.",
+                                "Each voting node probes every %s, with a timeout of %s. A vote counts for "
+                                "%s.",
                                 interval, timeout, fresh);
         line_printf(lines_add(page->lines), COLOR_NONE,
                         "The state changes after %" G_GUINT64_FORMAT

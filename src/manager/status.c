@@ -7,6 +7,7 @@
 #include <string.h>
 #include <systemd/sd-daemon.h>
 
+#include "cluster/voters.h"
 #include "effects/prober.h"
 #include "manager/core-loop.h"
 #include "manager/internal.h"
@@ -203,8 +204,13 @@ GPtrArray *manager_check_holds(Manager *m, const Check *check) {
         return m->hold_watch ? hold_watch_list(m->hold_watch, check) : NULL;
 }
 
+/* The last probe of a check that has moved to other nodes would stay for ever. */
 const ProbeInfo *manager_check_probe(Manager *m, const char *check_id) {
-        return m->measurements ? measurements_probe(m->measurements, check_id) : NULL;
+        const ProbeInfo *probe = m->measurements ? measurements_probe(m->measurements, check_id) : NULL;
+        const Value *value = probe && m->local.core ? verdict_value(core_verdict(m->local.core)) : NULL;
+        const Check *check = value ? value_object(value, RECORD_CHECK, check_id) : NULL;
+
+        return check && votes_on_check(value, check, local_node_id(&m->local)) ? probe : NULL;
 }
 
 Counters *manager_counters(Manager *m) {

@@ -41,6 +41,9 @@ DECLARE_STRTAB(starttls, Starttls);
 typedef enum Follow { FOLLOW_ON, FOLLOW_OFF } Follow;
 DECLARE_STRTAB(follow, Follow);
 
+#define PROBES_ALL "all"
+#define PROBES_VALUE "N|all" /* Field.value */
+
 typedef struct Check {
         char *id; /* UUID */
         char *name;
@@ -51,6 +54,7 @@ typedef struct Check {
         char *expect_status; /* "200,204,300-399" */
         char *body_match;
         char **nodes;              /* names or IDs of the nodes that probe and vote; none: all */
+        char *probes;              /* how many of them: a number or PROBES_ALL; empty: as the cluster says */
         char **alert_ids;          /* ids or names */
         char **suppress_alert_ids; /* ids or names */
         char **depends_on;         /* ids or names of checks */
@@ -109,6 +113,7 @@ uint64_t check_expect_status(const Check *check);       /* the first of these */
 int check_expects(const Check *check, unsigned status); /* 1 or 0; -EINVAL: expect_status is invalid */
 const char *check_data(const Check *check);             /* data or secret_data; NULL: none */
 const char *check_method(const Check *check);           /* effective */
+size_t probes_count(const char *probes);                /* of a check or of the cluster; 0: no number */
 /* A secret field is set, or the URL has a user. or_credential: the name of a credential counts, too. */
 bool check_has_secret(const Check *check, bool or_credential);
 /* Whether an edit changes the probe, so that earlier votes no longer count: see FIELD_NO_PROBE. */

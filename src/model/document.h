@@ -18,6 +18,7 @@ typedef struct Document {
         char **resolvers;        /* for checks that name none */
         char *heartbeat_url;     /* a secret */
         char *proxy;             /* for http checks that name none */
+        char *probes;            /* like Check.probes, for checks that have none; empty: all */
         GPtrArray *peers;        /* of Peer */
         GPtrArray *checks;       /* of Check */
         GPtrArray *alerts;       /* of Alert */

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "base/hash.h"
 #include "base/limits.h"
 #include "base/list.h"
 #include "cluster/changed-checks.h"
@@ -45,22 +46,6 @@ static void entry_destroy(gpointer data) {
         (void) entry_free(data);
 }
 
-/* The finalizer of splitmix64: every bit of the result depends on every bit of x. */
-static uint64_t mix(uint64_t x) {
-        x = (x ^ (x >> 30)) * UINT64_C(0xbf58476d1ce4e5b9);
-        x = (x ^ (x >> 27)) * UINT64_C(0x94d049bb133111eb);
-        return x ^ (x >> 31);
-}
-
-/* FNV-1a, mixed, because ids differ in few bits */
-static uint64_t hash_id(const char *id) {
-        uint64_t hash = UINT64_C(0xcbf29ce484222325);
-
-        for (const char *p = id; *p; p++)
-                hash = (hash ^ (uint8_t) *p) * UINT64_C(0x100000001b3);
-        return mix(hash);
-}
-
 static int compare_due(gconstpointer a, gconstpointer b, gpointer userdata) {
         const Entry *x = a, *y = b;
 
@@ -85,7 +70,7 @@ static usec_t slot_after(const Schedule *schedule, const Entry *entry, usec_t ea
 static usec_t jitter(const Schedule *schedule, const Entry *entry, usec_t slot) {
         usec_t span = MIN(check_interval(entry->check) / 20, USEC_PER_SEC);
 
-        return span > 0 ? mix(schedule->seed ^ entry->hash ^ mix(slot)) % span : 0;
+        return span > 0 ? hash_mix(schedule->seed ^ entry->hash ^ hash_mix(slot)) % span : 0;
 }
 
 static void entry_place(Schedule *schedule, Entry *entry) {
@@ -137,7 +122,7 @@ static void replan_all(Schedule *schedule, usec_t now_usec) {
 Schedule *schedule_new(uint64_t seed) {
         Schedule *schedule = g_new0(Schedule, 1);
 
-        schedule->seed = mix(seed);
+        schedule->seed = hash_mix(seed);
         schedule->entries = g_ptr_array_new_with_free_func(entry_destroy);
         schedule->queue = g_sequence_new(NULL);
         return schedule;
@@ -159,7 +144,7 @@ static Entry *entry_new(Record *record) {
 
         entry->record = record_ref(record);
         entry->check = record->object;
-        entry->hash = hash_id(record->id);
+        entry->hash = hash_text(record->id);
         return entry;
 }
 

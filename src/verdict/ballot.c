@@ -2,6 +2,7 @@
 #include "verdict/ballot.h"
 
 #include <assert.h>
+#include <errno.h>
 
 #include "base/limits.h"
 
@@ -44,17 +45,10 @@ static void tally_count(Tally *tally, const Observation *observation) {
         }
 }
 
-void ballot_init(Ballot *ballot, size_t n) {
-        assert(ballot);
-
-        ballot->slots = g_new0(BallotSlot, n);
-        ballot->n = n;
-}
-
 static void slot_clear(BallotSlot *slot) {
         (void) observation_free(slot->observation);
         (void) observation_free(slot->answer);
-        *slot = (BallotSlot){ .excluded = slot->excluded };
+        *slot = (BallotSlot){ .voter = slot->voter };
 }
 
 void ballot_clear(Ballot *ballot) {
@@ -76,32 +70,35 @@ void ballot_done(Ballot *ballot) {
         *ballot = (Ballot){};
 }
 
-void ballot_remap(Ballot *ballot, const int *from, size_t n) {
+static int find_slot(const Ballot *ballot, int voter) {
+        for (size_t i = 0; i < ballot->n; i++)
+                if (ballot->slots[i].voter == voter)
+                        return (int) i;
+        return -ENOENT;
+}
+
+bool ballot_has_voters(const Ballot *ballot, Voters voters) {
+        for (size_t i = 0; i < ballot->n; i++)
+                if (!voters_include(voters, ballot->slots[i].voter))
+                        return false;
+        return ballot->n == voters.n;
+}
+
+void ballot_set_voters(Ballot *ballot, Voters voters) {
         Ballot old = *ballot;
 
-        ballot_init(ballot, n);
-        for (size_t i = 0; i < n; i++)
-                if (from[i] >= 0) {
-                        ballot->slots[i] = old.slots[from[i]];
-                        old.slots[from[i]] = (BallotSlot){};
-                }
+        *ballot = (Ballot){ .slots = g_new0(BallotSlot, voters.n) };
+        for (int voter = 0; ballot->n < voters.n; voter++) {
+                int kept;
+
+                if (!voters_include(voters, voter))
+                        continue;
+                kept = find_slot(&old, voter);
+                ballot->slots[ballot->n++] = kept >= 0 ? old.slots[kept] : (BallotSlot){ .voter = voter };
+                if (kept >= 0)
+                        old.slots[kept] = (BallotSlot){ .voter = -ENOENT };
+        }
         ballot_done(&old);
-}
-
-bool ballot_exclude(Ballot *ballot, size_t i, bool excluded) {
-        if (ballot->slots[i].excluded == excluded)
-                return false;
-        slot_clear(&ballot->slots[i]);
-        ballot->slots[i].excluded = excluded;
-        return true;
-}
-
-size_t ballot_n_voters(const Ballot *ballot) {
-        size_t n = 0;
-
-        for (size_t i = 0; i < ballot->n; i++)
-                n += !ballot->slots[i].excluded;
-        return n;
 }
 
 bool ballot_is_fresh(const Ballot *ballot, size_t i, usec_t fresh_after) {
@@ -143,7 +140,7 @@ void ballot_refute(Ballot *ballot, CheckState state, usec_t fresh_after) {
 }
 
 Tally ballot_tally(const Ballot *ballot, usec_t fresh_after) {
-        Tally tally = { .n = ballot_n_voters(ballot) };
+        Tally tally = { .n = ballot->n };
 
         for (size_t i = 0; i < ballot->n; i++)
                 if (ballot_is_fresh(ballot, i, fresh_after))
@@ -152,7 +149,7 @@ Tally ballot_tally(const Ballot *ballot, usec_t fresh_after) {
 }
 
 Tally ballot_tally_answers(const Ballot *ballot) {
-        Tally tally = { .n = ballot_n_voters(ballot) };
+        Tally tally = { .n = ballot->n };
 
         for (size_t i = 0; i < ballot->n; i++)
                 if (ballot->slots[i].answer)
@@ -177,7 +174,7 @@ size_t ballot_contradicting(
 /* results: bits 1 << ObservationResult */
 static usec_t majority_at(const Ballot *ballot, unsigned results) {
         g_autofree usec_t *latest = g_new0(usec_t, ballot->n + 1); /* descending */
-        size_t n = 0, majority = majority_of(ballot_n_voters(ballot));
+        size_t n = 0, majority = majority_of(ballot->n);
 
         for (size_t i = 0; i < ballot->n; i++) {
                 const BallotSlot *slot = &ballot->slots[i];
@@ -276,7 +273,7 @@ char *ballot_detail(const Ballot *ballot, usec_t fresh_after) {
         g_autoptr(GArray) abstentions = count_details(ballot, OBSERVATION_ABSTAINED, fresh_after);
         GString *s = g_string_new(NULL);
 
-        if (ballot_n_voters(ballot) == 0)
+        if (ballot->n == 0)
                 g_string_append(s, "not probed: none of its nodes is in the cluster");
         append_failures(s, failures);
         append_abstentions(s, abstentions);

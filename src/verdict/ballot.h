@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Counts the votes on one check. Each voter has a slot, in order of node IDs, with its latest observation
- * and its answer to the open round. */
+/* Counts the votes on one check. Each voter of the check has a slot, in order of node IDs, with its latest
+ * observation and its answer to the open round. */
 
-#include "model/check.h"
+#include "cluster/voters.h"
 #include "model/observation.h"
 
 typedef struct BallotSlot {
@@ -14,7 +14,7 @@ typedef struct BallotSlot {
         usec_t later_end;         /* the earliest end among those */
         Observation *answer;      /* to the open round; NULL: none yet */
         bool refuted;             /* it contradicted the state, and a round's majority disagreed */
-        bool excluded;            /* not among the nodes of the check; the slot stays empty */
+        int voter;                /* as for value_voter(); negative: the node was removed */
 } BallotSlot;
 
 typedef struct Ballot {
@@ -29,16 +29,14 @@ typedef struct Tally {
         size_t n; /* of the voters, silent ones included */
 } Tally;
 
-/* lifecycle; embedded */
-void ballot_init(Ballot *ballot, size_t n);
+/* lifecycle; embedded, and all zero at first */
 void ballot_done(Ballot *ballot);
-/* Resizes to n slots. Slot i gets the content of slot from[i], or is empty if from[i] is negative. */
-void ballot_remap(Ballot *ballot, const int *from, size_t n);
+/* Nodes that stay keep their slots. The votes of the other nodes are dropped. */
+void ballot_set_voters(Ballot *ballot, Voters voters);
 void ballot_clear(Ballot *ballot); /* votes and answers */
 void ballot_clear_stale(Ballot *ballot, usec_t fresh_after);
 
 /* steps */
-bool ballot_exclude(Ballot *ballot, size_t i, bool excluded); /* returns whether that is a change */
 /* Consumes the observation, which must not be older than the slot's. Returns whether more than times
  * changed. */
 bool ballot_vote(Ballot *ballot, size_t i, Observation *observation, usec_t at, usec_t fresh_after);
@@ -49,7 +47,7 @@ void ballot_clear_answers(Ballot *ballot);
 void ballot_refute(Ballot *ballot, CheckState state, usec_t fresh_after);
 
 /* questions; a vote is fresh when its probe ended at fresh_after or later */
-size_t ballot_n_voters(const Ballot *ballot);
+bool ballot_has_voters(const Ballot *ballot, Voters voters); /* exactly these */
 bool ballot_is_fresh(const Ballot *ballot, size_t i, usec_t fresh_after);
 Tally ballot_tally(const Ballot *ballot, usec_t fresh_after);
 Tally ballot_tally_answers(const Ballot *ballot);

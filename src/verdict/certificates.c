@@ -55,7 +55,7 @@ static int compare_ends(const void *a, const void *b) {
 
 static usec_t median_end(const CheckVotes *votes, usec_t fresh_after, bool *is_incomplete) {
         const Ballot *ballot = &votes->ballot;
-        size_t n = 0, n_voters = ballot_tally(ballot, fresh_after).n, majority = majority_of(n_voters);
+        size_t n = 0, n_voters = ballot->n, majority = majority_of(n_voters);
         g_autofree usec_t *ends = g_new(usec_t, ballot->n);
         usec_t least, most;
 

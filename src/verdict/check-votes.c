@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-CheckVotes *check_votes_new(Verdict *verdict, Record *record, usec_t now_usec) {
+CheckVotes *check_votes_new(Record *record, usec_t now_usec) {
         CheckVotes *votes = g_new0(CheckVotes, 1);
 
         votes->record = record_ref(record);
@@ -11,7 +11,6 @@ CheckVotes *check_votes_new(Verdict *verdict, Record *record, usec_t now_usec) {
         votes->probes_since = votes->check->revision;
         votes->known_since = now_usec;
         votes->due = USEC_INFINITY;
-        ballot_init(&votes->ballot, verdict->voters->len);
         return votes;
 }
 
@@ -76,9 +75,13 @@ CheckVotes *verdict_find(const Verdict *verdict, const char *check_id) {
         return verdict_locate(verdict, check_id, &position);
 }
 
-int verdict_voter(const Verdict *verdict, const char *node_id) {
-        for (guint i = 0; i < verdict->voters->len; i++)
-                if (g_strcmp0(g_ptr_array_index(verdict->voters, i), node_id) == 0)
+const char *check_votes_node(const Verdict *verdict, const CheckVotes *votes, size_t slot) {
+        return g_ptr_array_index(verdict->voters, votes->ballot.slots[slot].voter);
+}
+
+int check_votes_slot(const Verdict *verdict, const CheckVotes *votes, const char *node_id) {
+        for (size_t i = 0; i < votes->ballot.n; i++)
+                if (g_strcmp0(check_votes_node(verdict, votes, i), node_id) == 0)
                         return (int) i;
         return -ENOENT;
 }

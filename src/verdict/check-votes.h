@@ -40,7 +40,8 @@ typedef struct CheckVotes {
         uint64_t probes_since; /* the oldest revision with the current probe settings */
         usec_t known_since;    /* when this node began to gather its votes */
         Ballot ballot;
-        usec_t majority_at;      /* ballot_majority_at() before abstentions replaced those votes */
+        usec_t majority_at;      /* ballot_majority_at() before those votes were replaced by
+ abstentions, or left with their nodes */
         usec_t unprobed_since;   /* a vote_instant(); 0: it has a verdict, or needs none */
         bool awaits_beat;        /* the nodes abstain until the first beat is due, which is no fault */
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
@@ -99,7 +100,7 @@ struct Verdict {
 };
 
 /* check-votes.c */
-CheckVotes *check_votes_new(Verdict *verdict, Record *record, usec_t now_usec);
+CheckVotes *check_votes_new(Record *record, usec_t now_usec); /* without voters */
 CheckVotes *check_votes_free(CheckVotes *votes);
 CheckState check_votes_state(const CheckVotes *votes);
 uint64_t check_votes_transitions(const CheckVotes *votes);
@@ -109,7 +110,9 @@ usec_t check_votes_fresh_after(const Verdict *verdict, const CheckVotes *votes, 
 /* ret_position: where the check is or belongs in Verdict.checks */
 CheckVotes *verdict_locate(const Verdict *verdict, const char *check_id, guint *ret_position);
 CheckVotes *verdict_find(const Verdict *verdict, const char *check_id);
-int verdict_voter(const Verdict *verdict, const char *node_id); /* -ENOENT */
+const char *check_votes_node(const Verdict *verdict, const CheckVotes *votes, size_t slot); /* its ID */
+/* -ENOENT: the node is no voter of the check */
+int check_votes_slot(const Verdict *verdict, const CheckVotes *votes, const char *node_id);
 /* the phase with its deadline, USEC_INFINITY: none */
 void check_votes_set_phase(Verdict *verdict, CheckVotes *votes, CheckPhase phase, usec_t due);
 void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec); /* its view */

@@ -16,16 +16,15 @@ static Observation *observation_aged(const BallotSlot *slot, usec_t now_usec) {
 
 GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec) {
         GPtrArray *observations = g_ptr_array_new_with_free_func(observation_free_item);
-        int own;
 
         assert(verdict);
 
-        own = verdict_voter(verdict, verdict->node_id);
-        for (guint i = 0; own >= 0 && i < verdict->checks->len; i++) {
+        for (guint i = 0; i < verdict->checks->len; i++) {
                 const CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
                 usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
+                int own = check_votes_slot(verdict, votes, verdict->node_id);
 
-                if (ballot_is_fresh(&votes->ballot, (size_t) own, fresh_after))
+                if (own >= 0 && ballot_is_fresh(&votes->ballot, (size_t) own, fresh_after))
                         g_ptr_array_add(observations, observation_aged(&votes->ballot.slots[own], now_usec));
         }
         return observations;
@@ -87,7 +86,7 @@ int verdict_judgement(const Verdict *verdict, const char *check_id, usec_t now_u
         if (!votes)
                 return -ENOENT;
 
-        own = verdict_voter(verdict, verdict->node_id);
+        own = check_votes_slot(verdict, votes, verdict->node_id);
         *ret = (Judgement){
                 .leading = verdict->leading,
                 .phase = phases[votes->phase],
@@ -111,7 +110,7 @@ static CheckView *view_new(const CheckVotes *votes) {
 
         view->check_id = g_strdup(votes->record->id);
         view->state = check_votes_state(votes);
-        view->total = ballot_n_voters(&votes->ballot);
+        view->total = votes->ballot.n;
         return view;
 }
 
@@ -130,14 +129,14 @@ static void fill_stale(const Verdict *verdict, const CheckVotes *votes, CheckVie
 
 static void fill_votes(const Verdict *verdict, const CheckVotes *votes, CheckView *view, usec_t now_usec) {
         view->votes = object_list_new(&vote_type);
-        for (guint i = 0; i < verdict->voters->len; i++) {
+        for (size_t i = 0; i < votes->ballot.n; i++) {
                 const BallotSlot *slot = &votes->ballot.slots[i];
                 Vote *vote;
 
                 if (!slot->observation)
                         continue;
                 vote = vote_new();
-                vote->node_id = g_strdup(g_ptr_array_index(verdict->voters, i));
+                vote->node_id = g_strdup(check_votes_node(verdict, votes, i));
                 vote->observation = observation_aged(slot, now_usec);
                 g_ptr_array_add(view->votes, vote);
         }

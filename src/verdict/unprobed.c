@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "verdict/check-votes.h"
 
+#include <errno.h>
+
 #include "base/limits.h"
 #include "base/text.h"
 
@@ -109,16 +111,12 @@ bool verdict_is_confirmed(const Verdict *verdict, const char *check_id, usec_t s
                                                         vote_instant(MAX(since, verdict->led_since), 0);
 }
 
-static bool lacks_vote(const CheckVotes *votes, size_t voter, usec_t fresh_after) {
-        return !votes->ballot.slots[voter].excluded && !ballot_is_fresh(&votes->ballot, voter, fresh_after);
-}
-
 bool verdict_lacks_vote(const Verdict *verdict, const char *check_id, const char *node_id, usec_t now_usec) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
-        int voter = verdict_voter(verdict, node_id);
+        int slot = votes ? check_votes_slot(verdict, votes, node_id) : -ENOENT;
 
-        return votes && voter >= 0 &&
-               lacks_vote(votes, (size_t) voter, check_votes_fresh_after(verdict, votes, now_usec));
+        return slot >= 0 && !ballot_is_fresh(&votes->ballot, (size_t) slot,
+                                            check_votes_fresh_after(verdict, votes, now_usec));
 }
 
 static GString *begin_part(GString *text) {
@@ -133,10 +131,10 @@ char *verdict_unprobed_reason(const Verdict *verdict, const char *check_id, usec
         g_autoptr(GString) text = g_string_new(NULL);
 
         for (size_t i = 0; i < votes->ballot.n; i++)
-                if (lacks_vote(votes, i, fresh_after))
+                if (!ballot_is_fresh(&votes->ballot, i, fresh_after))
                         g_string_append_printf(text, "%s%s", text->len == 0 ? "no vote from " : ", ",
                                         value_node_name(verdict->value,
-                                                        g_ptr_array_index(verdict->voters, i)));
+                                                        check_votes_node(verdict, votes, i)));
         if (text->len > 0)
                 g_string_append_printf(text, " reaches the master %s",
                                 value_node_name(verdict->value, verdict->node_id));

@@ -2,6 +2,7 @@
 #include "verdict/verdict.h"
 
 #include <assert.h>
+#include <errno.h>
 
 #include "cluster/changed-checks.h"
 #include "cluster/voters.h"
@@ -74,23 +75,31 @@ static bool same_voters(const Verdict *verdict, const Value *value) {
         return true;
 }
 
-/* Keeps the votes of the remaining voters. Rounds restart, because the majority has changed. */
-static void change_voters(Verdict *verdict, const Value *value, usec_t now_usec) {
-        size_t n = value_n_voters(value);
-        g_autofree int *from = g_new(int, n + 1);
+/* A round never counts across two sets of voters: it is dropped, and so is a proposed transition. The votes
+ * of the nodes that leave were true, so the state is trusted as if they were still fresh. */
+static void set_voters(Verdict *verdict, CheckVotes *votes, Voters voters, usec_t now_usec) {
+        usec_t majority_at = voters.n > 0 ? ballot_majority_at(&votes->ballot) : 0;
 
-        for (size_t i = 0; i < n; i++)
-                from[i] = verdict_voter(verdict, value_voter(value, i));
+        votes->majority_at = MAX(votes->majority_at, majority_at);
+        ballot_set_voters(&votes->ballot, voters);
+        check_votes_changed(verdict, votes, now_usec);
+        check_votes_restart(verdict, votes, now_usec);
+}
+
+/* The ranks of the nodes move. */
+static void change_voters(Verdict *verdict, const Value *value, usec_t now_usec) {
+        g_autofree int *to = g_new(int, verdict->voters->len + 1);
+
+        for (guint i = 0; i < verdict->voters->len; i++)
+                to[i] = value_voter_rank(value, g_ptr_array_index(verdict->voters, i));
         g_ptr_array_set_size(verdict->voters, 0);
-        for (size_t i = 0; i < n; i++)
+        for (size_t i = 0; i < value_n_voters(value); i++)
                 g_ptr_array_add(verdict->voters, g_strdup(value_voter(value, i)));
 
-        for (guint i = 0; i < verdict->checks->len; i++) {
-                CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
-
-                ballot_remap(&votes->ballot, from, n);
-                check_votes_changed(verdict, votes, now_usec);
-                check_votes_restart(verdict, votes, now_usec); /* also withdraws a proposed transition */
+        FOREACH (CheckVotes, votes, verdict->checks) {
+                for (size_t i = 0; i < votes->ballot.n; i++)
+                        votes->ballot.slots[i].voter = to[votes->ballot.slots[i].voter];
+                set_voters(verdict, votes, check_voters(value, votes->check), now_usec);
         }
 }
 
@@ -113,6 +122,7 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
 
         votes->probes_since = votes->check->revision;
         votes->known_since = now_usec;
+        votes->majority_at = 0;
         ballot_clear(&votes->ballot);
         check_votes_changed(verdict, votes, now_usec);
         votes->forced = verdict->leading && !votes->check->disabled;
@@ -123,14 +133,9 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
 /* Even an unchanged list of names can mean other nodes than before. */
 static void choose_voters(Verdict *verdict, CheckVotes *votes, const Value *value, usec_t now_usec) {
         Voters voters = check_voters(value, votes->check);
-        bool changed = false;
 
-        for (size_t i = 0; i < votes->ballot.n; i++)
-                changed |= ballot_exclude(&votes->ballot, i, !voters_include(voters, (int) i));
-        if (!changed)
-                return;
-        check_votes_changed(verdict, votes, now_usec);
-        check_votes_restart(verdict, votes, now_usec);
+        if (!ballot_has_voters(&votes->ballot, voters))
+                set_voters(verdict, votes, voters, now_usec);
 }
 
 static void change_status(Verdict *verdict, CheckVotes *votes, Record *status, usec_t now_usec) {
@@ -164,7 +169,7 @@ static void follow_check(Verdict *verdict, const Value *value, const char *check
                 return;
         }
         if (!votes) {
-                votes = check_votes_new(verdict, record, now_usec);
+                votes = check_votes_new(record, now_usec);
                 check_votes_changed(verdict, votes, now_usec);
                 g_ptr_array_insert(verdict->checks, (gint) position, votes);
         }
@@ -285,8 +290,8 @@ void verdict_observe(Verdict *verdict, const char *node_id, Observation *observa
         assert(observation);
 
         votes = verdict_find(verdict, observation->check_id);
-        voter = verdict_voter(verdict, node_id);
-        if (!votes || voter < 0 || votes->ballot.slots[voter].excluded)
+        voter = votes ? check_votes_slot(verdict, votes, node_id) : -ENOENT;
+        if (voter < 0)
                 return;
 
         /* A voter with another revision abstains. That answers the round, but is not a vote. */
@@ -365,6 +370,10 @@ GPtrArray *verdict_take_effects(Verdict *verdict) {
         effects = verdict->effects;
         verdict->effects = g_ptr_array_new_with_free_func(verdict_effect_free_item);
         return effects;
+}
+
+const Value *verdict_value(const Verdict *verdict) {
+        return verdict->value;
 }
 
 bool verdict_is_leading(const Verdict *verdict) {

@@ -8,7 +8,7 @@
  *   1. A vote is a voter's latest fresh observation.
  *   2. A vote that contradicts the committed state makes the check a suspect.
  *   3. After confirm_delay, a numbered round asks every voter for one probe.
- *   4. The state changes if a majority of the configured voters agrees in two consecutive rounds.
+ *   4. The state changes if a majority of the check's voters agrees in two consecutive rounds.
  * Silence, abstention, a tie or a lost majority never changes a state.
  *
  * This is a pure state machine; now_usec is CLOCK_BOOTTIME. A state counts as changed only once
@@ -84,6 +84,7 @@ usec_t verdict_certificates_deadline(const Verdict *verdict);
 
 /* questions */
 usec_t verdict_next_deadline(const Verdict *verdict); /* of verdict_tick(); USEC_INFINITY: none */
+const Value *verdict_value(const Verdict *verdict); /* of the last verdict_configure(), for check_voters() */
 bool verdict_is_leading(const Verdict *verdict);
 /* Whether a transition of the check is waiting to be committed. */
 bool verdict_is_proposed(const Verdict *verdict, const char *check_id);

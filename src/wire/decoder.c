@@ -224,7 +224,7 @@ static int decode_numeric(Decoder *decoder, const Place *place, const Field *fie
                         *ret = g_strdup_printf("%" G_GINT64_FORMAT, number);
         } else
                 r = decode_text(decoder, place, decoder_limit(decoder, field), "a string", ret);
-        if (r >= 0 && strcmp(*ret, "0") == 0)
+        if (r >= 0 && field->flags & FIELD_ZERO_EMPTY && strcmp(*ret, "0") == 0)
                 g_clear_pointer(ret, g_free);
         return r;
 }

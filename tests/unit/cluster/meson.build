@@ -8,4 +8,5 @@ unit_tests += [
         ['cluster-references', files('test-references.c'), pure_dep],
         ['cluster-small-changes', files('test-small-changes.c'), pure_dep],
         ['cluster-value', files('test-value.c'), pure_dep],
+        ['cluster-voters', files('test-voters.c'), pure_dep],
 ]

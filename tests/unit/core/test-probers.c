@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* `probes` in a cluster: takeovers, nodes that flap, and older nodes. */
+
+#include <string.h>
+
+#include "cluster.h"
+#include "cluster/voters.h"
+#include "consensus/messages.h"
+#include "core/messages.h"
+#include "wire/codec.h"
+
+#define N_HOSTS 5
+
+static const Host *older;
+
+static void receive(const Host *from, const char *to_id, const char *method, const char *params) {
+        const Host *to = &cluster.hosts[to_id[strlen("id-")] - '0'];
+
+        if (to->core)
+                g_assert_cmpint(core_receive(to->core, host_now(to), from->id, method, params,
+                                                strlen(params), NULL),
+                                ==, 0);
+}
+
+/* Makes the messages of one host those of an older version. */
+static bool send_as_older(Host *host, const CoreEffect *effect) {
+        _cleanup_(heartbeat_freep) Heartbeat *heartbeat = NULL;
+        g_autofree char *params = NULL;
+
+        if (host != older || effect->kind != CORE_SEND)
+                return false;
+        if (g_str_equal(effect->send.method, METHOD_CREDENTIALS))
+                return true;
+        if (!g_str_equal(effect->send.method, CONSENSUS_METHOD_HEARTBEAT))
+                return false;
+        g_assert_cmpint(codec_decode(&heartbeat_type, effect->send.params, strlen(effect->send.params),
+                                        (void **) &heartbeat, NULL),
+                        ==, 0);
+        object_clear_field(object_field(&heartbeat_type, "history"), heartbeat);
+        params = codec_encode_text(&heartbeat_type, heartbeat);
+        receive(host, effect->send.node, effect->send.method, params);
+        return true;
+}
+
+static void restart_as(unsigned i, bool is_older) {
+        host_stop(i);
+        older = is_older ? &cluster.hosts[i] : NULL;
+        host_start(i);
+        cluster_play(20 * SEC);
+}
+
+static ChangeOutcome edit_cluster(const char *body) {
+        return cluster_change(CHANGE_EDIT, document_type.name, NULL, body);
+}
+
+static void begin(const char *settings) {
+        older = NULL;
+        cluster_options.intercept = send_as_older;
+        cluster_begin(N_HOSTS);
+        assert_done(edit_cluster(settings));
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'id':'web','name':'web','type':'tcp','target':'192.0.2.1:80'}"));
+        cluster_play(30 * SEC);
+}
+
+static Voters web_voters(void) {
+        return check_voters(cluster_value(), value_check(cluster_value(), "web"));
+}
+
+/* The last voter but `skip`, which is not the master. */
+static unsigned last_voter(int skip) {
+        int i = N_HOSTS - 1;
+
+        while (i == skip || !voters_include(web_voters(), i))
+                i--;
+        return (unsigned) i;
+}
+
+/* The hosts that probe within one interval. */
+static uint64_t find_probing(void) {
+        uint64_t mask = 0;
+
+        for (unsigned i = 0; i < N_HOSTS; i++)
+                cluster.hosts[i].n_probes = 0;
+        cluster_play(40 * SEC);
+        for (unsigned i = 0; i < N_HOSTS; i++)
+                mask |= (uint64_t) (cluster.hosts[i].n_probes > 0) << i;
+        return mask;
+}
+
+static void test_takeover(void) {
+        unsigned a, b;
+        uint64_t before;
+
+        begin("{'probes':3}");
+        before = web_voters().mask;
+        g_assert_cmphex(find_probing(), ==, before);
+        a = last_voter(-1);
+        b = last_voter((int) a);
+        host_stop(a);
+        host_stop(b);
+        for (unsigned i = 0; i < N_HOSTS; i++)
+                cluster.hosts[i].probes_fail = true;
+        assert_mails(30 * SEC, "DOWN web");
+        assert_mail_says(0, "of 3 nodes");
+        g_assert_cmphex(find_probing(), ==, 0x1f & ~(1U << a | 1U << b));
+
+        host_start(a);
+        host_start(b);
+        cluster_play(3 * MINUTE);
+        g_assert_cmphex(find_probing(), ==, before);
+        g_assert_null(value_find(cluster_value(), RECORD_PROBERS, ""));
+        cluster_end();
+}
+
+static void test_flapping_node(void) {
+        uint64_t before, without;
+        unsigned node;
+
+        begin("{'probes':3}");
+        before = web_voters().mask;
+        node = last_voter(-1);
+        host_stop(node);
+        cluster_play(3 * SEC);
+        host_start(node);
+        cluster_play(20 * SEC);
+        g_assert_cmphex(web_voters().mask, ==, before);
+
+        host_stop(node);
+        cluster_play(15 * SEC);
+        without = web_voters().mask;
+        g_assert_cmphex(without, !=, before);
+        for (unsigned i = 0; i < 3; i++) {
+                host_start(node);
+                cluster_play(MINUTE);
+                g_assert_cmpint(node_standing(cluster_value(), cluster.hosts[node].id), ==,
+                                STANDING_STANDBY);
+                g_assert_cmphex(web_voters().mask, ==, without);
+                host_stop(node);
+                cluster_play(15 * SEC);
+        }
+        cluster_end();
+}
+
+/* The new voters do not vote, so the state is trusted for as long as the last majority is fresh. */
+static void test_move_is_not_blind(void) {
+        begin("{'probes':1}");
+        for (int i = 0; i < N_HOSTS; i++)
+                cluster.hosts[i].cannot_probe = !voters_include(web_voters(), i);
+        assert_done(edit_cluster("{'probes':3}"));
+        cluster_play(30 * SEC);
+        g_assert_null(value_find(cluster_value(), RECORD_BLIND, "web"));
+        cluster_play(2 * MINUTE);
+        g_assert_nonnull(value_find(cluster_value(), RECORD_BLIND, "web"));
+        cluster_end();
+}
+
+static void test_unused_commits_nothing(void) {
+        begin("{}");
+        host_stop(4);
+        cluster_play(30 * SEC);
+        g_assert_null(value_find(cluster_value(), RECORD_PROBERS, ""));
+        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'probes':4}"));
+        cluster_play(5 * SEC);
+        g_assert_cmphex(web_voters().mask, ==, 0xf);
+        cluster_end();
+}
+
+static void test_mistakes(void) {
+        static const char *const bodies[] = { "{'probes':0}", "{'probes':65}", "{'probes':'three'}",
+                "{'probes':'-1'}" };
+
+        cluster_begin(1);
+        assert_done(cluster_change(
+                        CHANGE_ADD, "check", NULL, "{'name':'web','type':'tcp','target':'a:80'}"));
+        for (size_t i = 0; i < G_N_ELEMENTS(bodies); i++) {
+                assert_refused(edit_cluster(bodies[i]), "use 1 to 64, or \"all\"");
+                assert_refused(cluster_change(CHANGE_EDIT, "check", "web", bodies[i]),
+                                "use 1 to 64, or \"all\"");
+        }
+        assert_refused(cluster_change(CHANGE_ADD, "check", NULL,
+                                       "{'name':'job','type':'beat','every':'1h','probes':3}"),
+                        "probes");
+        cluster_end();
+}
+
+static void test_refused_with_older_node(void) {
+        begin("{'probes':4}");
+        restart_as(3, /* is_older= */ true);
+        assert_refused(edit_cluster("{'probes':3}"), "Node d runs an older version");
+        assert_refused(cluster_change(CHANGE_EDIT, "check", "web", "{'probes':'all'}"),
+                        "Node d runs an older");
+        assert_refused(cluster_change(CHANGE_ADD, "check", NULL,
+                                       "{'name':'db','type':'tcp','target':'a:80','probes':3}"),
+                        "Node d runs an older");
+        assert_refused(cluster_edit("probes: 4", "probes: 3"), "Node d runs an older");
+        assert_refused(cluster_edit("    type: tcp\n", "    type: tcp\n    probes: 3\n"),
+                        "Node d runs an older");
+
+        assert_done(cluster_edit("192.0.2.1:80", "192.0.2.1:81"));
+        g_assert_cmphex(web_voters().mask, ==, 0x17);
+        assert_done(edit_cluster("{'probes':'all'}"));
+        restart_as(3, /* is_older= */ false);
+        assert_done(edit_cluster("{'probes':3}"));
+        cluster_end();
+}
+
+/* The master itself is only disguised, so it still chooses. */
+static void test_older_master(void) {
+        begin("{'probes':1}");
+        older = &cluster.hosts[0];
+        cluster_play(5 * SEC);
+        g_assert_cmphex(find_probing() | 1, ==, 0x1f);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'tags':['a']}"));
+        g_assert_cmphex(find_probing() | 1, ==, 0x1f);
+
+        host_stop(0);
+        cluster_play(30 * SEC);
+        g_assert_cmphex(find_probing(), ==, web_voters().mask);
+        cluster_end();
+}
+
+int main(int argc, char **argv) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/probers/takeover", test_takeover);
+        g_test_add_func("/probers/flapping-node", test_flapping_node);
+        g_test_add_func("/probers/move-is-not-blind", test_move_is_not_blind);
+        g_test_add_func("/probers/unused-commits-nothing", test_unused_commits_nothing);
+        g_test_add_func("/probers/mistakes", test_mistakes);
+        g_test_add_func("/probers/refused-with-older-node", test_refused_with_older_node);
+        g_test_add_func("/probers/older-master", test_older_master);
+        return g_test_run();
+}
