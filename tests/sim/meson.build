@@ -28,6 +28,7 @@ quptime_sim = executable(
                 'oracle-rules.c',
                 'oracle-silence.c',
                 'oracle-verdicts.c',
+                'oracle-voters.c',
                 'oracle-work.c',
                 'oracle.c',
                 'play.c',
@@ -39,6 +40,7 @@ quptime_sim = executable(
                 'scene.c',
                 'self-watch.c',
                 'stage.c',
+                'takeovers.c',
                 'targets.c',
         ),
         dependencies: pure_dep,
@@ -73,6 +75,14 @@ test(
         protocol: 'tap',
         args: ['--tap'],
         timeout: 300,
+)
+
+# With QUPTIME_LONG=1, and in tools/bench, it has 50 nodes and 20,000 checks.
+test(
+        'sim-large',
+        executable('quptime-large', files('crowd.c', 'large.c'), dependencies: pure_dep),
+        suite: ['sim', 'plain'],
+        timeout: 1800,
 )
 
 test(

@@ -133,6 +133,26 @@ MUTANTS = {
         "verdict/rounds.c", "return n > 0 || votes->forced;", "return votes->forced;"),
     "a transition that failed is never judged again": (
         "verdict/verdict.c", "if (votes && votes->phase == CHECK_PHASE_PROPOSED)", "if (false)"),
+    # who probes what
+    "rounds count across two sets of voters": (
+        "verdict/verdict.c", "ballot_set_voters(&votes->ballot, voters); check_votes_changed(verdict, votes, now_usec); "
+        "check_votes_restart(verdict, votes, now_usec);",
+        "ballot_set_voters(&votes->ballot, voters); check_votes_changed(verdict, votes, now_usec);"),
+    "a voter that left still counts": (
+        "verdict/ballot.c", "if (!voters_include(voters, ballot->slots[i].voter)) return false;", ";"),
+    "the majority shrinks with the live nodes": (
+        "cluster/voters.c", "candidate.standing = standing_in(probers, node_id);",
+        "if ((candidate.standing = standing_in(probers, node_id)) == STANDING_ABSENT) continue;"),
+    "no takeover": (
+        "core/probers.c", "lasted >= core->probers.timing.dead_after", "false"),
+    "a node that gets no rounds keeps its checks": (
+        "core/probers.c", "g_strcmp0(heartbeat->leader, core->node_id) == 0", "true"),
+    "a node that flaps gets its checks back at once": (
+        "core/probers.c", "lasted >= core->probers.timing.settle", "true"),
+    "an older master gets too few votes": (
+        "core/probers.c", "if (!core->probers.follows_older)", "if (true)"),
+    "a check that moves is blind at once": (
+        "verdict/verdict.c", "voters.n > 0 ? ballot_majority_at(&votes->ballot) : 0", "0"),
     # alerts: transitions
     "no RECOVERED": (
         "alerts/rules.c", "if (!sent || !sent->knows)", "if (!sent || !sent->knows || incident->phase != INCIDENT_CLOSED)"),

@@ -123,6 +123,23 @@ void on_call_act(Sim *sim) {
         operators_submit(sim, node, change);
 }
 
+/* Of the cluster, or of a check. */
+void on_call_set_probes(Sim *sim) {
+        static const char *const values[] = { "1", "2", "3", "3", "4", "all", "" };
+        SimNode *node = operators_someone(sim);
+        const Check *check = node ? operators_some_object(sim, node, RECORD_CHECK) : NULL;
+        Change *change;
+        char *body;
+
+        if (!check)
+                return;
+        body = g_strdup_printf("{\"probes\":\"%s\"}", values[sim_random(sim, G_N_ELEMENTS(values))]);
+        change = sim_chance(sim, 70) ? edit(sim, "check", check->id, body)
+                                     : edit(sim, document_type.name, NULL, body);
+        sim_say(sim, node, "has an operator who wants %s", change->body);
+        operators_submit(sim, node, change);
+}
+
 /* Otherwise a slow service would never have all its messages. */
 void on_call_stop_reminders(Sim *sim) {
         SimNode *node = faults_leader(sim);

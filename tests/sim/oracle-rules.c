@@ -116,6 +116,22 @@ static bool needs_reminder(const Moment *at, const Outage *outage, const Pair *p
 
 /* ---- what may be sent; NULL: no objection ---- */
 
+/* At some time since the outage began. */
+static bool voters_were_some(const Sim *sim, const Outage *outage, const Check *check) {
+        const GPtrArray *eras = sim->oracle->eras;
+
+        for (unsigned i = eras->len; i > 0; i--) {
+                const Era *era = g_ptr_array_index(eras, i - 1);
+
+                if (oracle_n_voters(era->value, value_object(era->value, RECORD_CHECK, check->id)) <
+                                value_n_voters(era->value))
+                        return true;
+                if (era->start < outage->committed_at)
+                        break;
+        }
+        return check->nodes && *check->nodes;
+}
+
 static const char *against_down(Sim *sim, const Moment *at, const Outage *outage, const Pair *pair,
                 const Check *check, const Alert *alert) {
         if (outage->phase != OUTAGE_DOWN)
@@ -123,9 +139,10 @@ static const char *against_down(Sim *sim, const Moment *at, const Outage *outage
         if (pair->knows && !pair->may_forget &&
                         (pair->down->is_pending || alert->revision == pair->down->revision))
                 return "the alert knows already";
-        /* Only probes show a round. With Check.nodes, all voters may be away. */
-        if (pair->held > USEC_PER_SEC && !(check->nodes && *check->nodes) && check->type != CHECK_NODE &&
-                        !outage->reopened && oracle_last_round(sim, check->id) < outage->committed_at)
+        /* Only probes show a round. If only some nodes vote, they may all be away. */
+        if (pair->held > USEC_PER_SEC && !voters_were_some(sim, outage, check) &&
+                        check->type != CHECK_NODE && !outage->reopened &&
+                        oracle_last_round(sim, check->id) < outage->committed_at)
                 return "it was held back, and no round has confirmed it";
         return moment_hold(at, check, alert, outage->since);
 }

@@ -57,6 +57,7 @@ void work_committed(Sim *sim, SimNode *node, const CoreEffect *effect) {
         }
         memset(node->seen.views_due, 0, sizeof node->seen.views_due); /* checks or peers may be gone */
         node->seen.is_reconfigured = true;
+        voters_committed(sim, node, effect->commit.before, effect->commit.after);
         if (value_n_voters(effect->commit.before) != value_n_voters(effect->commit.after))
                 node->seen.voters_changed = sim->now;
         if (value_find(effect->commit.before, RECORD_STATUS, node->seen.first_of_batch) !=
@@ -81,7 +82,7 @@ void work_counts_no_absent_voter(Sim *sim) {
         const Check *check = master ? first_check(master) : NULL;
         _cleanup_(check_view_freep) CheckView *view = NULL;
 
-        if (!check || (check->nodes && *check->nodes))
+        if (!check || !oracle_votes_on(core_value(master->core), check, /* voter= */ 1))
                 return;
         view = verdict_view(core_verdict(master->core), check->id, /* with_votes= */ false,
                         sim_clock(sim, master));

@@ -67,6 +67,7 @@ struct Oracle {
         bool had_few_voters; /* so that one of them could decide */
         GHashTable *rounds;  /* check id -> GPtrArray of Round, in order */
         GHashTable *decided; /* "check/number/state/node/term" -> Value that it was decided on */
+        GHashTable *moved;   /* "node check" -> usec_t *, when that node saw the voters change */
 
         /* oracle-work.c */
         GHashTable *sent;     /* "node life notice recipient" that this process has delivered */
@@ -103,8 +104,6 @@ void verdicts_init(Oracle *oracle);
 void verdicts_done(Oracle *oracle);
 void notices_init(Oracle *oracle);
 void notices_done(Oracle *oracle);
-bool oracle_votes_on(const Value *value, const Check *check, size_t voter);
-size_t oracle_n_voters(const Value *value, const Check *check);
 usec_t oracle_last_round(const Sim *sim, const char *check_id); /* when it opened, in true time */
 bool oracle_is_refused(const Notice *notice, bool for_certain); /* for all recipients */
 /* Whether the recipient was removed or its alert disabled, if only within this commit. */
@@ -112,6 +111,12 @@ bool oracle_may_have_left(
                 const Value *before, const Value *after, const char *alert_id, const char *address);
 /* the value that the transition was decided on; NULL: nobody decided it */
 const Value *oracle_base_of(const Oracle *oracle, const CheckStatus *status);
+
+/* oracle-voters.c */
+bool oracle_votes_on(const Value *value, const Check *check, size_t voter);
+size_t oracle_n_voters(const Value *value, const Check *check);
+void voters_committed(Sim *sim, SimNode *node, const Value *before, const Value *after);
+usec_t voters_changed_at(const Sim *sim, const SimNode *node, const char *check_id); /* in true time */
 
 /* oracle-holds.c */
 bool moment_is_within(const Moment *at, usec_t since, usec_t span);
