@@ -42,7 +42,7 @@ static void test_never_up(void) {
                 { HTTP "json: ['a=>1']", "json: * unknown operator*" },
                 { HTTP "json: ['a===1']", "json: * unknown operator*" },
                 { HTTP "json: ['a == 1 && b == 2']", "json: * an entry of its own*" },
-                { HTTP "json: ['a contains x or b contains y']", "json: * its own*" },
+                { HTTP "json: ['a != x or b != y']", "json: * its own*" },
                 { HTTP "json: ['len(a)=many']", "json: * whole number*" },
                 { HTTP "json: [a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a.a=1]",
                                 "json: * deeper *" },
