@@ -214,6 +214,7 @@ CREATE TABLE proxy (id, protocol, host, port, auth, username, password, active);
 INSERT INTO proxy VALUES (1, 'http', 'p.test', 3128, 1, 'u', 'hunter@', 1);
 INSERT INTO monitor (name, type, url, json_path, json_path_operator, expected_value) VALUES
   ('count', 'json-query', 'http://a.test', '$count(items)', '>=', '2'),
+  ('quoted', 'json-query', 'http://a.test/a b', 'a.`b-c.d`', '<', '2'),
   ('filter', 'json-query', 'http://a.test', 'items[id=1].state', '==', 'up');
 INSERT INTO monitor (name, type, url, keyword, invert_keyword, timeout, proxy_id, body) VALUES
   ('absent', 'keyword', 'http://a.test', 'Error', 1, 0, 1, NULL),
@@ -221,6 +222,8 @@ INSERT INTO monitor (name, type, url, keyword, invert_keyword, timeout, proxy_id
 INSERT INTO monitor (name, type, hostname, dns_resolve_type, dns_resolve_server, conditions) VALUES
   ('mx', 'dns', 'a.test', 'MX', 'ns1.test, ::1', '[{"variable":"record","operator":"ends_with","value":"b.test"}]');
 INSERT INTO monitor (name, type, hostname, port, smtp_security) VALUES ('mail', 'smtp', 'a.test', 25, 'starttls');
+INSERT INTO monitor (name, type, hostname) VALUES ('clock', 'ntp', 'a.test');
+INSERT INTO monitor (name, type, url, method, body) VALUES ('head', 'http', 'http://a.test', 'HEAD', '{}');
 INSERT INTO monitor (name, type, maxretries, retry_interval) VALUES ('job', 'push', 3, 20);
 INSERT INTO monitor (name, type, url, json_path, expected_value, upside_down) VALUES
   ('inverted filter', 'json-query', 'http://a.test', 'items[id=1].state', 'down', 1);
@@ -234,7 +237,7 @@ INSERT INTO notification (name, active, config) VALUES
   ('topic', 1, '{"type":"ntfy","ntfytopic":"a","ntfyAuthenticationMethod":"usernamePassword"}');
 INSERT INTO maintenance VALUES
   (3, 'steps', 1, 'cron', NULL, NULL, '*/30 2 * * *', 'UTC', 600),
-  (4, 'month', 1, 'recurring-day-of-month', NULL, NULL, '5 2 L * *', 'UTC', 600),
+  (4, 'month', 1, 'recurring-day-of-month', NULL, NULL, '5 2 1,L * *', 'UTC', 600),
   (5, 'past', 1, 'cron', NULL, '2020-01-01 00:00:00', '0 2 * * *', 'UTC', 600);
 INSERT INTO monitor_maintenance VALUES (3, 2, 3), (4, 2, 4), (5, 2, 5);
 """
@@ -248,6 +251,9 @@ def test_kuma_2():
         assert [file.name for file in place.iterdir()] == ["kuma.db"]
     expect(done, {
         "count": ({"json": ["len(items) >= 2"]}, None),
+        "quoted": ({"target": "http://a.test/a%20b", "json": [r"a.b-c\.d < 2"]}, None),
+        "clock": ({"type": "udp", "target": "a.test:123"}, "stratum"),
+        "head": ({"method": "HEAD", "secret_data": None}, "request body"),
         "filter": ({"json": None}, "JSON query"),
         "absent": ({"conditions": ["body !contains Error"], "timeout": "48s",
                     "proxy": "http://u:hunter%40@p.test:3128"}, None),
@@ -263,7 +269,9 @@ def test_kuma_2():
     expect(done, {"phone (every 10m)": ({"remind": ["10m"]}, None), "topic": (None, "access token"),
                   "pager": ({"priority": "P3", "server": "https://api.eu.opsgenie.com"}, None),
                   "home": ({"server": "http://a.test", "service": "notify"}, None)}, "alerts")
-    expect(done, {"steps": ({"schedule": "*/30 2 * * * UTC"}, None), "month": ({"schedule": "*-*~01 2:05 UTC"}, None),
+    expect(done, {"steps": ({"schedule": "*/30 2 * * * UTC"}, None),
+                  "month": ({"schedule": "5 2 1 * * UTC"}, 'renamed to "month (2)"'),
+                  "month (2)": ({"schedule": "*-*~01 2:05 UTC"}, None),
                   "past": (None, "has ended")}, "maintenance")
 
 

@@ -42,7 +42,7 @@ def resolvers(client: Source) -> list[str]:
 def http(result: Result, source: Source, url: str, body: str) -> Entry:
     client = source.section("client")
     tls, defaults = client.section("tls"), {}
-    check: Entry = {"type": "http", "target": re.sub("^ws", "http", url).replace(" ", "%20"),
+    check: Entry = {"type": "http", "target": re.sub("^ws", "http", url),
                     "insecure": client.flag("insecure"),
                     "client_cert": files.read_named(result.directory, tls.text("certificate-file")),
                     "client_key": files.read_named(result.directory, tls.text("private-key-file"))}

@@ -56,6 +56,10 @@ def derived_fields(alert: Entry, source: Source) -> Entry:
             return {"priority": source.text("ntfyPriorityDown", alert["priority"])}
         case "telegram" if source.text("telegramServerUrl", TELEGRAM).rstrip("/") != TELEGRAM:
             raise Skip("another server than that of Telegram is not supported")
+        case "webhook":
+            if source.text("httpMethod", "post").lower() != "post":
+                raise Skip("a webhook with GET is not supported")
+            source.ignore("webhookContentType")
         case "twilio" if "twilioApiKey" in source:
             raise Skip("an API key of Twilio is not supported; use the token of the account")
     return {}
@@ -76,28 +80,29 @@ def convert_alert(result: Result, row: Row) -> Entry:
         alert["smtp_starttls"] = not source.flag("smtpIgnoreSTARTTLS")
         if alert["smtp_port"] == "465":
             source.ignore("smtpSecure")
-    elif kind == "webhook":
+    alert.update(derived_fields(alert, source))
+    if kind == "webhook":
         result.note("the webhook gets other JSON than from Kuma: see quptime-channels(7)")
-    else:
-        alert.update(derived_fields(alert, source))
     result.note_rest(source)
     return alert
 
 
-def recurrence(window: Row, zone: str) -> str:
+def schedules(window: Row, zone: str) -> list[str]:
     fields = (window.get("cron") or "").split()
     if window["strategy"] == "recurring-interval":
         if window.get("interval_day") != 1:
             raise Skip("a window that recurs after several days is not supported")
-        return f"{window['start_time']} {zone}"
+        return [f"{window['start_time']} {zone}"]
     if len(fields) != 5:
         raise Skip("the schedule is not a cron line of five fields")
-    if fields[2:] == ["L", "*", "*"]:  # the last day of each month
-        return f"*-*~01 {fields[1]}:{fields[0]:0>2} {zone}"
-    return " ".join([*fields, zone])
+    minute, hour, days = fields[0], fields[1], fields[2].split(",")
+    if "L" not in days or fields[3:] != ["*", "*"]:
+        return [" ".join([*fields, zone])]
+    last_day, others = f"*-*~01 {hour}:{minute:0>2} {zone}", ",".join(day for day in days if day != "L")
+    return [f"{minute} {hour} {others} * * {zone}", last_day] if others else [last_day]
 
 
-def window_times(result: Result, window: Row) -> Entry:
+def window_times(result: Result, window: Row) -> list[Entry]:
     if not window["active"]:
         raise Skip("the window is paused")
     if window["strategy"] == "manual":
@@ -112,10 +117,10 @@ def window_times(result: Result, window: Row) -> Entry:
     if window["strategy"] == "single":
         if not start or not end:
             raise Skip("the window has no start or no end")
-        return {"start": start.isoformat(), "duration": duration(end.timestamp() - start.timestamp())}
+        return [{"start": start.isoformat(), "duration": duration(end.timestamp() - start.timestamp())}]
     if end or (start and start.timestamp() > time.time()):
         result.note("the date range is not carried over")
-    return {"schedule": recurrence(window, zone), "duration": duration(window["duration"])}
+    return [{"schedule": schedule, "duration": duration(window["duration"])} for schedule in schedules(window, zone)]
 
 
 def family_of(monitor: Row, monitors: dict[int, Row]) -> list[Row]:
@@ -168,7 +173,8 @@ def convert(result: Result, path: pathlib.Path) -> None:
     for window in data.windows or []:
         with result.converting(window.get("title")):
             checks = dict.fromkeys(name for member in window["monitors"] for name in checks_below[member])
-            result.add_window(window["title"], window_times(result, window), list(checks))
+            for times in window_times(result, window):
+                result.add_window(window["title"], times, list(checks))
     if data.windows is None:
         result.note("a backup has no maintenance windows; import kuma.db to get them")
     if data.has_pages:

@@ -17,6 +17,7 @@ CONTENT_TYPES = {"json": "application/json", "form": "application/x-www-form-url
                  "xml": "text/xml; charset=utf-8"}
 ACCEPT = "text/html,application/xhtml+xml,application/xml;q=0.9,*/*;q=0.8"  # Kuma asks as a browser does
 STARTTLS_PORTS = {"143": "imap", "25": "smtp", "587": "smtp"}
+NTP_REQUEST = r"\x1b" + r"\x00" * 47  # a client of version 3, as Kuma is
 PRIVATE_SUFFIXES = "arpa corp home internal lan local localdomain localhost".split()
 # The part of a record that Kuma compares, and how it compares.
 DNS_PARTS = {"MX": "* {}", "SRV": "* {}", "CAA": "* issue {}", "SOA": "{} *", "TXT": '"{}"'}
@@ -50,11 +51,13 @@ def expect_keyword(check: Entry, monitor: Source) -> None:
 def expect_query(result: Result, check: Entry, monitor: Source) -> None:
     operator, value = monitor.text("json_path_operator", "=="), monitor.text("expected_value")
     query = monitor.text("json_path", "$").strip()
-    parts = re.fullmatch(r"(\$count\()?(?:\$\.?)?((?:[^\W\d]\w*|\[\d+\])(?:\.[^\W\d]\w*|\[\d+\])*)(?(1)\))", query)
+    key = r"(?:[^\W\d]\w*|`[^`]+`)"  # of JSONata
+    parts = re.fullmatch(rf"(\$count\()?(?:\$\.?)?((?:{key}|\[\d+\])(?:\.{key}|\[\d+\])*)(?(1)\))", query)
     if query == "$":
         check["conditions"] = [comparison("body", operator, value)]
     elif parts:
-        check["json"] = [json_comparison(f"len({parts[2]})" if parts[1] else parts[2], operator, value)]
+        path = re.sub("`([^`]+)`", lambda quoted: re.sub(r"[\\.\[\]=<>! ()$]", r"\\\g<0>", quoted[1]), parts[2])
+        check["json"] = [json_comparison(f"len({path})" if parts[1] else path, operator, value)]
     else:
         lose_condition(result, monitor, "the JSON query is not carried over")
 
@@ -133,6 +136,12 @@ def dns(result: Result, monitor: Source) -> Entry:
     return check
 
 
+def ntp(result: Result, monitor: Source) -> Entry:
+    lose_condition(result, monitor, "the limits on the stratum, offset and dispersion are not carried over")
+    return {"type": "udp", "target": address(monitor.required("hostname").strip(), monitor.text("port", "123")),
+            "send": NTP_REQUEST}
+
+
 def push(monitor: Source, row: Row) -> Entry:
     """Kuma waits one second, and then for its retries."""
     interval = monitor.number("interval", 60)
@@ -153,6 +162,8 @@ def convert_kind(result: Result, kind: str, monitor: Source, row: Row) -> Entry:
         return {"type": "icmp", "target": monitor.required("hostname").strip()}
     if kind == "dns":
         return dns(result, monitor)
+    if kind == "ntp":
+        return ntp(result, monitor)
     if kind == "push":
         return push(monitor, row)
     raise Skip(f"the type {kind} is not supported")

@@ -74,6 +74,9 @@ def named_files(result: Result, directory: pathlib.Path, patterns: list[str]) ->
             result.note(f"SKIPPED: no file matches {pattern}; copy the files beside the file of Prometheus")
         for path in paths:
             text = files.read_text(path)
+            if not text.strip():
+                result.note(f"{path} is empty")
+                continue
             yield path, files.parse_json(text, path) if path.suffix == ".json" else files.parse_yaml(text, path)
 
 

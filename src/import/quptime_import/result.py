@@ -124,6 +124,10 @@ class Result:
             del check["slower_than"]  # the timeout is the stricter limit
         if check["type"] == "beat":
             self.note('the job must now report with "quctl beat"')
+        if check["type"] == "http":
+            check["target"] = check["target"].strip().replace(" ", "%20")
+        if check.get("method") == "HEAD" and check.pop("secret_data", None):
+            self.note("the request body is not carried over, because the method is HEAD")
         if check.get("method") == "GET" and not check.get("secret_data"):
             del check["method"]
         return self.add("checks", name, check)
