@@ -231,3 +231,16 @@ int timestamp_parse(const char *text, GTimeZone *zone, int64_t now, int64_t *ret
         *ret = instant;
         return 0;
 }
+
+int timestamp_parse_instant(const char *text, usec_t *ret) {
+        g_autoptr(GTimeZone) utc = g_time_zone_new_utc(), other = g_time_zone_new_offset(3600);
+        int64_t seconds, in_other_zone;
+
+        if (strspn(text, G_CSET_DIGITS) != 4 || text[4] != '-' ||
+                        timestamp_parse(text, utc, /* now= */ 0, &seconds) < 0 ||
+                        timestamp_parse(text, other, /* now= */ 0, &in_other_zone) < 0 ||
+                        seconds != in_other_zone)
+                return -EINVAL;
+        *ret = (usec_t) seconds * USEC_PER_SEC;
+        return 0;
+}

@@ -254,20 +254,6 @@ static int decode_duration(Decoder *decoder, const Place *place, usec_t *ret) {
         return 0;
 }
 
-/* A date and a time with a time zone, such as "2026-05-12 15:01 UTC". */
-static int parse_typed_time(const char *text, usec_t *ret) {
-        g_autoptr(GTimeZone) utc = g_time_zone_new_utc(), other = g_time_zone_new_offset(3600);
-        int64_t seconds, in_other_zone;
-
-        if (strspn(text, G_CSET_DIGITS) != 4 || text[4] != '-' ||
-                        timestamp_parse(text, utc, /* now= */ 0, &seconds) < 0 ||
-                        timestamp_parse(text, other, /* now= */ 0, &in_other_zone) < 0 ||
-                        seconds != in_other_zone)
-                return -EINVAL;
-        *ret = (usec_t) seconds * USEC_PER_SEC;
-        return 0;
-}
-
 static int decode_time(Decoder *decoder, const Place *place, usec_t *ret) {
         g_autofree char *text = NULL;
         int r;
@@ -278,7 +264,8 @@ static int decode_time(Decoder *decoder, const Place *place, usec_t *ret) {
         /* Go's zero time */
         if (!*text || (is_for_users(decoder) && g_str_has_prefix(text, "0001-01-01T00:00:00")))
                 return 0;
-        if (usec_from_rfc3339(text, ret) < 0 && (!is_for_users(decoder) || parse_typed_time(text, ret) < 0))
+        if (usec_from_rfc3339(text, ret) < 0 &&
+                        (!is_for_users(decoder) || timestamp_parse_instant(text, ret) < 0))
                 return decoder_fail(decoder, place,
                                 "the value is not an RFC 3339 time such as 2026-05-12T15:01:32Z");
         return 0;

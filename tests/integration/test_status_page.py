@@ -33,7 +33,7 @@ def test_an_outage_with_notes_is_on_every_node_and_nothing_private_is():
             second.quctl("check", "add", "tcp", name, f"127.0.0.1:{target.port}", "--interval=1s", f"--tags={tag}")
         added = second.quctl("page", "add", "public", "--title=A & B", "--tags=shop", "--label=private-pay=Checkout")
         assert "it shows: Checkout\n" in added.stdout, added.stdout
-        second.quctl("maintenance", "start", "--all", "--at=2099-01-01T00:00:00Z", "--reason=private reason",
+        second.quctl("maintenance", "start", "--all", "--at=2099-01-01T01:00+01:00", "--reason=private reason",
                      "--announce=New <database>")
         shows(second, www, "Checkout is operational")
         shows(second, www, "<b>Response time</b>")

@@ -2,6 +2,7 @@
 #include "base/calendar.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "base/timestamp.h"
 #include "client/hold-text.h"
 #include "config/validate.h"
 #include "ctl/call.h"
@@ -49,15 +50,14 @@ static ExitStatus append_start(GString *json, const char *at) {
         g_autofree char *text = NULL;
         usec_t start;
 
-        if (usec_from_rfc3339(at, &start) < 0) {
-                if (calendar_new(at, &calendar, NULL) < 0)
-                        return fail(STATUS_USAGE, "--at has an unknown form or time zone. Use a form such "
-                                                  "as " AT_EXAMPLES);
+        if (calendar_new(at, &calendar, NULL) >= 0) {
                 if (!calendar_names_zone(calendar))
                         return fail(STATUS_USAGE,
                                         "--at needs a time with a time zone, such as " AT_EXAMPLES);
                 start = calendar_next(calendar, (usec_t) g_get_real_time());
-        }
+        } else if (usec_from_rfc3339(at, &start) < 0 && timestamp_parse_instant(at, &start) < 0)
+                return fail(STATUS_USAGE,
+                                "--at has an unknown form or time zone. Use a form such as " AT_EXAMPLES);
         if (start == USEC_INFINITY)
                 return fail(STATUS_USAGE, "--at matches no time in the future. Correct the date.");
 
