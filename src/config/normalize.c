@@ -35,9 +35,15 @@ static void add_tls_port(Check *check) {
                 replace(&check->target, address);
 }
 
+/* Releases reject these, so trimming changes no value that they have stored. */
+static bool has_stray_blanks(const char *lines) {
+        return strchr(lines, '\r') || strspn(lines, " \t") > 0 || strstr(lines, "\n ") ||
+               strstr(lines, "\n\t");
+}
+
 static void normalize_check(Check *check) {
         add_tls_port(check);
-        if (check->secret_headers && strchr(check->secret_headers, '\r'))
+        if (check->secret_headers && has_stray_blanks(check->secret_headers))
                 file_text_trim(check->secret_headers);
 }
 

@@ -8,6 +8,7 @@
 #include "base/calendar.h"
 #include "base/file-text.h"
 #include "base/limits.h"
+#include "base/text.h"
 #include "config/normalize.h"
 #include "config/replace.h"
 #include "config/whole-text.h"
@@ -75,6 +76,8 @@ static ExitStatus include_file(
         trimmed = g_strdup(text);
         file_text_trim(trimmed);
         value = strpbrk(trimmed, "\r\n") ? text : trimmed; /* several lines stay as they are */
+        if (value == trimmed && text_has_blank_end(value))
+                warn("%s begins or ends with a space, which counts as part of the value.", label);
         scalar = g_malloc0(sizeof(Tree) + strlen(value) + 1);
         *scalar = (Tree){ .kind = TREE_SCALAR, .line = (*at)->line, .column = (*at)->column };
         memcpy(scalar->text, value, strlen(value));

@@ -127,6 +127,16 @@ def test_nodes_and_windows_of_users_stay():
         assert "node1" in r.node.quctl("check", "list", "--all").stdout
 
 
+def test_doubtful_values_apply_with_a_warning():
+    with repository() as r:
+        r.write("spaced", "hunter \n")
+        r.write("z.yaml", "checks:\n- name: web #2\n  type: http\n  target: http://127.0.0.1:1/\n"
+                          "  user: a\n  password: {file: spaced}\n")
+        output = r.apply(5, "--yes", paths=["z.yaml"])
+        assert "z.yaml:2:9: the value ends before the #" in output and "ends with a space" in output, output
+        assert list(r.shown("checks")) == ["web"]
+
+
 def test_mistakes_change_nothing():
     with repository() as r:
         r.change()

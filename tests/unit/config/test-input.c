@@ -72,6 +72,7 @@ static void test_other_forms(void) {
                 { HTTP "headers:\n  - Accept: a, b\n  - 'X: 1'", HTTP "headers: ['Accept: a, b', 'X: 1']" },
                 { HTTP "headers: {Accept: a, X: 1}", HTTP "headers: ['Accept: a', 'X: 1']" },
                 { HTTP "secret_headers: \"A: 1\\r\\nB: 2\\r\\n\"", HTTP "secret_headers: \"A: 1\\nB: 2\"" },
+                { HTTP "secret_headers: \" \\nA: 1\\n  \\n\"", HTTP "secret_headers: 'A: 1'" },
                 { HTTP "body_match: a # comment\n  interval: 5s #comment",
                                 HTTP "body_match: a\n  interval: 5s" },
                 { "checks: [{name: a, type: HTTP, target: 'http://a/'}]", HTTP },
