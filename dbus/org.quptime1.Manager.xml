@@ -268,6 +268,7 @@
       The options:
       - start (b): the job only begins; excludes the other options
       - fail (b): the job failed
+      - log (b): only write the message to this node's journal, with priority debug; excludes start and fail
       - message (s): at most 400 bytes, which all local users can read
     -->
     <method name="Beat">

@@ -15,6 +15,7 @@
 #include "bus/error.h"
 #include "bus/internal.h"
 #include "bus/user-name.h"
+#include "loop/journal.h"
 #include "wire/codec.h"
 
 static ChangeKind kind_for_page(ChangeKind kind) {
@@ -172,6 +173,7 @@ int read_unacknowledge(const ChangeArguments *arguments, Change **ret, sd_bus_er
 typedef struct BeatOptions {
         bool start;
         bool fail;
+        bool log;
         char *message;
 } BeatOptions;
 DECLARE_OBJECT(BeatOptions, beat_options);
@@ -179,6 +181,7 @@ DECLARE_OBJECT(BeatOptions, beat_options);
 static const Field beat_options_fields[] = {
         FIELD(BeatOptions, start, FIELD_BOOL),
         FIELD(BeatOptions, fail, FIELD_BOOL),
+        FIELD(BeatOptions, log, FIELD_BOOL),
         FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
 };
 const ObjectType beat_options_type = OBJECT_TYPE(BeatOptions, "beat", beat_options_fields);
@@ -205,6 +208,15 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         if (options->start && (options->fail || text_is_set(options->message)))
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
                                 "A start cannot be combined with fail or message.");
+        if (options->log && (options->start || options->fail))
+                return sd_bus_error_set(
+                                reterr, BUS_ERROR_INVALID, "log cannot be combined with start or fail.");
+        if (options->log) {
+                /* At a higher priority, a job could use up the journal's rate limit for the daemon. */
+                journal_debug("The job of check %s logged: %s", check->name, options->message ?: "");
+                *ret = NULL;
+                return 0;
+        }
 
         *ret = new_change(a, CHANGE_BEAT);
         (*ret)->body = codec_encode_text(&beat_type, &(Beat){ .check_id = check->id,

@@ -14,7 +14,8 @@ typedef struct ChangeArguments {
         const char *duration;   /* to add to a window */
 } ChangeArguments;
 
-/* The caller owns the change. A negative errno, with reterr set if the caller made a mistake. */
+/* The caller owns the change, which is NULL if the call asks for none. A negative errno, with reterr set if
+ * the caller made a mistake. */
 typedef int change_read_t(const ChangeArguments *arguments, Change **ret, sd_bus_error *reterr);
 change_read_t read_add, read_edit, read_remove, read_enable, read_disable;
 change_read_t read_extend, read_end, read_acknowledge, read_unacknowledge;

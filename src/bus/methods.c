@@ -92,6 +92,8 @@ static int change_object(const Request *request, sd_bus_error *reterr) {
         r = verb->read_change(&arguments, &change, reterr);
         if (r < 0)
                 return r;
+        if (!change)
+                return sd_bus_reply_method_return(request->message, NULL);
         r = begin(request, &call, reterr);
         if (r < 0)
                 return r;

@@ -36,6 +36,8 @@ static int parse_signal(const char *word, BeatPath *path) {
                 path->start = true;
         else if (g_str_equal(word, "fail"))
                 path->fail = true;
+        else if (g_str_equal(word, "log"))
+                path->log = true;
         else if (g_ascii_string_to_unsigned(word, 10, 0, EXIT_STATUS_MAX, &status, /* error= */ NULL)) {
                 path->exit_status = (unsigned) status;
                 path->fail = status != 0;
@@ -88,6 +90,8 @@ char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_si
         g_string_append_printf(json, ",\"options\":{\"start\":%s,\"fail\":%s,\"message\":",
                         path->start ? "true" : "false", path->fail ? "true" : "false");
         codec_append_text(json, message);
+        if (path->log) /* an older daemon rejects the option, even if it is false */
+                g_string_append(json, ",\"log\":true");
         g_string_append(json, "},\"token\":");
         codec_append_text(json, path->token);
         g_string_append_c(json, '}');

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The URL of a beat: /beat/CHECK/TOKEN, optionally followed by start, fail or an exit status. */
+/* The URL of a beat: /beat/CHECK/TOKEN, optionally followed by start, fail, log or an exit status. */
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -13,6 +13,7 @@ typedef struct BeatPath {
         char *token;
         bool start;
         bool fail;
+        bool log;             /* only a message, which changes nothing */
         unsigned exit_status; /* 0: none, or success */
 } BeatPath;
 void beat_path_done(BeatPath *path);

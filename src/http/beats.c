@@ -10,8 +10,9 @@
 #include "http/beat-path.h"
 #include "model/beat.h"
 
+/* The other calls are for each page, for their list, and for the state of the node. */
+#define CALLS_MAX (BUS_CALLS_PER_CALLER - PAGES_MAX - 2)
 /* The daemon saves one report a second for each check. So one busy job must not occupy all calls. */
-#define CALLS_MAX (BUS_CALLS_PER_CALLER - 8)
 #define CALLS_PER_CHECK_MAX (CALLS_MAX / 2)
 
 #define REFUSALS_PER_MINUTE 10 /* the responses to further ones are delayed */
@@ -144,7 +145,7 @@ void http_beats_serve(HttpBeats *beats, Request *request) {
         else if (r < 0)
                 request_respond_text(request, SOUP_STATUS_BAD_REQUEST,
                                 "Invalid path. Use " BEAT_PATH_PREFIX "CHECK/TOKEN, optionally followed by "
-                                "/start, /fail or an exit status from /0 to /255.\n");
+                                "/start, /fail, /log or an exit status from /0 to /255.\n");
         else if (!client_loop_client(beats->loop))
                 respond_unavailable(request);
         else {

@@ -11,12 +11,14 @@
 typedef struct Options {
         bool start;
         bool fail;
+        bool log;
         char *message;
 } Options;
 
 static const Field options_fields[] = {
         FIELD(Options, start, FIELD_BOOL),
         FIELD(Options, fail, FIELD_BOOL),
+        FIELD(Options, log, FIELD_BOOL),
         FIELD(Options, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
 };
 static const ObjectType options_type = OBJECT_TYPE(Options, "options", options_fields);

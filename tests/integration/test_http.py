@@ -92,6 +92,12 @@ def test_beats():
 
         assert get(url + "x") == get(f"{root}/beat/nothing/{token}") == get(f"{root}/beat/node1/{token}")
         assert get(url + "x")[0] == 404 and not shown()["last_beat"]
+        node.stop()
+        node.start(QUPTIME_LOG_LEVEL="debug")
+        wait_for("a logged message", lambda: get(url + "/log", b"half done") == (200, "OK"))
+        assert "logged: half done" in node.text() and not shown()["last_beat"]
+        assert get(url + "x/log", b"no")[0] == 404 and get(f"{root}/beat/{token}/db")[0] == 404
+        cluster.settled()
         with concurrent.futures.ThreadPoolExecutor(100) as pool:
             guesses = [pool.submit(get, f"{url}{i}") for i in range(100)]
             next(concurrent.futures.as_completed(guesses))

@@ -314,7 +314,7 @@ class Beats(Case):
 
     def test_bad_requests(self):
         self.daemon()
-        for path in ("", "job", f"job/{TOKEN}/256", f"job/{TOKEN}/log"):
+        for path in ("", "job", f"job/{TOKEN}/256", f"job/{TOKEN}/stop"):
             self.assertEqual(self.beat(path)[0], 400, path)
         self.assertEqual(self.beat(f"job%ff/{TOKEN}")[0], 404)
         self.assertEqual(self.beat(f"job/{TOKEN}", "-X", "PUT")[0], 405)
