@@ -302,7 +302,8 @@ KINDS = [
 ]
 
 PAGES = [
-    ok("page add public --checks database", "added page public — " + VERSION + "it shows: database\n"),
+    ok("page add public --checks database", "added page public — " + VERSION + "it shows: database\n"
+       'to serve it at /public/, run "systemctl enable --now quptime-http-public.socket"\n'),
     no(REFUSED, "page add public --checks database", "already a page"),
     ok("page edit public --title Status", "updated page public — " + VERSION + "it shows: database\n"),
     no(REFUSED, "page edit nope --title Status", 'no page "nope"'),
