@@ -17,6 +17,7 @@ from pathlib import Path
 
 SEEDS_FEW = 24
 SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
+UNIT_CPU_SECONDS = 60  # ends a mutant that loops
 SIMULATOR = "tests/sim/quptime-sim"
 
 MUTANTS = {
@@ -498,7 +499,8 @@ def try_seeds(build, seeds):
 def try_unit_test(build, name, *selection):
     """(name of the program, path of its first case that fails), or None."""
     original, mutant = build.original(f"tests/unit/test-{name}"), build.mutant(f"tests/unit/test-{name}")
-    run = subprocess.run([mutant, *selection], capture_output=True, text=True, errors="replace", timeout=300)
+    run = subprocess.run(["prlimit", f"--cpu={UNIT_CPU_SECONDS}", "--core=0", mutant, *selection],
+                         capture_output=True, text=True, errors="replace")
     if run.returncode == 0:
         return None
     paths = selection[1:] or re.findall(r"^/\S+", subprocess.check_output([original, "-l"], text=True), re.M)
