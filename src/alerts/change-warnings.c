@@ -8,7 +8,10 @@
 #include "config/gaps.h"
 
 Document configuration_borrow(const Value *value) {
+        const ClusterMeta *meta = value_meta(value);
+
         return (Document){
+                .probes = meta ? meta->probes : NULL,
                 .peers = value_in_order(value, RECORD_PEER),
                 .checks = value_in_order(value, RECORD_CHECK),
                 .alerts = value_in_order(value, RECORD_ALERT),

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "alerts/change-warnings.h"
 #include "cluster.h"
 #include "cluster/voters.h"
 #include "consensus/messages.h"
@@ -185,6 +186,28 @@ static void test_mistakes(void) {
         cluster_end();
 }
 
+/* id: of a check; NULL: the cluster */
+static void assert_warns(const char *id, const char *body, const char *expected) {
+        _cleanup_(value_unrefp) Value *before = value_ref((Value *) cluster_value());
+        g_autoptr(GPtrArray) warnings = diagnostic_list_new();
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        assert_done(id ? cluster_change(CHANGE_EDIT, "check", id, body) : edit_cluster(body));
+        change_warn_committed(before, (Value *) cluster_value(), cluster_now().realtime, warnings);
+        FOREACH (const Diagnostic, warning, warnings)
+                g_string_append_len(text, warning->text, (gssize) strcspn(warning->text, ","));
+        g_assert_cmpstr(text->str, ==, expected);
+}
+
+static void test_warnings(void) {
+        begin("{}");
+        assert_warns(NULL, "{'probes':3}", "");
+        assert_warns(NULL, "{'probes':2}", "each check is probed by only 2 nodes");
+        assert_warns("web", "{'probes':1}", "check web is probed by only 1 node");
+        assert_warns("web", "{'interval':'1m'}", "");
+        cluster_end();
+}
+
 static void test_refused_with_older_node(void) {
         begin("{'probes':4}");
         restart_as(3, /* is_older= */ true);
@@ -228,6 +251,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probers/move-is-not-blind", test_move_is_not_blind);
         g_test_add_func("/probers/unused-commits-nothing", test_unused_commits_nothing);
         g_test_add_func("/probers/mistakes", test_mistakes);
+        g_test_add_func("/probers/warnings", test_warnings);
         g_test_add_func("/probers/refused-with-older-node", test_refused_with_older_node);
         g_test_add_func("/probers/older-master", test_older_master);
         return g_test_run();
