@@ -124,7 +124,7 @@ void show_failing_alerts(const GPtrArray *alerts, const char *heading) {
         }
 }
 
-static Color state_color(const CheckInfo *check) {
+Color check_state_color(const CheckInfo *check) {
         if (check->stale_since > 0)
                 return COLOR_DIM;
         if (check_is(check, CHECK_UP))
@@ -152,7 +152,7 @@ void show_checks(const Context *context, const GPtrArray *checks, usec_t now_rea
                 votes = check_votes_text(check);
                 table_add_start(table, check->check.id, shown);
                 table_add(table, check->check.name);
-                table_add_color(table, state, state_color(check));
+                table_add_color(table, state, check_state_color(check));
                 table_add(table, votes);
                 table_add(table, alerts);
                 table_add(table, detail);

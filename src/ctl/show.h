@@ -4,10 +4,12 @@
 /* The tables of status and the list verbs. Columns and legends match those of qu. */
 
 #include "ctl/context.h"
+#include "display/text.h"
 #include "model/info.h"
 
 void show_node(const NodeInfo *node);
 void show_peers(const Context *context, const GPtrArray *peers);
+Color check_state_color(const CheckInfo *check);
 void show_checks(const Context *context, const GPtrArray *checks, usec_t now_realtime);
 
 /* Prints nothing, not even the heading, if no alert is failing. */

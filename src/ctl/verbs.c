@@ -34,6 +34,7 @@ static const Verb *const verbs[] = {
         &verb_node_reset,
         &verb_check_add,
         &verb_check_list,
+        &verb_check_show,
         &verb_check_edit,
         &verb_check_enable,
         &verb_check_disable,

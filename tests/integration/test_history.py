@@ -83,6 +83,28 @@ def check_formats(node, report):
     refused(node, 1, "needs no rewind", "history", "rewind")
 
 
+def response_times(node, name):
+    shown = json.loads(node.quctl("check", "show", name, "--json").stdout)
+    counts = [sum(row["count"] for row in shown[key]) for key in ("response_hours", "response_days")]
+    assert counts[0] <= counts[1] and all(0 < row["minimum"] <= row["maximum"] for row in shown["response_days"]), shown
+    return shown["id"], counts[0]
+
+
+def check_response_times(cluster, node, target):
+    """They survive a restart and a rename. A failed probe adds none."""
+    wait_for("a successful probe", lambda: response_times(node, "web")[1] > 0, every=0.5)
+    target.stop()
+    cluster.all_see("web", "down")
+    check_id, count = response_times(node, "web")
+    node.stop()
+    node.start()
+    cluster.settled()
+    node.quctl("check", "edit", "web", "--name=www")
+    assert wait_for("the new name", lambda: response_times(node, "www")) == (check_id, count)
+    assert response_times(node, check_id[:8]) == (check_id, count)
+    refused(node, 1, 'No check named "web"', "check", "show", "web")
+
+
 def restore(backup, config, span, history, report):
     lost_at = time.time()
     with Cluster(1, timing=TIMING) as cluster:
@@ -127,6 +149,7 @@ def test_all_nodes_have_the_same_past():
         agrees(last)
         check_formats(last, report)
         backup, config = last.quctl("history", "export").stdout, (first.dir / "cluster.yaml").read_text()
+        check_response_times(cluster, last, target)
     restore(backup, config, span, history, report)
 
 

@@ -113,6 +113,7 @@ def expectations(node, other):
         "check add beat": lambda a: row_of(node, "check", "backup")["id"] == a[0],
         "beat": lambda a: row_of(node, "check", "backup")["beat_message"] == "done",
         "report": lambda a: [row["name"] for row in a[0]] == ["mail"] and a[1] == "",
+        "check show": lambda a: all(row["minimum"] * row["count"] <= row["sum"] for row in a[0]),
         "history export": lambda a: a[0].endswith('{"end":true}\n') and a[1] == "",
         "history": lambda a: a[1] == "" and a[2]["until"],
         "page add": lambda a: row_of(node, "page", "public")["id"] == a[0],

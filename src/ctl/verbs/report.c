@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/text.h"
 #include "base/zone.h"
 #include "client/history.h"
 #include "ctl/call.h"
@@ -11,9 +10,9 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
+#include "ctl/report-json.h"
 #include "ctl/selection.h"
 #include "display/history-text.h"
-#include "wire/codec.h"
 
 #define DEFAULT_DAYS 30
 #define DAYS_MAX 10000
@@ -156,52 +155,6 @@ static void print_csv(const Context *context, const GPtrArray *rows) {
 
 /* ---- JSON ---- */
 
-static void append_figure(GString *json, const char *figure) {
-        if (text_is_set(figure))
-                codec_append_text(json, figure);
-        else
-                g_string_append(json, "null");
-}
-
-static void append_days(GString *json, char *const *days) {
-        g_string_append(json, ",\"days\":[");
-        for (; days && *days; days++) {
-                g_autofree char *availability = NULL;
-                ReportSlot slot;
-                const uint64_t *of = slot.seconds.of;
-
-                if (report_slot_parse(*days, &slot) < 0)
-                        continue;
-                availability = seconds_availability(&slot.seconds);
-                g_string_append_printf(json,
-                                "%s[\"%s\",%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%" PRIu64
-                                ",%" PRIu64 ",",
-                                json->str[json->len - 1] == '[' ? "" : ",", slot.label, of[TIME_UP],
-                                of[TIME_DOWN], of[TIME_MAINTENANCE], of[TIME_BLIND], of[TIME_DISABLED],
-                                of[TIME_ABSENT]);
-                append_figure(json, availability);
-                g_string_append_c(json, ']');
-        }
-        g_string_append_c(json, ']');
-}
-
-static void append_object(GString *json, const ReportRow *row) {
-        g_string_append_c(json, '{');
-        append_field(json, "name", row->name ?: "");
-        append_field(json, "id", row->id ?: "");
-        for (TimeClass i = 0; i < _TIME_CLASS_MAX; i++)
-                g_string_append_printf(
-                                json, ",\"%s\":%" PRIu64, time_class_to_string(i), row->seconds.of[i]);
-        append_name(json, "availability");
-        append_figure(json, row->availability);
-        append_name(json, "coverage");
-        append_figure(json, row->coverage);
-        g_string_append_printf(json, ",\"incidents\":%" PRIu64 ",\"longest\":%" PRIu64, row->incidents,
-                        row->longest);
-        append_days(json, row->days);
-        g_string_append_c(json, '}');
-}
-
 static void print_json(const Context *context, const GPtrArray *rows) {
         g_autoptr(GString) json = g_string_new(NULL);
         JsonOutput output = { .mode = context->json };
@@ -209,7 +162,7 @@ static void print_json(const Context *context, const GPtrArray *rows) {
         json_write(&output, "[");
         for (unsigned i = 0; i < rows->len; i++) {
                 g_string_assign(json, i > 0 ? "," : "");
-                append_object(json, rows->pdata[i]);
+                report_row_append_json(json, rows->pdata[i]);
                 json_write(&output, json->str);
         }
         json_write(&output, "]");

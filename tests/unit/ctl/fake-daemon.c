@@ -232,6 +232,19 @@ static char *answer_find_checks(void) {
         return g_string_free(g_string_append(json, "]}"), /* free_segment= */ FALSE);
 }
 
+/* The two hours before the running one. */
+static char *answer_get_response_times(void) {
+        const usec_t now = (usec_t) g_get_real_time();
+        g_autofree char *earlier = usec_to_rfc3339(now - 2 * USEC_PER_HOUR, /* without_fraction= */ true);
+        g_autofree char *last = usec_to_rfc3339(now - USEC_PER_HOUR, /* without_fraction= */ true);
+
+        return g_strdup_printf(
+                        "{\"response_times\":["
+                        "{\"start\":\"%s\",\"count\":3,\"sum\":30000,\"minimum\":5000,\"maximum\":20000},"
+                        "{\"start\":\"%s\",\"count\":1,\"sum\":70000,\"minimum\":70000,\"maximum\":70000}]}",
+                        earlier, last);
+}
+
 static char *answer_list_alerts(void) {
         return g_strdup_printf(
                         "{\"alerts\":[{\"disabled\":%s,\"id\":\"aaaa\",\"name\":\"ops\",\"type\":\"smtp\","
@@ -353,6 +366,8 @@ static char *answer(sd_bus_message *call, const char *member) {
                 return answer_list_checks(call);
         if (g_str_equal(member, "FindChecks"))
                 return answer_find_checks();
+        if (g_str_equal(member, "GetResponseTimes"))
+                return answer_get_response_times();
         if (g_str_equal(member, "ListAlerts"))
                 return answer_list_alerts();
         if (g_str_equal(member, "ExplainCheck"))

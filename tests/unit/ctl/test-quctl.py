@@ -1717,6 +1717,30 @@ class Report(Case):
             self.assertIn(text, sent)
 
 
+class CheckShow(Case):
+    def test_charts_with_and_without_utf8(self):
+        self.daemon()
+        text = self.out("check", "show", "homepage", env={"LC_ALL": "C.UTF-8"})
+        for part in ("name: homepage", "30 days   █", "availability 66.666%, coverage 100.000%", "▂█ ", "] up to 70ms",
+                     "mean 25ms, min 5.0ms, max 70ms"):
+            self.assertIn(part, text)
+        text = self.out("check", "show", "homepage", env={"LC_ALL": "C"})
+        self.assertTrue(text.isascii() and "30 days   #" in text and ".# " in text, text)
+        self.assertNotIn("ListChecks", [call["member"] for call in self.calls()])
+
+    def test_json(self):
+        self.daemon()
+        shown, listed = (json.loads(self.out("check", verb, "homepage", "--json")) for verb in ("show", "list"))
+        self.assertEqual(shown.keys() - listed[0].keys(), {"report", "response_hours", "response_days"})
+        self.assertEqual((shown["report"]["availability"], shown["response_hours"][0]["sum"]), ("66.666", 30000))
+
+    def test_without_the_history(self):
+        self.daemon("--fail=GetResponseTimes=org.quptime1.Error.Refused=a sentence")
+        done = self.run_quctl("check", "show", "homepage", "--json")
+        self.assertIn("a sentence", done.stderr)
+        self.assertIsNone(json.loads(done.stdout)["report"])
+
+
 class ExitStatus(Case):
     """0 done, 1 refused, 2 wrong usage, 3 no daemon, 4 no quorum: for every verb that asks the daemon."""
 
@@ -1746,6 +1770,7 @@ class ExitStatus(Case):
         "check add tcp n h:1": "AddCheck",
         "check add icmp n h": "AddCheck",
         "check list": "ListChecks",
+        "check show homepage": "FindChecks",
         "check edit x --interval=1m": "EditCheck",
         "check enable x": "EnableCheck",
         "check disable x": "DisableCheck",

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "ctl/report-json.h"
+
+#include <inttypes.h>
+
+#include "base/text.h"
+#include "ctl/call.h"
+#include "wire/codec.h"
+
+static void append_figure(GString *json, const char *figure) {
+        if (text_is_set(figure))
+                codec_append_text(json, figure);
+        else
+                g_string_append(json, "null");
+}
+
+static void append_days(GString *json, char *const *days) {
+        g_string_append(json, ",\"days\":[");
+        for (; days && *days; days++) {
+                g_autofree char *availability = NULL;
+                ReportSlot slot;
+                const uint64_t *of = slot.seconds.of;
+
+                if (report_slot_parse(*days, &slot) < 0)
+                        continue;
+                availability = seconds_availability(&slot.seconds);
+                g_string_append_printf(json,
+                                "%s[\"%s\",%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%" PRIu64
+                                ",%" PRIu64 ",",
+                                json->str[json->len - 1] == '[' ? "" : ",", slot.label, of[TIME_UP],
+                                of[TIME_DOWN], of[TIME_MAINTENANCE], of[TIME_BLIND], of[TIME_DISABLED],
+                                of[TIME_ABSENT]);
+                append_figure(json, availability);
+                g_string_append_c(json, ']');
+        }
+        g_string_append_c(json, ']');
+}
+
+void report_row_append_json(GString *json, const ReportRow *row) {
+        g_string_append_c(json, '{');
+        append_field(json, "name", row->name ?: "");
+        append_field(json, "id", row->id ?: "");
+        for (TimeClass i = 0; i < _TIME_CLASS_MAX; i++)
+                g_string_append_printf(
+                                json, ",\"%s\":%" PRIu64, time_class_to_string(i), row->seconds.of[i]);
+        append_name(json, "availability");
+        append_figure(json, row->availability);
+        append_name(json, "coverage");
+        append_figure(json, row->coverage);
+        g_string_append_printf(json, ",\"incidents\":%" PRIu64 ",\"longest\":%" PRIu64, row->incidents,
+                        row->longest);
+        append_days(json, row->days);
+        g_string_append_c(json, '}');
+}
