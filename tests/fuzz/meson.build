@@ -14,6 +14,7 @@ fuzz_targets = [
         ['frame', files('fuzz-frame.c'), pure_dep],
         ['guard', files('fuzz-guard.c'), pure_dep],
         ['handedit', files('fuzz-handedit.c'), pure_dep],
+        ['history', files('fuzz-history.c'), shell_dep, '20'],
         ['http', files('fuzz-http.c'), shell_dep],
         ['icmp', files('fuzz-icmp.c'), shell_dep],
         ['join', files('fuzz-join.c'), shell_dep],
@@ -32,6 +33,7 @@ fuzz_targets = [
         ['starttls', files('fuzz-starttls.c'), shell_dep],
         ['store', files('fuzz-store.c'), shell_dep],
         ['text', files('fuzz-text.c'), shell_dep],
+        ['timestamp', files('fuzz-timestamp.c'), pure_dep],
         ['value', files('fuzz-value.c'), pure_dep],
 ]
 if libsoup_server.found()

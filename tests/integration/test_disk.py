@@ -431,6 +431,59 @@ def test_an_older_image_of_all_is_noticed_by_the_leader():
         all_show(cluster, last, "it has lost changes that it had confirmed", f"quctl node replace {last.name}")
 
 
+def history_finding(node):
+    findings = json.loads(node.quctl("--json=short", "doctor", check=False).stdout)
+    return " ".join(f"{f['verdict']}: {f['detail']}; {f['remedy']}" for f in findings if f["name"] == "history")
+
+
+def alerts_without_history(node, hook, name):
+    """Commits a check that is down, and waits for its alert."""
+    node.quctl("check", "add", "tcp", name, "127.0.0.1:1", *FAST, timeout=20)
+    wait_for("the DOWN", lambda: any(name in json.dumps(request[2]) for request in hook.requests), 20)
+
+
+def history_catches_up(node, names_):
+    wait_for("doctor is content", lambda: history_finding(node).startswith("ok: complete"), 70, every=0.5)
+    done = node.quctl("--json=short", "history")
+    assert {row["check"] for row in json.loads(done.stdout) if row["notified"]} == names_ and not done.stderr, done
+
+
+def test_a_bad_disk_under_the_history_delays_nothing():
+    if NO_MOUNTS:
+        return NO_MOUNTS
+    hook = harness.Webhook().start()
+    with Cluster(1, timing="confirm-delay=200ms,gather=0,calm=0") as cluster:
+        node = cluster.nodes[0]
+        Disk(cluster, node, size="300m")  # only what is written takes memory
+        node.start(**{**node.disk.env(), "DISK_SHIM_BELOW": str(node.dir / "state" / "history.db-wal")})
+        node.init(cluster.secret)
+        node.quctl("alert", "add", "discord", "ops", "--url", hook.url, "--default")
+
+        subprocess.run(["mount", "-o", "remount,size=8m", node.dir], check=True)
+        alerts_without_history(node, hook, "on-a-small-disk")
+        wait_for("doctor", lambda: "less than 256 MiB free; free some space" in history_finding(node), every=0.5)
+        assert "Cannot store the history" in node.text()
+        node.disk.fill()
+        assert "on-a-small-disk" in node.quctl("check", "show", "on-a-small-disk").stdout
+        node.disk.free()
+        subprocess.run(["mount", "-o", "remount,size=300m", node.dir], check=True)
+        history_catches_up(node, {"on-a-small-disk"})
+
+        node.disk.obey("eio-write")
+        alerts_without_history(node, hook, "on-a-failing-disk")
+        wait_for("doctor", lambda: "warn: cannot store the history" in history_finding(node), every=0.5)
+        node.disk.obey("")
+        history_catches_up(node, {"on-a-small-disk", "on-a-failing-disk"})
+        assert not (node.dir / "state" / "history.db.old").exists()
+
+        node.disk.obey("slow-sync 900000")
+        alerts_without_history(node, hook, "on-a-hanging-disk")
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            raise harness.Failure(f"the history does not hang: {node.quctl('history', timeout=0.5)}")
+    hook.stop()
+    return None
+
+
 def test_an_old_text_put_back_before_the_new_one_is_synced():
     """The daemon knows that its text is in the file only when the directory is synced; what is saved before is an edit."""
     with on_disks(1, mounts=False) as cluster:

@@ -1,0 +1,376 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* history.db without its thread: entries, their expiry, damage, and response times. */
+
+#include <errno.h>
+#include <glib/gstdio.h>
+#include <string.h>
+
+#include "archive/entry-table.h"
+#include "archive/response-table.h"
+#include "archive/rows.h"
+#include "base/zone.h"
+#include "history/numbers.h"
+#include "store/schema.h"
+
+#define START (20000 * SECONDS_PER_DAY)
+#define START_USEC ((usec_t) START * USEC_PER_SEC)
+#define MONTH (30 * SECONDS_PER_DAY)
+#define EVERYTHING ((usec_t) INT64_MAX)
+
+typedef struct Fixture {
+        char *directory;
+        char *path;
+        HistoryDb *db;
+} Fixture;
+
+static int reopen(Fixture *f) {
+        int r;
+
+        (void) history_db_free(f->db);
+        f->db = history_db_new(f->path, "cluster");
+        r = history_db_open(f->db);
+        if (r >= 0)
+                r = schema_execute(f->db->sql, "PRAGMA synchronous = OFF");
+        return r < 0 ? r : entry_table_load(f->db);
+}
+
+static void set_up(Fixture *f, const void *data) {
+        f->directory = g_dir_make_tmp("quptime-archive-XXXXXX", NULL);
+        g_assert_nonnull(f->directory);
+        f->path = g_build_filename(f->directory, "history.db", NULL);
+        g_assert_cmpint(reopen(f), ==, 0);
+}
+
+static void tear_down(Fixture *f, const void *data) {
+        (void) history_db_free(f->db);
+        g_assert_cmpint(g_unlink(f->path), ==, 0);
+        g_assert_cmpint(g_rmdir(f->directory), ==, 0);
+        g_free(f->path);
+        g_free(f->directory);
+}
+
+static int64_t number_from(Fixture *f, const char *sql) {
+        int64_t number = -1;
+
+        g_assert_cmpint(history_db_run(f->db, &number, sql, ""), ==, 1);
+        return number;
+}
+
+/* ---- entries ---- */
+
+/* In the events, ' stands for ". */
+static Record *entry_new(uint64_t number, int64_t at, const char *events) {
+        g_autofree char *id = history_entry_id(number), *body = NULL;
+        Record *record = NULL;
+
+        body = g_strdup_printf("{'id':'%s','number':%" G_GUINT64_FORMAT ",'at':%" G_GINT64_FORMAT
+                               ",'events':[%s]}",
+                        id, number, at, events);
+        g_assert_cmpint(record_decode(RECORD_ENTRY, id, g_strdelimit(body, "'", '"'), strlen(body), &record,
+                                        NULL),
+                        ==, 0);
+        return record;
+}
+
+static void store(Fixture *f, uint64_t number, int64_t at, const char *events) {
+        g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(record_unref_item);
+
+        g_ptr_array_add(records, entry_new(number, at, events));
+        g_assert_cmpint(entry_table_store(f->db, records), ==, 0);
+}
+
+#define SNAPSHOT "{'kind':'snapshot','entries':1,'monthly':true}"
+#define CHECK(id) "{'kind':'check','check':'" id "','name':'" id "'}"
+#define UP(id) "{'kind':'state','check':'" id "','state':'up'}"
+#define DOWN(id) "{'kind':'state','check':'" id "','state':'down','incident':{'id':'i','since':1}}"
+
+static int read_seconds(Fixture *f, const History *history, const char *id, Seconds *ret) {
+        const Interval range = { START, (int64_t) history->until };
+        _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
+        _cleanup_(check_past_freep) CheckPast *past = NULL;
+        _cleanup_(report_row_freep) ReportRow *row = NULL;
+        int r;
+
+        r = history_reader_new(f->db, history, range.start, range.end, &reader);
+        if (r >= 0)
+                r = history_reader_check(reader, id, &past);
+        if (r < 0)
+                return r;
+        row = report_row_of(&(Subject){ (char *) id, (char *) id }, past, &range, &(SlotLabels){},
+                        &(SlotLabels){});
+        *ret = row->seconds;
+        return 0;
+}
+
+static bool knows_check(Fixture *f, const char *name) {
+        const HistoryFilter filter = { .checks = (char *[]){ (char *) name, NULL } };
+        g_autoptr(GPtrArray) subjects = NULL;
+        const char *unknown;
+
+        return subjects_select(f->db, &filter, "", &subjects, &unknown) == 0;
+}
+
+/* Each month has a snapshot and twenty outages of a minute. Only the first month has the check "gone". */
+static void add_month(Fixture *f, History *history) {
+        const int64_t at = (int64_t) history->until;
+
+        g_ptr_array_add(history->months, history_month_copy(&(HistoryMonth){ history->next }));
+        store(f, history->next++, at,
+                        at == START ? SNAPSHOT "," CHECK("web") "," UP("web") "," CHECK("gone")
+                                    : SNAPSHOT "," CHECK("web") "," UP("web"));
+        for (int64_t day = 1; day <= 20; day++) {
+                store(f, history->next++, at + day * SECONDS_PER_DAY, DOWN("web"));
+                store(f, history->next++, at + day * SECONDS_PER_DAY + 60, UP("web"));
+        }
+        history->until += MONTH;
+        history_expire(history);
+}
+
+static void test_expiry(Fixture *f, const void *data) {
+        _cleanup_(history_freep) History *history = history_copy(&(History){ .first = HISTORY_FIRST_NUMBER,
+                        .next = HISTORY_FIRST_NUMBER,
+                        .since = START,
+                        .until = START });
+        unsigned n_steps = 0;
+        Seconds seconds = {};
+        int64_t n_pages;
+        int r;
+
+        history->months = object_list_new(&history_month_type);
+        for (unsigned i = 0; i < HISTORY_MONTHS; i++)
+                add_month(f, history);
+        g_assert_cmpint(entry_table_expire(f->db, history->first), ==, 0);
+        g_assert_true(knows_check(f, "gone"));
+
+        for (unsigned i = 0; i < 7; i++)
+                add_month(f, history);
+        n_pages = number_from(f, "PRAGMA page_count");
+        while ((r = entry_table_expire(f->db, history->first)) > 0)
+                n_steps++;
+        g_assert_cmpint(r, ==, 0);
+        g_assert_cmpuint(n_steps, >, 1);
+
+        g_assert_cmpint(reopen(f), ==, 0);
+        g_assert_cmpint(number_from(f, "SELECT count(*) FROM entry"), ==, (int64_t) HISTORY_MONTHS * 41);
+        g_assert_cmpint(number_from(f, "SELECT min(number) FROM event"), ==, (int64_t) history->first);
+        g_assert_cmpint(number_from(f, "PRAGMA page_count"), <, n_pages);
+        g_assert_false(knows_check(f, "gone"));
+        g_assert_cmpint(read_seconds(f, history, "web", &seconds), ==, 0);
+        g_assert_cmpuint(seconds.of[TIME_DOWN], ==, (uint64_t) HISTORY_MONTHS * 20 * 60);
+        g_assert_cmpuint(seconds.of[TIME_UP] + seconds.of[TIME_DOWN], ==, HISTORY_MONTHS * MONTH);
+}
+
+static const History three_entries = { .first = 1, .next = 4, .since = START, .until = START + 1000 };
+
+static void store_an_outage(Fixture *f) {
+        store(f, 1, START, SNAPSHOT "," CHECK("web") "," UP("web"));
+        store(f, 2, START + 100, DOWN("web"));
+        store(f, 3, START + 200, UP("web"));
+}
+
+/* After --recover, the cluster uses numbers again. */
+static void test_contradiction(Fixture *f, const void *data) {
+        Seconds seconds = {};
+
+        store_an_outage(f);
+        f->db->renewed = false;
+        store(f, 2, START + 100, DOWN("web"));
+        g_assert_true(numbers_has(f->db->held, 3));
+        g_assert_false(f->db->renewed);
+
+        store(f, 2, START + 500, CHECK("db"));
+        g_assert_true(f->db->renewed);
+        g_assert_true(numbers_has(f->db->held, 1) && numbers_has(f->db->held, 2));
+        g_assert_false(numbers_has(f->db->held, 3));
+
+        store(f, 3, START + 900, DOWN("web"));
+        g_assert_cmpint(reopen(f), ==, 0);
+        g_assert_cmpint(read_seconds(f, &three_entries, "web", &seconds), ==, 0);
+        g_assert_cmpuint(seconds.of[TIME_UP], ==, 900);
+        g_assert_cmpuint(seconds.of[TIME_DOWN], ==, 100);
+}
+
+/* Fetched entries arrive newest first. */
+static void test_pages_are_full(Fixture *f, const void *data) {
+        g_autofree char *filler = g_strnfill(200, 'x');
+        g_autofree char *event = g_strdup_printf("{'kind':'newer','detail':'%s'}", filler);
+        g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(record_unref_item);
+        const int64_t n_empty = number_from(f, "PRAGMA page_count");
+        int64_t size;
+
+        for (uint64_t number = 2000; number > 0; number--) {
+                g_ptr_array_add(records, entry_new(number, START, event));
+                if (records->len < 500)
+                        continue;
+                g_assert_cmpint(entry_table_store(f->db, records), ==, 0);
+                g_ptr_array_set_size(records, 0);
+        }
+        size = (number_from(f, "PRAGMA page_count") - n_empty) * number_from(f, "PRAGMA page_size");
+        g_assert_cmpint(size, <, number_from(f, "SELECT sum(length(body)) FROM entry") * 14 / 10);
+}
+
+/* ---- damage ---- */
+
+static void test_changed_entry(Fixture *f, const void *data) {
+        g_autoptr(GPtrArray) texts = NULL;
+        Seconds seconds;
+
+        store_an_outage(f);
+        g_assert_cmpint(schema_execute(f->db->sql,
+                                        "UPDATE entry SET body = replace(body, '\"i\"', '\"j\"')"),
+                        ==, 0);
+        g_assert_cmpint(read_seconds(f, &three_entries, "web", &seconds), ==, -EBADMSG);
+        g_assert_cmpint(entry_table_read(f->db, &(HistoryRange){ 1, 3 }, &texts), ==, -EBADMSG);
+        g_assert_cmpint(reopen(f), ==, -EBADMSG);
+}
+
+static void test_damaged_file(Fixture *f, const void *data) {
+        const size_t page = (size_t) number_from(f, "PRAGMA page_size");
+        g_autofree char *whole = NULL;
+        size_t size;
+
+        store_an_outage(f);
+        history_db_close(f->db);
+        g_assert_true(g_file_get_contents(f->path, &whole, &size, NULL));
+
+        for (size_t at = 0; at < size; at += page) {
+                g_autofree char *damaged = g_memdup2(whole, size);
+
+                memset(damaged + at, 0xff, page);
+                g_assert_true(g_file_set_contents_full(f->path, damaged, (gssize) size, 0, 0600, NULL));
+                g_assert_cmpint(reopen(f), ==, -EBADMSG);
+        }
+        g_assert_true(g_file_set_contents_full(f->path, whole, (gssize) size / 2, 0, 0600, NULL));
+        g_assert_cmpint(reopen(f), ==, -EBADMSG);
+        g_assert_true(g_file_set_contents_full(f->path, whole, (gssize) size, 0, 0600, NULL));
+        g_assert_cmpint(reopen(f), ==, 0);
+}
+
+static void test_foreign_file(Fixture *f, const void *data) {
+        g_assert_cmpint(schema_execute(f->db->sql, "UPDATE meta SET value = 'another'"), ==, 0);
+        g_assert_cmpint(reopen(f), ==, -ESTALE);
+
+        g_assert_cmpint(schema_connect(f->path, &f->db->sql, NULL), ==, 0);
+        g_assert_cmpint(schema_execute(f->db->sql, "PRAGMA user_version = 2"), ==, 0);
+        g_assert_cmpint(reopen(f), ==, -ENOTSUP);
+}
+
+/* ---- response times ---- */
+
+static void probe(Fixture *f, const char *id, usec_t after_start, usec_t duration) {
+        unsaved_times_add(f->db->unsaved, id, START_USEC + after_start, duration);
+}
+
+static void save_all(Fixture *f) {
+        g_assert_cmpint(response_table_save(f->db, USEC_INFINITY), ==, 1);
+}
+
+/* expected: "HOURS_AFTER_START:COUNT,SUM,MINIMUM,MAXIMUM " for each */
+static void assert_times(Fixture *f, const char *id, ResponseRange range, const char *expected) {
+        g_autoptr(GString) text = g_string_new(NULL);
+        g_autoptr(GPtrArray) times = NULL;
+
+        range.to = range.to ?: EVERYTHING;
+        g_assert_cmpint(response_table_read(f->db, id, &range, &times), ==, 0);
+        FOREACH (const ResponseTime, time, times)
+                g_string_append_printf(text, "%u:%u,%u,%u,%u ",
+                                (unsigned) ((time->start - START_USEC) / USEC_PER_HOUR),
+                                (unsigned) time->count, (unsigned) time->sum, (unsigned) time->minimum,
+                                (unsigned) time->maximum);
+        g_assert_cmpstr(text->str, ==, expected);
+}
+
+static void test_times_merge(Fixture *f, const void *data) {
+        probe(f, "web", 0, 30);
+        probe(f, "web", USEC_PER_HOUR - 1, 10);
+        probe(f, "db", 0, 7);
+        assert_times(f, "web", (ResponseRange){}, "0:2,40,10,30 ");
+
+        save_all(f);
+        g_assert_cmpint(reopen(f), ==, 0);
+        probe(f, "web", USEC_PER_DAY, 2);
+        probe(f, "web", USEC_PER_HOUR, 5); /* the clock has stepped back */
+        probe(f, "web", 1, 50);
+        for (unsigned i = 0; i < 2; i++) {
+                assert_times(f, "web", (ResponseRange){}, "0:3,90,10,50 1:1,5,5,5 24:1,2,2,2 ");
+                assert_times(f, "web", (ResponseRange){ .days = true }, "0:4,95,5,50 24:1,2,2,2 ");
+                assert_times(f, "web",
+                                (ResponseRange){ START_USEC + USEC_PER_HOUR + 1, START_USEC + USEC_PER_DAY },
+                                "1:1,5,5,5 ");
+                assert_times(f, "web", (ResponseRange){ START_USEC + 1, START_USEC + 2, true },
+                                "0:4,95,5,50 ");
+                assert_times(f, "db", (ResponseRange){}, "0:1,7,7,7 ");
+                assert_times(f, "other", (ResponseRange){}, "");
+                g_assert_cmpint(response_table_save(f->db, USEC_INFINITY), ==, i == 0);
+        }
+}
+
+static void test_running_hour_is_not_written(Fixture *f, const void *data) {
+        probe(f, "web", 0, 1);
+        g_assert_cmpint(response_table_save(f->db, START_USEC + 5), ==, 0);
+        probe(f, "web", USEC_PER_HOUR, 2);
+        g_assert_cmpint(response_table_save(f->db, START_USEC + USEC_PER_HOUR + 5), ==, 1);
+        assert_times(f, "web", (ResponseRange){}, "0:1,1,1,1 1:1,2,2,2 ");
+        g_assert_cmpint(reopen(f), ==, 0);
+        assert_times(f, "web", (ResponseRange){}, "0:1,1,1,1 ");
+}
+
+static void test_unsaved_times_are_bounded(Fixture *f, const void *data) {
+        for (usec_t hour = 0; hour < 100; hour++)
+                probe(f, "web", hour * USEC_PER_HOUR, 1);
+        assert_times(f, "web", (ResponseRange){}, "0:1,1,1,1 1:1,1,1,1 2:1,1,1,1 ");
+}
+
+static void assert_kept(Fixture *f, bool days, unsigned n, usec_t oldest) {
+        g_autoptr(GPtrArray) times = NULL;
+
+        g_assert_cmpint(response_table_read(f->db, "web", &(ResponseRange){ 0, EVERYTHING, days }, &times),
+                        ==, 0);
+        g_assert_cmpuint(times->len, ==, n);
+        g_assert_cmpuint(((ResponseTime *) times->pdata[0])->start, ==, START_USEC + oldest);
+}
+
+static void test_times_expire(Fixture *f, const void *data) {
+        probe(f, "removed", 0, 1);
+        for (usec_t day = 0; day < RESPONSE_DAYS_KEPT + 5; day++) {
+                probe(f, "web", day * USEC_PER_DAY, 1);
+                save_all(f);
+        }
+        assert_kept(f, /* days= */ true, RESPONSE_DAYS_KEPT, 5 * USEC_PER_DAY);
+        assert_kept(f, /* days= */ false, RESPONSE_HOURS_KEPT,
+                        (RESPONSE_DAYS_KEPT + 5 - RESPONSE_HOURS_KEPT) * USEC_PER_DAY);
+        g_assert_cmpint(number_from(f, "SELECT count(*) FROM response"), ==,
+                        RESPONSE_DAYS_KEPT + RESPONSE_HOURS_KEPT);
+
+        /* A clock that is far ahead or behind costs one day. */
+        probe(f, "web", 10000 * USEC_PER_DAY, 1);
+        save_all(f);
+        assert_kept(f, /* days= */ true, RESPONSE_DAYS_KEPT, 6 * USEC_PER_DAY);
+        probe(f, "web", 0, 1);
+        save_all(f);
+        assert_kept(f, /* days= */ true, RESPONSE_DAYS_KEPT, 0);
+}
+
+int main(int argc, char **argv) {
+        static const struct {
+                const char *path;
+                void (*run)(Fixture *f, const void *data);
+        } tests[] = {
+                { "/archive/entries/expiry", test_expiry },
+                { "/archive/entries/contradiction", test_contradiction },
+                { "/archive/entries/pages-are-full", test_pages_are_full },
+                { "/archive/damage/changed-entry", test_changed_entry },
+                { "/archive/damage/file", test_damaged_file },
+                { "/archive/damage/foreign-file", test_foreign_file },
+                { "/archive/times/merge", test_times_merge },
+                { "/archive/times/running-hour", test_running_hour_is_not_written },
+                { "/archive/times/bounded", test_unsaved_times_are_bounded },
+                { "/archive/times/expiry", test_times_expire },
+        };
+
+        g_test_init(&argc, &argv, NULL);
+        for (size_t i = 0; i < G_N_ELEMENTS(tests); i++)
+                g_test_add(tests[i].path, Fixture, NULL, set_up, tests[i].run, tear_down);
+        return g_test_run();
+}
