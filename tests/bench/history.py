@@ -1,21 +1,37 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Size and speed of a long history. One node imports a synthetic export, in which each check has one outage a month.
+"""Size and speed of a long history, the cost of its monthly snapshot, and the writes of an idle node.
 
-The history has no response times, and its checks are not probed. A second node gets a tenth of the months.
+One node imports a synthetic export, in which each check has one outage a month. Its response times are synthetic too,
+and are written straight into history.db. A second node gets a tenth of the months.
 """
 
 import argparse
+import contextlib
 import json
+import sqlite3
+import struct
 import sys
+import threading
 import time
 import uuid
 
 import bench
+import fleet
 from apply import Stalls
 from bench import harness
 
-MONTH = 30 * 86400
+HOUR, DAY = 3600, 86400
+MONTH = 30 * DAY
 CHECKS_PER_ENTRY = 1200
+HOURS_KEPT, DAYS_KEPT = 336, 730
+IDLE_SECONDS = 190
+CLOCK_SHIM = harness.BUILD / "tests" / "chaos" / "chaos-shim.so"
+
+
+# ---- a long past ----
+
+def check_id(number):
+    return str(uuid.uuid5(uuid.NAMESPACE_OID, str(number)))
 
 
 def entries(ids, start, months):
@@ -35,13 +51,24 @@ def entries(ids, start, months):
 
 
 def write_export(path, count, end, months):
-    ids = [str(uuid.uuid5(uuid.NAMESPACE_OID, str(n))) for n in range(count)]
+    ids = [check_id(n) for n in range(count)]
     lines = [f'{{"number":{n},"at":{at},"events":[{events}]}}\n'
              for n, (at, events) in enumerate(entries(ids, end - months * MONTH, months), 1)]
     with open(path, "w", encoding="utf-8") as file:
         file.write(json.dumps({"quptime_history": 1, "next": len(lines) + 1, "until": end}) + "\n")
         file.writelines(reversed(lines))
         file.write('{"end":true}\n')
+
+
+def write_response_times(path, end, months):
+    """As if each check were probed every 30 s, and took 100 ms."""
+    with contextlib.closing(sqlite3.connect(path)) as db, db:
+        for length, count in ((DAY, DAYS_KEPT * months // 24), (HOUR, HOURS_KEPT)):
+            for age in reversed(range(count)):
+                period = db.execute("INSERT INTO period (length, start) VALUES (?, ?)",
+                                    (length * 10**6, (end // length - age) * length * 10**6)).lastrowid
+                db.execute("INSERT INTO response SELECT ?1, id, ?2, ?2 * 100000, 60000, 900000 FROM subject "
+                           "ORDER BY id", (period, length // 30))
 
 
 def best(node, *args):
@@ -54,25 +81,141 @@ def best(node, *args):
     return min(times), done.stdout
 
 
-def measure(count, months):
-    end = int(time.time()) - 3600
+def fill(node, export, count, end, months):
+    write_export(export, count, end, months)
+    harness.wait_for("the history begins", lambda: not node.quctl("history").stderr)
+    node.quctl("history", "import", str(export), timeout=600)
+    harness.wait_for("the import is stored", lambda: not node.quctl(
+        "report", "check-0", "--since", f"@{end - months * MONTH}", check=False).stderr, 600, every=1)
+
+
+def measure_past(count, months):
+    end = int(time.time()) - HOUR
     month = ("--since", f"@{end - MONTH - 1}", "--until", f"@{end - 1}")
     with harness.Cluster(1) as cluster:
-        node, export = cluster.up().nodes[0], cluster.base / "export.jsonl"
-        write_export(export, count, end, months)
-        harness.wait_for("the history begins", lambda: not node.quctl("history").stderr)
+        node = cluster.up().nodes[0]
         stalls = Stalls(node)
-        node.quctl("history", "import", str(export), timeout=600)
-        harness.wait_for("the import is stored", lambda: not node.quctl(
-            "report", "check-0", "--since", f"@{end - months * MONTH}", check=False).stderr, 600, every=1)
+        fill(node, cluster.base / "export.jsonl", count, end, months)
+        held = stalls.read()[0]
+        stalls.stop()
+        node.stop()
+        path = next(node.dir.rglob("history.db"))
+        write_response_times(path, end, months)
+
+        began = time.monotonic()
+        node.start()
+        harness.wait_for("the file is verified", lambda: node.quctl("report", "check-1", *month), 600)
+        opened = (time.monotonic() - began) * 1000
+        stalls = Stalls(node)
         every, text = best(node, "report", "--csv", *month)
         assert sum(line.endswith(",99.997,100.000,1,60") for line in text.splitlines()) == count, text[:500]
         one, _ = best(node, "report", "check-1", *month)
         with_days, _ = best(node, "report", "--json", *month)
-        held = stalls.read()[0]
+        held = max(held, stalls.read()[0])
         stalls.stop()
         node.stop()
-        return [months, next(node.dir.rglob("history.db")).stat().st_size / 1e6, every, with_days, one, held]
+        return {"months": months, "MB": path.stat().st_size / 1e6, "all, CSV": every, "all, JSON": with_days,
+                "one check": one, "loop held": held, "first answer after a start": opened}
+
+
+# ---- checks that are probed ----
+
+def add_checks(node, targets, numbers):
+    fleet.apply_checks(node, [fleet.check_entry(check_id(n), "tcp", targets.target("tcp", n), DAY) for n in numbers])
+    harness.wait_for("all are up", lambda: json.loads(node.quctl(
+        "--json", "check", "list", "--state=unknown,down").stdout) == [], 300, every=3)
+
+
+def count_snapshots(node):
+    return node.quctl("history", "export").stdout.count('"monthly":true')
+
+
+def measure_present(count):
+    """Returns the time of "check show" alone and among all, and for how long a monthly snapshot holds each loop."""
+    with fleet.Fleet(["tcp"]) as targets, harness.Cluster(3) as cluster:
+        clock = cluster.base / "clock"
+        clock.write_bytes(bytes(4096))
+        for node in cluster.nodes:
+            node.start(LD_PRELOAD=str(CLOCK_SHIM), CHAOS_SHIM=str(clock), CHAOS_DISK=str(cluster.base))
+            node.init(cluster.secret)
+        cluster.nodes.sort(key=lambda node: node.node_id)
+        for node in cluster.nodes[1:]:
+            cluster.nodes[0].quctl("node", "add", node.advertise, "--yes")
+        master = cluster.settled()
+
+        add_checks(master, targets, [0])
+        alone, _ = best(master, "check", "show", check_id(0))
+        add_checks(master, targets, range(1, count))
+        among, _ = best(master, "check", "show", check_id(0))
+
+        before = count_snapshots(master)
+        stalls = [Stalls(node) for node in cluster.nodes]
+        with open(clock, "r+b") as page:
+            page.write(struct.pack("=q", 32 * DAY * 10**9))
+        time.sleep(10)  # no query may add its own cost
+        held = {node: each.read()[0] for node, each in zip(cluster.nodes, stalls)}
+        for each in stalls:
+            each.stop()
+        assert count_snapshots(master) == before + 1
+        return {"check show, alone": alone, "check show, among all": among, "snapshot, master": held.pop(master),
+                "snapshot, follower": max(held.values())}
+
+
+# ---- an idle node ----
+
+class IdleNode:
+    """Probes one healthy check each second, and notes when any of its files changes."""
+
+    def __init__(self, cluster):
+        self.node, self.writes, self.ends = cluster.up().nodes[0], [], threading.Event()
+        self.node.quctl("check", "add", "tcp", "idle", f"127.0.0.1:{harness.TcpTarget().start().port}", "--interval=1s")
+        cluster.all_see("idle", "up")
+        time.sleep(5)
+        self.began = time.monotonic()
+        self.thread = threading.Thread(target=self.watch, daemon=True)
+        self.thread.start()
+
+    def dates(self):
+        return [path.stat().st_mtime_ns for path in sorted(self.node.dir.rglob("*"))
+                if path.is_file() and path != self.node.log]
+
+    def watch(self):
+        """A commit writes several files within two seconds. That is one write."""
+        dates = self.dates()
+        while not self.ends.wait(0.2):
+            before, dates = dates, self.dates()
+            if dates != before and (not self.writes or time.monotonic() > self.writes[-1] + 2):
+                self.writes.append(time.monotonic())
+
+    def shortest_pause(self):
+        """Seconds between two writes."""
+        time.sleep(max(0, self.began + IDLE_SECONDS - time.monotonic()))
+        self.ends.set()
+        self.thread.join()
+        return min(later - earlier for earlier, later in zip(self.writes, self.writes[1:]))
+
+
+def report(count, short, long, present, pause):
+    """Returns the promises that were not kept."""
+    bench.table(f"{count} checks, a month's report in milliseconds ({bench.machine()})", list(long),
+                [short.values(), long.values()])
+    bench.table(f"{count} checks on three nodes, in milliseconds", list(present), [present.values()])
+    bounds = [
+        (f"history.db with {long['months']} months, MB", long["MB"], 600),
+        ("a month's report for all checks, ms", max(long["all, CSV"], long["all, JSON"]), 3000),
+        ("a month's report for one check, ms", long["one check"], 50),
+        ("the history holds the loop, ms",
+         max(long["loop held"], present["snapshot, master"], present["snapshot, follower"]), 50),
+        (f"a month's report with {long['months']} months against {short['months']}",
+         long["all, CSV"] / short["all, CSV"], 2),
+        ("check show among all checks against alone",
+         present["check show, among all"] / present["check show, alone"], 2),
+        ("writes a minute of an idle node", round(60 / pause, 1), 1),
+    ]
+    bench.table("The promises", ["", "measured", "at most"], bounds)
+    for what, measured, limit in bounds:
+        bench.aim(what, f"{measured:.1f}", f"at most {limit}")
+    return [what for what, measured, limit in bounds if measured > limit]
 
 
 def main():
@@ -80,15 +223,13 @@ def main():
     parser.add_argument("--checks", type=int, default=10000)
     parser.add_argument("--months", type=int, default=24)
     arguments = parser.parse_args()
-    short, long = (measure(arguments.checks, n) for n in (max(arguments.months // 10, 2), arguments.months))
-    bench.table(f"{arguments.checks} checks, a month's report in milliseconds ({bench.machine()})",
-                ["months", "MB", "all, CSV", "all, JSON", "one check", "loop held"], [short, long])
-    _, size, every, with_days, one, held = long
-    bounds = {"size": size <= 600, "all": max(every, with_days) <= 3000, "one": one <= 50, "loop": held <= 50,
-              "growth": every <= 2 * short[2]}
-    failed = [name for name, kept in bounds.items() if not kept]
+    with harness.Cluster(1) as cluster:
+        idle = IdleNode(cluster)
+        short, long = (measure_past(arguments.checks, n) for n in (max(arguments.months // 10, 2), arguments.months))
+        present = measure_present(arguments.checks)
+        failed = report(arguments.checks, short, long, present, idle.shortest_pause())
     if failed:
-        print("FAILED: " + ", ".join(failed))
+        print("FAILED: " + "; ".join(failed))
     return 1 if failed else 0
 
 
