@@ -540,6 +540,7 @@
       next_cursor is empty. All parts describe the same moment. A part has at most "limit" rows (0: 1000) and 20,000
       days or hours, and may have none. The rows are sorted by ID. range has:
       - from, to (s): the range that was used
+      - since (s): the start of recorded time; earlier seconds are absent
       - until (s): the end of recorded time, usually less than a minute ago; later seconds are absent
       - complete (b): false if this node lacks a part of the history, which then counts as blind
 

@@ -21,6 +21,7 @@ const ObjectType history_filter_type = OBJECT_TYPE(HistoryFilter, "filter", filt
 static const Field range_fields[] = {
         FIELD(ReportRange, from, FIELD_TIME),
         FIELD(ReportRange, to, FIELD_TIME),
+        FIELD(ReportRange, since, FIELD_TIME),
         FIELD(ReportRange, until, FIELD_TIME),
         FIELD(ReportRange, complete, FIELD_BOOL),
 };

@@ -30,6 +30,7 @@ DECLARE_OBJECT(HistoryFilter, history_filter);
 typedef struct ReportRange {
         usec_t from;
         usec_t to;
+        usec_t since;  /* the start of recorded time */
         usec_t until;  /* the end of recorded time; 0: nothing is recorded */
         bool complete; /* false: this node lacks entries, and their time counts as blind */
 } ReportRange;

@@ -65,6 +65,17 @@ int entry_table_load(HistoryDb *db) {
         return r;
 }
 
+int entry_table_since(HistoryDb *db, const History *history, usec_t *ret) {
+        int64_t since = (int64_t) history->since;
+        int r;
+
+        r = history_db_run(db, &since, "SELECT at FROM entry WHERE number = ?", "i", history->first);
+        if (r < 0)
+                return r;
+        *ret = MIN((uint64_t) since, history->until) * USEC_PER_SEC; /* it may be later after a rewind */
+        return 0;
+}
+
 int entry_table_find_holes(HistoryDb *db, const History *history, GArray **ret) {
         g_autoptr(GArray) holes = g_array_new(FALSE, FALSE, sizeof(Hole));
         uint64_t next = history->first;

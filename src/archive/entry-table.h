@@ -21,6 +21,8 @@ int entry_table_read(HistoryDb *db, const HistoryRange *range, GPtrArray **ret);
 /* Deletes some of the entries before `first`, in a small transaction. Returns 1 if there may be more. */
 int entry_table_expire(HistoryDb *db, uint64_t first);
 
+/* When recorded time begins. That is later than History.since once entries have expired. */
+int entry_table_since(HistoryDb *db, const History *history, usec_t *ret);
 /* *ret: of Hole, the entries of the history that the file lacks. */
 int entry_table_find_holes(HistoryDb *db, const History *history, GArray **ret);
 /* *ret: of DatedEvent; it frees their events. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "api/answer.h"
+#include "archive/entry-table.h"
 #include "archive/rows.h"
 #include "base/text.h"
 #include "base/zone.h"
@@ -186,6 +187,7 @@ static Interval range_of(const HistoryFilter *filter, uint64_t until) {
 static int run_query(HistoryDb *db, const History *history, void *userdata) {
         Query *query = userdata;
         _cleanup_(part_done) Part part = { .query = query, .history = *history, .answer = answer_new() };
+        usec_t since = 0;
         int r;
 
         if (query->cursor.next > 0) {
@@ -198,6 +200,8 @@ static int run_query(HistoryDb *db, const History *history, void *userdata) {
 
         r = subjects_select(db, query->filter, query->cursor.check_id, &part.subjects, &query->unknown);
         if (r >= 0)
+                r = entry_table_since(db, &part.history, &since);
+        if (r >= 0)
                 r = history_reader_new(db, &part.history, part.range.start, part.range.end, &part.reader);
         if (r >= 0)
                 r = query->lists_incidents ? fill_incidents(&part) : fill_report(&part);
@@ -207,6 +211,7 @@ static int run_query(HistoryDb *db, const History *history, void *userdata) {
         part.answer->range = report_range_copy(&(ReportRange){
                         .from = (usec_t) part.range.start * USEC_PER_SEC,
                         .to = (usec_t) part.range.end * USEC_PER_SEC,
+                        .since = since,
                         .until = part.history.until * USEC_PER_SEC,
                         .complete = history_reader_cluster(part.reader)->complete,
         });

@@ -54,6 +54,7 @@ static int run_export(HistoryDb *db, const History *history, void *userdata) {
         uint64_t before = exporting->before ?: history->next;
         g_autoptr(GString) text = g_string_new(NULL);
         g_autoptr(GArray) holes = NULL;
+        usec_t since = 0;
         int r;
 
         if (exporting->before == 0) {
@@ -65,6 +66,8 @@ static int run_export(HistoryDb *db, const History *history, void *userdata) {
         r = append_entries(db, history, text, &before);
         if (r >= 0)
                 r = entry_table_find_holes(db, history, &holes);
+        if (r >= 0)
+                r = entry_table_since(db, history, &since);
         if (r < 0)
                 return r;
 
@@ -75,8 +78,9 @@ static int run_export(HistoryDb *db, const History *history, void *userdata) {
                 g_string_append(text, HISTORY_EXPORT_END "\n");
         exporting->answer->text = g_string_free(g_steal_pointer(&text), /* free_segment= */ FALSE);
         exporting->answer->range = report_range_copy(&(ReportRange){
-                        .from = history->since * USEC_PER_SEC,
+                        .from = since,
                         .to = history->until * USEC_PER_SEC,
+                        .since = since,
                         .until = history->until * USEC_PER_SEC,
                         .complete = holes->len == 0,
         });

@@ -7,8 +7,10 @@
 #include "base/timestamp.h"
 #include "ctl/id-prefix.h"
 #include "ctl/output.h"
+#include "ctl/selection.h"
 #include "display/history-text.h"
 
+#define DAYS_MAX 10000
 #define LATE_USEC (3 * USEC_PER_MINUTE) /* the master extends the history every minute */
 
 usec_t history_filter_time(int64_t instant) {
@@ -34,8 +36,58 @@ static ExitStatus read_time(const Arguments *arguments, const char *option, GTim
         return STATUS_DONE;
 }
 
-ExitStatus history_filter_read(
-                Context *context, const Arguments *arguments, GTimeZone *zone, HistoryFilter **ret) {
+static ExitStatus read_month(const char *text, GTimeZone *zone, HistoryFilter *filter) {
+        g_auto(GStrv) parts = g_strsplit(text, "-", -1);
+        g_autoptr(GDateTime) first = NULL;
+        uint64_t year, month;
+        int64_t day;
+
+        if (g_strv_length(parts) != 2 ||
+                        !g_ascii_string_to_unsigned(parts[0], 10, 1970, 9998, &year, NULL) ||
+                        !g_ascii_string_to_unsigned(parts[1], 10, 1, 12, &month, NULL))
+                return fail(STATUS_USAGE, "--month needs a year and a month, such as 2026-11.");
+        first = g_date_time_new_utc((int) year, (int) month, 1, 0, 0, 0);
+        day = g_date_time_to_unix(first) / SECONDS_PER_DAY;
+        filter->from = history_filter_time(zone_day_start(zone, day));
+        filter->to = history_filter_time(zone_day_start(
+                        zone, day + g_date_get_days_in_month((GDateMonth) month, (GDateYear) year)));
+        return STATUS_DONE;
+}
+
+static ExitStatus read_days(
+                const Arguments *arguments, GTimeZone *zone, unsigned standard, HistoryFilter *filter) {
+        const bool has_month = arguments_given(arguments, "month"),
+                   has_days = arguments_given(arguments, "days");
+        const uint64_t days = has_days ? arguments_number(arguments, "days") : standard;
+        const int64_t last = filter->to > 0 ? (int64_t) (filter->to / USEC_PER_SEC) - 1
+                                            : g_get_real_time() / G_USEC_PER_SEC;
+
+        if (has_month + has_days + (filter->from > 0) > 1 || (has_month && filter->to > 0))
+                return fail(STATUS_USAGE, "Use only one of --month, --days, and --since with --until.");
+        if (has_days && (days < 1 || days > DAYS_MAX))
+                return fail(STATUS_USAGE, "--days must be between 1 and %d.", DAYS_MAX);
+
+        if (has_month)
+                return read_month(arguments_text(arguments, "month"), zone, filter);
+        if (filter->from == 0 && days > 0)
+                filter->from = history_filter_time(
+                                zone_day_start(zone, zone_day(zone, last) - (int64_t) days + 1));
+        return STATUS_DONE;
+}
+
+ExitStatus history_zone_read(const Arguments *arguments, GTimeZone **ret) {
+        const char *name = arguments_text(arguments, "time-zone");
+        GTimeZone *zone = name ? zone_from_name(name) : g_time_zone_new_local();
+
+        if (!zone)
+                return fail(STATUS_USAGE, "--time-zone needs a name such as Europe/Berlin or UTC. "
+                                          "\"timedatectl list-timezones\" lists them.");
+        *ret = zone;
+        return STATUS_DONE;
+}
+
+ExitStatus history_filter_read(Context *context, const Arguments *arguments, GTimeZone *zone,
+                unsigned standard_days, HistoryFilter **ret) {
         _cleanup_(history_filter_freep) HistoryFilter *filter = history_filter_new();
         const size_t n = arguments_n_words(arguments);
         char *const *tags = arguments_list(arguments, "tags");
@@ -44,6 +96,8 @@ ExitStatus history_filter_read(
         status = read_time(arguments, "since", zone, &filter->from);
         if (status == STATUS_DONE)
                 status = read_time(arguments, "until", zone, &filter->to);
+        if (status == STATUS_DONE)
+                status = read_days(arguments, zone, standard_days, filter);
         if (status != STATUS_DONE)
                 return status;
         if (filter->to > 0 && filter->from > filter->to)
@@ -63,22 +117,35 @@ ExitStatus history_filter_read(
 
 void history_warn(const HistoryFilter *filter, const ReportRange *range, GTimeZone *zone) {
         const usec_t now = (usec_t) g_get_real_time();
-        g_autofree char *until = text_in_zone(range->until, zone, "%F %T %Z");
+        g_autofree char *since = text_in_zone(range->since, zone, "%F %T %Z"),
+                        *until = text_in_zone(range->until, zone, "%F %T %Z");
 
         if (range->until == 0)
                 warn("Nothing is recorded yet. Run \"quctl doctor\" to see why.");
         else if (usec_add(range->until, LATE_USEC) < MIN(now, filter->to ?: now))
                 warn("Nothing is recorded since %s. Run \"quctl doctor\" to see why.", until);
+        else if (filter->to > 0 && filter->to <= range->since)
+                warn("The history begins at %s, after the time that you asked for.", since);
+        else if (range->from > now)
+                warn("The time that you asked for lies in the future.");
         if (!range->complete)
                 warn(HISTORY_INCOMPLETE_TEXT);
+}
+
+/* The test reads all checks, so it is left out if the result proves that the only tag exists. */
+void history_warn_of_tags(Context *context, const HistoryFilter *filter, bool has_found) {
+        if (filter->tags && (!has_found || filter->tags[1] || filter->checks[0]))
+                (void) selection_warn_of_tags(context, filter->tags);
 }
 
 void history_print_legend(
                 const Context *context, const char *summary, const ReportRange *range, GTimeZone *zone) {
         const usec_t end = range->until > range->from ? MIN(range->to, range->until) : range->to;
-        g_autofree char *from = text_in_zone(range->from, zone, "%F %T %Z"),
+        const bool begins_later = range->since > range->from && range->since <= end;
+        g_autofree char *from = text_in_zone(begins_later ? range->since : range->from, zone, "%F %T %Z"),
                         *to = text_in_zone(end, zone, "%F %T %Z");
 
         if (!context->no_legend && range->until > 0)
-                inform(context, "%s from %s to %s.", summary, from, to);
+                inform(context, "%s from %s%s to %s.", summary, from,
+                                begins_later ? ", when the history begins," : "", to);
 }

@@ -76,7 +76,11 @@ def check_formats(node, report):
     assert [row["name"] for row in cells] == ["'" + FORMULA, "web"], cells
     assert int(cells[1]["down"]) == report["down"]
     assert "(acknowledged: cable)" in node.quctl("history", "--since", "-1h").stdout
+    assert "when the history begins" in node.quctl("history", "--days", "3", "--time-zone", "Asia/Tokyo").stdout
 
+    refused(node, 0, "The history begins at", "history", "--month", "2020-01")
+    refused(node, 0, "lies in the future", "report", "-S", "tomorrow")
+    refused(node, 0, 'the tag "shpo"', "report", "--tags", "shop,shpo")
     refused(node, 1, 'no check "wbe"', "history", "wbe")
     refused(node, 2, "--since needs a time", "history", "--since", "last night")
     refused(node, 2, "Use only one of", "report", "--month", "2026-11", "--days", "3")
@@ -117,6 +121,11 @@ def restore(backup, config, span, history, report):
         assert ask(node, "report", "web", *span) == [report]
         assert instant(rows(node, "gap")[-1]["end"]) >= int(lost_at), "the time between the clusters is blind"
         refused(node, 1, "nothing to add", "history", "import", "-", input=backup)
+
+        node.quctl("check", "remove", "web")
+        node.quctl("check", "add", "tcp", "web", "127.0.0.1:1")
+        assert f"web ({report['id']})" in node.quctl("report").stdout
+        assert ask(node, "report", report["id"], *span) == [report]
 
 
 def test_all_nodes_have_the_same_past():

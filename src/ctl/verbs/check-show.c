@@ -40,14 +40,16 @@ static void past_done(Past *past) {
 
 /* ---- reading ---- */
 
+/* The daemon knows a zone only by its name. Without one, the days are those of UTC. */
 static int read_report(
                 Context *context, char *id, usec_t now, GTimeZone *zone, Past *past, ClientError *reterr) {
-        const int64_t today = zone_day(zone, (int64_t) (now / USEC_PER_SEC));
+        g_autoptr(GTimeZone) named = zone_to_name(zone) ? g_time_zone_ref(zone) : g_time_zone_new_utc();
+        const int64_t today = zone_day(named, (int64_t) (now / USEC_PER_SEC));
         const HistoryFilter filter = {
                 .checks = (char *[]){ id, NULL },
-                .from = history_filter_time(zone_day_start(zone, today - N_DAYS + 1)),
-                .to = history_filter_time(zone_day_start(zone, today + 1)),
-                .time_zone = (char *) zone_to_name(zone),
+                .from = history_filter_time(zone_day_start(named, today - N_DAYS + 1)),
+                .to = history_filter_time(zone_day_start(named, today + 1)),
+                .time_zone = (char *) zone_to_name(named),
                 .days = true,
         };
         g_autoptr(GPtrArray) rows = NULL;

@@ -6,7 +6,6 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
-#include "ctl/selection.h"
 #include "display/history-text.h"
 
 static bool is_outage_row(const IncidentRow *row) {
@@ -56,13 +55,15 @@ static void print_table(
 
 static ExitStatus run_history(Context *context, const Arguments *arguments) {
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
-        g_autoptr(GTimeZone) zone = g_time_zone_new_local();
+        g_autoptr(GTimeZone) zone = NULL;
         g_autoptr(GPtrArray) rows = NULL;
         ReportRange range;
         ClientError error;
         ExitStatus status;
 
-        status = history_filter_read(context, arguments, zone, &filter);
+        status = history_zone_read(arguments, &zone);
+        if (status == STATUS_DONE)
+                status = history_filter_read(context, arguments, zone, /* standard_days= */ 0, &filter);
         if (status == STATUS_DONE)
                 status = daemon_connect(context);
         if (status != STATUS_DONE)
@@ -71,8 +72,7 @@ static ExitStatus run_history(Context *context, const Arguments *arguments) {
                 return error_print(&error);
 
         history_warn(filter, &range, zone);
-        if (filter->tags && count_outages(rows) == 0) /* a mistyped tag must not look like good news */
-                (void) selection_warn_of_tags(context, filter->tags);
+        history_warn_of_tags(context, filter, count_outages(rows) > 0);
         pager_open(context);
         if (context->json != JSON_OFF)
                 json_print_list(&incident_row_type, rows, context->json);
@@ -81,7 +81,7 @@ static ExitStatus run_history(Context *context, const Arguments *arguments) {
         return STATUS_DONE;
 }
 
-static const Flag history_flags[] = { HISTORY_FILTER_FLAGS, {} };
+static const Flag history_flags[] = { HISTORY_FILTER_FLAGS(NULL), {} };
 
 const Verb verb_history = {
         .name = "history",

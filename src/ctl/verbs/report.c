@@ -11,51 +11,9 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/report-json.h"
-#include "ctl/selection.h"
 #include "display/history-text.h"
 
 #define DEFAULT_DAYS 30
-#define DAYS_MAX 10000
-
-/* ---- the range ---- */
-
-static ExitStatus read_month(const char *text, GTimeZone *zone, HistoryFilter *filter) {
-        g_auto(GStrv) parts = g_strsplit(text, "-", -1);
-        g_autoptr(GDateTime) first = NULL;
-        uint64_t year, month;
-        int64_t day;
-
-        if (g_strv_length(parts) != 2 ||
-                        !g_ascii_string_to_unsigned(parts[0], 10, 1970, 9998, &year, NULL) ||
-                        !g_ascii_string_to_unsigned(parts[1], 10, 1, 12, &month, NULL))
-                return fail(STATUS_USAGE, "--month needs a year and a month, such as 2026-11.");
-        first = g_date_time_new_utc((int) year, (int) month, 1, 0, 0, 0);
-        day = g_date_time_to_unix(first) / SECONDS_PER_DAY;
-        filter->from = history_filter_time(zone_day_start(zone, day));
-        filter->to = history_filter_time(zone_day_start(
-                        zone, day + g_date_get_days_in_month((GDateMonth) month, (GDateYear) year)));
-        return STATUS_DONE;
-}
-
-static ExitStatus read_range(const Arguments *arguments, GTimeZone *zone, HistoryFilter *filter) {
-        const bool has_month = arguments_given(arguments, "month"),
-                   has_days = arguments_given(arguments, "days");
-        const uint64_t days = has_days ? arguments_number(arguments, "days") : DEFAULT_DAYS;
-        const int64_t last = filter->to > 0 ? (int64_t) (filter->to / USEC_PER_SEC) - 1
-                                            : g_get_real_time() / G_USEC_PER_SEC;
-
-        if (has_month + has_days + (filter->from > 0) > 1 || (has_month && filter->to > 0))
-                return fail(STATUS_USAGE, "Use only one of --month, --days, and --since with --until.");
-        if (days < 1 || days > DAYS_MAX)
-                return fail(STATUS_USAGE, "--days must be between 1 and %d.", DAYS_MAX);
-
-        if (has_month)
-                return read_month(arguments_text(arguments, "month"), zone, filter);
-        if (filter->from == 0)
-                filter->from = history_filter_time(
-                                zone_day_start(zone, zone_day(zone, last) - (int64_t) days + 1));
-        return STATUS_DONE;
-}
 
 /* ---- the table ---- */
 
@@ -72,10 +30,10 @@ static void add_percent(Table *table, const char *figure, int width) {
         table_add(table, padded);
 }
 
-static void add_row(Table *table, const ReportRow *row) {
+static void add_row(Table *table, const char *label, const ReportRow *row) {
         g_autofree char *incidents = g_strdup_printf("%*" PRIu64, (int) strlen("INCIDENTS"), row->incidents);
 
-        table_add(table, row->name);
+        table_add(table, label);
         add_percent(table, row->availability, strlen("AVAILABILITY"));
         add_percent(table, row->coverage, strlen("COVERAGE"));
         table_add(table, incidents);
@@ -83,6 +41,19 @@ static void add_row(Table *table, const ReportRow *row) {
         add_seconds(table, row->longest);
         add_seconds(table, row->seconds.of[TIME_BLIND]);
         add_seconds(table, row->seconds.of[TIME_MAINTENANCE]);
+}
+
+static bool has_name(const GPtrArray *rows, unsigned i, const char *name) {
+        return i < rows->len && g_strcmp0(((const ReportRow *) rows->pdata[i])->name, name) == 0;
+}
+
+/* A check that was removed and added again has two rows. rows: sorted by name */
+static char *label_of(const GPtrArray *rows, unsigned i) {
+        const ReportRow *row = rows->pdata[i];
+
+        if ((i > 0 && has_name(rows, i - 1, row->name)) || has_name(rows, i + 1, row->name))
+                return g_strdup_printf("%s (%s)", row->name, row->id);
+        return g_strdup(row->name);
 }
 
 static void print_table(
@@ -96,17 +67,19 @@ static void print_table(
                         rows->len == 0 ? g_strdup("No checks")
                                        : g_strdup_printf("%u check%s", rows->len, rows->len == 1 ? "" : "s");
 
-        FOREACH (const ReportRow, row, rows) {
-                add_row(table, row);
+        for (unsigned i = 0; i < rows->len; i++) {
+                const ReportRow *row = rows->pdata[i];
+                g_autofree char *label = label_of(rows, i);
+
+                add_row(table, label, row);
                 seconds_add(&total->seconds, &row->seconds);
                 total->incidents += row->incidents;
                 total->longest = MAX(total->longest, row->longest);
         }
-        total->name = g_strdup("TOTAL");
         total->availability = seconds_availability(&total->seconds);
         total->coverage = seconds_coverage(&total->seconds);
         if (!context->no_legend)
-                add_row(table, total);
+                add_row(table, "TOTAL", total);
         if (rows->len > 0)
                 table_print(table, &style, stdout);
         history_print_legend(context, summary, range, zone);
@@ -177,9 +150,7 @@ static ExitStatus read_filter(
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
         ExitStatus status;
 
-        status = history_filter_read(context, arguments, zone, &filter);
-        if (status == STATUS_DONE)
-                status = read_range(arguments, zone, filter);
+        status = history_filter_read(context, arguments, zone, DEFAULT_DAYS, &filter);
         if (status != STATUS_DONE)
                 return status;
 
@@ -192,21 +163,19 @@ static ExitStatus read_filter(
 }
 
 static ExitStatus run_report(Context *context, const Arguments *arguments) {
-        const char *zone_name = arguments_text(arguments, "time-zone");
-        g_autoptr(GTimeZone) zone = zone_name ? zone_from_name(zone_name) : g_time_zone_new_local();
         _cleanup_(history_filter_freep) HistoryFilter *filter = NULL;
+        g_autoptr(GTimeZone) zone = NULL;
         const bool csv = arguments_bool(arguments, "csv");
         g_autoptr(GPtrArray) rows = NULL;
         ReportRange range;
         ClientError error;
         ExitStatus status;
 
-        if (!zone)
-                return fail(STATUS_USAGE,
-                                "--time-zone needs UTC or a name from \"timedatectl list-timezones\".");
         if (csv && context->json != JSON_OFF)
                 return fail(STATUS_USAGE, "Use only one of --csv and --json.");
-        status = read_filter(context, arguments, zone, &filter);
+        status = history_zone_read(arguments, &zone);
+        if (status == STATUS_DONE)
+                status = read_filter(context, arguments, zone, &filter);
         if (status == STATUS_DONE)
                 status = daemon_connect(context);
         if (status != STATUS_DONE)
@@ -215,8 +184,7 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
                 return error_print(&error);
 
         history_warn(filter, &range, zone);
-        if (filter->tags && rows->len == 0)
-                (void) selection_warn_of_tags(context, filter->tags);
+        history_warn_of_tags(context, filter, rows->len > 0);
         pager_open(context);
         if (context->json != JSON_OFF)
                 print_json(context, rows);
@@ -228,18 +196,7 @@ static ExitStatus run_report(Context *context, const Arguments *arguments) {
 }
 
 static const Flag report_flags[] = {
-        HISTORY_FILTER_FLAGS,
-        { .name = "month", .type = FLAG_TEXT, .value = "YYYY-MM", .help = "Report on a calendar month" },
-        { .name = "days",
-                        .type = FLAG_NUMBER,
-                        .value = "N",
-                        .standard = G_STRINGIFY(DEFAULT_DAYS),
-                        .help = "Report on the last N days, including today" },
-        { .name = "time-zone",
-                        .alias = "timezone",
-                        .type = FLAG_TEXT,
-                        .value = "ZONE",
-                        .help = "Use this zone instead of the local one" },
+        HISTORY_FILTER_FLAGS(G_STRINGIFY(DEFAULT_DAYS)),
         { .name = "csv", .type = FLAG_BOOL, .help = "Print CSV, with durations in seconds" },
         {},
 };

@@ -134,6 +134,7 @@ static void test_expiry(Fixture *f, const void *data) {
                         .until = START });
         unsigned n_steps = 0;
         Seconds seconds = {};
+        usec_t since = 0;
         int64_t n_pages;
         int r;
 
@@ -156,6 +157,8 @@ static void test_expiry(Fixture *f, const void *data) {
         g_assert_cmpint(number_from(f, "SELECT min(number) FROM event"), ==, (int64_t) history->first);
         g_assert_cmpint(number_from(f, "PRAGMA page_count"), <, n_pages);
         g_assert_false(knows_check(f, "gone"));
+        g_assert_cmpint(entry_table_since(f->db, history, &since), ==, 0);
+        g_assert_cmpuint(since, ==, (START + 7 * MONTH) * USEC_PER_SEC);
         g_assert_cmpint(read_seconds(f, history, "web", &seconds), ==, 0);
         g_assert_cmpuint(seconds.of[TIME_DOWN], ==, (uint64_t) HISTORY_MONTHS * 20 * 60);
         g_assert_cmpuint(seconds.of[TIME_UP] + seconds.of[TIME_DOWN], ==, HISTORY_MONTHS * MONTH);
