@@ -41,6 +41,7 @@ const char *guard_check_key_cost(void) {
 
 typedef struct Pair {
         sd_event *event;
+        Poller *poller;
         CurlLoop *curl;
         Transfer *client;
         bool is_over;
@@ -62,6 +63,7 @@ static void pair_done(Pair *pair) {
         (void) close_fd(pair->listener);
         (void) transfer_free(pair->client);
         (void) curl_loop_free(pair->curl);
+        (void) poller_free(pair->poller);
         (void) sd_event_unref(pair->event);
 }
 
@@ -121,7 +123,10 @@ static int start_client(Pair *pair) {
         r = sd_event_new(&pair->event);
         if (r < 0)
                 return r;
-        r = curl_loop_new(pair->event, &pair->curl);
+        r = poller_new(pair->event, &pair->poller);
+        if (r < 0)
+                return r;
+        r = curl_loop_new(pair->event, pair->poller, &pair->curl);
         if (r < 0)
                 return r;
         fd = make_socket();

@@ -30,6 +30,17 @@ Measurements *measurements_free(Measurements *measurements) {
 
 /* ---- steps ---- */
 
+static ProbeInfo *probe_of(Measurements *measurements, const char *check_id) {
+        ProbeInfo *probe = g_hash_table_lookup(measurements->probes, check_id);
+
+        if (!probe) {
+                probe = probe_info_new();
+                probe->check_id = g_strdup(check_id);
+                (void) g_hash_table_insert(measurements->probes, probe->check_id, probe);
+        }
+        return probe;
+}
+
 void measurements_probed(Measurements *measurements, const Value *value, const Observation *observation) {
         ProbeInfo *probe;
 
@@ -43,20 +54,24 @@ void measurements_probed(Measurements *measurements, const Value *value, const O
                 return;
         }
 
-        probe = probe_info_copy(&(ProbeInfo){
-                        .check_id = observation->check_id,
-                        .at = now_realtime(),
-                        .ok = observation->result == OBSERVATION_OK,
-                        .address = observation->address,
-                        .total = observation->total,
-                        .resolve = observation->resolve,
-                        .connect = observation->connect,
-                        .tls = observation->tls,
-                        .first_byte = observation->first_byte,
-                        .certificate_expires = observation->certificate_end,
-                        .http_status = observation->http_status,
-        });
-        (void) g_hash_table_replace(measurements->probes, probe->check_id, probe);
+        probe = probe_of(measurements, observation->check_id);
+        if (g_strcmp0(probe->address, observation->address) != 0) {
+                g_free(probe->address);
+                probe->address = g_strdup(observation->address);
+        }
+        *probe = (ProbeInfo){
+                .check_id = probe->check_id,
+                .at = now_realtime(),
+                .ok = observation->result == OBSERVATION_OK,
+                .address = probe->address,
+                .total = observation->total,
+                .resolve = observation->resolve,
+                .connect = observation->connect,
+                .tls = observation->tls,
+                .first_byte = observation->first_byte,
+                .certificate_expires = observation->certificate_end,
+                .http_status = observation->http_status,
+        };
 }
 
 void measurements_sent(

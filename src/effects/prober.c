@@ -146,7 +146,7 @@ static void log_abstention(Prober *prober, const Check *check, const Observation
                 node_journal_abstention(check, observation);
 }
 
-static void on_probe_done(void *userdata, const Observation *observation) {
+static void on_probe_done(void *userdata, Observation *observation) {
         Running *running = userdata;
         Prober *prober = running->prober;
         LocalNode *local = prober->local;
@@ -159,9 +159,9 @@ static void on_probe_done(void *userdata, const Observation *observation) {
         log_abstention(prober, check, observation);
         if (observation->round != 0)
                 node_journal_vote(check, observation);
-        core_probed(local->core, instant_now(), running->number, observation_copy(observation));
+        core_probed(local->core, instant_now(), running->number, observation);
         (void) g_hash_table_remove(prober->running, &running->number);
-        local_run(local);
+        local_defer(local);
 }
 
 /* ---- effects ---- */

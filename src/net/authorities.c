@@ -7,77 +7,48 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "base/limits.h"
 #include "base/names.h"
-#include "net/clock.h"
+#include "base/text.h"
+#include "net/anchor.h"
 #include "net/stamp.h"
+#include "net/trust-cache.h"
 
 struct Authorities {
-        char *file;      /* NULL: the anchors were read from a text */
-        Anchors anchors; /* none: they could not be read */
+        char *file;
+        GPtrArray *anchors; /* NULL: they could not be read */
         Stamp seen;
-        usec_t checked_usec;
+        TrustCache *cache;
 };
 
-static void anchors_clear(Anchors *anchors) {
-        for (unsigned i = 0; i < anchors->n; i++)
-                gnutls_x509_crt_deinit(anchors->certificates[i]);
-        gnutls_free(anchors->certificates);
-}
-
-/* Keeps the old anchors if the text cannot be read. */
-static void authorities_read(Authorities *authorities, const char *pem) {
-        Anchors anchors = {};
-
-        if (gnutls_x509_crt_list_import2(
-                            &anchors.certificates, &anchors.n, &PEM_DATUM(pem), GNUTLS_X509_FMT_PEM, 0) < 0)
-                return;
-        anchors_clear(&authorities->anchors);
-        authorities->anchors = anchors;
-}
-
-static void authorities_load(Authorities *authorities) {
-        g_autofree char *pem = NULL;
-
-        if (g_file_get_contents(authorities->file, &pem, NULL, NULL))
-                authorities_read(authorities, pem);
-}
-
-static void authorities_refresh(Authorities *authorities) {
-        usec_t now = now_boottime();
-        Stamp stamp;
-
-        if (!authorities->file ||
-                        (authorities->anchors.n > 0 && now - authorities->checked_usec < TRUST_RECHECK_USEC))
-                return;
-        authorities->checked_usec = now;
-
-        stamp = stamp_of(authorities->file);
-        if (authorities->anchors.n > 0 && stamp_equal(&stamp, &authorities->seen))
-                return;
-        authorities->seen = stamp;
-        authorities_load(authorities);
-}
-
+/* Keeps the old anchors if the file cannot be read. */
 void authorities_reload(Authorities *authorities) {
+        g_autofree char *pem = NULL;
+        GPtrArray *anchors;
+
         assert(authorities);
 
         authorities->seen = stamp_of(authorities->file);
-        authorities_load(authorities);
+        anchors = g_file_get_contents(authorities->file, &pem, NULL, NULL) ? anchor_list_new(pem) : NULL;
+        if (!anchors)
+                return;
+        g_clear_pointer(&authorities->anchors, g_ptr_array_unref);
+        authorities->anchors = anchors;
+        trust_cache_clear(authorities->cache);
+}
+
+static void authorities_refresh(Authorities *authorities) {
+        const Stamp stamp = stamp_of(authorities->file);
+
+        if (!authorities->anchors || !stamp_equal(&stamp, &authorities->seen))
+                authorities_reload(authorities);
 }
 
 Authorities *authorities_new(const char *file) {
         Authorities *authorities = g_new0(Authorities, 1);
 
         authorities->file = g_strdup(file ?: FILE_CA_BUNDLE);
-        authorities_refresh(authorities);
-        return authorities;
-}
-
-Authorities *authorities_new_from_pem(const char *pem) {
-        Authorities *authorities = g_new0(Authorities, 1);
-
-        authorities_read(authorities, pem);
+        authorities->cache = trust_cache_new();
+        authorities_reload(authorities);
         return authorities;
 }
 
@@ -85,16 +56,49 @@ Authorities *authorities_free(Authorities *authorities) {
         if (!authorities)
                 return NULL;
 
-        anchors_clear(&authorities->anchors);
+        g_clear_pointer(&authorities->anchors, g_ptr_array_unref);
+        (void) trust_cache_free(authorities->cache);
         g_free(authorities->file);
         g_free(authorities);
         return NULL;
 }
 
-Trust authorities_trust(Authorities *authorities, gnutls_session_t session, const char *host) {
+static Trust verify_by_system(const Authorities *authorities, const ServerChain *chain, time_t now) {
+        if (!authorities->anchors)
+                return (Trust){ TRUST_UNABLE,
+                        g_strdup_printf("no trusted certificates on this node (%s)", authorities->file) };
+        return chain_verify(chain, authorities->anchors, now);
+}
+
+static Trust verify_by_text(const char *ca, const ServerChain *chain, time_t now) {
+        g_autoptr(GPtrArray) anchors = anchor_list_new(ca);
+
+        if (!anchors)
+                return (Trust){ TRUST_UNABLE, g_strdup("cannot read the CA certificates of the check") };
+        return chain_verify(chain, anchors, now);
+}
+
+Trust authorities_trust_chain(
+                Authorities *authorities, const char *ca, const ServerChain *chain, time_t now) {
+        TrustKey key;
+        const bool has_key = trust_key_make(chain, ca ?: "", &key);
+        Trust trust;
+
+        if (!text_is_set(ca))
+                authorities_refresh(authorities);
+        if (has_key && trust_cache_find(authorities->cache, &key, now, &trust))
+                return trust;
+
+        trust = text_is_set(ca) ? verify_by_text(ca, chain, now) : verify_by_system(authorities, chain, now);
+        if (has_key)
+                trust_cache_add(authorities->cache, &key, &trust, now);
+        return trust;
+}
+
+Trust authorities_trust(
+                Authorities *authorities, const char *ca, gnutls_session_t session, const char *host) {
         g_autofree char *name = g_strdup(host);
-        const gnutls_datum_t *sent;
-        unsigned n = 0;
+        ServerChain chain = { .host = name };
 
         assert(authorities);
         assert(session);
@@ -103,19 +107,15 @@ Trust authorities_trust(Authorities *authorities, gnutls_session_t session, cons
         if (g_str_has_suffix(name, ".")) /* certificates omit the trailing dot */
                 name[strlen(name) - 1] = 0;
 
-        authorities_refresh(authorities);
-        if (authorities->anchors.n == 0)
-                return (Trust){ TRUST_UNABLE,
-                        authorities->file ? g_strdup_printf("no trusted certificates on this node (%s)",
-                                                            authorities->file)
-                                          : g_strdup("cannot read the CA certificates of the check") };
-        sent = gnutls_certificate_get_peers(session, &n);
-        return chain_verify(sent, sent ? n : 0, &authorities->anchors, name);
+        chain.sent = gnutls_certificate_get_peers(session, &chain.n_sent);
+        if (!chain.sent)
+                chain.n_sent = 0;
+        return authorities_trust_chain(authorities, ca, &chain, time(NULL));
 }
 
 TrustResult authorities_verify(
                 Authorities *authorities, gnutls_session_t session, const char *host, char **reterr_text) {
-        _cleanup_(trust_clear) Trust trust = authorities_trust(authorities, session, host);
+        _cleanup_(trust_clear) Trust trust = authorities_trust(authorities, /* ca= */ NULL, session, host);
 
         assert(reterr_text);
 

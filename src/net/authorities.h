@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The trusted CA certificates, cached until the file changes.
+/* The trusted CA certificates, cached until the file changes. Each verification looks for a change.
  *
  * libcurl with GnuTLS reads the bundle for each connection, which costs ten times the handshake. So
  * libcurl's verification is off, and callers must call authorities_verify() before they send anything. */
@@ -18,7 +18,6 @@ typedef struct Authorities Authorities;
 
 /* file: PEM; NULL: FILE_CA_BUNDLE. It need not be there yet. */
 Authorities *authorities_new(const char *file);
-Authorities *authorities_new_from_pem(const char *pem);
 Authorities *authorities_free(Authorities *authorities);
 DEFINE_CLEANUP(Authorities, authorities_free);
 
@@ -29,8 +28,12 @@ void authorities_reload(Authorities *authorities);
  * frees. */
 TrustResult authorities_verify(
                 Authorities *authorities, gnutls_session_t session, const char *host, char **reterr_text);
-/* The same, with the end of the verified chain. Release the result with trust_clear(). */
-Trust authorities_trust(Authorities *authorities, gnutls_session_t session, const char *host);
+/* The same, with the end of the verified chain. ca: if it is set, PEM that replaces the file. Release the
+ * result with trust_clear(). */
+Trust authorities_trust(
+                Authorities *authorities, const char *ca, gnutls_session_t session, const char *host);
+Trust authorities_trust_chain(
+                Authorities *authorities, const char *ca, const ServerChain *chain, time_t now);
 
 /* When the server's certificate ends, in CLOCK_REALTIME; 0: unknown. Verifies nothing. */
 usec_t session_certificate_end(gnutls_session_t session);

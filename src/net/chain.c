@@ -9,6 +9,7 @@
 #include "base/cleanup.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "net/anchor.h"
 
 #define NAMES_SHOWN 3
 
@@ -23,7 +24,7 @@ typedef enum PathRank { PATH_UNTRUSTED, PATH_INVALID, PATH_EXPIRED, PATH_EARLY, 
 typedef struct Search {
         gnutls_x509_crt_t sent[CHAIN_CERTIFICATES_MAX];
         unsigned n_sent;
-        const Anchors *anchors;
+        GPtrArray *anchors;
         time_t now;
         unsigned n_steps;
         unsigned n_paths;
@@ -192,6 +193,27 @@ static void try_anchor(Search *search, Path path, gnutls_x509_crt_t anchor) {
         search->status = status;
 }
 
+/* Those that issued the last certificate of the path, and the server's own certificate if it is trusted. */
+static void try_anchors(Search *search, const Path *path) {
+        gnutls_x509_crt_t last = path->certificates[path->n - 1];
+        g_autofree char *issuer = distinguished_name(last, /* of_issuer= */ true);
+        g_autofree char *own = path->n == 1 ? distinguished_name(last, /* of_issuer= */ false) : NULL;
+
+        for (unsigned i = 0; i < search->anchors->len && !search_is_done(search); i++) {
+                Anchor *candidate = g_ptr_array_index(search->anchors, i);
+                gnutls_x509_crt_t anchor;
+
+                if (strcmp(candidate->subject, issuer) != 0 && g_strcmp0(candidate->subject, own) != 0)
+                        continue;
+                anchor = anchor_decode(candidate);
+                if (!anchor)
+                        search->is_incomplete = true;
+                else if (gnutls_x509_crt_check_issuer(last, anchor) ||
+                                (path->n == 1 && gnutls_x509_crt_equals(last, anchor)))
+                        try_anchor(search, *path, anchor);
+        }
+}
+
 /* NOLINTNEXTLINE(misc-no-recursion): at most CHAIN_CERTIFICATES_MAX deep */
 static void search_from(Search *search, Path *path) {
         gnutls_x509_crt_t last = path->certificates[path->n - 1];
@@ -202,13 +224,7 @@ static void search_from(Search *search, Path *path) {
         }
         if (search->rank == PATH_UNTRUSTED && path->n > search->best.n)
                 search->best = *path;
-        for (unsigned i = 0; i < search->anchors->n && !search_is_done(search); i++) {
-                gnutls_x509_crt_t anchor = search->anchors->certificates[i];
-
-                if (gnutls_x509_crt_check_issuer(last, anchor) ||
-                                (path->n == 1 && gnutls_x509_crt_equals(last, anchor)))
-                        try_anchor(search, *path, anchor);
-        }
+        try_anchors(search, path);
         if (gnutls_x509_crt_check_issuer(last, last))
                 return;
         for (unsigned i = 1; i < search->n_sent && !search_is_done(search); i++)
@@ -322,16 +338,23 @@ static bool is_repeated(const gnutls_datum_t *sent, unsigned index) {
         return false;
 }
 
-Trust chain_verify(const gnutls_datum_t *sent, unsigned n_sent, const Anchors *anchors, const char *host) {
-        _cleanup_(search_clear) Search search = { .anchors = anchors, .now = time(NULL) };
+Trust chain_verify(const ServerChain *chain, GPtrArray *anchors, time_t now) {
+        _cleanup_(search_clear) Search search = { .anchors = anchors, .now = now };
+        const gnutls_datum_t *sent = chain->sent;
+        const unsigned n_sent = chain->n_sent;
 
         if (n_sent == 0 || !search_add(&search, sent))
                 return search.is_incomplete
                                        ? over_limit()
                                        : (Trust){ TRUST_BAD,
                                                  g_strdup("TLS: the server sent no readable certificate") };
+<<<<<<< Updated upstream
         if (!is_valid_for(search.sent[0], host))
                 return (Trust){ TRUST_BAD, wrong_name(search.sent[0], host) };
+=======
+        if (!gnutls_x509_crt_check_hostname(search.sent[0], chain->host))
+                return (Trust){ TRUST_BAD, wrong_name(search.sent[0], chain->host) };
+>>>>>>> Stashed changes
 
         search.is_incomplete = n_sent > CHAIN_CERTIFICATES_MAX;
         for (unsigned i = 1; i < MIN(n_sent, CHAIN_CERTIFICATES_MAX); i++)

@@ -4,8 +4,11 @@
 /* Searches the certificates that a server sent for a valid path to a trusted one (RFC 8446 section 4.4.2).
  * They may be in any order, and some may be expired or unrelated. GnuTLS verifies each path. */
 
+#include <glib.h>
 #include <gnutls/gnutls.h>
 #include <gnutls/x509.h>
+#include <stdbool.h>
+#include <time.h>
 
 #include "base/usec.h"
 
@@ -27,10 +30,11 @@ typedef struct Trust {
 
 void trust_clear(Trust *trust);
 
-typedef struct Anchors {
-        gnutls_x509_crt_t *certificates;
-        unsigned n;
-} Anchors;
+typedef struct ServerChain {
+        const gnutls_datum_t *sent; /* DER, the server's own first */
+        unsigned n_sent;
+        const char *host; /* a name without a trailing dot, or a numeric address */
+} ServerChain;
 
-/* sent: DER, the server's own first. host: a name without a trailing dot, or a numeric address. */
-Trust chain_verify(const gnutls_datum_t *sent, unsigned n_sent, const Anchors *anchors, const char *host);
+/* anchors: from anchor_list_new() */
+Trust chain_verify(const ServerChain *chain, GPtrArray *anchors, time_t now);

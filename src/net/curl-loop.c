@@ -5,15 +5,18 @@
 #include <errno.h>
 #include <glib.h>
 #include <string.h>
-#include <sys/epoll.h>
 #include <time.h>
 
 #include "base/usec.h"
 #include "model/peer.h"
 #include "net/detail.h"
 
+/* One TLS record. libcurl allocates this buffer for each request over TLS, and would take 64 KiB. */
+#define UPLOAD_BUFFER_BYTES 16384L
+
 struct CurlLoop {
         sd_event *event;
+        Poller *poller;
         CURLM *multi;
         sd_event_source *timer;
 };
@@ -70,37 +73,26 @@ static void curl_loop_collect(CurlLoop *loop, TlsFault fault) {
         }
 }
 
-static int on_ready(sd_event_source *source, int fd, uint32_t events, void *userdata) {
+static void on_ready(void *userdata, int fd, uint32_t events) {
         CurlLoop *loop = userdata;
         int action = (events & (EPOLLIN | EPOLLHUP) ? CURL_CSELECT_IN : 0) |
                      (events & EPOLLOUT ? CURL_CSELECT_OUT : 0) | (events & EPOLLERR ? CURL_CSELECT_ERR : 0);
         int running;
 
-        /* first: libcurl may close the socket */
-        (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
         tls_watch_begin();
         (void) curl_multi_socket_action(loop->multi, fd, action, &running);
         curl_loop_collect(loop, tls_watch_end());
-        return 0;
 }
 
 static int on_socket_wanted(CURL *easy, curl_socket_t fd, int what, void *userdata, void *socket_data) {
         CurlLoop *loop = userdata;
-        sd_event_source *source = socket_data;
         uint32_t events = (what & CURL_POLL_IN ? EPOLLIN : 0) | (what & CURL_POLL_OUT ? EPOLLOUT : 0);
 
         if (what == CURL_POLL_REMOVE) {
-                (void) sd_event_source_disable_unref(source);
+                poller_forget(loop->poller, fd);
                 return 0;
         }
-        if (source)
-                return sd_event_source_set_io_events(source, events) < 0 ? -1 : 0;
-        if (sd_event_add_io(loop->event, &source, fd, events, on_ready, loop) < 0)
-                return -1;
-        /* sd-event polls before each dispatch. One-shot mode stops epoll from returning all ready sockets
-         * every time. */
-        (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
-        return curl_multi_assign(loop->multi, fd, source) == CURLM_OK ? 0 : -1;
+        return poller_change(loop->poller, fd, events, on_ready, loop) < 0 ? -1 : 0;
 }
 
 static int on_time(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -123,7 +115,7 @@ static int on_timer_wanted(CURLM *multi, long msec, void *userdata) {
         return sd_event_source_set_enabled(loop->timer, SD_EVENT_ONESHOT) < 0 ? -1 : 0;
 }
 
-int curl_loop_new(sd_event *event, CurlLoop **ret) {
+int curl_loop_new(sd_event *event, Poller *poller, CurlLoop **ret) {
         _cleanup_(curl_loop_freep) CurlLoop *loop = NULL;
         int r;
 
@@ -138,6 +130,7 @@ int curl_loop_new(sd_event *event, CurlLoop **ret) {
 
         loop = g_new0(CurlLoop, 1);
         loop->event = sd_event_ref(event);
+        loop->poller = poller;
         r = sd_event_add_time(event, &loop->timer, CLOCK_MONOTONIC, UINT64_MAX, 1, on_time, loop);
         if (r < 0)
                 return r;
@@ -258,6 +251,7 @@ void transfer_set_url(Transfer *transfer, const HttpUrl *url) {
         assert(url);
 
         (void) curl_easy_setopt(easy, CURLOPT_CURLU, url->parsed);
+        (void) curl_easy_setopt(easy, CURLOPT_UPLOAD_BUFFERSIZE, UPLOAD_BUFFER_BYTES);
         (void) curl_easy_setopt(easy, CURLOPT_PROTOCOLS_STR, "http,https");
         (void) curl_easy_setopt(easy, CURLOPT_USERAGENT, "quptime/" QUPTIME_VERSION);
         (void) curl_easy_setopt(easy, CURLOPT_FOLLOWLOCATION, 0L);

@@ -11,13 +11,15 @@
 #include "base/cleanup.h"
 #include "model/proxy.h"
 #include "net/http-url.h"
+#include "net/poller.h"
 #include "net/tls-fault.h"
 
 typedef struct CurlLoop CurlLoop;
 typedef struct Transfer Transfer;
 
-int curl_loop_new(sd_event *event, CurlLoop **ret); /* -ENOTSUP: libcurl is not built with GnuTLS */
-CurlLoop *curl_loop_free(CurlLoop *loop);           /* after all its transfers */
+/* poller: borrowed. -ENOTSUP: libcurl is not built with GnuTLS. */
+int curl_loop_new(sd_event *event, Poller *poller, CurlLoop **ret);
+CurlLoop *curl_loop_free(CurlLoop *loop); /* after all its transfers */
 DEFINE_CLEANUP(CurlLoop, curl_loop_free);
 
 /* error: libcurl's sentence, "" for none. All borrowed for the call; the transfer is freed after it. */

@@ -4,8 +4,6 @@
 #include <assert.h>
 #include <errno.h>
 #include <glib.h>
-#include <netinet/tcp.h>
-#include <sys/epoll.h>
 #include <sys/socket.h>
 #include <time.h>
 
@@ -25,7 +23,6 @@ struct Dial {
         size_t next;
 
         int fd;
-        sd_event_source *io;
         sd_event_source *timer; /* of one address among several */
 
         usec_t began_usec;
@@ -81,7 +78,7 @@ static Dial *dial_free(Dial *dial) {
                 return NULL;
 
         (void) resolve_cancel(dial->resolve);
-        (void) sd_event_source_disable_unref(dial->io);
+        poller_forget(dial->options.poller, dial->fd);
         (void) sd_event_source_disable_unref(dial->timer);
         (void) close_fd(dial->fd);
         g_free(dial->addresses);
@@ -106,7 +103,7 @@ static void dial_finish(Dial *dial, DialResult result, const char *detail) {
                 .own_delay = dial->own_delay,
         };
 
-        dial->io = sd_event_source_disable_unref(dial->io); /* before another owns the descriptor */
+        poller_forget(dial->options.poller, dial->fd); /* before another owns the descriptor */
         dial->done(dial->userdata, &outcome);
         (void) dial_free(dial);
 }
@@ -121,24 +118,23 @@ static void dial_drop_address(Dial *dial, int error, bool at_once) {
         } else if (!dial->failure)
                 dial->failure = error == ETIMEDOUT ? g_strdup("dial timeout") : detail_from_errno(error);
 
-        dial->io = sd_event_source_disable_unref(dial->io);
+        poller_forget(dial->options.poller, dial->fd);
         dial->timer = sd_event_source_disable_unref(dial->timer);
         dial->fd = close_fd(dial->fd);
         dial_next(dial);
 }
 
-static int on_connected(sd_event_source *source, int fd, uint32_t events, void *userdata) {
+static void on_connected(void *userdata, int fd, uint32_t events) {
         Dial *dial = userdata;
         int error = 0;
         socklen_t length = sizeof(error);
 
-        if (getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &length) < 0)
+        if (events != EPOLLOUT && getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &length) < 0)
                 error = errno;
         if (error != 0)
                 dial_drop_address(dial, error, /* at_once= */ false);
         else
                 dial_finish(dial, DIAL_CONNECTED, "");
-        return 0;
 }
 
 static int on_address_timeout(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -159,20 +155,17 @@ static int dial_arm_share(Dial *dial) {
 }
 
 static int dial_connect(Dial *dial, const Address *address) {
-        int one = 1, r;
+        int r;
 
         dial->fd = dial->options.make_socket(
                         address->sa.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_TCP);
         if (dial->fd < 0)
                 return -errno;
-        (void) setsockopt(dial->fd, IPPROTO_TCP, TCP_NODELAY, &one, sizeof(one));
 
         if (connect(dial->fd, &address->sa, address->length) < 0 && errno != EINPROGRESS)
                 return -errno;
 
-        r = sd_event_add_io(dial->options.event, &dial->io, dial->fd, EPOLLOUT, on_connected, dial);
-        if (r >= 0)
-                r = sd_event_source_set_enabled(dial->io, SD_EVENT_ONESHOT); /* see curl-loop.c */
+        r = poller_add(dial->options.poller, dial->fd, EPOLLOUT | EPOLLONESHOT, on_connected, dial);
         if (r < 0)
                 return r;
         return dial_arm_share(dial);

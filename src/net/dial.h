@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "net/poller.h"
 #include "net/resolver.h"
 
 typedef struct Dial Dial;
@@ -32,6 +33,7 @@ typedef void (*dial_done_t)(void *userdata, const DialOutcome *outcome);
 
 typedef struct DialOptions {
         sd_event *event;
+        Poller *poller;
         Resolver *resolver;
         int (*make_socket)(int family, int type, int protocol);
         AddressScope redirected; /* scope of the redirecting server; narrower scopes are rejected */

@@ -21,8 +21,11 @@ static char *label_to_ascii(const char *label) {
 }
 
 char *dns_name_to_ascii(const char *name) {
-        g_auto(GStrv) labels = g_strsplit(name, ".", -1);
+        g_auto(GStrv) labels = NULL;
 
+        if (g_str_is_ascii(name))
+                return g_strdup(name);
+        labels = g_strsplit(name, ".", -1);
         for (char **label = labels; *label; label++) {
                 g_autofree char *written = *label;
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'address.c',
+        'anchor.c',
         'authorities.c',
         'chain.c',
         'curl-loop.c',
@@ -15,11 +16,13 @@ room_sources = files(
         'http-url.c',
         'key-cost.c',
         'network.c',
+        'poller.c',
         'renegotiation.c',
         'resolver.c',
         'route.c',
         'runner-call.c',
         'systemd.c',
         'tls-fault.c',
+        'trust-cache.c',
         'tunnel.c',
 )

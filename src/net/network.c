@@ -31,10 +31,13 @@ int network_new(sd_event *event, const NetworkOptions *options, Network **ret) {
                         &network->resolver);
         if (r < 0)
                 return r;
-        r = curl_loop_new(event, &network->curl);
+        r = poller_new(event, &network->poller);
         if (r < 0)
                 return r;
-        network->dial = (DialOptions){ event, network->resolver, make_socket };
+        r = curl_loop_new(event, network->poller, &network->curl);
+        if (r < 0)
+                return r;
+        network->dial = (DialOptions){ event, network->poller, network->resolver, make_socket };
         network->authorities = authorities_new(options->ca_file);
 
         *ret = TAKE_PTR(network);
@@ -47,6 +50,7 @@ Network *network_free(Network *network) {
 
         (void) authorities_free(network->authorities);
         (void) curl_loop_free(network->curl);
+        (void) poller_free(network->poller);
         (void) resolver_free(network->resolver);
         g_hash_table_unref(network->other_resolvers);
         g_free(network->dns_servers);

@@ -20,6 +20,7 @@ typedef struct NetworkOptions {
 
 typedef struct Network {
         sd_event *event;
+        Poller *poller;
         Resolver *resolver;
         char *dns_servers;           /* of that resolver; NULL: those of resolv.conf */
         GHashTable *other_resolvers; /* by their servers */

@@ -51,8 +51,9 @@ struct Probe {
         probe_done_t done;
         void *userdata;
 
-        Check *check;    /* as it was when the probe was asked for; it has a target */
-        usec_t interval; /* effective, like the timeout */
+        const Check *check; /* the caller's, or own_check; it has a target */
+        Check *own_check;   /* a copy, if the probe has to change something */
+        usec_t interval;    /* effective, like the timeout */
         usec_t timeout;
         usec_t due_usec;   /* CLOCK_BOOTTIME, like all below */
         usec_t began_usec; /* while it waits: when it was asked for */

@@ -61,13 +61,15 @@ static bool is_forwarded(const Http *http) {
 
 /* Frees http. Of a redirect it names only the origin, because the path may contain a secret. */
 static void http_finish(Http *http, ObservationResult result, const char *detail) {
-        g_autofree char *origin = http->origin ? http_url_origin(http->url) : NULL, *located = NULL;
+        g_autofree char *origin =
+                        http->origin && result != OBSERVATION_OK ? http_url_origin(http->url) : NULL;
+        g_autofree char *located = NULL;
 
         if (http->response)
                 http->probe->observation->http_status = http_response_status(http->response);
         if (http->probe->reply && http->response)
                 http_response_copy(http->response, http->probe->reply);
-        if (result != OBSERVATION_OK && g_strcmp0(origin, http->origin) != 0)
+        if (origin && !g_str_equal(origin, http->origin))
                 located = g_strdup_printf("%.*s (after a redirect to %s)", CAUSE_MAX_BYTES, detail, origin);
         probe_finish(http->probe, result, located ?: detail);
 }
@@ -200,7 +202,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 detail = http_head_status_text(head);
                 return blame_proxy(http, detail);
         }
-        probe_request_keep_cookies(http->request, http->url, easy);
+        if (head->status >= 300) /* another request may follow */
+                probe_request_keep_cookies(http->request, http->url, easy);
         if (head->is_complete && answer_challenge(http))
                 return;
 

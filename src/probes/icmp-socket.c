@@ -20,6 +20,7 @@
 
 #define BATCH 64                     /* messages of one system call, and of one turn */
 #define RECEIVE_BUFFER (1024 * 1024) /* a tick's answers come in one burst */
+#define TOKENS_AT_ONCE 32            /* getrandom() returns up to 256 bytes whole */
 #define PACKET_MAX 512               /* an answer of ours is far smaller */
 /* lower than resolver and probes, so that their requests are batched */
 #define FLUSH_PRIORITY (SD_EVENT_PRIORITY_NORMAL + 5)
@@ -40,6 +41,8 @@ struct IcmpSockets {
         const Network *network;
         IcmpSocket of_family[2]; /* IPv4, IPv6 */
         uint16_t id;
+        uint64_t tokens[TOKENS_AT_ONCE];
+        unsigned n_tokens; /* that are unused */
 };
 
 struct Echo {
@@ -227,7 +230,8 @@ static int on_ready(sd_event_source *source, int fd, uint32_t events, void *user
         if (events & EPOLLOUT)
                 (void) sd_event_source_set_io_events(source, EPOLLIN);
         read_answers(s);
-        read_errors(s);
+        if (events & EPOLLERR)
+                read_errors(s);
         if (events & EPOLLOUT)
                 flush(s);
         return 0;
@@ -235,10 +239,14 @@ static int on_ready(sd_event_source *source, int fd, uint32_t events, void *user
 
 /* ---- the sockets ---- */
 
-static uint64_t random_token(void) {
-        uint64_t token;
-
-        return getrandom(&token, sizeof(token), GRND_NONBLOCK) == sizeof(token) ? token : now_boottime();
+static uint64_t random_token(IcmpSockets *sockets) {
+        if (sockets->n_tokens == 0) {
+                if (getrandom(sockets->tokens, sizeof(sockets->tokens), GRND_NONBLOCK) !=
+                                sizeof(sockets->tokens))
+                        return now_boottime();
+                sockets->n_tokens = TOKENS_AT_ONCE;
+        }
+        return sockets->tokens[--sockets->n_tokens];
 }
 
 static void set_options(IcmpSocket *s) {
@@ -318,7 +326,7 @@ IcmpSockets *icmp_sockets_new(const Network *network) {
 
         sockets = g_new0(IcmpSockets, 1);
         sockets->network = network;
-        sockets->id = (uint16_t) random_token();
+        sockets->id = (uint16_t) random_token(sockets);
 
         for (size_t i = 0; i < G_N_ELEMENTS(families); i++)
                 sockets->of_family[i] = (IcmpSocket){
@@ -365,7 +373,7 @@ int echo_new(IcmpSockets *sockets, const Address *to, echo_done_t done, void *us
         echo->socket = s;
         echo->to = *to;
         address_set_port(&echo->to, 0);
-        echo->token = random_token();
+        echo->token = random_token(sockets);
         echo->done = done;
         echo->userdata = userdata;
         return 0;

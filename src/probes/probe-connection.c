@@ -4,7 +4,6 @@
 
 #include <sys/socket.h>
 
-#include "base/text.h"
 #include "net/authorities.h"
 #include "probes/context.h"
 
@@ -49,15 +48,13 @@ ObservationResult probe_result_of_lookup(ResolveResult result) {
 
 ObservationResult probe_verify(
                 Probe *probe, gnutls_session_t session, const char *host, char **reterr_detail) {
-        _cleanup_(authorities_freep) Authorities *own = NULL;
         _cleanup_(trust_clear) Trust trust = {};
 
         if (probe->check->insecure)
                 trust.end = session_certificate_end(session);
-        else {
-                own = text_is_set(probe->check->ca) ? authorities_new_from_pem(probe->check->ca) : NULL;
-                trust = authorities_trust(own ?: probe->context->network->authorities, session, host);
-        }
+        else
+                trust = authorities_trust(
+                                probe->context->network->authorities, probe->check->ca, session, host);
         /* An invalid chain has no end: the fallback certificate of a server must not pass for a renewal. */
         if (probe->observation->certificate_end == 0 && !probe->check->ignore_expiry) {
                 probe->observation->certificate_end = trust.end;

@@ -126,9 +126,9 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         if (slow && observation->total - probe->own_delay <= limit)
                 doubt = RESOLVER_IS_SLOW;
         observation->result = doubt ? OBSERVATION_ABSTAINED : result;
-        g_free(observation->detail);
-        observation->detail = doubt ? detail_clean_printf("%s: %s", doubt, detail)
-                                    : detail_clean(detail, strlen(detail));
+        observation->detail = doubt     ? detail_clean_printf("%s: %s", doubt, detail)
+                              : *detail ? detail_clean(detail, strlen(detail))
+                                        : g_strdup("");
         if (probe->check->invert)
                 invert(observation, probe->check->type);
 

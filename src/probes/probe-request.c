@@ -84,9 +84,12 @@ void probe_request_keep_cookies(ProbeRequest *request, const HttpUrl *url, CURL 
 }
 
 static void set_cookies(const ProbeRequest *request, const HttpUrl *url, CURL *easy) {
-        g_autofree char *origin = http_url_origin(url);
+        g_autofree char *origin = NULL;
 
         (void) curl_easy_setopt(easy, CURLOPT_COOKIEFILE, ""); /* no file; it turns cookies on */
+        if (g_hash_table_size(request->cookies) == 0)
+                return;
+        origin = http_url_origin(url);
         for (const struct curl_slist *p = g_hash_table_lookup(request->cookies, origin); p; p = p->next)
                 (void) curl_easy_setopt(easy, CURLOPT_COOKIELIST, p->data);
 }

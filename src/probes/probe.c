@@ -39,7 +39,7 @@ static Probe *probe_free(Probe *probe) {
                 probe_release(probe);
         probe_move(probe, NULL);
         (void) observation_free(probe->observation);
-        (void) check_free(probe->check);
+        (void) check_free(probe->own_check);
         g_free(probe->dns_servers);
         g_free(probe);
         return NULL;
@@ -75,18 +75,26 @@ static char *dns_servers_of(const ProbeContext *context, const Check *check) {
         return NULL;
 }
 
-/* For a domain and for HOST:PORT. The resolver converts a bare host, and net/http-url.h a URL. */
-static void make_target_ascii(Check *check) {
-        const TargetForm form = check_kinds[check->type].form;
-        const char *port = strchrnul(check->target, ':');
-        g_autofree char *written = NULL, *host = NULL, *ascii = NULL;
+/* Most probes use the caller's check as it is. */
+static Check *check_to_change(Probe *probe) {
+        if (!probe->own_check)
+                probe->check = probe->own_check = check_copy(probe->check);
+        return probe->own_check;
+}
 
-        if ((form != TARGET_ADDRESS && form != TARGET_DOMAIN) || g_str_is_ascii(check->target))
+/* For a domain and for HOST:PORT. The resolver converts a bare host, and net/http-url.h a URL. */
+static void make_target_ascii(Probe *probe) {
+        const TargetForm form = check_kinds[probe->check->type].form;
+        g_autofree char *written = NULL, *host = NULL, *ascii = NULL;
+        const char *port;
+
+        if ((form != TARGET_ADDRESS && form != TARGET_DOMAIN) || g_str_is_ascii(probe->check->target))
                 return;
-        written = check->target;
+        written = check_to_change(probe)->target;
+        port = strchrnul(written, ':');
         host = g_strndup(written, (size_t) (port - written));
         ascii = dns_name_to_ascii(host);
-        check->target = g_strconcat(ascii, port, NULL);
+        probe->own_check->target = g_strconcat(ascii, port, NULL);
 }
 
 /* Likewise for the proxy, which also reads what it forwards. It cannot be told to use one IP version. */
@@ -104,14 +112,14 @@ static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t roun
         probe->context = context;
         probe->vtable = probe_vtables[check->type];
         probe->cost = probe->vtable->cost ? probe->vtable->cost(check) : 1;
-        probe->check = check_copy(check);
-        if (!probe->check->target)
-                probe->check->target = g_strdup("");
-        make_target_ascii(probe->check);
+        probe->check = check;
+        if (!check->target)
+                check_to_change(probe)->target = g_strdup("");
+        make_target_ascii(probe);
         probe->dns_servers = dns_servers_of(context, probe->check);
-        if (uses_proxy_of_cluster(probe->check)) {
-                g_free(probe->check->proxy);
-                probe->check->proxy = g_strdup(context->proxy);
+        if (text_is_set(context->proxy) && uses_proxy_of_cluster(probe->check)) {
+                g_free(check_to_change(probe)->proxy);
+                probe->own_check->proxy = g_strdup(context->proxy);
         }
         probe->interval = check_interval(check);
         probe->timeout = check_timeout(check);
@@ -126,7 +134,6 @@ static Probe *probe_new(ProbeContext *context, const Check *check, uint64_t roun
         probe->observation->revision = check->revision;
         probe->observation->round = round;
         probe->observation->address = g_strdup("");
-        probe->observation->detail = g_strdup("");
         return probe;
 }
 
@@ -190,15 +197,18 @@ static int probe_begin(Probe *probe) {
 }
 
 /* Replaces the names of credentials by their values. Returns why that failed, or NULL. */
-static char *read_credentials(Check *check) {
+static char *read_credentials(Probe *probe) {
         for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
                         field++) {
                 _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
                 g_autofree char *mark = NULL;
                 char *error = NULL;
+                Check *check;
 
-                if (!(field->flags & FIELD_CREDENTIAL) || !credential_of(*FIELD_AT(char *, field, check)))
+                if (!(field->flags & FIELD_CREDENTIAL) ||
+                                !credential_of(*FIELD_AT(char *const, field, probe->check)))
                         continue;
+                check = check_to_change(probe);
                 mark = g_steal_pointer(FIELD_AT(char *, field, check));
                 if (credential_read_lines(g_getenv(ENV_CREDENTIALS), credential_of(mark),
                                     field_allowed_controls(field), FIELD_AT(char *, field, check),
@@ -223,7 +233,7 @@ static void begin_next(ProbeContext *context) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, "this node cannot keep up with its checks");
                 return;
         }
-        detail = read_credentials(probe->check);
+        detail = read_credentials(probe);
         if (detail)
                 return probe_finish(probe, OBSERVATION_ABSTAINED, detail);
         r = probe_begin(probe);
@@ -286,7 +296,7 @@ static int on_deliver(sd_event_source *source, void *userdata) {
         for (; n > 0 && context->finished.head; n--) {
                 Probe *probe = context->finished.head->data;
 
-                probe->done(probe->userdata, probe->observation);
+                probe->done(probe->userdata, TAKE_PTR(probe->observation));
                 (void) probe_free(probe);
         }
         if (context->finished.head)

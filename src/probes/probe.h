@@ -37,11 +37,11 @@ char **probe_context_readings(const ProbeContext *context, const char *check_id)
 /* Drops what the probes of a check have left behind. */
 void probe_context_forget(ProbeContext *context, const char *check_id);
 
-/* observation: borrowed for the call; check_id, revision and round are filled. The probe is freed after it.
- */
-typedef void (*probe_done_t)(void *userdata, const Observation *observation);
+/* observation: consumed; check_id, revision and round are filled. The probe is freed after the call. */
+typedef void (*probe_done_t)(void *userdata, Observation *observation);
 
 /* Starts as soon as this node has finished enough of the others (PROBES_YOUNG_COST_MAX, PROBES_COST_MAX).
+ * check: borrowed until the done function is called or the probe is cancelled.
  * due_usec: when the schedule wanted it (CLOCK_BOOTTIME). A *failure* becomes an abstention if the probe
  * began later than min(1 s, interval/4) after that, or if a loop turn took over 500 ms during the probe. A
  * probe that could not begin within its time-out is an abstention, too. The done function is never called

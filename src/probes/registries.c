@@ -25,7 +25,8 @@ typedef struct Query {
         RdapPace pace;
         usec_t used_usec;
         RdapAnswer answer;
-        Probe *fetch; /* in flight; the context owns it */
+        Probe *fetch;   /* in flight; the context owns it */
+        Check *request; /* of that probe */
         HttpReply reply;
         GQueue waiting; /* of Probe */
 } Query;
@@ -44,6 +45,7 @@ static void query_free(void *p) {
         if (query->answer.servers)
                 g_hash_table_unref(query->answer.servers);
         g_free(query->answer.problem);
+        (void) check_free(query->request);
         g_free(query->server);
         g_free(query);
 }
@@ -130,12 +132,14 @@ static void take_retry_after(const Query *query) {
                                 g_memdup2(&end, sizeof end));
 }
 
-static void on_fetched(void *userdata, const Observation *observation) {
+static void on_fetched(void *userdata, Observation *observation) {
         Query *query = userdata;
         Probe *probe;
 
         query->fetch = NULL;
         rdap_pace_note(&query->pace, take_reply(query, observation), now_boottime());
+        (void) observation_free(observation);
+        query->request = check_free(query->request);
         take_retry_after(query);
         reply_clear(&query->reply);
         while ((probe = g_queue_pop_head(&query->waiting))) {
@@ -160,8 +164,9 @@ static void fetch(Query *query, const Check *domain, char *url) {
                 .proxy = (char *) PROXY_NONE,
         };
 
-        query->fetch = probe_start(query->registries->context, &request, /* round= */ 0, now_boottime(),
-                        on_fetched, query);
+        query->request = check_copy(&request);
+        query->fetch = probe_start(query->registries->context, query->request, /* round= */ 0,
+                        now_boottime(), on_fetched, query);
         query->fetch->reply = &query->reply;
 }
 

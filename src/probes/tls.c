@@ -3,6 +3,7 @@
 /* Completes a TLS handshake, after STARTTLS if the check says so, and verifies the certificate. */
 
 #include <errno.h>
+#include <netinet/tcp.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
@@ -188,7 +189,9 @@ static void step_continue(TlsProbe *tls) {
 static int on_ready(sd_event_source *source, int fd, uint32_t events, void *userdata) {
         TlsProbe *tls = userdata;
 
-        (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT); /* as in net/curl-loop.c */
+        /* sd-event polls before each dispatch. One-shot mode stops epoll from returning all ready sockets
+         * every time. */
+        (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
         if (tls->session)
                 handshake_continue(tls);
         else
@@ -207,6 +210,8 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 return probe_finish(probe, probe_result_of_dial(outcome->result), outcome->detail);
 
         tls->fd = TAKE_FD(*outcome->fd);
+        /* GnuTLS sends the records of a flight one by one. */
+        (void) setsockopt(tls->fd, IPPROTO_TCP, TCP_NODELAY, &(int){ 1 }, sizeof(int));
         r = sd_event_add_io(probe->context->network->event, &tls->io, tls->fd, EPOLLIN, on_ready, tls);
         if (r < 0)
                 return tls_finish(tls, OBSERVATION_ABSTAINED, "cannot start TLS", g_strerror(-r));

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['net-authorities', files('test-authorities.c'), shell_dep],
         ['net-detail', files('test-detail.c'), shell_dep],
+        ['net-poller', files('test-poller.c'), shell_dep],
         ['net-resolver', files('test-resolver.c'), shell_dep],
 ]

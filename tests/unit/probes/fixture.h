@@ -11,6 +11,7 @@ typedef struct Fixture {
         FakeDns dns;
         Network *network;
         ProbeContext *context;
+        GPtrArray *checks; /* that probes have borrowed */
         usec_t stalled_usec;
 } Fixture;
 
@@ -24,7 +25,7 @@ static inline usec_t fixture_stalled(void *userdata) {
 static inline void fixture_open(Fixture *f, const NetworkOptions *more) {
         NetworkOptions options = more ? *more : (NetworkOptions){};
 
-        *f = (Fixture){};
+        *f = (Fixture){ .checks = g_ptr_array_new_with_free_func(check_free_item) };
         g_assert_cmpint(sd_event_new(&f->event), >=, 0);
         fake_dns_start(&f->dns, f->event);
         options.dns_servers = f->dns.servers;
@@ -34,6 +35,7 @@ static inline void fixture_open(Fixture *f, const NetworkOptions *more) {
 
 static inline void fixture_close(Fixture *f) {
         f->context = probe_context_free(f->context);
+        g_ptr_array_unref(f->checks);
         f->network = network_free(f->network);
         fake_dns_stop(&f->dns);
         f->event = sd_event_unref(f->event);
@@ -45,18 +47,21 @@ typedef struct Watched {
         Probe *probe;
 } Watched;
 
-static inline void watched_done(void *userdata, const Observation *observation) {
+static inline void watched_done(void *userdata, Observation *observation) {
         Watched *watched = userdata;
 
         g_assert_false(watched->done);
         watched->done = true;
         watched->probe = NULL;
-        watched->observation = observation_copy(observation);
+        watched->observation = observation;
 }
 
 static inline void watched_start_due(Fixture *f, const Check *check, usec_t due_usec, Watched *watched) {
+        Check *copy = check_copy(check);
+
+        g_ptr_array_add(f->checks, copy);
         *watched = (Watched){};
-        watched->probe = probe_start(f->context, check, 7, due_usec, watched_done, watched);
+        watched->probe = probe_start(f->context, copy, 7, due_usec, watched_done, watched);
         g_assert_false(watched->done);
 }
 

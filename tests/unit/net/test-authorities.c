@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A chain is verified once, and each change that concerns it is still noticed by the next probe. */
+
+#include <dlfcn.h>
+#include <glib/gstdio.h>
+#include <string.h>
+
+#include "certs.h"
+#include "net/authorities.h"
+
+#define HOST "shop.test"
+
+static unsigned n_verified;
+
+int gnutls_x509_trust_list_verify_crt2(gnutls_x509_trust_list_t list, gnutls_x509_crt_t *cert_list,
+                unsigned cert_list_size, gnutls_typed_vdata_st *data, unsigned elements, unsigned flags,
+                unsigned *voutput, gnutls_verify_output_function func) {
+        __typeof__(gnutls_x509_trust_list_verify_crt2) *next = dlsym(RTLD_NEXT, __func__);
+
+        n_verified++;
+        return next(list, cert_list, cert_list_size, data, elements, flags, voutput, func);
+}
+
+/* All certificates begin two hours before `now`. Those of the CAs end an hour after it. */
+typedef struct Fixture {
+        time_t now;
+        Authority ca, other_ca;
+        char *folder, *file;
+        Authorities *authorities;
+        gnutls_datum_t sent[2]; /* the server's, and an intermediate one or none */
+        const char *host;
+        const char *own_ca;
+} Fixture;
+
+static void put_der(gnutls_datum_t *place, gnutls_x509_crt_t certificate) {
+        gnutls_free(place->data);
+        must(gnutls_x509_crt_export2(certificate, GNUTLS_X509_FMT_DER, place));
+}
+
+static void serve(Fixture *f, const Authority *issuer, time_t end) {
+        gnutls_x509_privkey_t key = make_key();
+        gnutls_x509_crt_t certificate = make_certificate(key, HOST, end);
+
+        must(gnutls_x509_crt_sign2(certificate, issuer->certificate, issuer->key, GNUTLS_DIG_SHA256, 0));
+        put_der(f->sent, certificate);
+        gnutls_x509_crt_deinit(certificate);
+        gnutls_x509_privkey_deinit(key);
+}
+
+static void set_up(Fixture *f, const void *unused) {
+        *f = (Fixture){
+                .ca = authority_new("Root"),
+                .other_ca = authority_new("Other Root"),
+                .folder = g_dir_make_tmp("quptime-test-XXXXXX", NULL),
+                .host = HOST,
+        };
+        f->now = time(NULL);
+        f->file = g_build_filename(f->folder, "ca.pem", NULL);
+        authority_save(&f->ca, f->file);
+        f->authorities = authorities_new(f->file);
+        serve(f, &f->ca, f->now + 100);
+        n_verified = 0;
+}
+
+static void tear_down(Fixture *f, const void *unused) {
+        (void) authorities_free(f->authorities);
+        authority_done(&f->ca);
+        authority_done(&f->other_ca);
+        gnutls_free(f->sent[0].data);
+        gnutls_free(f->sent[1].data);
+        must(g_unlink(f->file));
+        must(g_rmdir(f->folder));
+        g_free(f->file);
+        g_free(f->folder);
+}
+
+static Trust trust_after(Fixture *f, time_t seconds) {
+        const ServerChain chain = { f->sent, f->sent[1].data ? 2 : 1, f->host };
+
+        return authorities_trust_chain(f->authorities, f->own_ca, &chain, f->now + seconds);
+}
+
+/* problem: a part of it; NULL: the chain is good */
+static void expect_after(Fixture *f, time_t seconds, const char *problem) {
+        _cleanup_(trust_clear) Trust trust = trust_after(f, seconds);
+
+        g_assert_cmpint(trust.result == TRUST_GOOD, ==, !problem);
+        if (problem && !strstr(trust.problem, problem))
+                g_error("\"%s\" lacks \"%s\"", trust.problem, problem);
+}
+
+static void test_once(Fixture *f, const void *unused) {
+        for (time_t i = 0; i < 5; i++) {
+                _cleanup_(trust_clear) Trust trust = trust_after(f, i);
+
+                g_assert_cmpint(trust.result, ==, TRUST_GOOD);
+                g_assert_cmpuint(trust.end, ==, (usec_t) (f->now + 100) * USEC_PER_SEC);
+        }
+        g_assert_cmpuint(n_verified, ==, 1);
+}
+
+static void test_times(Fixture *f, const void *unused) {
+        expect_after(f, 0, NULL);
+        expect_after(f, 100, NULL);
+        expect_after(f, 101, "certificate has expired");
+        expect_after(f, -8000, "certificate is not valid yet"); /* the clock was set back */
+        expect_after(f, 0, NULL);
+}
+
+static void test_replaced(Fixture *f, const void *unused) {
+        _cleanup_(trust_clear) Trust renewed = {};
+
+        expect_after(f, 0, NULL);
+        serve(f, &f->ca, f->now - 1);
+        expect_after(f, 0, "certificate has expired");
+        serve(f, &f->other_ca, f->now + 100);
+        expect_after(f, 0, "issuer is not trusted");
+        serve(f, &f->ca, f->now + 200);
+        renewed = trust_after(f, 0);
+        g_assert_cmpuint(renewed.end, ==, (usec_t) (f->now + 200) * USEC_PER_SEC);
+}
+
+static void test_intermediate(Fixture *f, const void *unused) {
+        Authority middle = { .key = make_key() };
+
+        middle.certificate = make_certificate(middle.key, "Middle", f->now + 50);
+        must(gnutls_x509_crt_set_basic_constraints(middle.certificate, 1, -1));
+        must(gnutls_x509_crt_sign2(middle.certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
+        serve(f, &middle, f->now + 100);
+        put_der(f->sent + 1, middle.certificate);
+        authority_done(&middle);
+
+        for (unsigned i = 0; i < 2; i++) {
+                _cleanup_(trust_clear) Trust trust = trust_after(f, 0);
+
+                g_assert_cmpstr(trust.end_name, ==, "Middle");
+        }
+        expect_after(f, 51, "intermediate certificate \"Middle\" has expired");
+        put_der(f->sent + 1, f->other_ca.certificate);
+        expect_after(f, 0, "issuer is not trusted");
+}
+
+static void test_other_host(Fixture *f, const void *unused) {
+        expect_after(f, 0, NULL);
+        f->host = "bank.test";
+        expect_after(f, 0, "is not valid for bank.test");
+}
+
+static void test_changed_file(Fixture *f, const void *unused) {
+        expect_after(f, 0, NULL);
+        authority_save(&f->other_ca, f->file);
+        expect_after(f, 0, "issuer is not trusted");
+        authority_save(&f->ca, f->file);
+        expect_after(f, 0, NULL);
+        g_assert_true(g_file_set_contents(f->file, "-----BEGIN CERTIFICATE-----\nMIIB", -1, NULL));
+        expect_after(f, -1, NULL); /* the last readable file stays */
+}
+
+static void test_own_ca(Fixture *f, const void *unused) {
+        g_autoptr(GString) pem = g_string_new(NULL);
+
+        expect_after(f, 0, NULL);
+        write_certificate(pem, f->other_ca.certificate);
+        f->own_ca = pem->str;
+        expect_after(f, 0, "issuer is not trusted");
+
+        serve(f, &f->other_ca, f->now + 100);
+        n_verified = 0;
+        expect_after(f, 0, NULL);
+        expect_after(f, 1, NULL);
+        g_assert_cmpuint(n_verified, ==, 1);
+        f->own_ca = NULL;
+        expect_after(f, 1, "issuer is not trusted");
+}
+
+int main(int argc, char *argv[]) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add("/net/authorities/once", Fixture, NULL, set_up, test_once, tear_down);
+        g_test_add("/net/authorities/times", Fixture, NULL, set_up, test_times, tear_down);
+        g_test_add("/net/authorities/replaced", Fixture, NULL, set_up, test_replaced, tear_down);
+        g_test_add("/net/authorities/intermediate", Fixture, NULL, set_up, test_intermediate, tear_down);
+        g_test_add("/net/authorities/other-host", Fixture, NULL, set_up, test_other_host, tear_down);
+        g_test_add("/net/authorities/changed-file", Fixture, NULL, set_up, test_changed_file, tear_down);
+        g_test_add("/net/authorities/own-ca", Fixture, NULL, set_up, test_own_ca, tear_down);
+        return g_test_run();
+}
