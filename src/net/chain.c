@@ -348,13 +348,8 @@ Trust chain_verify(const ServerChain *chain, GPtrArray *anchors, time_t now) {
                                        ? over_limit()
                                        : (Trust){ TRUST_BAD,
                                                  g_strdup("TLS: the server sent no readable certificate") };
-<<<<<<< Updated upstream
-        if (!is_valid_for(search.sent[0], host))
-                return (Trust){ TRUST_BAD, wrong_name(search.sent[0], host) };
-=======
-        if (!gnutls_x509_crt_check_hostname(search.sent[0], chain->host))
+        if (!is_valid_for(search.sent[0], chain->host))
                 return (Trust){ TRUST_BAD, wrong_name(search.sent[0], chain->host) };
->>>>>>> Stashed changes
 
         search.is_incomplete = n_sent > CHAIN_CERTIFICATES_MAX;
         for (unsigned i = 1; i < MIN(n_sent, CHAIN_CERTIFICATES_MAX); i++)
