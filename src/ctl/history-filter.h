@@ -35,7 +35,3 @@ void history_warn_of_tags(Context *context, const HistoryFilter *filter, bool ha
 /* Prints "SUMMARY from … to …." below a table. */
 void history_print_legend(
                 const Context *context, const char *summary, const ReportRange *range, GTimeZone *zone);
-
-#define HISTORY_INCOMPLETE_TEXT                                                                             \
-        "This node lacks a part of the history, which counts as blind. Run \"quctl doctor\" to find a "     \
-        "complete node."

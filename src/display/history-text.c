@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "display/history-text.h"
 
+#include <errno.h>
 #include <inttypes.h>
 
 #include "base/text.h"
@@ -67,6 +68,14 @@ char *text_in_zone(usec_t realtime_usec, GTimeZone *zone, const char *format) {
         g_autoptr(GDateTime) local = utc ? g_date_time_to_timezone(utc, zone) : NULL;
 
         return local ? g_date_time_format(local, format) : g_strdup("-");
+}
+
+char *history_error_text(const ClientError *error) {
+        if (error->code == -EBADR) /* an unknown method */
+                return g_strdup("This daemon is too old to keep a history. Upgrade it.");
+        if (error->code == -ENOENT)
+                return g_strdup("Nothing is recorded about this check yet.");
+        return g_strdup(error->text);
 }
 
 char *incident_end_text(const IncidentRow *row, GTimeZone *zone) {

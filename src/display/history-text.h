@@ -4,6 +4,11 @@
 /* Texts about the history. The caller frees them. */
 
 #include "api/history.h"
+#include "client/client.h"
+
+#define HISTORY_INCOMPLETE_TEXT                                                                             \
+        "This node lacks a part of the history, which counts as blind. Run \"quctl doctor\" to find a "     \
+        "complete node."
 
 char *text_seconds(uint64_t seconds);   /* exact: "0s", "2m5s", "3d4h" */
 char *text_percent(const char *figure); /* "99.950%", or "-" if it is empty */
@@ -14,6 +19,9 @@ char *text_figures(const ReportRow *row);
 char *text_response_times(const GPtrArray *times);
 /* "2026-11-03 04:00:05" for the format "%F %T" */
 char *text_in_zone(usec_t realtime_usec, GTimeZone *zone, const char *format);
+
+/* Why a method of the history failed, as a sentence. */
+char *history_error_text(const ClientError *error);
 
 /* The end of an incident: "ongoing", or a time, with its date unless that is the date of the start. */
 char *incident_end_text(const IncidentRow *row, GTimeZone *zone);

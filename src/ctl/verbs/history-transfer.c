@@ -13,6 +13,7 @@
 #include "ctl/history-filter.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
+#include "display/history-text.h"
 
 static void close_filep(FILE **file) {
         if (*file && *file != stdin)

@@ -12,6 +12,7 @@
 #include "ctl/pager.h"
 #include "ctl/show.h"
 #include "ctl/verbs.h"
+#include "display/cells.h"
 
 typedef struct Report {
         NodeInfo *node;
@@ -72,27 +73,11 @@ static void add_node_problems(GString *problems, const GPtrArray *peers) {
         add_problem(problems, n_not_counted, "node", "not counted");
 }
 
-static bool has_sender(const AlertInfo *alert, const GPtrArray *peers) {
-        for (unsigned i = 0; i < peers->len; i++) {
-                const PeerInfo *peer = g_ptr_array_index(peers, i);
-                const char *id = peer->peer.node_id;
-
-                if (peer->live && peer_is_among(&peer->peer, alert->alert.senders) &&
-                                !(alert->lacking &&
-                                                g_strv_contains((const char *const *) alert->lacking, id)))
-                        return true;
-        }
-        return false;
-}
-
 static void add_alert_problems(GString *problems, const GPtrArray *alerts, const GPtrArray *peers) {
         unsigned n = 0;
 
-        for (unsigned i = 0; i < alerts->len; i++) {
-                const AlertInfo *alert = g_ptr_array_index(alerts, i);
-
-                n += (alert->failing_since > 0 || !has_sender(alert, peers)) && !alert->alert.disabled;
-        }
+        FOREACH (const AlertInfo, alert, alerts)
+                n += alert_is_failing(alert, peers);
         add_problem(problems, n, "alert", "failing");
 }
 
