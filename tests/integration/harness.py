@@ -65,6 +65,15 @@ def wait_for(what, condition, seconds=20.0, every=0.05):
         time.sleep(max(every, min((time.monotonic() - begin) / 4, 10 * every, 0.5)))
 
 
+# Not a bound on speed: it only ends a test that hangs, with a message.
+HANG_SECONDS = 180
+
+
+def wait_until(what, condition, every=0.05):
+    """Like wait_for(), for a condition that has no deadline to meet."""
+    return wait_for(what, condition, HANG_SECONDS, every)
+
+
 # Each port is offered once, because its user may bind it much later.
 PORTS = iter(random.sample(range(16384, 32768), 16384))
 
