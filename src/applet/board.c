@@ -7,6 +7,7 @@
 #include "base/cleanup.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "display/cells.h"
 #include "model/node-check.h"
 
 struct Board {
@@ -24,6 +25,7 @@ static void summary_done(Summary *summary) {
         g_free(summary->cluster);
         g_free(summary->peers);
         g_free(summary->hint);
+        g_free(summary->alerts);
 }
 
 Board *board_new(const BoardObserver *observer, void *userdata) {
@@ -33,7 +35,7 @@ Board *board_new(const BoardObserver *observer, void *userdata) {
         board->userdata = userdata;
         board->rows = g_list_store_new(APPLET_TYPE_ROW);
         board->by_id = g_hash_table_new(g_str_hash, g_str_equal);
-        board->summary = (Summary){ g_strdup("not connected"), g_strdup(""), g_strdup("") };
+        board->summary = (Summary){ g_strdup("not connected"), g_strdup(""), g_strdup(""), g_strdup("") };
         return board;
 }
 
@@ -184,8 +186,11 @@ static char *peers_text(const GPtrArray *peers) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-void board_set_cluster(Board *board, const NodeInfo *node, const GPtrArray *peers) {
+void board_set_cluster(Board *board, const NodeInfo *node, const GPtrArray *peers, const GPtrArray *alerts) {
+        g_autofree char *failing = failing_alerts_text(alerts, peers);
+
         summary_done(&board->summary);
-        board->summary = (Summary){ cluster_text(node, peers), peers_text(peers), shown_text(node->hint) };
+        board->summary = (Summary){ cluster_text(node, peers), peers_text(peers), shown_text(node->hint),
+                shown_text(failing) };
         board->observer->summarized(board->userdata);
 }

@@ -14,6 +14,7 @@ typedef struct Summary {
         char *cluster; /* master, quorum and term */
         char *peers;
         char *hint;
+        char *alerts; /* those that are failing */
 } Summary;
 
 typedef struct BoardObserver {
@@ -40,4 +41,5 @@ const Summary *board_summary(const Board *board);
 void board_set_checks(Board *board, const GPtrArray *checks, bool after_gap);
 /* Call this for each transition. Returns true if maintenance holds its notification back. */
 bool board_holds_back(Board *board, const char *id, RowState to);
-void board_set_cluster(Board *board, const NodeInfo *node, const GPtrArray *peers); /* of PeerInfo */
+/* peers: of PeerInfo; alerts: of AlertInfo */
+void board_set_cluster(Board *board, const NodeInfo *node, const GPtrArray *peers, const GPtrArray *alerts);

@@ -51,7 +51,7 @@ static void update_board(Feed *feed, const Client *client) {
 
         feed->changed = false;
         if (node)
-                board_set_cluster(feed->board, node, client_peers(client));
+                board_set_cluster(feed->board, node, client_peers(client), client_alerts(client));
         /* While there is a problem, only signals change the checks, and signals are not missed changes. */
         board_set_checks(feed->board, client_checks(client), feed->after_gap && !problem);
         feed->after_gap = problem != NULL;

@@ -15,7 +15,7 @@ struct Window {
 
         GtkWidget *window;
         GtkWidget *banner, *problem;
-        GtkWidget *summary, *peers, *hint;
+        GtkWidget *summary, *peers, *hint, *alerts;
         GtkWidget *search_bar, *search_entry;
         GtkWidget *stack, *empty;
         GtkWidget *view, *detail_bar, *detail;
@@ -52,6 +52,8 @@ static void show_summary(Window *window) {
         gtk_widget_set_visible(window->hint, *summary->hint != '\0');
         gtk_label_set_text(GTK_LABEL(window->peers), summary->peers);
         gtk_widget_set_visible(window->peers, *summary->peers != '\0');
+        gtk_label_set_text(GTK_LABEL(window->alerts), summary->alerts);
+        gtk_widget_set_visible(window->alerts, *summary->alerts != '\0');
 }
 
 static void show_emptiness(Window *window) {
@@ -316,10 +318,12 @@ static GtkWidget *build_content(Window *window) {
         window->summary = label("quptime-summary");
         window->peers = label("dim-label");
         window->hint = label("dim-label");
-        for (unsigned i = 0; i < 7; i++)
-                gtk_box_append(GTK_BOX(box), (GtkWidget *[]){ window->search_bar, window->banner,
-                                                             window->summary, window->peers, window->hint,
-                                                             window->stack, window->detail_bar }[i]);
+        window->alerts = label("quptime-down");
+        for (unsigned i = 0; i < 8; i++)
+                gtk_box_append(GTK_BOX(box),
+                                (GtkWidget *[]){ window->search_bar, window->banner, window->summary,
+                                                window->peers, window->hint, window->alerts, window->stack,
+                                                window->detail_bar }[i]);
         return box;
 }
 
@@ -403,15 +407,27 @@ void window_present(Window *window) {
         gtk_window_present(GTK_WINDOW(window->window));
 }
 
+static unsigned count_labels(GtkWidget *widget) {
+        unsigned n = GTK_IS_LABEL(widget);
+
+        for (GtkWidget *child = gtk_widget_get_first_child(widget); child;
+                        child = gtk_widget_get_next_sibling(child))
+                n += count_labels(child);
+        return n;
+}
+
 char *window_describe(Window *window) {
         GListModel *rows = G_LIST_MODEL(window->selection);
         unsigned n = g_list_model_get_n_items(rows);
         GString *text = g_string_new(NULL);
 
-        g_string_append_printf(text, "problem\t%s\nsummary\t%s\npeers\t%s\ndetail\t%s\nrows\t%u\n",
+        g_string_append_printf(text, "cells\t%u\n", count_labels(window->view));
+        g_string_append_printf(text,
+                        "problem\t%s\nsummary\t%s\npeers\t%s\nalerts\t%s\ndetail\t%s\nrows\t%u\n",
                         gtk_label_get_text(GTK_LABEL(window->problem)),
                         gtk_label_get_text(GTK_LABEL(window->summary)),
                         gtk_label_get_text(GTK_LABEL(window->peers)),
+                        gtk_label_get_text(GTK_LABEL(window->alerts)),
                         gtk_label_get_text(GTK_LABEL(window->detail)), n);
         for (unsigned i = 0; i < MIN(n, DESCRIBED_ROWS); i++) {
                 g_autoptr(Row) row = g_list_model_get_item(rows, i);

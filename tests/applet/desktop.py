@@ -15,7 +15,7 @@ import zlib
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "integration"))
 
 import harness  # noqa: E402
-from harness import Failure, die_with_parent, wait_for  # noqa: E402
+from harness import Failure, die_with_parent, wait_until  # noqa: E402
 
 APPLET = harness.BUILD / "src" / "applet" / "quptime-applet"
 ID = "org.quptime.Applet1"
@@ -95,7 +95,7 @@ class Desktop:
             self.spawn(["dbus-monitor", "--address", self.session.address,
                         "interface='org.freedesktop.Notifications',member='Notify'"], stdout=out, env=self.env)
         # it says that it listens by a signal that it is sent
-        wait_for("the monitor listens", lambda: self.notices.stat().st_size > 0)
+        wait_until("the monitor listens", lambda: self.notices.stat().st_size > 0)
         return self
 
     def __exit__(self, kind, value, traceback):
@@ -123,7 +123,7 @@ class Desktop:
             self.applet = subprocess.Popen([str(APPLET), f"--dump={self.dump}", *map(str, options)], env=self.env,
                                            stdin=subprocess.DEVNULL, stdout=log, stderr=log, preexec_fn=die_with_parent)
         if wait:
-            wait_for("a window", self.window, 60)
+            wait_until("a window", self.window)
         return self
 
     def end(self):
@@ -134,10 +134,10 @@ class Desktop:
     def run(self, *options):
         """Another one, to its end."""
         return subprocess.run([str(APPLET), *map(str, options)], env=self.env, capture_output=True, text=True,
-                              timeout=60 * harness.PATIENCE)
+                              timeout=harness.HANG_SECONDS)
 
     def wait_for_name(self):
-        subprocess.run(["gdbus", "wait", "--session", "--timeout", str(int(60 * harness.PATIENCE)), ID], env=self.env,
+        subprocess.run(["gdbus", "wait", "--session", "--timeout", str(harness.HANG_SECONDS), ID], env=self.env,
                        check=True)
 
     def said(self):
@@ -186,8 +186,8 @@ class Desktop:
 
     def keys(self, *keys):
         """Without a window manager nobody gives the focus: we do."""
-        subprocess.run(["xdotool", "windowfocus", "--sync", self.window()], env=self.env, check=True, timeout=30)
-        subprocess.run(["xdotool", "key", "--delay", "30", *keys], env=self.env, check=True, timeout=30)
+        subprocess.run(["xdotool", "windowfocus", "--sync", self.window()], env=self.env, check=True, timeout=harness.HANG_SECONDS)
+        subprocess.run(["xdotool", "key", "--delay", "30", *keys], env=self.env, check=True, timeout=harness.HANG_SECONDS)
 
     def told(self):
         """What was notified of: [(title, body, urgency)]."""

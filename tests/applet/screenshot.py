@@ -9,7 +9,7 @@ import sys
 import tempfile
 
 import desktop
-from desktop import Desktop, wait_for
+from desktop import Desktop, wait_until
 from harness import Cluster, HttpTarget, TcpTarget, free_port
 
 FAST = ("--interval", "1s", "--timeout", "500ms")
@@ -34,13 +34,13 @@ def main():
         for name in ("homepage", "shop", "mail", "database"):
             cluster.all_see(name, "up", nodes=[first])
         d.start(f"--address={first.socket}")
-        wait_for("two are down", lambda: d.names("down") == ["backup", "status page"], 40)
+        wait_until("two are down", lambda: d.names("down") == ["backup", "status page"])
         cluster.nodes[2].stop()  # one node of three may be silent
-        wait_for("it is silent", lambda: "(dead)" in d.line("peers"), 60)
-        wait_for("the others do", lambda: {row[5] for row in d.rows() if row[0] == "up"} == {"2/3"}, 60)
-        wait_for("no problem", lambda: d.line("problem") == "")
-        wait_for("one is chosen", lambda: d.keys("Down") or d.line("detail"))
-        wait_for("the first is chosen", lambda: d.keys("Home") or d.line("detail").startswith("backup"))
+        wait_until("it is silent", lambda: "(dead)" in d.line("peers"))
+        wait_until("the others do", lambda: {row[5] for row in d.rows() if row[0] == "up"} == {"2/3"})
+        wait_until("no problem", lambda: d.line("problem") == "")
+        wait_until("one is chosen", lambda: d.keys("Down") or d.line("detail"))
+        wait_until("the first is chosen", lambda: d.keys("Home") or d.line("detail").startswith("backup"))
         d.screenshot(sys.argv[1], cut=d.geometry())
         print(d.shown())
 

@@ -217,13 +217,13 @@ static void test_summary(void) {
 
         world_up(&w);
         summary = board_summary(w.board);
-        board_set_cluster(w.board, &node, peers);
+        board_set_cluster(w.board, &node, peers, /* alerts= */ NULL);
         g_assert_nonnull(strstr(summary->cluster, "quctl init"));
 
         node.initialized = true;
         g_ptr_array_add(peers, &m);
         g_ptr_array_add(peers, &n);
-        board_set_cluster(w.board, &node, peers);
+        board_set_cluster(w.board, &node, peers, /* alerts= */ NULL);
         g_assert_cmpuint(w.summarized, ==, 2);
         g_assert_cmpstr(summary->cluster, ==, "master alpha · quorum yes (2 of 2 live, need 2) · term 7");
         g_assert_cmpstr(summary->peers, ==, "● alpha    ○ n (dead)");
@@ -231,8 +231,37 @@ static void test_summary(void) {
 
         node.quorum = false;
         node.master = NULL;
-        board_set_cluster(w.board, &node, peers);
+        board_set_cluster(w.board, &node, peers, /* alerts= */ NULL);
         g_assert_cmpstr(summary->cluster, ==, "master none · quorum NO (2 of 2 live, need 2) · term 7");
+}
+
+static void assert_failing(World *w, const GPtrArray *alerts, const char *expected) {
+        PeerInfo peer = { .peer.node_id = (char *) "n", .live = true };
+        g_autoptr(GPtrArray) peers = g_ptr_array_new();
+
+        g_ptr_array_add(peers, &peer);
+        board_set_cluster(w->board, &(NodeInfo){ .initialized = true }, peers, alerts);
+        g_assert_cmpstr(board_summary(w->board)->alerts, ==, expected);
+}
+
+static void test_failing_alerts(void) {
+        AlertInfo chat = { .alert.name = (char *) "chat" }, mail = { .alert.name = (char *) "mail" };
+        char *lacking[] = { (char *) "n", NULL };
+        g_autoptr(GPtrArray) alerts = g_ptr_array_new();
+        _world_ w;
+
+        world_up(&w);
+        g_ptr_array_add(alerts, &chat);
+        g_ptr_array_add(alerts, &mail);
+        assert_failing(&w, alerts, "");
+        chat.failing_since = 1;
+        assert_failing(&w, alerts, "Alert chat is failing");
+        chat.answer = (char *) "status\n404";
+        assert_failing(&w, alerts, "Alert chat is failing: status 404");
+        mail.lacking = lacking;
+        assert_failing(&w, alerts, "2 alerts are failing: chat, mail");
+        chat.alert.disabled = true;
+        assert_failing(&w, alerts, "Alert mail is failing: no live node can send it");
 }
 
 static void test_order(void) {
@@ -309,6 +338,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/board/garbage", test_garbage);
         g_test_add_func("/board/limit", test_limit);
         g_test_add_func("/board/summary", test_summary);
+        g_test_add_func("/board/failing-alerts", test_failing_alerts);
         g_test_add_func("/board/order", test_order);
         g_test_add_func("/board/search", test_search);
         g_test_add_func("/board/texts", test_texts);
