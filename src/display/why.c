@@ -422,6 +422,8 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         assert(style);
 
         add_head(&page);
+        if (style->add_more)
+                style->add_more(page.lines, style->width, style->userdata);
         add_rule(&page);
         add_votes(&page);
         add_rounds(&page);

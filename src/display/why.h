@@ -11,6 +11,9 @@ typedef struct WhyStyle {
         unsigned width;  /* last columns are shortened to fit; 0: unlimited */
         bool is_whole;   /* do not shorten columns, because the caller wraps lines */
         bool no_headers; /* of tables */
+        /* Appends more lines below the head; may be NULL. */
+        void (*add_more)(GPtrArray *lines, unsigned width, void *userdata);
+        void *userdata;
 } WhyStyle;
 
 /* of Line; the caller's */

@@ -297,7 +297,7 @@ static void toggle_maintenance(ActionContext *context, Tab tab, const void *row)
 /* ---- the table ---- */
 
 const Action actions[] = {
-        { '\r', ON_CHECKS, true, "why", NULL, "Explain the state of a check", why_open },
+        { '\r', ON_CHECKS, true, "details", "info", "Show the details of a check", why_open },
         { 'a', ON_PEERS | ON_CHECKS | ON_ALERTS, false, "add", NULL, "Add a node, check or alert", add_row },
         { 'e', ON_PEERS | ON_CHECKS | ON_ALERTS, true, "edit", NULL, "Edit the selected row", edit_row },
         { 'd', ON_PEERS | ON_CHECKS | ON_ALERTS, true, "remove", "del",

@@ -17,6 +17,7 @@ typedef struct ActionContext {
         /* Call this if a dialog changes without a key press. */
         void (*redraw)(void *userdata);
         void *userdata;
+        bool ascii; /* the terminal has no block characters */
 } ActionContext;
 
 typedef struct Action {

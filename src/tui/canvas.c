@@ -226,6 +226,30 @@ unsigned canvas_printf(Canvas *canvas, int y, int x, unsigned width, Style style
         return canvas_text(canvas, y, x, width, style, text);
 }
 
+static Style style_of(Color color) {
+        static const Style styles[] = {
+                [COLOR_NONE] = STYLE_PLAIN,
+                [COLOR_GOOD] = STYLE_GOOD,
+                [COLOR_BAD] = STYLE_BAD,
+                [COLOR_DIM] = STYLE_DIM,
+                [COLOR_HEADER] = STYLE_HEADER,
+                [COLOR_NOTICE] = STYLE_NOTICE,
+        };
+
+        return (size_t) color < G_N_ELEMENTS(styles) ? styles[color] : STYLE_PLAIN;
+}
+
+void canvas_line(Canvas *canvas, int y, int x, unsigned width, const Line *line) {
+        for (unsigned i = 0; i < line->spans->len && width > 0; i++) {
+                const Span *span = &g_array_index(line->spans, Span, i);
+                const unsigned used = MIN(canvas_text_width(span->text), width);
+
+                (void) canvas_text(canvas, y, x, used, style_of(span->color), span->text);
+                x += (int) used;
+                width -= used;
+        }
+}
+
 void canvas_box(Canvas *canvas, const char *title) {
         const int right = (int) canvas->width - 1, bottom = (int) canvas->height - 1;
 

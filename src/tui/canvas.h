@@ -9,6 +9,7 @@
 #include <glib.h>
 
 #include "base/cleanup.h"
+#include "display/styled-text.h"
 
 /* The meaning of a text; the screen chooses its appearance. STYLE_SELECTED can be added to any style. */
 typedef enum Style {
@@ -65,6 +66,8 @@ void canvas_clear(Canvas *canvas);
 unsigned canvas_text(Canvas *canvas, int y, int x, unsigned width, Style style, const char *utf8);
 unsigned canvas_printf(Canvas *canvas, int y, int x, unsigned width, Style style, const char *format, ...)
                 G_GNUC_PRINTF(6, 7);
+/* Draws the spans in their colors, in at most width columns and without padding. */
+void canvas_line(Canvas *canvas, int y, int x, unsigned width, const Line *line);
 /* fills with blanks */
 void canvas_fill(Canvas *canvas, int y, int x, unsigned width, unsigned height, Style style);
 /* a frame along the edge, blanks inside, and a title in its upper line (NULL: none) */

@@ -4,11 +4,11 @@
 #include <assert.h>
 #include <string.h>
 
+#include "client/hold-text.h"
 #include "display/cells.h"
+#include "display/history-text.h"
 #include "display/text.h"
 #include "model/node-check.h"
-
-#define ID_LEAST (SHORT_ID_CHARS + 1) /* with "…" */
 
 static int compare_text(const char *a, const char *b) {
         return g_strcmp0(a ?: "", b ?: "");
@@ -111,14 +111,30 @@ static const ListModel peer_model = {
 
 /* ---- checks ---- */
 
-enum { CHECK_ID, CHECK_NAME, CHECK_STATE, CHECK_VOTES, CHECK_ALERTS, CHECK_DETAIL, N_CHECK_COLUMNS };
+enum {
+        CHECK_NAME,
+        CHECK_STATE,
+        CHECK_SINCE,
+        CHECK_RESPONSE,
+        CHECK_BAR,
+        CHECK_VOTES,
+        CHECK_ALERTS,
+        CHECK_TYPE,
+        CHECK_TARGET,
+        CHECK_DETAIL,
+        N_CHECK_COLUMNS
+};
 
 static const ListColumn check_columns[N_CHECK_COLUMNS] = {
-        [CHECK_ID] = { "ID", ID_LEAST, 1, .spared = true },
-        [CHECK_NAME] = { "NAME", 12, 2 },
+        [CHECK_NAME] = { "NAME", 16, 2 },
         [CHECK_STATE] = { "STATE", 10, 4 },
-        [CHECK_VOTES] = { "OK/TOTAL", 8, 0 },
-        [CHECK_ALERTS] = { "ALERTS", 8, 3 },
+        [CHECK_SINCE] = { "SINCE", 0, 0 },
+        [CHECK_RESPONSE] = { "RESP", 0, 0 },
+        [CHECK_BAR] = { "24 HOURS", BAR_HOURS / 3, 1, .most = BAR_HOURS, .is_chart = true },
+        [CHECK_VOTES] = { "OK/TOTAL", 0, 0, .optional = true },
+        [CHECK_ALERTS] = { "ALERTS", 8, 3, .most = 24, .optional = true },
+        [CHECK_TYPE] = { "TYPE", 0, 0, .optional = true },
+        [CHECK_TARGET] = { "TARGET", 12, 3, .most = 40, .optional = true },
         [CHECK_DETAIL] = { "DETAIL", 0, 0 },
 };
 
@@ -132,26 +148,74 @@ static const char *check_id(const void *row) {
         return ((const Check *) row)->id;
 }
 
+/* The one remark that is short enough to stay beside the state. The detail has all of them in full. */
+static const char *state_remark(const CheckInfo *check) {
+        if (check->stale_since > 0)
+                return " (stale)";
+        FOREACH (const HoldInfo, hold, check->holds) {
+                if (hold->kind == HOLD_MAINTENANCE)
+                        return " (maint)";
+                if (hold->kind == HOLD_ACKNOWLEDGED)
+                        return " (ack)";
+        }
+        return "";
+}
+
+static char *state_cell(const CheckInfo *check) {
+        if (check->check.disabled)
+                return g_strdup("○ disabled");
+        return g_strdup_printf("%s %s%s",
+                        check_is(check, CHECK_UP) || check_is(check, CHECK_DOWN) ? "●" : "○",
+                        check_state_to_string(check->state), state_remark(check));
+}
+
+/* 0: none. The state of a disabled check is out of date. */
+static usec_t since_of(const CheckInfo *check) {
+        return check->check.disabled ? 0 : check->since;
+}
+
+static void append_part(GString *text, char *part_consumed) {
+        g_autofree char *part = part_consumed;
+
+        g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", part);
+}
+
+static char *detail_cell(const CheckInfo *check, usec_t now_realtime) {
+        const GPtrArray *holds = check->check.disabled ? NULL : check->holds;
+        g_autofree char *age = text_age(usec_sub(now_realtime, check->stale_since));
+        GString *text = g_string_new(NULL);
+
+        append_part(text, check_detail_text(check, now_realtime));
+        if (check->stale_since > 0)
+                append_part(text, g_strconcat("too few votes for ", age, NULL));
+        FOREACH (const HoldInfo, hold, holds)
+                append_part(text, hold_text(hold, now_realtime));
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
 static char *check_cell(const void *row, size_t column, usec_t now_realtime, Style *ret_style) {
         const CheckInfo *check = row;
-        g_autofree char *state = NULL;
 
         switch (column) {
-        case CHECK_ID:
-                return g_strdup(check->check.id);
         case CHECK_NAME:
                 return g_strdup(check->check.name);
         case CHECK_STATE:
                 *ret_style = state_style(check);
-                state = check_state_text(check, now_realtime);
-                return g_strdup_printf("%s %s",
-                                check_is(check, CHECK_UP) || check_is(check, CHECK_DOWN) ? "●" : "○", state);
+                return state_cell(check);
+        case CHECK_SINCE:
+                return since_of(check) > 0 ? text_age(usec_sub(now_realtime, check->since)) : g_strdup("-");
+        case CHECK_RESPONSE:
+                return check->response_time > 0 ? text_response_time(check->response_time) : g_strdup("-");
         case CHECK_VOTES:
                 return check_votes_text(check);
         case CHECK_ALERTS:
                 return check_alerts_text(check->alerts);
+        case CHECK_TYPE:
+                return g_strdup(check_type_name(&check->check));
+        case CHECK_TARGET:
+                return g_strdup(check->check.target);
         default:
-                return check_detail_text(check, now_realtime);
+                return detail_cell(check, now_realtime);
         }
 }
 
@@ -177,20 +241,26 @@ static int check_compare(const void *a, const void *b, size_t column) {
         int order;
 
         switch (column) {
-        case CHECK_ID:
-                return compare_text(x->check.id, y->check.id);
         case CHECK_NAME:
                 return compare_names(x->check.name, y->check.name);
         case CHECK_STATE:
                 order = compare_numbers(severity(x), severity(y));
                 /* most recent change first */
                 return order ?: compare_numbers(y->since, x->since);
+        case CHECK_SINCE:
+                return compare_numbers(since_of(y), since_of(x));
+        case CHECK_RESPONSE:
+                return compare_numbers(x->response_time, y->response_time);
         case CHECK_VOTES:
                 /* compares ok/total without dividing */
                 order = compare_numbers(x->ok * MAX(y->total, 1), y->ok * MAX(x->total, 1));
                 return order ?: compare_numbers(x->total, y->total);
         case CHECK_ALERTS:
                 return compare_names(first_alert(x), first_alert(y));
+        case CHECK_TYPE:
+                return compare_text(check_type_name(&x->check), check_type_name(&y->check));
+        case CHECK_TARGET:
+                return compare_text(x->check.target, y->check.target);
         default:
                 return compare_text(x->detail, y->detail)
                                        ?: compare_numbers(x->certificate_expires, y->certificate_expires);
@@ -221,6 +291,10 @@ static bool check_is_hidden(const void *row) {
         return node_check_is_hidden(row);
 }
 
+static bool check_is_urgent(const void *row) {
+        return check_is(row, CHECK_DOWN);
+}
+
 static const ListModel check_model = {
         .columns = check_columns,
         .n_columns = N_CHECK_COLUMNS,
@@ -229,6 +303,7 @@ static const ListModel check_model = {
         .compare = check_compare,
         .texts = check_texts,
         .is_hidden = check_is_hidden,
+        .is_urgent = check_is_urgent,
 };
 
 /* ---- alerts ---- */
@@ -246,7 +321,7 @@ enum {
 };
 
 static const ListColumn alert_columns[N_ALERT_COLUMNS] = {
-        [ALERT_ID] = { "ID", ID_LEAST, 1, .spared = true },
+        [ALERT_ID] = { "ID", 9, 1, .optional = true },
         [ALERT_NAME] = { "NAME", 12, 2 },
         [ALERT_TYPE] = { "TYPE", 7, 3 },
         [ALERT_DEFAULT] = { "DEFAULT", 7, 3 },
@@ -270,12 +345,15 @@ static const char *alert_id(const void *row) {
         return ((const Alert *) row)->id;
 }
 
-static char *endpoint_cell(const AlertInfo *alert, Style *ret_style) {
+static char *endpoint_cell(const AlertInfo *alert, usec_t now_realtime, Style *ret_style) {
         const unsigned lacking = alert->lacking ? g_strv_length(alert->lacking) : 0;
+        g_autofree char *age = text_age(usec_sub(now_realtime, alert->failing_since));
 
-        if (lacking == 0)
+        if (lacking == 0 && alert->failing_since == 0)
                 return g_strdup(alert->endpoint);
         *ret_style = STYLE_BAD;
+        if (lacking == 0)
+                return g_strdup_printf("failing for %s: %s", age, alert->endpoint);
         return g_strdup_printf("credential missing on %u node%s: %s", lacking, lacking == 1 ? "" : "s",
                         alert->endpoint);
 }
@@ -301,7 +379,7 @@ static char *alert_cell(const void *row, size_t column, usec_t now_realtime, Sty
                 *ret_style = alert->pending > 0 ? STYLE_NOTICE : STYLE_PLAIN;
                 return g_strdup_printf("%" G_GUINT64_FORMAT, alert->pending);
         default:
-                return endpoint_cell(alert, ret_style);
+                return endpoint_cell(alert, now_realtime, ret_style);
         }
 }
 

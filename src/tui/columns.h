@@ -7,6 +7,6 @@
 
 typedef enum Tab { TAB_PEERS, TAB_CHECKS, TAB_ALERTS, _TAB_MAX } Tab;
 
-#define SHORT_ID_CHARS 8 /* of a shortened node ID */
+#define BAR_HOURS 24 /* in the row of a check */
 
 extern const ListModel *const tab_models[_TAB_MAX]; /* of PeerInfo, CheckInfo, AlertInfo */

@@ -19,6 +19,7 @@
 #include "tui/actions.h"
 #include "tui/help.h"
 #include "tui/layout.h"
+#include "tui/recent-hours.h"
 #include "tui/screen.h"
 #include "tui/view.h"
 
@@ -34,6 +35,7 @@ typedef struct Dashboard {
         Client *client;
         Dialogs *dialogs;
         ActionContext action_context;
+        RecentHours *recent_hours;
         Layout layout;
         sd_event_source *input;
         sd_event_source *draw_timer;
@@ -71,6 +73,7 @@ static void update_layout(Dashboard *dashboard) {
 
         layout->node = client_node(dashboard->client);
         layout->problem = client_problem(dashboard->client);
+        layout->history_problem = recent_hours_problem(dashboard->recent_hours);
         layout->read_at = client_read_at(dashboard->client);
         if (dashboard->seen[tab] == dashboard->generation)
                 return;
@@ -78,6 +81,16 @@ static void update_layout(Dashboard *dashboard) {
         layout_count(layout, client_peers(dashboard->client), client_checks(dashboard->client),
                         client_alerts(dashboard->client));
         list_set_rows(layout->lists[tab], rows_of(dashboard, tab), layout->now_realtime);
+}
+
+static void want_bars(Dashboard *dashboard) {
+        const Layout *layout = &dashboard->layout;
+        g_autoptr(GPtrArray) checks = NULL;
+
+        if (layout->tab != TAB_CHECKS || layout->problem)
+                return;
+        checks = list_visible(layout->lists[TAB_CHECKS]);
+        recent_hours_want(dashboard->recent_hours, checks, layout->now_realtime);
 }
 
 static void draw(Dashboard *dashboard) {
@@ -91,6 +104,7 @@ static void draw(Dashboard *dashboard) {
         layout_draw(layout, canvas, dashboard->dialogs);
         screen_show(dashboard->screen);
         dashboard->drawn_usec = now_usec();
+        want_bars(dashboard);
 }
 
 static int on_draw(sd_event_source *source, uint64_t usec, void *userdata) {
@@ -234,6 +248,7 @@ static void on_character(Dashboard *dashboard, gunichar c) {
                 break;
         case 'r':
                 client_refresh(dashboard->client);
+                recent_hours_expire(dashboard->recent_hours);
                 break;
         case 's':
                 list_sort_next(list);
@@ -380,6 +395,7 @@ static Dashboard *dashboard_free(Dashboard *dashboard) {
         if (!dashboard)
                 return NULL;
         dashboard->dialogs = dialogs_free(dashboard->dialogs); /* first: dialogs call client_forget() */
+        (void) recent_hours_free(dashboard->recent_hours);
         (void) client_free(dashboard->client);
         (void) screen_free(dashboard->screen);
         layout_done(&dashboard->layout);
@@ -458,7 +474,10 @@ static int begin(Dashboard *dashboard, char **reterr_text) {
                 .report = on_report,
                 .redraw = on_redraw,
                 .userdata = dashboard,
+                .ascii = !output_is_utf8(),
         };
+        dashboard->recent_hours = recent_hours_new(&dashboard->action_context);
+        list_set_chart(dashboard->layout.lists[TAB_CHECKS], recent_hours_chart, dashboard->recent_hours);
         client_follow(dashboard->client, &observer, dashboard);
         return 0;
 }

@@ -31,6 +31,7 @@ void layout_done(Layout *layout) {
 
         for (size_t i = 0; i < _TAB_MAX; i++)
                 layout->lists[i] = list_free(layout->lists[i]);
+        g_clear_pointer(&layout->failing_alerts, g_free);
         g_clear_pointer(&layout->event, g_free);
         g_clear_pointer(&layout->status, g_free);
         if (layout->typing)
@@ -46,7 +47,7 @@ void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *check
         layout->totals[TAB_PEERS] = peers->len;
         layout->totals[TAB_CHECKS] = checks->len;
         layout->totals[TAB_ALERTS] = alerts->len;
-        layout->n_dead = layout->n_down = layout->n_unknown = layout->n_pending = 0;
+        layout->n_dead = layout->n_down = layout->n_unknown = layout->n_pending = layout->n_failing = 0;
         for (unsigned i = 0; i < peers->len; i++)
                 layout->n_dead += !((const PeerInfo *) g_ptr_array_index(peers, i))->live;
         for (unsigned i = 0; i < checks->len; i++) {
@@ -56,8 +57,12 @@ void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *check
                 layout->n_down += check_is(check, CHECK_DOWN);
                 layout->n_unknown += check_is(check, CHECK_UNKNOWN);
         }
-        for (unsigned i = 0; i < alerts->len; i++)
-                layout->n_pending += ((const AlertInfo *) g_ptr_array_index(alerts, i))->pending;
+        FOREACH (const AlertInfo, alert, alerts) {
+                layout->n_pending += alert->pending;
+                layout->n_failing += alert_is_failing(alert, peers);
+        }
+        g_free(layout->failing_alerts);
+        layout->failing_alerts = failing_alerts_text(alerts, peers);
 }
 
 void layout_set_event(Layout *layout, bool is_good, const char *text, usec_t when) {
@@ -175,11 +180,11 @@ static void add_master(const NodeInfo *node, Segment *segments, size_t *n) {
         }
         add(segments, n, STYLE_BAR, 0, "master %.*s", NAME_CHARS, node->master_name);
         if (g_strcmp0(node->master, node->node_id) == 0)
-                add(segments, n, STYLE_BAR, 2, "(this node)");
+                add(segments, n, STYLE_BAR, 4, "(this node)");
         else if (has_text(node->master_via))
-                add(segments, n, STYLE_BAR, 2, "(via %.*s)", NAME_CHARS, node->master_via_name);
+                add(segments, n, STYLE_BAR, 4, "(via %.*s)", NAME_CHARS, node->master_via_name);
         else
-                add(segments, n, STYLE_BAR, 2, "(follower)");
+                add(segments, n, STYLE_BAR, 4, "(follower)");
 }
 
 static size_t make_segments(const Layout *layout, Segment *segments) {
@@ -190,15 +195,16 @@ static size_t make_segments(const Layout *layout, Segment *segments) {
         if (!node)
                 return n;
         if (has_text(node->node_id))
-                add(segments, &n, STYLE_BAR, 5, "node %.*s", NAME_CHARS, node->name);
+                add(segments, &n, STYLE_BAR, 6, "node %.*s", NAME_CHARS, node->name);
         if (!node->initialized)
                 return n;
         add_master(node, segments, &n);
-        add(segments, &n, node->quorum ? STYLE_GOOD : STYLE_BAD, 0,
-                        "%s %" G_GUINT64_FORMAT "/%" G_GUINT64_FORMAT,
-                        node->quorum ? "● quorum" : "○ NO QUORUM", node->quorum_live, node->quorum_need);
-        add(segments, &n, STYLE_BAR, 4, "term %" G_GUINT64_FORMAT, node->term);
-        add(segments, &n, STYLE_BAR, 3, "ver %" G_GUINT64_FORMAT, node->config_version);
+        add(segments, &n, node->quorum ? STYLE_GOOD : STYLE_BAD, 0, "%s",
+                        node->quorum ? "● quorum" : "○ NO QUORUM");
+        add(segments, &n, STYLE_BAR, 5, "(%" G_GUINT64_FORMAT " live, need %" G_GUINT64_FORMAT ")",
+                        node->quorum_live, node->quorum_need);
+        add(segments, &n, STYLE_BAR, 3, "term %" G_GUINT64_FORMAT, node->term);
+        add(segments, &n, STYLE_BAR, 2, "ver %" G_GUINT64_FORMAT, node->config_version);
         return n;
 }
 
@@ -242,6 +248,8 @@ static void draw_segments(const Layout *layout, Canvas *canvas, int x, unsigned 
 static char *trouble_of(const Layout *layout, Tab tab) {
         if (tab == TAB_PEERS)
                 return layout->n_dead > 0 ? g_strdup_printf("%zu dead", layout->n_dead) : NULL;
+        if (tab == TAB_ALERTS && layout->n_failing > 0)
+                return g_strdup_printf("%zu failing", layout->n_failing);
         if (tab == TAB_ALERTS)
                 return layout->n_pending > 0 ? g_strdup_printf("%zu pending", layout->n_pending) : NULL;
         if (layout->n_down > 0)
@@ -338,7 +346,9 @@ static char *problem_text(const Layout *layout, Style *ret_style) {
                 return g_strdup_printf("Last updated %s ago. %s", age, layout->problem);
         }
         *ret_style = STYLE_NOTICE;
-        return layout->node && has_text(layout->node->hint) ? g_strdup(layout->node->hint) : NULL;
+        if (layout->node && has_text(layout->node->hint))
+                return g_strdup(layout->node->hint);
+        return layout->tab == TAB_CHECKS ? g_strdup(layout->history_problem) : NULL;
 }
 
 static void draw_line(Canvas *canvas, int y, const char *left, const char *right) {
@@ -465,7 +475,10 @@ static void draw_framed(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
         problem = problem_text(layout, &style);
         if (problem)
                 draw_on_line(canvas, 2, 2, width - 4, style, problem);
-        draw_rows(layout, canvas, 3, 2, width - 4, height - 5);
+        draw_rows(layout, canvas, 3, 2, width - 4, layout->failing_alerts ? height - 6 : height - 5);
+        if (layout->failing_alerts)
+                (void) canvas_text(
+                                canvas, (int) height - 3, 2, width - 4, STYLE_BAD, layout->failing_alerts);
         draw_bottom(layout, canvas, (int) height - 2);
         draw_dialogs(canvas, dialogs, 1, height - 2);
         draw_footer(layout, canvas, (int) height - 1, dialogs);

@@ -7,6 +7,7 @@
  *   │ [1] Peers  [2] Checks …    │   tabs, and the filter
  *   ├─ problem ──────────────────┤
  *   │ rows                       │
+ *   │ failing alerts             │
  *   └─ the last event ──── 1-9/9 ┘
  *   keys, a message, or the filter being typed */
 
@@ -20,11 +21,13 @@ typedef struct Layout {
         List *lists[_TAB_MAX];
         usec_t now_realtime;
 
-        const NodeInfo *node; /* borrowed; NULL: not known yet */
-        const char *problem;  /* borrowed; NULL: none */
-        usec_t read_at;       /* when the data was read; 0: never */
+        const NodeInfo *node;        /* borrowed; NULL: not known yet */
+        const char *problem;         /* borrowed; NULL: none */
+        const char *history_problem; /* why the checks have no bars; borrowed; NULL: none */
+        usec_t read_at;              /* when the data was read; 0: never */
         size_t totals[_TAB_MAX];
-        size_t n_dead, n_down, n_unknown, n_pending;
+        size_t n_dead, n_down, n_unknown, n_pending, n_failing;
+        char *failing_alerts; /* NULL: none */
 
         char *event; /* the last one */
         bool event_is_good;

@@ -2,14 +2,16 @@
 #include "tui/list.h"
 
 #include <assert.h>
+#include <limits.h>
 #include <string.h>
 
 #define TEXTS_MAX 16
 #define GAP 2
 #define COLUMNS_MAX 16
 #define MEASURED_MAX 500
-#define LAST_WANTED 36 /* other columns shrink to give the last one this width */
-#define ARROW_WIDTH 2  /* beside the title of the column that rows are sorted by */
+#define LAST_WANTED 36   /* other columns shrink to give the last one this width */
+#define LAST_RESERVED 48 /* optional columns leave this width to the last one */
+#define ARROW_WIDTH 2    /* beside the title of the column that rows are sorted by */
 
 struct List {
         const ListModel *model;
@@ -18,6 +20,8 @@ struct List {
         GArray *shown;                 /* of unsigned: positions in rows, in the order of the screen */
         unsigned natural[COLUMNS_MAX]; /* widths without shortening */
         unsigned measured;             /* number of rows at the last measurement */
+        ListChart chart;
+        void *chart_userdata;
 
         char *filter;
         size_t sort_column; /* n_columns: unsorted */
@@ -113,6 +117,13 @@ static int compare_places(const void *a, const void *b, void *userdata) {
         return list->reverse ? -order : order;
 }
 
+static int compare_urgency(const void *a, const void *b, void *userdata) {
+        const List *list = userdata;
+
+        return list->model->is_urgent(g_ptr_array_index(list->rows, *(const unsigned *) b)) -
+               list->model->is_urgent(g_ptr_array_index(list->rows, *(const unsigned *) a));
+}
+
 static void choose_rows(List *list) {
         g_autofree char *folded = g_utf8_casefold(list->filter, -1);
         g_auto(GStrv) words = g_strsplit(folded, " ", -1);
@@ -129,6 +140,8 @@ static void choose_rows(List *list) {
                         g_array_append_val(list->shown, i);
         if (list->sort_column < list->model->n_columns)
                 g_array_sort_with_data(list->shown, compare_places, list);
+        else if (list->model->is_urgent)
+                g_array_sort_with_data(list->shown, compare_urgency, list); /* stable */
 }
 
 /* ---- the cursor ---- */
@@ -211,8 +224,11 @@ static void measure_row(List *list, const void *row, usec_t now_realtime) {
 
         for (size_t column = 0; column <= last; column++) {
                 Style style = STYLE_PLAIN;
-                g_autofree char *text = list->model->cell(row, column, now_realtime, &style);
+                g_autofree char *text = NULL;
 
+                if (list->model->columns[column].is_chart)
+                        continue;
+                text = list->model->cell(row, column, now_realtime, &style);
                 list->natural[column] = MAX(list->natural[column], canvas_text_width(text));
         }
         /* A long detail must not displace the other columns. */
@@ -253,6 +269,13 @@ void list_set_rows(List *list, GPtrArray *all, usec_t now_realtime) {
         rearrange(list);
 }
 
+void list_set_chart(List *list, ListChart chart, void *userdata) {
+        assert(list);
+
+        list->chart = chart;
+        list->chart_userdata = userdata;
+}
+
 void list_set_filter(List *list, const char *filter) {
         assert(list);
 
@@ -264,7 +287,10 @@ void list_set_filter(List *list, const char *filter) {
 void list_sort_next(List *list) {
         assert(list);
 
-        list->sort_column = (list->sort_column + 1) % (list->model->n_columns + 1);
+        do
+                list->sort_column = (list->sort_column + 1) % (list->model->n_columns + 1);
+        while (list->sort_column < list->model->n_columns &&
+                        list->model->columns[list->sort_column].is_chart);
         list->reverse = false;
         rearrange(list);
 }
@@ -279,11 +305,14 @@ void list_sort_reverse(List *list) {
 /* ---- drawing ---- */
 
 static unsigned natural_width(const List *list, size_t column) {
-        unsigned title = canvas_text_width(list->model->columns[column].title);
+        const ListColumn *spec = list->model->columns + column;
+        unsigned title = canvas_text_width(spec->title);
 
+        if (spec->is_chart)
+                return spec->most;
         if (column == list->sort_column)
                 title += ARROW_WIDTH;
-        return MAX(list->natural[column], title);
+        return MAX(MIN(list->natural[column], spec->most ?: UINT_MAX), title);
 }
 
 /* Shrinks the columns of this turn until the table fits. */
@@ -295,37 +324,49 @@ static void yield(const List *list, unsigned turn, unsigned width, unsigned *nee
                 if (yielding->yields != turn || widths[column] <= yielding->least)
                         continue;
                 give = MIN(widths[column] - yielding->least, *needed - width);
+                while (yielding->is_chart && yielding->most % (widths[column] - give) != 0)
+                        give++;
                 widths[column] -= give;
                 *needed -= give;
         }
 }
 
+/* Gives each column but the last its natural width, or 0 if it is left out. Returns the sum, with gaps. */
+static unsigned choose_columns(const List *list, unsigned width, unsigned *widths) {
+        const size_t last = list->model->n_columns - 1;
+        unsigned taken = 0;
+
+        for (size_t column = 0; column < last; column++) {
+                const bool is_needed = !list->model->columns[column].optional || column == list->sort_column;
+
+                widths[column] = is_needed ? natural_width(list, column) : 0;
+                taken += is_needed ? widths[column] + GAP : 0;
+        }
+        for (size_t column = 0; column < last; column++) {
+                const unsigned natural = natural_width(list, column);
+
+                if (widths[column] > 0 || taken + natural + GAP + LAST_RESERVED > width)
+                        continue;
+                widths[column] = natural;
+                taken += natural + GAP;
+        }
+        return taken;
+}
+
 /* The last column gets the remaining width. The other columns shrink in turns until its content fits, and in
- * the last turn only until its title fits. Returns false if the title does not fit. */
-static bool fit_columns(const List *list, unsigned width, bool spare, unsigned *widths) {
+ * the last turn only until its title fits. */
+static void fit(const List *list, unsigned width, unsigned *widths) {
         const size_t last = list->model->n_columns - 1;
         const unsigned wanted = natural_width(list, last);
         const unsigned least = MIN(wanted, canvas_text_width(list->model->columns[last].title));
-        unsigned taken = 0, needed;
+        unsigned needed = choose_columns(list, width, widths) + wanted, taken;
 
-        for (size_t column = 0; column < last; column++) {
-                widths[column] = spare && list->model->columns[column].spared ? 0
-                                                                              : natural_width(list, column);
-                taken += widths[column] > 0 ? widths[column] + GAP : 0;
-        }
-        needed = taken + wanted;
         for (unsigned turn = 1; turn < LIST_LAST_TURN; turn++)
                 yield(list, turn, width, &needed, widths);
         needed -= wanted - least;
         yield(list, LIST_LAST_TURN, width, &needed, widths);
         taken = needed - least;
         widths[last] = width > taken ? width - taken : 0;
-        return widths[last] >= least;
-}
-
-static void fit(const List *list, unsigned width, unsigned *widths) {
-        if (!fit_columns(list, width, /* spare= */ false, widths))
-                (void) fit_columns(list, width, /* spare= */ true, widths);
 }
 
 static void draw_headers(const List *list, Canvas *canvas, const unsigned *widths) {
@@ -346,6 +387,15 @@ static void draw_headers(const List *list, Canvas *canvas, const unsigned *width
         }
 }
 
+/* A chart never looks selected, because reversed block characters have another shape. */
+static void draw_chart(const List *list, Canvas *canvas, int y, int x, unsigned width, const void *row) {
+        _cleanup_(line_freep) Line *line = line_new();
+
+        if (list->chart)
+                list->chart(list->chart_userdata, row, width, line);
+        canvas_line(canvas, y, x, width, line);
+}
+
 static void draw_row(const List *list, Canvas *canvas, int y, size_t place, const unsigned *widths,
                 usec_t now_realtime) {
         const Style bit = place == list->cursor ? STYLE_SELECTED : 0;
@@ -358,8 +408,12 @@ static void draw_row(const List *list, Canvas *canvas, int y, size_t place, cons
 
                 if (widths[column] == 0)
                         continue;
-                text = list->model->cell(row_at(list, place), column, now_realtime, &style);
-                (void) canvas_text(canvas, y, x, widths[column], style | bit, text);
+                if (list->model->columns[column].is_chart)
+                        draw_chart(list, canvas, y, x, widths[column], row_at(list, place));
+                else {
+                        text = list->model->cell(row_at(list, place), column, now_realtime, &style);
+                        (void) canvas_text(canvas, y, x, widths[column], style | bit, text);
+                }
                 x += (int) widths[column] + GAP;
         }
 }
@@ -395,6 +449,14 @@ size_t list_n_rows(const List *list) {
 
 size_t list_n_shown(const List *list) {
         return list->shown->len;
+}
+
+GPtrArray *list_visible(const List *list) {
+        GPtrArray *rows = g_ptr_array_new();
+
+        for (size_t i = list->top; i < list->top + list->page && i < list->shown->len; i++)
+                g_ptr_array_add(rows, (void *) row_at(list, i));
+        return rows;
 }
 
 bool list_where(const List *list, size_t *ret_first, size_t *ret_last) {

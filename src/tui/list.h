@@ -15,7 +15,9 @@ typedef struct ListColumn {
         const char *title;
         unsigned least;  /* minimum width */
         unsigned yields; /* the turn in which it shrinks, up to LIST_LAST_TURN; 0: never */
-        bool spared;     /* hidden if the title of the last column would not fit */
+        unsigned most;   /* maximum width; 0: none */
+        bool optional;   /* shown only if there is room to spare, or if the rows are sorted by it */
+        bool is_chart;   /* drawn by the ListChart, and never sorted by; its width divides `most` */
 } ListColumn;
 
 typedef struct ListModel {
@@ -28,7 +30,11 @@ typedef struct ListModel {
         /* Stores at most max borrowed texts for the filter to search. Returns their number. */
         size_t (*texts)(const void *row, const char **ret, size_t max);
         bool (*is_hidden)(const void *row); /* may be NULL */
+        bool (*is_urgent)(const void *row); /* comes first in an unsorted list; may be NULL */
 } ListModel;
+
+/* Appends the chart of a row to the line. */
+typedef void (*ListChart)(void *userdata, const void *row, unsigned width, Line *line);
 
 typedef struct List List;
 
@@ -42,6 +48,8 @@ DEFINE_CLEANUP(List, list_free);
 
 /* Takes a reference to rows. Call this again after rows change in place. */
 void list_set_rows(List *list, GPtrArray *rows, usec_t now_realtime);
+/* Without this, a chart column is blank. userdata: borrowed */
+void list_set_chart(List *list, ListChart chart, void *userdata);
 /* Shows the rows that match every term, ignoring case. A term matches part of a text or a prefix of the ID.
  * "" and NULL match all rows. */
 void list_set_filter(List *list, const char *filter);
@@ -58,5 +66,7 @@ const void *list_selected(const List *list); /* the row, NULL: none */
 const char *list_filter(const List *list);   /* "": none */
 size_t list_n_rows(const List *list);
 size_t list_n_shown(const List *list); /* that pass the filter */
+/* The rows that list_draw() drew last. The caller frees the array, which borrows them. */
+GPtrArray *list_visible(const List *list);
 /* The first and last visible row, counted from 1. Returns false if there is none. */
 bool list_where(const List *list, size_t *ret_first, size_t *ret_last);

@@ -61,32 +61,6 @@ static GPtrArray *break_lines(const GPtrArray *made, unsigned width) {
 
 /* ---- drawing ---- */
 
-static Style style_of(Color color) {
-        static const Style styles[] = {
-                [COLOR_NONE] = STYLE_PLAIN,
-                [COLOR_GOOD] = STYLE_GOOD,
-                [COLOR_BAD] = STYLE_BAD,
-                [COLOR_DIM] = STYLE_DIM,
-                [COLOR_HEADER] = STYLE_HEADER,
-                [COLOR_NOTICE] = STYLE_NOTICE,
-        };
-
-        return (size_t) color < G_N_ELEMENTS(styles) ? styles[color] : STYLE_PLAIN;
-}
-
-static void draw_line(Canvas *canvas, int y, const Line *line) {
-        const int end = (int) canvas_width(canvas) - FRAME / 2;
-        int x = FRAME / 2;
-
-        for (unsigned i = 0; i < line->spans->len && x < end; i++) {
-                const Span *span = &g_array_index(line->spans, Span, i);
-                const unsigned width = MIN(canvas_text_width(span->text), (unsigned) (end - x));
-
-                (void) canvas_text(canvas, y, x, width, style_of(span->color), span->text);
-                x += (int) width;
-        }
-}
-
 static unsigned widest(const View *view, const GPtrArray *lines) {
         unsigned width = canvas_text_width(view->title) + 2;
 
@@ -97,7 +71,9 @@ static unsigned widest(const View *view, const GPtrArray *lines) {
 
 /* Centred, and sized to the content. */
 static Canvas *box_new(const View *view, const GPtrArray *lines, Canvas *canvas) {
-        const unsigned width = MIN(widest(view, lines) + FRAME, canvas_width(canvas));
+        const unsigned wanted = widest(view, lines) + FRAME;
+        /* A few free columns would only show a second frame. */
+        const unsigned width = wanted + FRAME <= canvas_width(canvas) ? wanted : canvas_width(canvas);
         const unsigned height = MIN(lines->len + 2, canvas_height(canvas));
 
         return canvas_new_view(canvas, (int) (canvas_height(canvas) - height) / 2,
@@ -127,7 +103,8 @@ static void draw(Dialog *dialog, Canvas *canvas) {
 
         canvas_box(box, view->title);
         for (size_t i = 0; i < view->page && view->top + i < lines->len; i++)
-                draw_line(box, (int) i + 1, g_ptr_array_index(lines, view->top + i));
+                canvas_line(box, (int) i + 1, FRAME / 2, MAX(canvas_width(box), FRAME) - FRAME,
+                                g_ptr_array_index(lines, view->top + i));
         draw_where(view, box);
 }
 

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "display/why.h"
+#include "tui/past.h"
 #include "tui/view.h"
 
 typedef struct Why {
@@ -12,6 +13,7 @@ typedef struct Why {
         Explanation *explanation; /* NULL: not answered yet */
         char *problem;            /* error of the last call, or NULL */
         bool asking;
+        PastReader *past;
 } Why;
 
 /* ---- the question ---- */
@@ -42,27 +44,42 @@ static void ask(Why *why) {
 
 /* ---- the answer ---- */
 
+static void add_past(GPtrArray *lines, unsigned width, void *userdata) {
+        const Why *why = userdata;
+
+        past_add_lines(past_reader_past(why->past), width, why->context->ascii, lines);
+}
+
 static GPtrArray *make(void *userdata, unsigned width) {
         const Why *why = userdata;
-        g_autoptr(GPtrArray) lines = NULL;
+        const WhyStyle style = {
+                .now_realtime = (usec_t) g_get_real_time(),
+                .width = width,
+                .is_whole = true,
+                .add_more = add_past,
+                .userdata = userdata,
+        };
+        GPtrArray *lines = why->explanation ? why_lines(why->explanation, &style) : lines_new();
 
-        if (why->explanation)
-                lines = why_lines(why->explanation, &(WhyStyle){ .now_realtime = (usec_t) g_get_real_time(),
-                                                                    .width = width,
-                                                                    .is_whole = true });
-        else
-                lines = lines_new();
-        if (why->problem)
-                line_add(lines_add(lines), COLOR_BAD, why->problem);
-        else if (!why->explanation)
+        if (why->problem) {
+                Line *line = line_new();
+
+                line_add(line, COLOR_BAD, why->problem);
+                g_ptr_array_insert(lines, 0, line);
+        } else if (!why->explanation)
                 line_add(lines_add(lines), COLOR_DIM, "Querying all nodes …");
-        return g_steal_pointer(&lines);
+        if (!why->explanation)
+                add_past(lines, width, userdata);
+        return lines;
 }
 
 static bool on_key(void *userdata, gunichar character) {
+        Why *why = userdata;
+
         if (character != 'r')
                 return false;
-        ask(userdata);
+        ask(why);
+        past_reader_read(why->past, (usec_t) g_get_real_time());
         return true;
 }
 
@@ -70,6 +87,7 @@ static void free_why(void *userdata) {
         Why *why = userdata;
 
         client_forget(why->context->client, why);
+        (void) past_reader_free(why->past);
         (void) explanation_free(why->explanation);
         g_free(why->problem);
         g_free(why->id);
@@ -93,7 +111,9 @@ void why_open(ActionContext *context, Tab tab, const void *row) {
         why = g_new0(Why, 1);
         why->context = context;
         why->id = g_strdup(check->id);
-        title = g_strdup_printf("why %s", check->name);
+        why->past = past_reader_new(context, check->id);
+        title = g_strdup_printf("check %s", check->name);
         dialogs_push(context->dialogs, view_new_made(title, &kind, why));
         ask(why);
+        past_reader_read(why->past, (usec_t) g_get_real_time());
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The output of `quctl why` in a dialog. */
+/* The details of a check in a dialog: the output of `quctl why`, and the history. */
 
 #include "tui/actions.h"
 

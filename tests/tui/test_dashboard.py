@@ -17,17 +17,17 @@ import termios
 import tmux
 
 import harness
-from harness import QUCTL, Cluster, Failure, TcpTarget, wait_for
+from harness import QUCTL, Cluster, Failure, TcpTarget, wait_until
 
 class Terminal(tmux.Terminal):
     """One whose steps can stand in a row."""
 
-    def wait(self, *texts, seconds=20):
-        super().wait(*texts, seconds=seconds)
+    def wait(self, *texts):
+        super().wait(*texts)
         return self
 
-    def gone(self, text, seconds=20):
-        super().gone(text, seconds)
+    def gone(self, text):
+        super().gone(text)
         return self
 
 
@@ -35,13 +35,13 @@ FAST = ("--interval", "1s", "--timeout", "1s")
 
 
 def normal(screen):
-    """The screen without empty rows and the footer, and with ids, ports and clocks as long as they were, so that
-    columns stay columns."""
-    screen = re.sub(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}", "I" * 36, screen)
-    screen = re.sub(r"[0-9a-f]{8}[0-9a-f-]*…", lambda m: "I" * len(m[0]), screen)
+    """The screen without empty rows and the footer, and with ports and clocks as long as they were, so that
+    columns stay columns. What depends on time is left out of the rows of checks."""
     screen = re.sub(r"node\d", "nodeN", screen)
     screen = re.sub(r"127\.0\.0\.1:\d{5}", "127.0.0.1:PPPPP", screen)
-    screen = re.sub(r"term \d+  ver \d+ .*", "term T  ver V", screen)
+    screen = re.sub(r"(need \d\)) .*", r"\1", screen)
+    screen = re.sub(r"(● up|● down) +\d+[sm] +(?:-|[\d.]+m?s) +[·▄█▖?]{8,24} +(\w+ \w+)?.*", r"\1 SINCE RESP BAR \2", screen)
+    screen = re.sub(r"RESP +24 HOURS +DETAIL +│", "RESP  24 HOURS  DETAIL", screen)
     screen = re.sub(r"└─ \d\d:\d\d:\d\d .*", "└─ EVENT", screen)
     screen = re.sub(r"\b\ds ago", "0s ago", screen)
     screen = re.sub(r"─{3,}", "───", screen)
@@ -54,7 +54,7 @@ def shows(terminal, expected):
         if seen != wanted:
             raise Failure("the screen is\n" + "\n".join(seen) + "\nand should be\n" + "\n".join(wanted))
         return True
-    wait_for("the expected screen", same)
+    wait_until("the expected screen", same)
 
 
 def footer(terminal):
@@ -68,13 +68,8 @@ def selected(terminal):
     return re.sub(r"\x1b\[[0-9;]*m", "", rows[0]) if len(rows) == 1 else ""
 
 
-def row_of(terminal, name):
-    return next(line for line in terminal.screen().splitlines() if f" {name} " in line)
-
-
 def on_row(terminal, text):
-    """The two spaces between columns keep a name like db apart from the hex digits of ids."""
-    wait_for(f"the cursor on {text}", lambda: f"  {text}" in selected(terminal))
+    wait_until(f"the cursor on {text}", lambda: selected(terminal).startswith(f"│ {text}"))
 
 
 @contextlib.contextmanager
@@ -97,16 +92,16 @@ def three_nodes():
 
 
 TOP = """
-┌─ node nodeN  master nodeN  (follower)  ● quorum 3/2  term T  ver V
+┌─ node nodeN  master nodeN  (follower)  ● quorum  (3 live, need 2)
 │ [1] Peers (3)  [2] Checks (4, 1 down)  [3] Alerts (2)                        │
 ├───┤
 """
 CHECKS = TOP + """\
-│ ID         NAME      STATE                       OK/TOTAL  ALERTS  DETAIL    │
-│ IIIIIIIII  homepage  ● up                        3/3       -                 │
-│ IIIIIIIII  db        ● down (no alert attached)  0/3       -       connecti… │
-│ IIIIIIIII  日本語    ● up                        3/3       -                 │
-│ IIIIIIIII  café      ● up                        3/3       -                 │
+│ NAME      STATE   SINCE  RESP  24 HOURS  DETAIL
+│ db        ● down SINCE RESP BAR connection refused
+│ homepage  ● up SINCE RESP BAR
+│ 日本語    ● up SINCE RESP BAR
+│ café      ● up SINCE RESP BAR
 └───┘
 """
 PEERS = TOP + """\
@@ -117,9 +112,9 @@ PEERS = TOP + """\
 └───┘
 """
 ALERTS = TOP + """\
-│ ID               NAME    TYPE     DEFAULT  ON   CUSTOM  PENDING  ENDPOINT    │
-│ IIIIIIIIIIIIIII  oncall  discord  yes      off  -       0        127.0.0.1:9 │
-│ IIIIIIIIIIIIIII  ops     smtp     -        on   body    0        127.0.0.1:9 │
+│ NAME    TYPE     DEFAULT  ON   CUSTOM  PENDING  ENDPOINT                     │
+│ oncall  discord  yes      off  -       0        127.0.0.1:9                  │
+│ ops     smtp     -        on   body    0        127.0.0.1:9                  │
 └───┘
 """
 
@@ -137,18 +132,18 @@ def test_screens_and_keys():
 
         # footers are made for the tab
         for key, keys in (
-            ("2", "/ find Enter why a add e edit d del t test x on/off A ack m maint ? help q quit"),
+            ("2", "/ find Enter info a add e edit d del t test x on/off A ack m maint ? help q quit"),
             ("3", "/ find s sort r read a add e edit d del t test D default x on/off ? help q quit"),
             ("1", "/ filter  s sort  r refresh  Tab next  a add  e edit  d remove  ? help  q quit"),
         ):
             terminal.keys(key)
-            wait_for(f"{keys} in the last line", lambda keys=keys: footer(terminal) == keys)
+            wait_until(f"{keys} in the last line", lambda keys=keys: footer(terminal) == keys)
 
         # the cursor
         terminal.keys("2")
         for key, name in (
-            ("Down", "db"), ("Down", "日本語"), ("Up", "db"), ("End", "caf"), ("Down", "caf"), ("Home", "homepage"),
-            ("Up", "homepage"), ("NPage", "caf"), ("PPage", "homepage"),
+            ("Down", "homepage"), ("Down", "日本語"), ("Up", "homepage"), ("End", "caf"), ("Down", "caf"), ("Home", "db"),
+            ("Up", "db"), ("NPage", "caf"), ("PPage", "db"),
         ):
             terminal.keys(key)
             on_row(terminal, name)
@@ -156,26 +151,29 @@ def test_screens_and_keys():
         # sorting: by each column in turn, and round
         order = ["homepage", "db", "日本語", "caf"]
         for key, title, expected in (
-            ("s", "ID ▲", None), ("s", "NAME ▲", ["caf", "db", "homepage", "日本語"]),
-            ("S", "NAME ▼", ["日本語", "homepage", "db", "caf"]), ("s", "STATE ▲", None), ("S", "STATE ▼", None),
-            ("s", "OK/TOTAL ▲", None), ("s", "ALERTS ▲", order), ("s", "DETAIL ▲", None), ("s", "ALERTS  DETAIL", order),
+            ("s", "NAME ▲", ["caf", "db", "homepage", "日本語"]), ("S", "NAME ▼", ["日本語", "homepage", "db", "caf"]),
+            ("s", "STATE ▲", None), ("S", "STATE ▼", None), ("s", "SINCE ▲", None), ("s", "RESP ▲", None),
+            ("s", "OK/TOTAL ▲", None), ("s", "ALERTS ▲", order), ("s", "TYPE ▲", order), ("s", "TARGET ▲", None),
+            ("s", "DETAIL ▲", None),
         ):
             terminal.keys(key).wait(title)
             if expected:
-                rows = [line for line in terminal.screen().splitlines() if re.match(r"│ [0-9a-f]{8}", line)]
-                assert [name for row in rows for name in order if f"  {name}" in row] == expected, (title, rows)
+                wait_until(f"the order of {title}", lambda expected=expected: expected == re.findall(
+                    f"^│ ({'|'.join(order)})", terminal.screen(), re.MULTILINE))
+        terminal.keys("s")
+        shows(terminal, CHECKS)
 
         # filtering
         terminal.keys("/").wait("filter:").type("DO").wait("/DO: 1 of 4")
         on_row(terminal, "db")
-        assert "homepage" not in terminal.screen()
+        terminal.gone("│ homepage")
         terminal.keys("Enter").gone("filter: ")
         terminal.wait("/DO: 1 of 4")
         terminal.keys("/").type(" nothing").wait("No row matches the filter. Esc clears it.")
         terminal.keys("Escape").gone("/DO")
         terminal.wait("homepage", "日本語")
         # of an id its beginning: else a short word stood in too many
-        beginning = row_of(terminal, "db").split()[1][:6]
+        beginning = cluster.nodes[1].check_state("db")["id"][:6]
         terminal.keys("/").type(beginning).wait(f"/{beginning}: 1 of 4").keys("C-u").type(beginning[1:])
         terminal.wait(f"/{beginning[1:]}: 0 of 4").keys("Escape").gone(f"/{beginning[1:]}")
         terminal.keys("/").type("日").wait("/日: 1 of 4").keys("BSpace").gone("/日")
@@ -197,11 +195,9 @@ def test_switches_and_what_others_do():
     with three_nodes() as cluster:
         first, second = cluster.nodes[:2]
         with Terminal(second) as terminal:
-            terminal.wait("3/3")
-            terminal.keys("Down")
             on_row(terminal, "db")
             terminal.keys("x").wait("Disabled check db.", "○ disabled")
-            wait_for("the first node sees it", lambda: "disabled" in first.quctl("check", "list").stdout)
+            wait_until("the first node sees it", lambda: "disabled" in first.quctl("check", "list").stdout)
             terminal.keys("x").wait("Enabled check db.").gone("○ disabled")
 
             # what is done elsewhere shows, and the cursor stays with its row
@@ -226,15 +222,17 @@ def test_switches_and_what_others_do():
 def test_why_and_tests():
     with three_nodes() as cluster, Terminal(cluster.nodes[1]) as terminal:
         cluster.nodes[0].quctl("alert", "enable", "oncall")
-        terminal.wait("3/3", "oncall*").keys("Down")
         on_row(terminal, "db")
-        terminal.keys("Enter").wait("─ why db ─", "VOTES", "connection refused", "r refresh  Esc close")
+        terminal.keys("Enter").wait("─ check db ─", cluster.nodes[1].check_state("db")["id"], "oncall", "r refresh  Esc close",
+                                    "90 DAYS  availability ", ", coverage ", "RESPONSE TIMES", "ongoing", "connection refused")
         terminal.keys("End").wait("NOTIFICATIONS").keys("Home").wait("target    127.0.0.1:9")
-        terminal.keys("r").wait("RULE").resize(140, 40).wait("ADVERTISE", "NOTIFICATIONS").resize(80, 24)
-        # narrow: what does not fit goes on below, and nothing is cut; once for each vote, once for the flip
-        terminal.resize(60, 60)
-        wait_for("all details", lambda: terminal.screen().count("refused") >= 4)
-        terminal.resize(80, 24).keys("Escape").gone("why db ─")
+        terminal.keys("r").resize(140, 60).wait("RULE", "VOTES", "ADVERTISE", "NOTIFICATIONS").resize(80, 24)
+        # narrow: what does not fit goes on below, and nothing is cut; once for each vote, once for the flip and the incident
+        terminal.resize(60, 80)
+        wait_until("all details", lambda: terminal.screen().count("refused") >= 5)
+        terminal.resize(80, 24).keys("Escape").gone("check db ─")
+        terminal.keys("Down", "Enter").wait("─ check homepage ─", "RESPONSE TIMES  mean ", "█ now").keys("Escape", "Up")
+        on_row(terminal, "db")
 
         # a test of the check by what hears of it, and a refusal of more than a line
         terminal.keys("t").wait("recovered", "Esc cancel").keys("Escape").gone("recovered")
@@ -281,7 +279,7 @@ def ended(command, **more):
         yield process
     finally:
         process.terminate()
-        process.wait(20 * harness.PATIENCE)
+        process.wait(harness.HANG_SECONDS)
 
 
 def test_on_a_message_bus():
@@ -305,16 +303,16 @@ def test_on_a_message_bus():
 
         with open(node.log, "ab") as log, contextlib.ExitStack() as stack:
             with ended(bus):
-                wait_for("the bus", lambda: os.path.exists(f"{folder}/bus"))
+                wait_until("the bus", lambda: os.path.exists(f"{folder}/bus"))
                 with daemon():
-                    wait_for("the daemon", lambda: node.quctl("fingerprint", check=False).returncode == 1)
+                    wait_until("the daemon", lambda: node.quctl("fingerprint", check=False).returncode == 1)
                     node.init(cluster.secret)
                     node.quctl("check", "add", "tcp", "db", "127.0.0.1:9", *FAST)
-                    wait_for("db is down", lambda: node.check_state("db")["state"] == "down")
+                    wait_until("db is down", lambda: node.check_state("db")["state"] == "down")
                     terminals = [stack.enter_context(running(*words)) for words in (
                         ["--user"], [f"--address={address}"])]
                     for terminal in terminals:
-                        terminal.wait("● down", "db", "quorum 1/1")
+                        terminal.wait("● down", "db", "quorum  (1 live, need 1)")
                 for terminal in terminals:
                     terminal.wait("The daemon is not reachable.", "● down")
                 with daemon():
@@ -350,7 +348,7 @@ def test_every_size():
             terminal.resize(width, height)
             if width >= 24:
                 terminal.wait("quorum" if width >= 40 else "master", "q quit")
-                wait_for(f"all of {width}x{height}", lambda: fills(terminal, width, height))
+                wait_until(f"all of {width}x{height}", lambda: fills(terminal, width, height))
             elif width >= 10:
                 terminal.wait("master" if width > 10 else "maste")
             terminal.keys("Down", "?", "Escape", "/", "Escape", "3", "2")
@@ -456,26 +454,26 @@ def test_a_terminal_that_goes_away():
             pid = shell.pid()
             shell.tmux("kill-server", check=False)
             shell.running = False
-            wait_for("the dashboard ends", lambda: not os.path.exists(f"/proc/{pid}"))
+            wait_until("the dashboard ends", lambda: not os.path.exists(f"/proc/{pid}"))
 
 
 # What terminals send that are not quite what $TERM says, and what nobody knows: no key of the dashboard.
-STRANGE_KEYS = (("\033[4~", "caf"), ("\033[1~", "homepage"), ("\033[8~", "caf"), ("\033[7~", "homepage"),
-                ("\033OF", "caf"), ("\033OH", "homepage"), ("\033[F", "caf"), ("\033[H", "homepage"),
-                ("\033[B", "db"), ("\033OA", "homepage"), ("\033[6~", "caf"), ("\033[5~", "homepage"),
-                ("\033[1;5D", "homepage"), ("\033[3;2~", "homepage"), ("\033[24;5~", "homepage"))
+STRANGE_KEYS = (("\033[4~", "caf"), ("\033[1~", "db"), ("\033[8~", "caf"), ("\033[7~", "db"),
+                ("\033OF", "caf"), ("\033OH", "db"), ("\033[F", "caf"), ("\033[H", "db"),
+                ("\033[B", "homepage"), ("\033OA", "db"), ("\033[6~", "caf"), ("\033[5~", "db"),
+                ("\033[1;5D", "db"), ("\033[3;2~", "db"), ("\033[24;5~", "db"))
 
 
 def test_keys_of_other_terminals():
     with three_nodes() as cluster:
         for name in ("xterm", "xterm-256color", "screen", "linux", "vt220"):
             with Terminal(cluster.nodes[1], command=["env", f"TERM={name}", QUCTL, "tui"]) as terminal:
-                terminal.wait("homepage", "3/3")
+                terminal.wait("homepage")
                 for sequence, place in STRANGE_KEYS:
                     terminal.type(sequence)
                     on_row(terminal, place)
                 # neither "3" nor "x" was a key
-                terminal.wait("OK/TOTAL", "● up")
+                terminal.wait("24 HOURS", "● up")
                 assert "disabled" not in terminal.screen(), (name, terminal.screen())
                 terminal.keys("q").wait("ended with 0")
 
@@ -499,7 +497,7 @@ def without_tmux(node, output=None, controlling=True):
         yield process, ours
     finally:
         process.kill()
-        process.wait(20 * harness.PATIENCE)
+        process.wait(harness.HANG_SECONDS)
         with contextlib.suppress(OSError):
             os.close(ours)
 
@@ -512,7 +510,7 @@ def drawn(fd):
         if select.select([fd], [], [], 0.1)[0]:
             seen += os.read(fd, 65536)
         return b"quorum" in seen
-    wait_for("a picture", looks)
+    wait_until("a picture", looks)
 
 
 def test_a_terminal_that_hangs_up():
@@ -523,7 +521,7 @@ def test_a_terminal_that_hangs_up():
             with without_tmux(node, controlling=controlling) as (process, ours):
                 drawn(ours)
                 os.close(ours)
-                assert process.wait(20 * harness.PATIENCE) == -signal.SIGHUP, process.returncode
+                assert process.wait(harness.HANG_SECONDS) == -signal.SIGHUP, process.returncode
         # nothing to write to any more, though keys could still be read
         shown, output = pty.openpty()
         fcntl.ioctl(shown, termios.TIOCSWINSZ, struct.pack("HHHH", 24, 80, 0, 0))
@@ -531,7 +529,7 @@ def test_a_terminal_that_hangs_up():
             os.close(output)
             drawn(shown)
             os.close(shown)
-            assert process.wait(20 * harness.PATIENCE) == -signal.SIGHUP, process.returncode
+            assert process.wait(harness.HANG_SECONDS) == -signal.SIGHUP, process.returncode
 
 
 def test_terminals_that_will_not_do():
@@ -579,7 +577,7 @@ def test_a_locale_of_ascii():
     with three_nodes() as cluster:
         for locale in ("C", "POSIX", "no_SUCH.locale"):
             with Terminal(cluster.nodes[1], env={"LC_ALL": locale}) as terminal:
-                terminal.wait("+- node", "* up", "* down", "? ? ?", "cafe", "q quit")
+                terminal.wait("+- node", "* up", "* down", "? ? ?", "cafe", "." * 7, "q quit")
                 terminal.screen().encode("ascii")
                 terminal.keys("Down", "Down", "x").wait("o disabled").keys("x").gone("o disabled")
                 terminal.keys("q").wait("ended with 0")
@@ -591,16 +589,17 @@ def test_thousands_of_rows():
         node = cluster.up().nodes[0]
         node.quctl("check", "add", "icmp", "seed", "127.0.0.1", "--interval", "1h")
         path = node.dir / "cluster.yaml"
-        wait_for("the document", lambda: "checks:\n" in path.read_text())
+        wait_until("the document", lambda: "checks:\n" in path.read_text())
         before, after = path.read_text().split("checks:\n", 1)
         path.write_text(before + "checks:\n" + "".join(
             f"  - name: check-{i:04}\n    type: tcp\n    target: 127.0.0.1:9\n    interval: 24h\n" for i in range(many)
         ) + after)
-        wait_for("all of them", lambda: len(node.status()["checks"]) == many + 1, 60)
+        wait_until("all of them", lambda: len(node.status()["checks"]) == many + 1)
         with Terminal(node) as terminal:
-            terminal.wait(f"Checks ({many + 1}", f"1-18 of {many + 1}").keys("s", "s").wait("NAME ▲")
+            terminal.wait(f"Checks ({many + 1}", f"1-18 of {many + 1}").keys("s").wait("NAME ▲")
             terminal.keys("Home").wait("check-0000", f"1-18 of {many + 1}")
             terminal.keys("End").wait(f"{many - 16}-{many + 1} of {many + 1}", "seed")
+            wait_until("a bar in each row", lambda: terminal.screen().count(" " + "·" * 7) == 18)
             terminal.keys("PPage", "PPage").wait("check-2966")
             terminal.keys("Home").wait("check-0000")
             terminal.keys("/").type("check-29").wait("/check-29: 1-18 of 100 of 3001").keys("Enter", "End").wait("check-2999")

@@ -11,7 +11,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
 from tmux import Terminal  # noqa: E402  pylint: disable=wrong-import-position
 import harness  # noqa: E402  pylint: disable=wrong-import-position
-from harness import Cluster, Node, TcpTarget, wait_for  # noqa: E402  pylint: disable=wrong-import-position
+from harness import Cluster, Node, TcpTarget, wait_until  # noqa: E402  pylint: disable=wrong-import-position
 
 MAIL = ("--host", "127.0.0.1", "--from", "q@example.org", "--to", "ops@example.org", "--starttls=false")
 PASSWORD = "correct-horse-battery"
@@ -37,7 +37,7 @@ def seen(node, family, name, **fields):
             return look()
         except AssertionError as error:
             raise harness.Failure(str(error)) from error
-    return wait_for(f"{name} with {fields} on {node.name}", patient)
+    return wait_until(f"{name} with {fields} on {node.name}", patient)
 
 
 def save(terminal, title):
@@ -47,7 +47,7 @@ def save(terminal, title):
             return True
         terminal.keys("C-s")
         return False
-    wait_for(f"{title} is saved", closed, seconds=60, every=1)
+    wait_until(f"{title} is saved", closed, every=1)
 
 
 def test_check_forms():
@@ -126,7 +126,7 @@ def test_check_forms():
             assert row(third, "check", "mine")
             terminal.keys("d").wait("Remove the check mine? [y/N]")
             terminal.keys("y").wait("Removed check mine.")
-            wait_for("the third knows", lambda: not row(third, "check", "mine"))
+            wait_until("the third knows", lambda: not row(third, "check", "mine"))
 
             # one that is removed while it is edited
             terminal.wait("Checks (1")
@@ -205,12 +205,12 @@ def test_alert_forms():
             # more than there may be is left out, and that is said
             terminal.keys("e").wait("Edit discord alert")
             terminal.keys(*["Tab"] * 6).wait("template for the message body", ".Snapshot.OKCount")
-            terminal.paste("x" * 135000).wait("cut off at the limit of 131072 bytes", seconds=60)
+            terminal.paste("x" * 135000).wait("cut off at the limit of 131072 bytes")
             terminal.keys("Escape", "y").gone("Edit discord alert")
 
             terminal.keys("Home", "d").wait("Remove the alert oncall? [y/N]", "detached from all checks")
             terminal.keys("y").wait("Removed alert oncall.", "Alerts (1)")
-            wait_for("the third knows", lambda: not row(third, "alert", "oncall"))
+            wait_until("the third knows", lambda: not row(third, "alert", "oncall"))
             terminal.quit()
             assert PASSWORD not in terminal.everything
             assert PASSWORD not in second.text()
@@ -238,8 +238,8 @@ def test_node_forms():
             terminal.keys("n").wait("Cancelled. Nothing was changed.")
             assert len(first.status()["peers"]) == 2
             terminal.keys("C-s").wait(fingerprint, "[y/N]")
-            terminal.keys("y").wait("Added node", "Peers (3)", seconds=60)
-            wait_for("the first sees it", lambda: len(first.status()["peers"]) == 3)
+            terminal.keys("y").wait("Added node", "Peers (3)")
+            wait_until("the first sees it", lambda: len(first.status()["peers"]) == 3)
             assert third.node_id in {peer["node_id"] for peer in first.status()["peers"]}
 
             # where it has moved to
@@ -247,14 +247,14 @@ def test_node_forms():
             port = third.advertise.rpartition(":")[2]
             terminal.keys("e").wait("Edit a node", third.advertise)
             terminal.keys("C-u").type(f"localhost:{port}").keys("C-s").wait(f"at localhost:{port}")
-            wait_for("the first sees it", lambda: any(peer["advertise"] == f"localhost:{port}"
+            wait_until("the first sees it", lambda: any(peer["advertise"] == f"localhost:{port}"
                                                       for peer in first.status()["peers"]))
             # and out again
             terminal.keys("d").wait(f"Remove the node {third.name}? [y/N]", "banned permanently")
             terminal.keys("n").gone("[y/N]")
             terminal.keys("d").wait("[y/N]")
             terminal.keys("y").wait("Removed node")
-            wait_for("the first sees it", lambda: len(first.status()["peers"]) == 2)
+            wait_until("the first sees it", lambda: len(first.status()["peers"]) == 2)
             terminal.quit()
 
 
@@ -268,7 +268,7 @@ def test_refusals_and_waiting():
             terminal.type("db").keys("Tab").type("127.0.0.1:5432").wait("127.0.0.1:5432")
             first.stop()
             third.stop()
-            wait_for("no quorum", lambda: second.quctl("-q", "status", check=False).returncode == 4)
+            wait_until("no quorum", lambda: second.quctl("-q", "status", check=False).returncode == 4)
             terminal.keys("C-s").wait("No quorum: not enough nodes", "127.0.0.1:5432", "Add tcp check")
             first.start()
             third.start()
@@ -310,15 +310,15 @@ def test_messages():
         seen(second, "check", "silent")
         with Terminal(second) as terminal:
             terminal.wait("Checks (2", "Alerts (1)")
-            terminal.keys("2", "Home", "t").wait("Send a test notification", "> down", "recovered")
+            terminal.keys("2", "s", "Home", "t").wait("Send a test notification", "> down", "recovered")
             terminal.keys("Down", "Enter").wait("Sent a test for check db")
-            wait_for("the mail", lambda: [s for s in relay.subjects("db") if "RECOVERED" in s])
+            wait_until("the mail", lambda: [s for s in relay.subjects("db") if "RECOVERED" in s])
             terminal.keys("Escape", "t").wait("Send a test notification")
             terminal.keys("Escape").gone("Send a test notification")
             terminal.keys("End", "t").wait("Send a test notification")
             terminal.keys("u").wait("No alert")
             terminal.keys("Escape", "3", "t").wait("Sent a test for alert oncall")
-            wait_for("the mail", lambda: len(relay.mails) >= 2)
+            wait_until("the mail", lambda: len(relay.mails) >= 2)
             relay.mode = "refuse"
             terminal.keys("Escape", "t").wait("550")
             # nobody waits for an answer to leave
@@ -334,16 +334,16 @@ def test_acknowledge_and_maintenance():
         node.quctl("check", "add", "tcp", "web", f"127.0.0.1:{harness.free_port()}", "--interval=1s")
         with Terminal(node, 160, 24) as terminal:
             terminal.wait("Checks (")
-            terminal.keys("2", "/").type("web").keys("Enter").wait("down (no alert attached)")
+            terminal.keys("2", "/").type("web").keys("Enter").wait("● down", "no alert attached")
             terminal.keys("A").wait("Acknowledge web", "12h")
-            terminal.type("on it").keys("C-s").wait("Acknowledged web.", "down (acknowledged by ")
+            terminal.type("on it").keys("C-s").wait("Acknowledged web.", "down (ack)", "acknowledged by ")
             assert row(node, "check", "web")["holds"][0]["reason"] == "on it"
             terminal.keys("A").wait("End the acknowledgement of web?")
             terminal.keys("y").gone("acknowledged by")
 
             terminal.keys("m").wait("Start maintenance of web")
             terminal.keys("Tab").type("2").keys("C-s").wait("not a duration")
-            terminal.type("h").keys("C-s").wait("down (maintenance until ")
+            terminal.type("h").keys("C-s").wait("down (maint)", "maintenance until ")
             seen(node, "maintenance", "web", duration="2h0m0s")
             terminal.keys("m").wait("End the maintenance window web?")
             terminal.keys("y").gone("maintenance until")
@@ -361,7 +361,7 @@ def test_small_and_large():
             terminal.keys("2", "a", "h").wait("Add http check", "alert 04 ↓")
             for size in ((40, 12), (20, 6), (10, 3), (200, 60), (80, 24)):
                 terminal.resize(*size)
-                wait_for("it is drawn", lambda size=size: len(terminal.screen().splitlines()) >= size[1] - 1)
+                wait_until("it is drawn", lambda size=size: len(terminal.screen().splitlines()) >= size[1] - 1)
             terminal.wait("Add http check", "alert 04 ↓")
             # from the set of alerts to one that is not seen yet, and back
             terminal.type("web").keys("Tab").type("http://127.0.0.1/").keys("Tab", "Tab", "Tab", "Tab", "Tab")

@@ -9,7 +9,7 @@ import tempfile
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "integration"))
 
-from harness import QUCTL, Failure, wait_for  # noqa: E402  pylint: disable=wrong-import-position
+from harness import HANG_SECONDS, QUCTL, Failure, wait_until  # noqa: E402  pylint: disable=wrong-import-position
 
 
 class Terminal:
@@ -27,7 +27,7 @@ class Terminal:
 
     def tmux(self, *args, input=None, check=True):
         done = subprocess.run(["tmux", "-S", self.socket, "-f", "/dev/null", *map(str, args)],
-                              input=input, env=self.env(), capture_output=True, text=True, timeout=30)
+                              input=input, env=self.env(), capture_output=True, text=True, timeout=HANG_SECONDS)
         if check and done.returncode != 0:
             raise Failure(f"tmux {args}: {done.stderr}")
         return done.stdout
@@ -81,7 +81,7 @@ class Terminal:
         self.everything += text
         return text
 
-    def wait(self, *texts, seconds=20):
+    def wait(self, *texts):
         """All of these stand on the screen; the screen."""
         def seen():
             screen = self.screen()
@@ -89,11 +89,11 @@ class Terminal:
             if missing:
                 raise Failure(f"{missing[0]!r} is not on the screen:\n{screen}")
             return screen
-        return wait_for(f"{texts} on the screen", seen, seconds)
+        return wait_until(f"{texts} on the screen", seen)
 
-    def gone(self, text, seconds=20):
+    def gone(self, text):
         """This does not stand there any more."""
-        return wait_for(f"{text!r} gone from the screen", lambda: text not in self.screen(), seconds)
+        return wait_until(f"{text!r} gone from the screen", lambda: text not in self.screen())
 
     def line(self, part):
         """The line with this."""

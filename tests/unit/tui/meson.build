@@ -2,6 +2,7 @@
 unit_tests += [
         ['tui-canvas', files('test-canvas.c'), ctl_dep],
         ['tui-actions', files('test-actions.c', '../client/server.c'), ctl_dep],
+        ['tui-history', files('test-history.c', '../client/server.c'), ctl_dep],
         ['tui-text-editor', files('test-text-editor.c'), ctl_dep],
         ['tui-layout', files('test-layout.c'), ctl_dep],
         ['tui-form', files('test-form.c'), ctl_dep],

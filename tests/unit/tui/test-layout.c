@@ -33,6 +33,10 @@ static CheckInfo *add_check(World *world, const char *name, const char *state, c
         check->detail = g_strdup(detail);
         check->ok = strcmp(state, "up") == 0 ? 3 : 1;
         check->total = 3;
+        check->since = check->state == CHECK_UNKNOWN ? 0 : NOW - (check->ok == 3 ? 72 : 2) * USEC_PER_HOUR;
+        check->response_time = check->state == CHECK_UP ? 12345 : 0;
+        check->check.type = CHECK_TCP;
+        check->check.target = g_strdup("192.0.2.7:443");
         g_ptr_array_add(world->checks, check);
         return check;
 }
@@ -119,13 +123,13 @@ static void test_tabs(void) {
 
         world_init(&world);
         assert_picture(&world, 80, 12,
-                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
-                        "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
-                        "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
-                        "│ 1111aaaa…  gateway   ○ unknown (stale 4m)  1/3       -       no route\\nto h… │\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ homepage  ● up               3d     12ms                                     │\n"
+                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
@@ -133,7 +137,7 @@ static void test_tabs(void) {
                         "\n");
         world.layout.tab = TAB_PEERS;
         assert_picture(&world, 80, 12,
-                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ NAME                                  ADVERTISE       LIVE    LAST SEEN      │\n"
@@ -147,11 +151,11 @@ static void test_tabs(void) {
                         "\n");
         world.layout.tab = TAB_ALERTS;
         assert_picture(&world, 80, 12,
-                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ ID                NAME    TYPE     DEFAULT  ON  CUSTOM  PENDING  ENDPOINT    │\n"
-                        "│ 2222bbbb-0000-4…  oncall  discord  yes      on  body    2        discord.com │\n"
+                        "│ NAME    TYPE     DEFAULT  ON  CUSTOM  PENDING  ENDPOINT                      │\n"
+                        "│ oncall  discord  yes      on  body    2        discord.com                   │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
@@ -208,17 +212,19 @@ static void test_footer(void) {
         assert_footer(&world, TAB_PEERS, 80,
                         "/ filter  s sort  r refresh  Tab next  a add  e edit  d remove  ? help  q quit");
         assert_footer(&world, TAB_CHECKS, 80,
-                        "/ find Enter why a add e edit d del t test x on/off A ack m maint ? help q quit");
+                        "/ find Enter info a add e edit d del t test x on/off A ack m maint ? help q quit");
         assert_footer(&world, TAB_ALERTS, 80,
                         "/ find s sort r read a add e edit d del t test D default x on/off ? help q quit");
-        assert_footer(&world, TAB_CHECKS, 113,
-                        "/ filter  s sort  r refresh  Enter why  a add  e edit  d remove  t test  x on/off  "
+        assert_footer(&world, TAB_CHECKS, 117,
+                        "/ filter  s sort  r refresh  Enter details  a add  e edit  d remove  t test  x "
+                        "on/off  "
                         "A ack  m maint  ? help  q quit");
-        assert_footer(&world, TAB_CHECKS, 126,
-                        "/ filter  s sort  r refresh  Tab next  Enter why  a add  e edit  d remove  t test  "
+        assert_footer(&world, TAB_CHECKS, 130,
+                        "/ filter  s sort  r refresh  Tab next  Enter details  a add  e edit  d remove  t "
+                        "test  "
                         "x on/off  A ack  m maint  ? help  q quit");
-        assert_footer(&world, TAB_CHECKS, 40, "Enter why a add e edit ? help q quit");
-        assert_footer(&world, TAB_CHECKS, 24, "Enter why ? help q quit");
+        assert_footer(&world, TAB_CHECKS, 40, "Enter info a add e edit ? help q quit");
+        assert_footer(&world, TAB_CHECKS, 24, "Enter info ? help q quit");
 }
 
 static void test_small(void) {
@@ -226,13 +232,13 @@ static void test_small(void) {
 
         world_init(&world);
         assert_picture(&world, 40, 10,
-                        "┌─ master brussels  ● quorum 3/2  ─────┐\n"
+                        "┌─ master brussels  ● quorum  ─────────┐\n"
                         "│ 1 Peers  2 Checks  3 Alerts          │\n"
                         "├──────────────────────────────────────┤\n"
-                        "│ NAME      STATE       OK/TOTAL  ALE… │\n"
-                        "│ homepage  ● up        3/3       -    │\n"
-                        "│ db        ● down      1/3       -    │\n"
-                        "│ gateway   ○ unknown…  1/3       -    │\n"
+                        "│ NAME      STATE       SINCE  RESP  … │\n"
+                        "│ db        ● down      2h     -       │\n"
+                        "│ homepage  ● up        3d     12ms    │\n"
+                        "│ gateway   ○ unknown…  -      -       │\n"
                         "│                                      │\n"
                         "└──────────────────────────────────────┘\n");
         assert_picture(&world, 24, 8,
@@ -240,15 +246,15 @@ static void test_small(void) {
                         "│ 1 Peers  2 Checks  3…│\n"
                         "├──────────────────────┤\n"
                         "│ NAME      STATE      │\n"
-                        "│ homepage  ● up       │\n"
                         "│ db        ● down     │\n"
+                        "│ homepage  ● up       │\n"
                         "└─────────── 1-2 of 3 ─┘\n");
         assert_picture(&world, 23, 5,
                         "master brussels  ● quo…\n"
                         "NAME      STATE       …\n"
-                        "homepage  ● up        …\n"
                         "db        ● down      …\n"
-                        "gateway   ○ unknown…  …\n");
+                        "homepage  ● up        …\n"
+                        "gateway   ○ unknown…  -\n");
         assert_picture(&world, 9, 1, "master b…\n");
         assert_picture(&world, 1, 1, "…\n");
         assert_picture(&world, 0, 0, "");
@@ -256,15 +262,17 @@ static void test_small(void) {
 
 static void test_wide(void) {
         _cleanup_(world_done) World world;
-        _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(130, 9);
+        _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(160, 9);
         g_autofree char *dump = NULL;
 
         world_init(&world);
         layout_draw(&world.layout, canvas, world.dialogs);
         dump = canvas_dump(canvas);
         g_assert_nonnull(strstr(dump, "┌─ quptime  node helsinki"));
-        g_assert_nonnull(strstr(dump, "│ 1111aaaa-0000-4000-8000-000000000001  db        ● down    "));
-        g_assert_nonnull(strstr(dump, "  no route\\nto host     "));
+        g_assert_nonnull(strstr(dump, "│ NAME      STATE              SINCE  RESP  24 HOURS                 "
+                                      " OK/TOTAL  ALERTS  TYPE  TARGET         DETAIL"));
+        g_assert_nonnull(strstr(dump, "  1/3       -       tcp   192.0.2.7:443  no route\\nto host; too few "
+                                      "votes for 4m "));
 }
 
 static void test_troubles(void) {
@@ -273,13 +281,13 @@ static void test_troubles(void) {
         world_init(&world);
         world.layout.problem = "the daemon is gone";
         assert_picture(&world, 80, 9,
-                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ Last updated 5s ago. the daemon is gone ────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
-                        "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
-                        "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
-                        "│ 1111aaaa…  gateway   ○ unknown (stale 4m)  1/3       -       no route\\nto h… │\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ homepage  ● up               3d     12ms                                     │\n"
+                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
                         "└──────────────────────────────────────────────────────────────────────────────┘"
                         "\n");
         world.layout.problem = NULL;
@@ -291,13 +299,13 @@ static void test_troubles(void) {
         /* the clock's zone is the machine's */
         memcpy(world.layout.event, "22:31:05", 8);
         assert_picture(&world, 80, 9,
-                        "┌─ quptime  node helsinki  no master  ○ NO QUORUM 1/2  term 4  ver 10  ────────┐\n"
+                        "┌─ node helsinki  no master  ○ NO QUORUM  (1 live, need 2)  term 4  ver 10  ───┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
-                        "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
-                        "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
-                        "│ 1111aaaa…  gateway   ○ unknown (stale 4m)  1/3       -       no route\\nto h… │\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ homepage  ● up               3d     12ms                                     │\n"
+                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) "
                         "─────────────────────────────────────┘\n");
         world.node->initialized = false;
@@ -305,9 +313,9 @@ static void test_troubles(void) {
                         "┌─ quptime  node helsinki  ────────────────────────────────────────────────────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
-                        "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
-                        "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ homepage  ● up               3d     12ms                                     │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-2 of 3 "
                         "─┘\n");
         world.layout.node = NULL;
@@ -316,9 +324,9 @@ static void test_troubles(void) {
                         "┌─ quptime  ───────────────────────────────────────────────────────────────────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
-                        "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
-                        "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ homepage  ● up               3d     12ms                                     │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-2 of 3 "
                         "─┘\n");
 }
@@ -338,11 +346,11 @@ static void test_filter(void) {
         type(&world, "DOWNé");
         g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_BACKSPACE }));
         assert_picture(&world, 80, 9,
-                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
-                        "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
                         "└────────────────────────────────────────────────────────────── /DOWN: 1 of 3 ─┘\n"
@@ -353,10 +361,10 @@ static void test_filter(void) {
         layout_begin_filter(&world.layout);
         type(&world, " nowhere");
         assert_picture(&world, 80, 9,
-                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE                 OK/TOTAL  ALERTS  DETAIL          │\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│                                                                              │\n"
                         "│ No row matches the filter. Esc clears it.                                    │\n"
                         "│                                                                              │\n"
@@ -388,21 +396,83 @@ static void test_sorted_by_state(void) {
         ((CheckInfo *) g_ptr_array_index(world.checks, 3))->check.disabled = true;
         publish(&world);
         list = world.layout.lists[TAB_CHECKS];
-        for (size_t i = 0; i < 3; i++)
+        for (size_t i = 0; i < 2; i++)
                 list_sort_next(list);
         assert_picture(&world, 80, 12,
-                        "┌─ node helsinki  master brussels  (follower)  ● quorum 3/2  term 4  ver 10  ──┐\n"
+                        "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Peers (3, 1 dead)  [2] Checks (4, 1 down)  [3] Alerts (1, 2 pending)     │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ ID         NAME      STATE ▲               OK/TOTAL  ALERTS  DETAIL          │\n"
-                        "│ 1111aaaa…  db        ● down                1/3       -       dial timeout    │\n"
-                        "│ 1111aaaa…  gateway   ○ unknown (stale 4m)  1/3       -       no route\\nto h… │\n"
-                        "│ 1111aaaa…  homepage  ● up                  3/3       -                       │\n"
-                        "│ 1111aaaa…  off       ○ disabled            1/3       -                       │\n"
+                        "│ NAME      STATE ▲            SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
+                        "│ homepage  ● up               3d     12ms                                     │\n"
+                        "│ off       ○ disabled         -      -                                        │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
                         "└──────────────────────────────────────────────────────────────────────────────┘"
                         "\n");
+}
+
+static void assert_line(World *world, unsigned y, const char *expected) {
+        _cleanup_(canvas_freep) Canvas *canvas = canvas_new_memory(80, 12);
+        g_autofree char *dump = NULL;
+        g_auto(GStrv) lines = NULL;
+
+        publish(world);
+        layout_draw(&world->layout, canvas, world->dialogs);
+        dump = canvas_dump(canvas);
+        lines = g_strsplit(dump, "\n", -1);
+        if (!strstr(lines[y], expected))
+                g_error("Line %u lacks \"%s\":\n%s", y, expected, dump);
+}
+
+static void test_down_first(void) {
+        _cleanup_(world_done) World world;
+        CheckInfo *homepage, *db;
+
+        world_init(&world);
+        homepage = g_ptr_array_index(world.checks, 0);
+        db = g_ptr_array_index(world.checks, 1);
+        g_assert_true(list_selected(world.layout.lists[TAB_CHECKS]) == db);
+        homepage->state = CHECK_DOWN;
+        assert_line(&world, 4, "│ homepage ");
+        assert_line(&world, 5, "│ db ");
+        g_assert_true(list_selected(world.layout.lists[TAB_CHECKS]) == db);
+        homepage->check.disabled = true;
+        assert_line(&world, 4, "│ db ");
+        g_assert_true(list_selected(world.layout.lists[TAB_CHECKS]) == db);
+}
+
+static void test_room_for_the_reason(void) {
+        _cleanup_(world_done) World world;
+        CheckInfo *check;
+
+        world_init(&world);
+        g_ptr_array_set_size(world.checks, 0);
+        check = add_check(&world, "checkout-frankfurt-production", "down", "status 503 Service Unavailable");
+        assert_line(&world, 4,
+                        "│ checkout-frankf…  ● down  2h     -               status 503 Service Unavail… │");
+
+        check->holds = object_list_new(&hold_info_type);
+        g_ptr_array_add(check->holds,
+                        hold_info_copy(&(HoldInfo){ .kind = HOLD_ACKNOWLEDGED, .name = (char *) "ann" }));
+        g_clear_pointer(&check->detail, g_free);
+        assert_line(&world, 4, "  ● down (ack)  2h     -               acknowledged by ann │");
+}
+
+static void test_failing_alert(void) {
+        _cleanup_(world_done) World world;
+        AlertInfo *alert;
+
+        world_init(&world);
+        alert = g_ptr_array_index(world.alerts, 0);
+        alert->failing_since = NOW - 5 * USEC_PER_MINUTE;
+        alert->answer = g_strdup("status 404\033[2J");
+        assert_line(&world, 1, "Alerts (1, 1 failing)");
+        assert_line(&world, 9, "│ Alert oncall is failing: status 404\\x1b[2J ");
+        world.layout.tab = TAB_ALERTS;
+        assert_line(&world, 4, "failing for 5m: discord.com");
+        assert_line(&world, 9, "│ Alert oncall is failing");
 }
 
 int main(int argc, char *argv[]) {
@@ -415,5 +485,8 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/layout/troubles", test_troubles);
         g_test_add_func("/layout/filter", test_filter);
         g_test_add_func("/layout/sorted-by-state", test_sorted_by_state);
+        g_test_add_func("/layout/down-first", test_down_first);
+        g_test_add_func("/layout/room-for-the-reason", test_room_for_the_reason);
+        g_test_add_func("/layout/failing-alert", test_failing_alert);
         return g_test_run();
 }

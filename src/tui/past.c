@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "tui/past.h"
+
+#include "base/text.h"
+#include "base/zone.h"
+#include "client/history.h"
+#include "display/history-text.h"
+
+struct PastReader {
+        ActionContext *context;
+        HistoryFilter *filter;
+        Past past;
+        bool is_reading;
+        /* of the reading in progress */
+        usec_t response_from;
+        char *cursor;
+        GPtrArray *incidents;
+        uint64_t n_incidents;
+};
+
+/* ---- lifecycle ---- */
+
+PastReader *past_reader_new(ActionContext *context, const char *check_id) {
+        PastReader *reader = g_new0(PastReader, 1);
+
+        reader->context = context;
+        reader->past.zone = g_time_zone_new_local();
+        reader->filter = history_filter_new();
+        reader->filter->checks = g_strdupv((char *[]){ (char *) check_id, NULL });
+        reader->filter->time_zone = g_strdup(zone_to_name(reader->past.zone) ?: "UTC");
+        reader->filter->days = true;
+        return reader;
+}
+
+PastReader *past_reader_free(PastReader *reader) {
+        if (!reader)
+                return NULL;
+
+        client_forget(reader->context->client, reader);
+        (void) history_filter_free(reader->filter);
+        g_time_zone_unref(reader->past.zone);
+        (void) report_row_free(reader->past.report);
+        g_clear_pointer(&reader->past.response_times, g_ptr_array_unref);
+        g_clear_pointer(&reader->past.incidents, g_ptr_array_unref);
+        g_free(reader->past.problem);
+        g_free(reader->cursor);
+        g_clear_pointer(&reader->incidents, g_ptr_array_unref);
+        g_free(reader);
+        return NULL;
+}
+
+/* ---- the calls, last one first ---- */
+
+/* Every answer passes through here. Returns false if it ends the reading. */
+static bool take_answer(PastReader *reader, const ClientError *error) {
+        reader->context->redraw(reader->context->userdata);
+        if (!error)
+                return true;
+        reader->past.problem = history_error_text(error);
+        reader->is_reading = false;
+        return false;
+}
+
+static int compare_newest_first(const void *a, const void *b) {
+        const IncidentRow *x = *(IncidentRow *const *) a, *y = *(IncidentRow *const *) b;
+
+        return (x->start < y->start) - (x->start > y->start);
+}
+
+static void ask_incidents(PastReader *reader);
+
+static void on_incidents(void *userdata, const ClientError *error, const Answer *answer) {
+        PastReader *reader = userdata;
+
+        if (!take_answer(reader, error))
+                return;
+        FOREACH (const IncidentRow, row, answer->incidents) {
+                g_ptr_array_add(reader->incidents, incident_row_copy(row));
+                reader->n_incidents++;
+        }
+        g_ptr_array_sort(reader->incidents, compare_newest_first);
+        g_ptr_array_set_size(reader->incidents, (int) MIN(reader->incidents->len, PAST_INCIDENTS_MAX));
+
+        if (text_is_set(answer->next_cursor) && g_strcmp0(answer->next_cursor, reader->cursor) != 0) {
+                g_free(reader->cursor);
+                reader->cursor = g_strdup(answer->next_cursor);
+                ask_incidents(reader);
+                return;
+        }
+        g_clear_pointer(&reader->past.incidents, g_ptr_array_unref);
+        reader->past.incidents = g_steal_pointer(&reader->incidents);
+        reader->past.n_incidents = reader->n_incidents;
+        reader->is_reading = false;
+}
+
+static void ask_incidents(PastReader *reader) {
+        g_autofree char *json = client_history_arguments(reader->filter, reader->cursor);
+
+        client_ask(reader->context->client, "ListIncidents", json, on_incidents, reader);
+}
+
+static void on_response_times(void *userdata, const ClientError *error, const Answer *answer) {
+        PastReader *reader = userdata;
+
+        if (!take_answer(reader, error))
+                return;
+        g_clear_pointer(&reader->past.response_times, g_ptr_array_unref);
+        reader->past.response_times = object_list_new(&response_time_type);
+        reader->past.response_from = reader->response_from;
+        FOREACH (const ResponseTime, time, answer->response_times)
+                g_ptr_array_add(reader->past.response_times, response_time_copy(time));
+
+        g_clear_pointer(&reader->cursor, g_free);
+        g_clear_pointer(&reader->incidents, g_ptr_array_unref);
+        reader->incidents = object_list_new(&incident_row_type);
+        reader->n_incidents = 0;
+        ask_incidents(reader);
+}
+
+static void on_report(void *userdata, const ClientError *error, const Answer *answer) {
+        PastReader *reader = userdata;
+        g_autofree char *json = NULL;
+
+        if (!take_answer(reader, error))
+                return;
+        if (answer->range && answer->report && answer->report->len > 0) {
+                (void) report_row_free(reader->past.report);
+                reader->past.report = report_row_copy(g_ptr_array_index(answer->report, 0));
+                reader->past.range = *answer->range;
+        }
+        json = client_response_times_arguments(
+                        reader->filter->checks[0], &(ResponseRange){ .from = reader->response_from });
+        client_ask(reader->context->client, "GetResponseTimes", json, on_response_times, reader);
+}
+
+void past_reader_read(PastReader *reader, usec_t now_realtime) {
+        g_autoptr(GTimeZone) zone = zone_from_name(reader->filter->time_zone);
+        const int64_t tomorrow = zone_day(zone, (int64_t) (now_realtime / USEC_PER_SEC)) + 1;
+        const usec_t next_hour = (now_realtime / USEC_PER_HOUR + 1) * USEC_PER_HOUR;
+        g_autofree char *json = NULL;
+
+        if (reader->is_reading)
+                return;
+        reader->is_reading = true;
+        g_clear_pointer(&reader->past.problem, g_free);
+        reader->response_from = usec_sub(next_hour, PAST_RESPONSE_HOURS * USEC_PER_HOUR);
+        reader->filter->from = (usec_t) MAX(zone_day_start(zone, tomorrow - PAST_DAYS), 0) * USEC_PER_SEC;
+        reader->filter->to = (usec_t) zone_day_start(zone, tomorrow) * USEC_PER_SEC;
+        json = client_history_arguments(reader->filter, /* cursor= */ NULL);
+        client_ask(reader->context->client, "GetReport", json, on_report, reader);
+}
+
+const Past *past_reader_past(const PastReader *reader) {
+        return &reader->past;
+}
