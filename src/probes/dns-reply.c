@@ -333,6 +333,13 @@ char *dns_rcode_mismatch(const Check *check, unsigned rcode) {
         return g_strdup_printf("rcode %s", name);
 }
 
+bool dns_reply_exceeds_limit(const uint8_t *packet, size_t size) {
+        Reader reader = { packet, packet, packet + size };
+
+        (void) take(&reader, 6); /* up to the number of answers */
+        return take_number(&reader, 2) > DNS_RECORDS_MAX;
+}
+
 char *dns_reply_mismatch(const Check *check, const uint8_t *packet, size_t size) {
         g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(g_free);
         const DnsRecordType *type = dns_record_type(check->dns_record);
@@ -344,8 +351,9 @@ char *dns_reply_mismatch(const Check *check, const uint8_t *packet, size_t size)
         (void) take(&reader, 4); /* the sizes of the other sections */
         take_name(&reader, name);
         (void) take(&reader, NS_QFIXEDSZ);
-        if (n_answers > DNS_RECORDS_MAX)
-                return g_strdup("reply has too many records");
+        if (dns_reply_exceeds_limit(packet, size))
+                return g_strdup_printf("reply has more than %d records, the most that quptime reads",
+                                DNS_RECORDS_MAX);
         for (unsigned i = 0; i < n_answers; i++)
                 take_record(&reader, type, name, records);
         if (reader.broken || n_questions != 1)

@@ -10,3 +10,5 @@
  * The record type of the check must be valid. */
 char *dns_reply_mismatch(const Check *check, const uint8_t *packet, size_t size);
 char *dns_rcode_mismatch(const Check *check, unsigned rcode);
+/* Whether the mismatch is only a limit of quptime. */
+bool dns_reply_exceeds_limit(const uint8_t *packet, size_t size);

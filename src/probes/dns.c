@@ -22,6 +22,7 @@ typedef struct Dns {
         unsigned rcode;       /* of a server that c-ares skipped */
         DnsControl *control;  /* NULL: the resolvers are the target */
         bool replied;
+        bool exceeds_limit;
         DnsMessage reply;
         char *mismatch;
 } Dns;
@@ -88,6 +89,8 @@ static void dns_finish(Probe *probe, LookupBlame blame) {
                 return probe_finish(probe, OBSERVATION_OK, "");
         }
 
+        if (dns->exceeds_limit)
+                return probe_finish(probe, OBSERVATION_ABSTAINED, dns->mismatch);
         if (blame == LOOKUP_BLAME_RESOLVER && is_denied(dns))
                 detail = g_strdup(RESOLVER_DENIES_ALL);
         else if (blame == LOOKUP_BLAME_RESOLVER && dns->rcode == DNS_SERVFAIL)
@@ -149,6 +152,7 @@ static void on_reply(void *userdata, int status, int timeouts, unsigned char *pa
         if (dns->replied)
                 dns->mismatch = packet ? dns_reply_mismatch(probe->check, packet, (size_t) size)
                                        : g_strdup("not a DNS name");
+        dns->exceeds_limit = packet && dns_reply_exceeds_limit(packet, (size_t) size);
         if (packet && dns_message_parse(packet, (size_t) size, &dns->reply) < 0)
                 dns->reply.is_malformed = true;
         if (status == ARES_EBADNAME)

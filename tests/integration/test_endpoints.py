@@ -241,6 +241,7 @@ def test_dns():
             "--dns-rr=a.test,29,001216138b3cf0187ef34320009895b8", "--dns-rr=a.test,51,0100000000",
             "--dns-rr=a.test,47,016200" "000140" "010140", "--dns-rr=a.test,64,000100" "000700022f71",
             "--dns-rr=a.test,46,00010d020000003c713fb3006b49d2000007016200414243",
+            *(f"--host-record=many.test,198.18.{i // 256}.{i % 256}" for i in range(257)),
             "--txt-record=*.test,any", "--txt-record=my printer.test,here",
             *(f"--txt-record=large.test,{i}{'x' * 200}" for i in range(10)))
         world.expect({f"dns {line} --resolver {{ns}}": vote for line, vote in {
@@ -274,6 +275,7 @@ def test_dns():
             ". --record NS": "failed: rcode REFUSED",
             "a.test --record NS": "failed: no NS record",
             "short.test --record MX": "failed: *",
+            "many.test": "abstained: reply has more than 256 records*",
             "none.test": "failed: rcode NXDOMAIN",
             "none.test --rcode nxdomain": UP,
             "a.test --rcode NXDOMAIN": "failed: rcode NOERROR, expected NXDOMAIN",

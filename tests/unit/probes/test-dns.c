@@ -24,7 +24,7 @@ static void test_lies(void) {
         ASSERT_REPLY(HEAD("\0\1") RECORD("\1x\0", "\1", "\5abcde"), "malformed reply");
         ASSERT_REPLY(HEAD("\0\1") RECORD("\1x\0", "\1", "\4abc"), "malformed reply");
         ASSERT_REPLY(HEAD("\0\1") RECORD("\xc0\x13", "\1", "\4abcd"), "malformed reply"); /* a loop */
-        ASSERT_REPLY(HEAD("\1\1"), "reply has too many records");
+        ASSERT_REPLY(HEAD("\1\1"), "reply has more than 256 records, the most that quptime reads");
 }
 
 static void expect_name(Fixture *f, const char *name, ObservationResult result, const char *detail) {
