@@ -337,6 +337,16 @@ static ResponseVerdict judge_body(const HttpResponse *response, char **ret_detai
                      : not_found(response, "body does not match the regular expression", ret_detail);
 }
 
+/* Of a body that has not ended. It may already contain a text that must be absent. */
+static ResponseVerdict judge_beginning(const HttpResponse *response, char **ret_detail) {
+        g_autofree char *detail = NULL;
+
+        if (!expectations_need_body(response->check) ||
+                        judge_conditions(response, /* may_continue= */ true, &detail) != RESPONSE_FAILED)
+                return RESPONSE_BROKEN;
+        return because(RESPONSE_FAILED, detail, ret_detail);
+}
+
 static ResponseVerdict judge_status(const HttpResponse *response, char **ret_detail) {
         const char *location = http_head_value(&response->head, "location");
 
@@ -382,7 +392,7 @@ ResponseVerdict http_response_judge(HttpResponse *response, bool whole, char **r
         if (response->lacks_memory)
                 return because(RESPONSE_UNABLE, "too many large responses at once on this node", ret_detail);
         if (!whole && !response->is_cut)
-                return RESPONSE_BROKEN;
+                return judge_beginning(response, ret_detail);
         verdict = judge_body(response, ret_detail);
         if (verdict != RESPONSE_OK || !expectations_need_body(response->check))
                 return verdict;

@@ -21,6 +21,7 @@ def test_http():
             f"{health} --condition 'body !contains degraded'": 'failed: body contains "degraded"',
             "http http://{web}/huge --condition 'body !contains error'": "abstained: body is larger than 1 MiB*",
             "http http://{web}/drip --condition 'body !contains error'": "failed: timeout after 2s*",
+            "http http://{web}/drip --condition 'body !contains aa'": 'failed: body contains "aa"',
             "http http://{web}/302?/health --condition 'header.Location !exists'": UP,
             f"{health} --method HEAD --condition 'header.Server == Apache'":
                 'failed: header.Server is "nginx/*", expected == Apache',
