@@ -23,8 +23,7 @@ static void assert_body(const Check *check, const char *body, ResponseVerdict ve
         whole = http_response_body(response, body, strlen(body));
         g_assert_cmpint(http_response_judge(response, whole, &detail), ==, verdict);
         if (strlen(body) > 1000)
-                g_test_message("%s: %ld ms", check->body_regex ?: *check->json,
-                                (long) (clock() - began) / 1000);
+                g_test_message("%s: %ld ms", check->body_regex ?: "JSON", (long) (clock() - began) / 1000);
         if (!g_pattern_match_simple(pattern, detail ?: ""))
                 g_error("\"%s\" is not \"%s\"", detail, pattern);
         (void) http_response_free(response);
