@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Joins outages and notes to the incidents that visitors see. A thread of notes takes the outages that it is
- * about. Other outages form one incident if they begin together. */
+ * about. Other outages form one incident if they begin together and overlap. */
 
 #include "base/text.h"
 #include "page/sources.h"
@@ -126,6 +126,7 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
         const unsigned n_threads = stories->len;
         const Outage *first = NULL;
         Story *together = NULL;
+        int64_t end = 0; /* of its outages */
 
         FOREACH (const Source, source, builder->sources)
                 g_ptr_array_extend(outages, source->outages, /* func= */ NULL, /* user_data= */ NULL);
@@ -137,11 +138,17 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
                 if (outages->len - i > PAST_OUTAGES_MAX && outage->time.end != TIME_OPEN)
                         continue;
                 story = find_thread(stories, n_threads, outage);
-                if (!story && (!first || outage->time.start - first->time.start > TOGETHER_SEC)) {
+                if (story) {
+                        g_ptr_array_add(story->outages, outage);
+                        continue;
+                }
+                if (!first || outage->time.start > MIN(end, first->time.start + TOGETHER_SEC)) {
                         first = outage;
                         together = add_story(stories);
+                        end = 0;
                 }
-                g_ptr_array_add((story ?: together)->outages, outage);
+                end = MAX(end, outage->time.end);
+                g_ptr_array_add(together->outages, outage);
         }
 }
 

@@ -96,14 +96,25 @@ usec_t incident_updated(const PageIncident *incident) {
         return updated;
 }
 
+typedef enum Outages { OUTAGES_ALL, OUTAGES_OPEN, OUTAGES_RECOVERED } Outages;
+
+static bool is_selected(const PageIncident *incident, const PageOutage *outage, Outages which) {
+        if (which != OUTAGES_RECOVERED)
+                return which == OUTAGES_ALL || outage->until == 0;
+        FOREACH (const PageOutage, other, incident->outages)
+                if (other->until == 0 && g_strcmp0(other->service, outage->service) == 0)
+                        return false;
+        return true;
+}
+
 /* "Website and API are down". A note may also name services that never were. */
 static const char *describe_outages(
-                View *view, const PageIncident *incident, bool only_open, bool past, const char *state) {
+                View *view, const PageIncident *incident, Outages which, bool past, const char *state) {
         g_autoptr(GPtrArray) ids = g_ptr_array_new();
         const char *verb;
 
         FOREACH (const PageOutage, outage, incident->outages)
-                if (outage->service && !(only_open && outage->until > 0) &&
+                if (outage->service && is_selected(incident, outage, which) &&
                                 !g_ptr_array_find_with_equal_func(ids, outage->service, g_str_equal, NULL))
                         g_ptr_array_add(ids, outage->service);
         if (past)
@@ -120,7 +131,8 @@ const char *view_incident_title(View *view, const PageIncident *incident) {
         if (text_is_set(incident->title))
                 return incident->title;
         if (list_length(incident->outages) > 0)
-                return describe_outages(view, incident, is_down, /* past= */ !is_down, "down");
+                return describe_outages(view, incident, is_down ? OUTAGES_OPEN : OUTAGES_ALL,
+                                /* past= */ !is_down, "down");
         if (count(incident->services) == 0)
                 return "Service disruption";
         return view_text(view, "Problems with %s", view_names(view, incident->services));
@@ -139,21 +151,25 @@ static void add_observations(View *view, const PageIncident *incident, GArray *s
                 .at = USEC_INFINITY,
                 .status = note_status_to_string(NOTE_INVESTIGATING),
                 .heading = "Detected",
-                .text = describe_outages(view, incident, /* only_open= */ false, /* past= */ false, "down."),
+                .text = describe_outages(view, incident, OUTAGES_ALL, /* past= */ false, "down."),
         };
         Step recovered = {
                 .id = view_text(view, "%s-up", incident->id ?: ""),
                 .status = incident->until > 0 ? resolved : note_status_to_string(NOTE_MONITORING),
                 .heading = "Ended",
-                .text = describe_outages(view, incident, /* only_open= */ false, /* past= */ false,
-                                "no longer down."),
+                .text = describe_outages(
+                                view, incident, OUTAGES_RECOVERED, /* past= */ false, "no longer down."),
         };
 
         FOREACH (const PageOutage, outage, incident->outages) {
                 detected.at = MIN(detected.at, outage->since);
-                recovered.at = MAX(recovered.at, outage->until);
+                if (is_selected(incident, outage, OUTAGES_RECOVERED))
+                        recovered.at = MAX(recovered.at, outage->until);
         }
-        if (!incident_is_down(incident))
+        /* While other services are down, the incident keeps the status of its last note. */
+        if (incident_is_down(incident))
+                recovered.status = steps->len > 0 ? g_array_index(steps, Step, 0).status : detected.status;
+        if (recovered.at > 0)
                 g_array_append_val(steps, recovered);
         g_array_append_val(steps, detected);
 }

@@ -246,13 +246,15 @@ static void test_together(Scene *scene, const void *unused) {
 
         outage(scene, A, -100, -90);
         outage(scene, B, -98, -80);
+        outage(scene, A, -50, -49);
+        outage(scene, B, -48, -47);
         outage(scene, A, -20, -15);
         outage(scene, B, -17, OPEN);
         scene->votes.not_ok = 2;
-        assert_incidents(scene, "-17.. B; -20..-15 A; -100..-80 A B");
+        assert_incidents(scene, "-17.. B; -20..-15 A; -48..-47 B; -50..-49 A; -100..-80 A B");
         open = scene->data->incidents->pdata[0];
         g_assert_true(open->confirmed == 2 && open->locations == 3);
-        g_assert_cmpuint(((const PageIncident *) scene->data->incidents->pdata[2])->down, ==, 18 * 60);
+        g_assert_cmpuint(((const PageIncident *) scene->data->incidents->pdata[4])->down, ==, 18 * 60);
 }
 
 static void test_thread(Scene *scene, const void *unused) {

@@ -67,6 +67,17 @@ static void test_outage(void) {
         EXPECT(json, PAGE_BADGES "/checkout.svg", "<title>Checkout: Down</title>");
 }
 
+static void test_partial_recovery(void) {
+        const char *json = NOW
+                        ",'services':[" WEB "," PAY "],'incidents':[{'since':'2026-11-17T13:09:00Z',"
+                        "'outages':[{'service':'c','since':'2026-11-17T13:09:00Z'},"
+                        "{'service':'w','since':'2026-11-17T13:09:00Z','until':'2026-11-17T13:20:00Z'}]}]";
+
+        EXPECT(json, PAGE_INDEX, ">Checkout is down</bdi>", ">Checkout and Website are down.<",
+                        "14:20 CET</small><p dir='ltr'>Website is no longer down.<");
+        EXPECT(json, PAGE_SUMMARY, "'status':'investigating','impact':'major'");
+}
+
 static void test_no_master(void) {
         const char *json =
                         NOW ",'unknown_since':'2026-11-17T13:30:00Z','services':[" WEB "," PAY "]," OUTAGE;
@@ -137,6 +148,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/page/files/states", test_states);
         g_test_add_func("/page/files/outage", test_outage);
+        g_test_add_func("/page/files/partial-recovery", test_partial_recovery);
         g_test_add_func("/page/files/no-master", test_no_master);
         g_test_add_func("/page/files/bars", test_bars);
         g_test_add_func("/page/files/plot", test_plot);
