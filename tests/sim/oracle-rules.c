@@ -252,6 +252,17 @@ static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status)
                                 outage->reopened ? "reopens too late" : "does not reopen");
 }
 
+/* One commit can have both the notification of an end, and the edit that drops it with its recipients. */
+static bool has_lost_all_recipients(const Value *before, const Alert *alert) {
+        const Alert *old = value_object(before, RECORD_ALERT, alert->id);
+        g_auto(GStrv) addresses = old ? alert_recipients(old) : NULL;
+
+        for (char **p = addresses; p && *p; p++)
+                if (alert_has_recipient(alert, *p))
+                        return false;
+        return old;
+}
+
 static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
         const CheckStatus *status = value_object(after, RECORD_STATUS, outage->check_id);
         const Incident *incident = value_object(after, RECORD_INCIDENT, outage->id);
@@ -271,6 +282,8 @@ static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
 
                 if (pair->knows && (!alert || (outage->phase != OUTAGE_DOWN &&
                                                               (alert->disabled || pair->down->is_refused))))
+                        pair->may_forget = true;
+                if (pair->knows && alert && !incident && has_lost_all_recipients(sim->oracle->newest, alert))
                         pair->may_forget = true;
                 if (pair->knows && !pair->may_forget && outage->phase == OUTAGE_DOWN)
                         failures_expect(sim, after, pair->down);
