@@ -14,6 +14,7 @@ static void peering_free(void *data) {
         Peering *peering = data;
 
         sightings_done(&peering->sightings);
+        replication_forget_offer(peering);
         g_free(peering->node_id);
         g_free(peering);
 }

@@ -42,6 +42,8 @@ void election_step_down(Consensus *c) {
         if (!led)
                 return;
         set_leader(c, "");
+        FOREACH (Peering, peering, c->peerings)
+                replication_forget_offer(peering);
         batch_abandon(c);
         election_arm(c);
 }

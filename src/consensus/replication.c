@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Replication and commit. The leader sends each peer a delta against that peer's value. If it no longer has
- * that value, it sends the whole new one. A value is committed once it has the leader's term and is on the
- * disks of a majority of its own voters. A node shows it once it is also on the local disk. */
+ * that value, it sends the whole new one. Each peer has one offer at a time. A value is committed once it
+ * has the leader's term and is on the disks of a majority of its own voters. A node shows it once it is also
+ * on the local disk. */
 
 #include <assert.h>
 #include <errno.h>
@@ -98,19 +99,29 @@ static const char *offer_text(Consensus *c, const Value *base, Stamp base_at) {
         return c->offer_text;
 }
 
+void replication_forget_offer(Peering *peering) {
+        peering->offer_from = (Stamped){ .value = value_unref(peering->offer_from.value) };
+        peering->offer_to = (Stamped){ .value = value_unref(peering->offer_to.value) };
+}
+
+/* NULL: the peer needs the whole value. */
+static const Value *find_base(const Consensus *c, const Peering *peering, Stamp at) {
+        if (stamp_equal(at, peering->offer_from.at))
+                return peering->wants_whole ? NULL : peering->offer_from.value;
+        return stamp_equal(at, peering->offer_to.at) ? peering->offer_to.value : replication_recall(c, at);
+}
+
 static void send_offer(Consensus *c, Peering *peering) {
         const Stamped *accepted = &c->memory.accepted;
-        const Value *base = NULL;
-        Stamp base_at = peering->held;
+        /* A peer that has not answered yet most likely has the base of the proposal. */
+        const Stamp base_at = peering->known ? peering->held : c->proposed_on;
+        Value *base = (Value *) find_base(c, peering, base_at);
 
-        if (!peering->known) {
-                /* no answer yet: the peer most likely has the base of the proposal */
-                base_at = c->proposed_on;
-                base = replication_recall(c, base_at);
-        } else if (!peering->wants_whole) {
-                base = replication_recall(c, base_at);
-        }
-
+        if (base)
+                stamped_set(&peering->offer_from, base_at, base);
+        else
+                replication_forget_offer(peering);
+        stamped_set(&peering->offer_to, accepted->at, accepted->value);
         peering->offered = accepted->at;
         peering->offered_at = c->now;
         peering->offered_whole = !base;
@@ -121,6 +132,11 @@ static void send_offer(Consensus *c, Peering *peering) {
                         /* immediate= */ true);
 }
 
+static bool awaits_answer(const Peering *peering) {
+        return stamp_compare(peering->held, peering->offered) < 0 &&
+               !(peering->wants_whole && !peering->offered_whole);
+}
+
 static void offer_to_peer(Consensus *c, const Peer *peer) {
         Peering *peering = peering_get(c, peer->node_id);
         Stamp at = c->memory.accepted.at;
@@ -129,10 +145,15 @@ static void offer_to_peer(Consensus *c, const Peer *peer) {
 
         if (stamp_equal(peering->durable, at) || stamp_equal(peering->held, at) || peering->uncounted)
                 return;
-        if (stamp_equal(peering->offered, at) && c->now - peering->offered_at < again &&
-                        !(peering->wants_whole && !peering->offered_whole))
+        if (!awaits_answer(peering))
+                return send_offer(c, peering);
+        if (c->now - peering->offered_at < again)
                 return;
-        send_offer(c, peering);
+        /* A peer that answers no ping would not answer an offer. */
+        if (lease_is_fresh(c, peer->node_id, election))
+                send_offer(c, peering);
+        else if (c->now - peering->offered_at > c->timing.dead_after)
+                replication_forget_offer(peering);
 }
 
 void replication_step(Consensus *c) {
@@ -160,10 +181,12 @@ void replication_received(Consensus *c, const char *from, const Offer *offer) {
         election_follow(c, from);
 
         if (stamp_compare(at, c->memory.accepted.at) > 0) {
-                bool fits = base_at.seq == 0 || stamp_equal(base_at, c->memory.accepted.at);
+                const Value *base;
 
-                if (!fits || offer_to_value(offer, base_at.seq == 0 ? empty : c->memory.accepted.value,
-                                             &value) < 0) {
+                /* The leader may have made this offer before it had the answer to the last one. */
+                replication_remember(c, &c->memory.accepted);
+                base = base_at.seq == 0 ? empty : replication_recall(c, base_at);
+                if (!base || offer_to_value(offer, base, &value) < 0) {
                         lease_pong(c, from, NULL, /* wants_whole= */ true);
                         return;
                 }

@@ -58,6 +58,8 @@ typedef struct Peering {
         Stamp offered;            /* leader: the last value sent to it */
         usec_t offered_at;
         bool offered_whole;
+        /* leader: both ends of the last offer. A slow peer needs them after they have left the history. */
+        Stamped offer_from, offer_to;
         usec_t echo;          /* leader: our send time of the newest ping it answered; 0: none */
         usec_t echo_election; /* how long it then promised not to vote */
         Stamp echo_durable;   /* its durable value at that time */
@@ -248,6 +250,7 @@ bool lease_is_fresh(const Consensus *c, const char *node_id, usec_t within);
 usec_t lease_quorum_at(const Consensus *c);
 
 /* replication.c */
+void replication_forget_offer(Peering *peering);
 void replication_remember(Consensus *c, const Stamped *stamped);
 const Value *replication_recall(const Consensus *c, Stamp at);
 void replication_propose(Consensus *c, Value *value);
