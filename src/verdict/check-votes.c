@@ -94,9 +94,14 @@ static int compare_due(gconstpointer a, gconstpointer b, gpointer userdata) {
         return g_strcmp0(x->record->id, y->record->id);
 }
 
+static Queue queue_of(const CheckVotes *votes, CheckPhase phase) {
+        if (phase != CHECK_PHASE_SUSPECT)
+                return QUEUE_BEGUN;
+        return votes->suspected_by_many || votes->forced ? QUEUE_SUSPECTS : QUEUE_DOUBTS;
+}
+
 void check_votes_set_phase(Verdict *verdict, CheckVotes *votes, CheckPhase phase, usec_t due) {
-        bool is_doubt = phase == CHECK_PHASE_SUSPECT && !votes->suspected_by_many && !votes->forced;
-        GSequence *queue = is_doubt ? verdict->doubts : verdict->queue;
+        GSequence *queue = verdict->queues[queue_of(votes, phase)];
 
         votes->phase = phase;
         votes->due = due;

@@ -73,16 +73,23 @@ typedef struct CheckVotes {
         usec_t pushed_at;
 } CheckVotes;
 
+/* If more rounds are due than may open, the queues are served in this order. */
+typedef enum Queue {
+        /* Checks that have had their first round. So a mass outage is reported from its first seconds on. */
+        QUEUE_BEGUN,
+        QUEUE_SUSPECTS,
+        /* Checks that only a minority suspects. One node with a bad uplink suspects thousands repeatedly. */
+        QUEUE_DOUBTS,
+        _QUEUE_MAX
+} Queue;
+
 struct Verdict {
         char *node_id;
         VerdictTiming timing;
         Value *value;
         GPtrArray *voters; /* of char *, sorted */
         GPtrArray *checks; /* of CheckVotes, by check id */
-        GSequence *queue;  /* of CheckVotes with a deadline, by (due, check id) */
-        /* Like `queue`, for checks that only a minority suspects. These come last, because one node with a
-         * bad uplink suspects thousands of checks repeatedly. */
-        GSequence *doubts;
+        GSequence *queues[_QUEUE_MAX]; /* of CheckVotes with a deadline, by (due, check id) */
         GPtrArray *effects; /* of VerdictEffect */
         bool leading;
         uint64_t term;

@@ -14,7 +14,7 @@ const VerdictTiming verdict_timing_default = {
         .stale_intervals = 3,
         .stale_min = 30 * USEC_PER_SEC,
         .view_refresh = 60 * USEC_PER_SEC,
-        .rounds_at_once = 20,
+        .rounds_at_once = 50,
         .rounds_span = 100 * USEC_PER_MSEC,
 };
 
@@ -43,8 +43,8 @@ Verdict *verdict_new(const char *node_id, const VerdictTiming *timing) {
         verdict->new_unprobed_since = USEC_INFINITY;
         verdict->voters = g_ptr_array_new_with_free_func(g_free);
         verdict->checks = g_ptr_array_new_with_free_func(check_votes_destroy);
-        verdict->queue = g_sequence_new(NULL);
-        verdict->doubts = g_sequence_new(NULL);
+        for (Queue queue = 0; queue < _QUEUE_MAX; queue++)
+                verdict->queues[queue] = g_sequence_new(NULL);
         verdict->effects = g_ptr_array_new_with_free_func(verdict_effect_free_item);
         return verdict;
 }
@@ -54,8 +54,8 @@ Verdict *verdict_free(Verdict *verdict) {
                 return NULL;
 
         g_ptr_array_unref(verdict->checks);
-        g_sequence_free(verdict->queue);
-        g_sequence_free(verdict->doubts);
+        for (Queue queue = 0; queue < _QUEUE_MAX; queue++)
+                g_sequence_free(verdict->queues[queue]);
         g_ptr_array_unref(verdict->effects);
         g_ptr_array_unref(verdict->voters);
         (void) value_unref(verdict->value);
@@ -342,23 +342,25 @@ void verdict_tick(Verdict *verdict, usec_t now_usec) {
                 verdict->n_opened = 0;
         }
         while (verdict_next_deadline(verdict) <= now_usec) {
-                CheckVotes *votes = first_of(verdict->queue);
+                CheckVotes *votes = NULL;
 
-                if (!votes || votes->due > now_usec)
-                        votes = first_of(verdict->doubts);
+                for (Queue queue = 0; queue < _QUEUE_MAX && (!votes || votes->due > now_usec); queue++)
+                        votes = first_of(verdict->queues[queue]);
                 check_votes_act(verdict, votes, now_usec);
         }
 }
 
 usec_t verdict_next_deadline(const Verdict *verdict) {
-        const CheckVotes *first, *doubt;
-        usec_t due;
+        usec_t due = USEC_INFINITY;
 
         assert(verdict);
 
-        first = first_of(verdict->queue);
-        doubt = first_of(verdict->doubts);
-        due = MIN(first ? first->due : USEC_INFINITY, doubt ? doubt->due : USEC_INFINITY);
+        for (Queue queue = 0; queue < _QUEUE_MAX; queue++) {
+                const CheckVotes *first = first_of(verdict->queues[queue]);
+
+                if (first)
+                        due = MIN(due, first->due);
+        }
         return verdict->n_opened < verdict->timing.rounds_at_once ? due : MAX(due, verdict->span_ends);
 }
 

@@ -24,12 +24,11 @@ typedef struct VerdictTiming {
         unsigned stale_intervals; /* a vote is fresh for as many intervals, */
         usec_t stale_min;         /* but at least this long */
         usec_t view_refresh;      /* a view in which only ages changed is pushed this often */
-        /* At most this many rounds open per rounds_span, oldest first. This limits the probes in a mass
-         * outage. */
+        /* At most this many rounds open per rounds_span. This limits the probes in a mass outage. */
         unsigned rounds_at_once;
         usec_t rounds_span;
 } VerdictTiming;
-extern const VerdictTiming verdict_timing_default; /* 2 s, 1 s, 3, 30 s, 60 s, 20 in 100 ms */
+extern const VerdictTiming verdict_timing_default; /* 2 s, 1 s, 3, 30 s, 60 s, 50 in 100 ms */
 
 typedef struct Verdict Verdict;
 

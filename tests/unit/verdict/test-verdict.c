@@ -850,6 +850,45 @@ static void test_an_outage_among_doubts(void) {
         }
 }
 
+static void answer_failed(Verdict *verdict, const VerdictEffect *round, usec_t now) {
+        static const char *const voters[] = { "node-0", "node-1" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(voters); i++) {
+                Observation *observation = sim_observation(1, round->round, OBSERVATION_FAILED, "");
+
+                g_free(observation->check_id);
+                observation->check_id = g_strdup(round->check_id);
+                verdict_observe(verdict, voters[i], observation, now);
+        }
+}
+
+/* The first transitions do not wait until all checks have had their first round. */
+static void test_a_mass_outage_is_decided_steadily(void) {
+        const unsigned n_checks = 3000, per_second = 250;
+        const usec_t begin = 100 * SEC;
+        _cleanup_(value_unrefp) Value *value = fixture_value(3, n_checks, I);
+        _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+        unsigned n_decided = 0;
+
+        verdict_configure(verdict, value, begin);
+        verdict_lead(verdict, 1, begin);
+        for (unsigned i = 0; i < 2 * n_checks; i++)
+                vote_on(verdict, i % 2, i / 2, OBSERVATION_FAILED, begin);
+
+        for (usec_t now = begin; n_decided < n_checks; now += verdict_timing_default.rounds_span) {
+                g_autoptr(GPtrArray) effects = NULL;
+
+                g_assert_cmpuint(now, <=, begin + 5 * SEC + n_decided * SEC / per_second);
+                verdict_tick(verdict, now);
+                effects = verdict_take_effects(verdict);
+                FOREACH (const VerdictEffect, effect, effects)
+                        if (effect->kind == VERDICT_ASK_ROUND)
+                                answer_failed(verdict, effect, now);
+                        else
+                                n_decided++;
+        }
+}
+
 /* why */
 
 static void test_judgement_tells_the_rounds(void) {
@@ -974,5 +1013,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/why/rounds-are-bounded", test_no_more_rounds_are_kept);
         g_test_add_func("/verdict/ten-thousand-checks", test_ten_thousand_checks);
         g_test_add_func("/verdict/an-outage-among-doubts", test_an_outage_among_doubts);
+        g_test_add_func("/verdict/mass-outage", test_a_mass_outage_is_decided_steadily);
         return g_test_run();
 }
