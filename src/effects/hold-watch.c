@@ -2,6 +2,7 @@
 #include "effects/hold-watch.h"
 
 #include "alerts/rules.h"
+#include "cluster/changed-checks.h"
 #include "cluster/periods.h"
 #include "loop/timing.h"
 #include "wire/codec.h"
@@ -14,9 +15,10 @@ struct HoldWatch {
         LocalNode *local;
         Holds *current; /* for clients; NULL until needed */
         sd_event_source *timer;
-        Holds *pass; /* NULL between passes */
-        size_t next; /* the check at which the pass continues */
-        bool wants_pass;
+        Value *value;       /* of the last commit; NULL before the first */
+        GQueue queue;       /* IDs of the checks whose holds may have changed */
+        GHashTable *queued; /* the same, borrowed */
+        usec_t expires;     /* CLOCK_BOOTTIME; then time alone may change the holds of any check */
         GHashTable *announced; /* ID of a check with holds -> summary() */
 };
 
@@ -72,8 +74,8 @@ static char *summary(const GPtrArray *list) {
 }
 
 /* Returns true if the holds differ from those that were last announced. */
-static bool remember(HoldWatch *watch, const Check *check) {
-        GPtrArray *list = describe(watch->pass, check);
+static bool remember(HoldWatch *watch, Holds *holds, const Check *check) {
+        GPtrArray *list = describe(holds, check);
         g_autofree char *text = summary(list);
 
         if (list) {
@@ -88,60 +90,93 @@ static bool remember(HoldWatch *watch, const Check *check) {
         return true;
 }
 
-static gboolean is_removed(void *id, void *text, void *value) {
-        return !value_find(value, RECORD_CHECK, id);
+static void enqueue(HoldWatch *watch, const char *check_id) {
+        if (!check_id || g_hash_table_contains(watch->queued, check_id))
+                return;
+        g_queue_push_tail(&watch->queue, g_strdup(check_id));
+        (void) g_hash_table_add(watch->queued, g_queue_peek_tail(&watch->queue));
 }
 
-/* Returns the time until the next portion. */
-static usec_t compare_portion(HoldWatch *watch) {
-        usec_t deadline = now_boottime() + PORTION_USEC, until;
-        LocalNode *local = watch->local;
+static void enqueue_all(HoldWatch *watch) {
         size_t n;
-        Record *const *checks = value_slice(watch->pass->value, RECORD_CHECK, &n);
+        Record *const *checks = value_slice(watch->local->value, RECORD_CHECK, &n);
 
-        while (watch->next < n) {
-                const Check *check = checks[watch->next++]->object;
+        for (size_t i = 0; i < n; i++)
+                enqueue(watch, checks[i]->id);
+}
 
-                if (remember(watch, check) && local->observer)
-                        local->observer->object_changed(
-                                        local->observer_userdata, RECORD_INCIDENT, check->id);
-                if (now_boottime() >= deadline)
-                        return PAUSE_USEC;
+static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *after) {
+        g_autoptr(GPtrArray) ids = changed_checks(
+                        before, after, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS));
+        size_t n;
+        Record *const *dependents = value_index(after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
+        RecordWalk walk;
+
+        FOREACH (const char, id, ids)
+                enqueue(watch, id);
+        for (size_t i = 0; ids->len > 0 && i < n; i++)
+                enqueue(watch, dependents[i]->id);
+        record_walk_init(&walk, before, after, RECORD_INCIDENT);
+        while (record_walk_next(&walk))
+                enqueue(watch, ((const Incident *) (walk.new ?: walk.old)->object)->transition->check->id);
+        if (value_differs(before, after,
+                            RECORD_BIT(RECORD_ALERT) | RECORD_BIT(RECORD_PERIOD) | RECORD_BIT(RECORD_WINDOW)))
+                enqueue_all(watch);
+}
+
+static void compare_portion(HoldWatch *watch, Holds *holds) {
+        usec_t deadline = now_boottime() + PORTION_USEC;
+        LocalNode *local = watch->local;
+
+        while (!g_queue_is_empty(&watch->queue) && now_boottime() < deadline) {
+                g_autofree char *id = g_queue_pop_head(&watch->queue);
+                const Check *check = value_object(holds->value, RECORD_CHECK, id);
+
+                (void) g_hash_table_remove(watch->queued, id);
+                if (!check)
+                        (void) g_hash_table_remove(watch->announced, id);
+                else if (remember(watch, holds, check) && local->observer)
+                        local->observer->object_changed(local->observer_userdata, RECORD_INCIDENT, id);
         }
-
-        (void) g_hash_table_foreach_remove(watch->announced, is_removed, local->value);
-        until = watch->pass->until;
-        watch->pass = holds_close(watch->pass);
-        if (watch->wants_pass)
-                return PAUSE_USEC;
-        return until == USEC_INFINITY ? USEC_INFINITY : MIN(usec_sub(until, now_realtime()), SLEEP_MAX_USEC);
 }
 
 static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
         HoldWatch *watch = userdata;
-        usec_t delay;
+        Holds *holds = holds_open(watch->local);
+        usec_t now = now_boottime(), next;
 
-        if (!watch->pass) {
-                watch->pass = holds_open(watch->local);
-                watch->next = 0;
-                watch->wants_pass = false;
+        if (now >= watch->expires) {
+                watch->expires = USEC_INFINITY;
+                enqueue_all(watch);
         }
-        delay = compare_portion(watch);
-        return timer_arm(watch->local->event, &watch->timer, usec_add(now_boottime(), delay), TIMER_EXACT,
+        compare_portion(watch, holds);
+        if (holds->until != USEC_INFINITY)
+                watch->expires = MIN(watch->expires, now + MIN(holds->until - holds->now, SLEEP_MAX_USEC));
+        (void) holds_close(holds);
+
+        next = now_boottime() + PAUSE_USEC;
+        return timer_arm(watch->local->event, &watch->timer,
+                        g_queue_is_empty(&watch->queue) ? MAX(watch->expires, next) : next, TIMER_EXACT,
                         on_timer, watch);
 }
 
 void hold_watch_committed(HoldWatch *watch) {
         LocalNode *local = watch->local;
+        _cleanup_(value_unrefp) Value *before = watch->value;
+        bool was_idle = g_queue_is_empty(&watch->queue);
 
         watch->current = holds_close(watch->current);
-        if (watch->wants_pass || (!watch->pass && g_hash_table_size(watch->announced) == 0 &&
-                                                 local_count(local, RECORD_PERIOD) == 0 &&
-                                                 local_count(local, RECORD_INCIDENT) == 0))
+        watch->value = value_ref(local->value);
+        if (g_hash_table_size(watch->announced) == 0 && local_count(local, RECORD_PERIOD) == 0 &&
+                        local_count(local, RECORD_INCIDENT) == 0)
                 return;
-        watch->wants_pass = true;
-        (void) timer_arm(local->event, &watch->timer, now_boottime() + PAUSE_USEC, TIMER_EXACT, on_timer,
-                        watch);
+        if (before)
+                enqueue_changed(watch, before, local->value);
+        else
+                enqueue_all(watch);
+        if (was_idle && !g_queue_is_empty(&watch->queue))
+                (void) timer_arm(local->event, &watch->timer, now_boottime() + PAUSE_USEC, TIMER_EXACT,
+                                on_timer, watch);
 }
 
 GPtrArray *hold_watch_list(HoldWatch *watch, const Check *check) {
@@ -156,8 +191,8 @@ GPtrArray *hold_watch_list(HoldWatch *watch, const Check *check) {
         watch->current->now = now;
         list = describe(watch->current, check);
 
-        /* The client is ahead of the signals. It needs one even if the holds change back before the next
-         * pass. */
+        /* The client is ahead of the signals. It needs one even if the holds change back before they are
+         * compared. */
         text = summary(list);
         if (g_strcmp0(text, g_hash_table_lookup(watch->announced, check->id)) != 0)
                 (void) g_hash_table_insert(watch->announced, g_strdup(check->id), g_strdup(""));
@@ -169,6 +204,8 @@ HoldWatch *hold_watch_new(LocalNode *local) {
 
         watch->local = local;
         watch->announced = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        watch->queued = g_hash_table_new(g_str_hash, g_str_equal);
+        watch->expires = USEC_INFINITY;
         hold_watch_committed(watch);
         return watch;
 }
@@ -179,7 +216,9 @@ HoldWatch *hold_watch_free(HoldWatch *watch) {
 
         sd_event_source_disable_unref(watch->timer);
         (void) holds_close(watch->current);
-        (void) holds_close(watch->pass);
+        (void) value_unref(watch->value);
+        g_hash_table_unref(watch->queued);
+        g_queue_clear_full(&watch->queue, g_free);
         g_hash_table_unref(watch->announced);
         g_free(watch);
         return NULL;

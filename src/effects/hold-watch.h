@@ -2,7 +2,8 @@
 #pragma once
 
 /* Shows clients what holds the notifications of a check back, and notifies the observer if that changes.
- * Holds depend on other checks and on the time. So a pass compares all checks, a portion in each turn. */
+ * Holds depend on other checks and on the time. The checks that may be concerned are compared a portion
+ * in each turn. */
 
 #include "node/local.h"
 
