@@ -43,8 +43,14 @@ typedef struct AttemptOutcome {
         const char *answer; /* secrets removed; cut at DETAIL_MAX_BYTES */
 } AttemptOutcome;
 
-/* Returns the recipient's new state, or plans its next attempt by alerts/retry.h. Sets *ret_state. Returns
- * NULL if the recipient is gone or the outcome changes nothing.
+typedef struct FinishedAttempt {
+        char *notice_id;
+        char *recipient;
+        AttemptOutcome outcome;
+} FinishedAttempt;
+
+/* Returns the recipients' new states, or plans their next attempts by alerts/retry.h. The delta is empty if
+ * the recipients are gone or the outcomes change nothing. It covers the first *ret_n attempts, at least one.
  *
  * A refusal is final only once every live node that can send was refused, because one node may be blocked or
  * have a wrong credential. Until then the next node tries at once. A node without an answer for 35 minutes
@@ -56,8 +62,8 @@ typedef struct AttemptOutcome {
  *
  * Finished notifications are deleted with their templates. The last NOTICES_FAILED_KEPT failures of an alert
  * are kept for users to see. */
-Delta *alerts_on_outcome(const Value *value, const char *notice_id, const char *recipient,
-                const AttemptOutcome *outcome, usec_t realtime_usec, DeliveryState *ret_state);
+Delta *alerts_on_outcomes(const Value *value, FinishedAttempt *const *attempts, size_t n,
+                usec_t realtime_usec, size_t *ret_n);
 
 /* questions */
 

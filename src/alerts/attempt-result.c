@@ -9,6 +9,7 @@
 #include "base/text.h"
 
 #define MET(result) (UINT64_C(1) << (result))
+#define SERIES_VALUES_MAX 16 /* bounds the time of one call */
 
 /* pause: which one of the plan */
 static void plan_retry(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
@@ -161,28 +162,89 @@ static bool recipient_learn(const Notice *notice, Recipient *recipient, const At
         return is_update || recipient->in_doubt != was_in_doubt;
 }
 
-Delta *alerts_on_outcome(const Value *value, const char *notice_id, const char *recipient,
-                const AttemptOutcome *outcome, usec_t realtime_usec, DeliveryState *ret_state) {
+/* Outcomes are planned against one value for as long as they do not depend on each other. A new value for
+ * each would cost time for every pending notification. */
+typedef struct Series {
+        Value *value;
+        Delta *delta;        /* not applied yet */
+        GHashTable *touched; /* the IDs in that delta, borrowed */
+        GHashTable *working; /* recipients whose failures were cleared since the last new failure */
+        unsigned n_values;
+} Series;
+
+static void series_done(Series *series) {
+        (void) value_unref(series->value);
+        (void) delta_free(series->delta);
+        g_hash_table_unref(series->touched);
+        g_hash_table_unref(series->working);
+}
+
+static void series_apply(Series *series) {
+        _cleanup_(value_unrefp) Value *before = series->value;
+
+        series->value = value_apply(before, series->delta);
+        g_hash_table_remove_all(series->touched);
+        g_ptr_array_set_size(series->delta->ops, 0);
+        series->n_values++;
+}
+
+/* Whether a delivery to this recipient may clear a failure. If so, the caller must clear it. */
+static bool series_note_working(Series *series, const Notice *notice, const char *address) {
+        return g_hash_table_add(series->working, g_strdup_printf("%" G_GUINT64_FORMAT " %s\n%s",
+                                                                 notice->term, notice->alert_id, address));
+}
+
+static void series_add(Series *series, const FinishedAttempt *attempt, usec_t realtime_usec) {
         _cleanup_(notice_freep) Notice *notice = NULL;
         const Alert *alert;
         Recipient *settled;
+        bool had_failed, has_failed;
+
+        if (g_hash_table_contains(series->touched, attempt->notice_id))
+                series_apply(series);
+        notice = notice_copy(value_object(series->value, RECORD_NOTICE, attempt->notice_id));
+        settled = notice ? notice_recipient(notice, attempt->recipient) : NULL;
+        alert = notice ? value_object(series->value, RECORD_ALERT, notice->alert_id) : NULL;
+        had_failed = notice && notice_has_failed(notice);
+        if (!settled || !recipient_learn(notice, settled, &attempt->outcome, alert, realtime_usec))
+                return;
+
+        has_failed = notice_has_failed(notice);
+        if (settled->state == DELIVERY_DELIVERED && !has_failed && !attempt->outcome.skipped &&
+                        series_note_working(series, notice, attempt->recipient)) {
+                unsigned n_ops = series->delta->ops->len;
+
+                notices_works_again(series->value, series->delta, notice, attempt->recipient);
+                if (series->delta->ops->len > n_ops)
+                        series_apply(series);
+        }
+        notices_settle(series->value, series->delta, TAKE_PTR(notice));
+        (void) g_hash_table_add(series->touched, attempt->notice_id);
+        /* Other outcomes read and change the notifications that have failed. */
+        if (had_failed || has_failed) {
+                series_apply(series);
+                g_hash_table_remove_all(series->working);
+        }
+}
+
+Delta *alerts_on_outcomes(const Value *value, FinishedAttempt *const *attempts, size_t n,
+                usec_t realtime_usec, size_t *ret_n) {
+        _cleanup_(series_done) Series series = {
+                .value = value_ref((Value *) value),
+                .delta = delta_new(),
+                .touched = g_hash_table_new(g_str_hash, g_str_equal),
+                .working = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+        };
         Delta *delta;
+        size_t i;
 
-        assert(value);
-        assert(outcome);
-        assert(ret_state);
+        assert(ret_n);
 
-        notice = notice_copy(value_object(value, RECORD_NOTICE, notice_id));
-        settled = notice ? notice_recipient(notice, recipient) : NULL;
-        alert = notice ? value_object(value, RECORD_ALERT, notice->alert_id) : NULL;
-        if (!settled || !recipient_learn(notice, settled, outcome, alert, realtime_usec))
-                return NULL;
-        *ret_state = settled->state;
-
-        delta = delta_new();
-        if (settled->state == DELIVERY_DELIVERED && !notice_has_failed(notice) && !outcome->skipped)
-                notices_works_again(value, delta, notice, recipient);
-        notices_settle(value, delta, TAKE_PTR(notice));
+        for (i = 0; i < n && series.n_values < SERIES_VALUES_MAX; i++)
+                series_add(&series, attempts[i], realtime_usec);
+        series_apply(&series);
+        delta = delta_between(value, series.value);
         notices_sweep_templates(value, delta);
+        *ret_n = i;
         return delta;
 }

@@ -136,6 +136,25 @@ void backlog_make_room(Backlog *backlog, const NoticeItem *next) {
         g_array_set_size(array, first);
 }
 
+bool backlog_is_draining(const Value *value, const Alert *alert) {
+        size_t n, n_untried = 0;
+        Record *const *records = notices_of_alert(value, alert->id, &n);
+
+        if (n < BACKLOG_UNTRIED_MAX || !alert_is_per_incident(alert))
+                return false;
+        for (size_t i = 0; i < n; i++) {
+                bool is_untried = true;
+
+                FOREACH (const Recipient, recipient, ((const Notice *) records[i]->object)->recipients) {
+                        if (recipient->state == DELIVERY_OWED && recipient->attempts > 0)
+                                return false;
+                        is_untried = is_untried && recipient->state == DELIVERY_OWED;
+                }
+                n_untried += is_untried;
+        }
+        return n_untried >= BACKLOG_UNTRIED_MAX;
+}
+
 bool backlog_is_full(const Value *value, const Alert *alert, char ***ret_failing) {
         g_auto(GStrv) addresses = notices_are_too_large(value) ? alert_recipients(alert) : NULL;
         g_autoptr(GStrvBuilder) failing = g_strv_builder_new();

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Bounds the pending notifications of an alert that has been failing for a long time. */
+/* Bounds the pending notifications of an alert that is slow or has been failing for a long time. */
 
 #include "cluster/draft.h"
 
@@ -16,6 +16,11 @@ DEFINE_CLEANUP(Backlog, backlog_free);
  * a reminder before another one, or a whole outage before another DOWN. Dropped outages are counted in
  * NoticeItem.collapsed. A notification with nothing else in it expires. */
 void backlog_make_room(Backlog *backlog, const NoticeItem *next);
+
+/* Whether BACKLOG_UNTRIED_MAX notifications wait for a per_incident alert that has no failure. It then gets
+ * nothing new, and its events stay due. A due event takes no memory, and the message would leave no sooner. */
+#define BACKLOG_UNTRIED_MAX 2048
+bool backlog_is_draining(const Value *value, const Alert *alert);
 
 /* The recipients whose pending notifications exceed the alert's share of NOTICES_MAX_BYTES. Returns true if
  * these are all: the alert then gets nothing new, and its events stay due. *ret_failing: those whose

@@ -13,6 +13,8 @@
 
 /* The rest of a record is left for one more item and for the recipients. */
 #define ITEMS_MAX_BYTES (RECORD_BODY_MAX_BYTES / 2)
+/* Of one alert in one change, if each event is a notification. It bounds the time that the change takes. */
+#define SINGLE_EVENTS_MAX 256
 
 IncidentAlert *gather_entry(Draft *draft, const Record *record, const Alert *alert) {
         Incident *incident = draft_edit(draft, record);
@@ -42,7 +44,7 @@ static int rank_of(const Due *due) {
 static GHashTable *weigh_causes(Holds *holds) {
         GHashTable *weights = g_hash_table_new(NULL, NULL);
         size_t n;
-        Record *const *records = value_slice(holds->value, RECORD_CHECK, &n);
+        Record *const *records = value_index(holds->value, RECORD_CHECK, VALUE_DEPENDENTS, &n);
 
         for (size_t i = 0; i < n; i++)
                 for (char **p = ((const Check *) records[i]->object)->depends_on; p && *p; p++) {
@@ -127,19 +129,26 @@ static NoticeItem *take(
         return item;
 }
 
+static size_t encoded_size(const NoticeItem *item) {
+        g_autofree char *text = codec_encode_text(&notice_item_type, item);
+
+        return strlen(text);
+}
+
 size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draft *draft, Delta *delta) {
         _cleanup_(backlog_freep) Backlog *backlog = NULL;
         g_auto(GStrv) failing = NULL;
         _cleanup_(notice_freep) Notice *notice = NULL;
         uint64_t sequence = notices_last_sequence(holds->value, alert->id);
+        const bool is_single = alert_is_per_incident(alert);
+        const size_t max = MIN(due->len, is_single ? SINGLE_EVENTS_MAX : NOTICE_ITEMS_MAX);
         size_t n, n_bytes = 0;
 
-        if (backlog_is_full(holds->value, alert, &failing))
+        if (backlog_is_draining(holds->value, alert) || backlog_is_full(holds->value, alert, &failing))
                 return 0;
         backlog = backlog_new(holds->value, alert->id, draft);
         sort_due(holds, due);
-        for (n = 0; n < MIN(due->len, NOTICE_ITEMS_MAX) && n_bytes < ITEMS_MAX_BYTES; n++) {
-                g_autofree char *text = NULL;
+        for (n = 0; n < max && n_bytes < ITEMS_MAX_BYTES; n++) {
                 NoticeItem *item;
 
                 if (!notice) {
@@ -154,8 +163,7 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
                         item->transition->node_name =
                                         g_strdup(value_node_name(holds->value, item->transition->node_id));
                 item->host = check_hosts(holds->value, g_array_index(due, Due, n).check);
-                text = codec_encode_text(&notice_item_type, item);
-                n_bytes += strlen(text);
+                n_bytes += is_single ? 0 : encoded_size(item);
                 backlog_make_room(backlog, item);
                 g_ptr_array_add(notice->items, item);
                 if (alert_is_per_incident(alert))
@@ -164,5 +172,5 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
         if (notice && notice->items->len > 0)
                 notices_put_new(holds->value, delta, alert, TAKE_PTR(notice));
         notices_limit_failed(holds->value, delta, alert->id, /* added_id= */ NULL);
-        return n;
+        return is_single ? 2 * n : n;
 }

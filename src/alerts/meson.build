@@ -10,6 +10,7 @@ room_sources = files(
         'gather.c',
         'holds.c',
         'incidents.c',
+        'lane.c',
         'mail-text.c',
         'mentions.c',
         'message.c',

@@ -160,7 +160,7 @@ static void alert(const Value *value) {
         _cleanup_(value_unrefp) Value *empty = value_new_empty();
         AttemptOutcome outcome = { .result = ATTEMPT_REFUSED, .attempt = 1, .answer = "550 no" };
         Record *const *records;
-        DeliveryState state;
+        size_t n_planned;
         size_t n;
 
         notify(value);
@@ -173,8 +173,10 @@ static void alert(const Value *value) {
                         const Recipient *to = g_ptr_array_index(notice->recipients, j);
 
                         outcome.result = (AttemptResult) (j % 4);
-                        apply(value, alerts_on_outcome(value, notice->id, to->address ?: "", &outcome,
-                                                     SECOND, &state));
+                        apply(value, alerts_on_outcomes(value,
+                                                     (FinishedAttempt *[]){ &(FinishedAttempt){ notice->id,
+                                                                     to->address ?: (char *) "", outcome } },
+                                                     1, SECOND, &n_planned));
                 }
         }
         records = value_slice(value, RECORD_CHECK, &n);

@@ -96,7 +96,7 @@ MUTANTS = {
         "consensus/batch.c", "value_voter_rank(next, c->node_id) < 0", "false"),
     "a delta fits anything": (
         "consensus/replication.c",
-        "bool fits = base_at.seq == 0 || stamp_equal(base_at, c->memory.accepted.at);", "bool fits = true;",
+        "empty : replication_recall(c, base_at);", "empty : c->memory.accepted.value;",
         "consensus/replication.c", "g_strcmp0(offer->hash, record_digest_to_string(value_hash(value), hash)) != 0", "false"),
     "hands over to whoever is there": (
         "consensus/membership.c", "!is_current(c, node_id) || !said || !said->hears_majority ||", "!peering ||"),
@@ -259,7 +259,7 @@ MUTANTS = {
     "a short backlog loses outages": (
         "alerts/backlog.c", ">= NOTICES_OWED_MAX", ">= 4"),
     "no pause within a backlog": (
-        "alerts/outbox.c", "due = MAX(due, item->lane->next_sent);", ";"),
+        "alerts/lane.c", "due = MAX(due, item->lane->next_sent);", ";"),
     "no pause after a restart": (
         "alerts/outbox.c", "outbox->quiet_until = now_usec + outbox->gather;", ""),
     # alerts: deliveries
@@ -276,9 +276,9 @@ MUTANTS = {
     "an outcome is not committed by who is master no longer": (
         "alerts/outbox.c", "if (outcome == CHANGE_DONE)", "if (true)"),
     "a recipient is tried again before its outcome is committed": (
-        "alerts/outbox.c", "item->phase = ITEM_SETTLING;", "item->phase = ITEM_WAITING;"),
+        "alerts/outbox.c", "item_set_phase(item, ITEM_SETTLING);", "item_set_phase(item, ITEM_WAITING);"),
     "later notices do not wait for earlier ones": (
-        "alerts/outbox.c", "item->is_blocked = true;", ";"),
+        "alerts/lane.c", " && item->n_blockers == 0)", ")"),
     "the outbox starts what it likes, master or not": (
         "alerts/outbox.c", "while (outbox->is_master && outbox->running->len", "while (outbox->running->len"),
     "a repeat has other bytes": (
@@ -320,7 +320,7 @@ MUTANTS = {
         "core/probing.c", "!core->removed && core->probes->len", "core->probes->len"),
     "probes outlive what they were made for": (
         "core/probing.c", "core_emit(core, CORE_CANCEL)->number = running->number; "
-        "g_ptr_array_remove_index_fast(core->probes, i - 1);", ""),
+        "g_ptr_array_remove_index(core->probes, i - 1);", ""),
     "answers to its own changes do not reach the verdict": (
         "core/changes.c", "coordinator_answered(core->coordinator, asked->number, answer->outcome, &instant);", ""),
     "a node is down after a second of silence": (

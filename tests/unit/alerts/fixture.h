@@ -186,11 +186,26 @@ static inline const Notice *fixture_find(const Value *value, const char *alert_i
         return found;
 }
 
+/* The effect of one attempt, and the recipient's new state. NULL: it changes nothing. */
+static inline Delta *fixture_on_outcome(const Value *value, const char *notice_id, const char *recipient,
+                const AttemptOutcome *outcome, usec_t when, DeliveryState *ret_state) {
+        FinishedAttempt attempt = { (char *) notice_id, (char *) recipient, *outcome };
+        size_t n;
+        Delta *delta = alerts_on_outcomes(value, (FinishedAttempt *[]){ &attempt }, 1, when, &n);
+
+        g_assert_cmpuint(n, ==, 1);
+        FOREACH (const DeltaOp, op, delta->ops)
+                if (op->kind == RECORD_NOTICE && strcmp(op->id, notice_id) == 0)
+                        *ret_state = op->record ? notice_recipient(op->record->object, recipient)->state
+                                                : DELIVERY_DELIVERED;
+        return delta_is_empty(delta) ? delta_free(delta) : delta;
+}
+
 static inline DeliveryState fixture_outcome(Value **value, const Notice *notice, const char *recipient,
                 AttemptResult result, usec_t when) {
         AttemptOutcome outcome = { .result = result, .term = notice->term, .answer = "relay says" };
-        DeliveryState state;
-        Delta *delta = alerts_on_outcome(*value, notice->id, recipient, &outcome, when, &state);
+        DeliveryState state = DELIVERY_OWED;
+        Delta *delta = fixture_on_outcome(*value, notice->id, recipient, &outcome, when, &state);
 
         g_assert_nonnull(delta);
         fixture_apply(value, delta);

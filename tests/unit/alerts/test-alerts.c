@@ -240,7 +240,7 @@ static void test_a_retry_is_planned_and_kept(void) {
         start();
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
         fixture_flip(&value, CHECK_DOWN, WALL);
-        fixture_apply(&value, alerts_on_outcome(value, fixture_notice(value, 0)->id, "webhook", &outcome,
+        fixture_apply(&value, fixture_on_outcome(value, fixture_notice(value, 0)->id, "webhook", &outcome,
                                               WALL + SEC, &state));
         g_assert_cmpint(state, ==, DELIVERY_OWED);
         recipient = notice_recipient(fixture_notice(value, 0), "webhook");
@@ -354,10 +354,11 @@ static void test_an_outcome_that_others_overtook(void) {
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
         fixture_flip(&value, CHECK_DOWN, WALL);
         (void) fixture_outcome(&value, fixture_notice(value, 0), "webhook", ATTEMPT_UNKNOWN, WALL);
-        g_assert_null(alerts_on_outcome(
+        g_assert_null(fixture_on_outcome(
                         value, fixture_notice(value, 0)->id, "webhook", &late, WALL + SEC, &state));
         late.result = ATTEMPT_DELIVERED;
-        delta = alerts_on_outcome(value, fixture_notice(value, 0)->id, "webhook", &late, WALL + SEC, &state);
+        delta = fixture_on_outcome(
+                        value, fixture_notice(value, 0)->id, "webhook", &late, WALL + SEC, &state);
         g_assert_nonnull(delta);
         g_assert_cmpint(state, ==, DELIVERY_DELIVERED);
         finish();
@@ -380,7 +381,7 @@ static bool outcome_of(AttemptResult result, uint64_t attempt, uint64_t term) {
         AttemptOutcome outcome = { .result = result, .attempt = attempt, .term = term, .answer = "so" };
         const Notice *down = fixture_find(value, "oncall", NOTICE_DOWN);
         DeliveryState state;
-        Delta *delta = alerts_on_outcome(
+        Delta *delta = fixture_on_outcome(
                         value, down ? down->id : "gone", "webhook", &outcome, WALL + SEC, &state);
 
         if (delta)
@@ -419,7 +420,7 @@ static const Recipient *outcome_at(AttemptResult result, const char *node_id) {
         AttemptOutcome outcome = { .result = result, .term = TERM, .node_id = node_id, .able = able };
         DeliveryState state;
 
-        fixture_apply(&value, alerts_on_outcome(value, down->id, "webhook", &outcome, WALL + SEC, &state));
+        fixture_apply(&value, fixture_on_outcome(value, down->id, "webhook", &outcome, WALL + SEC, &state));
         return notice_recipient(fixture_find(value, "oncall", NOTICE_DOWN), "webhook");
 }
 
@@ -476,13 +477,13 @@ static void test_refused_while_a_node_is_away(void) {
         DeliveryState state;
 
         start_down();
-        fixture_apply(&value, alerts_on_outcome(value, fixture_find(value, "oncall", NOTICE_DOWN)->id,
+        fixture_apply(&value, fixture_on_outcome(value, fixture_find(value, "oncall", NOTICE_DOWN)->id,
                                               "webhook", &outcome, WALL + SEC, &state));
         g_assert_cmpint(state, ==, DELIVERY_OWED);
         g_assert_cmpuint(notice_recipient(fixture_find(value, "oncall", NOTICE_DOWN), "webhook")->retry_at,
                         >=, WALL + 6 * SEC);
         outcome.has_others = false;
-        fixture_apply(&value, alerts_on_outcome(value, fixture_find(value, "oncall", NOTICE_DOWN)->id,
+        fixture_apply(&value, fixture_on_outcome(value, fixture_find(value, "oncall", NOTICE_DOWN)->id,
                                               "webhook", &outcome, WALL + SEC, &state));
         g_assert_cmpint(state, ==, DELIVERY_REFUSED);
         finish();
@@ -606,11 +607,11 @@ static void test_an_attempt_with_the_old_password(void) {
         edit_alert("oncall");
         edit_alert("oncall");
         down = fixture_find(value, "oncall", NOTICE_DOWN);
-        fixture_apply(&value, alerts_on_outcome(value, down->id, "webhook", &outcome, WALL + SEC, &state));
+        fixture_apply(&value, fixture_on_outcome(value, down->id, "webhook", &outcome, WALL + SEC, &state));
         down = fixture_find(value, "oncall", NOTICE_DOWN);
         g_assert_cmpuint(notice_recipient(down, "webhook")->retry_at, ==, 0);
         outcome.revision = 2;
-        fixture_apply(&value, alerts_on_outcome(value, down->id, "webhook", &outcome, WALL + SEC, &state));
+        fixture_apply(&value, fixture_on_outcome(value, down->id, "webhook", &outcome, WALL + SEC, &state));
         down = fixture_find(value, "oncall", NOTICE_DOWN);
         g_assert_cmpuint(notice_recipient(down, "webhook")->retry_at, >=, WALL + 15 * USEC_PER_MINUTE);
         finish();
@@ -625,7 +626,7 @@ static void test_giving_up_after_a_doubt_owes_the_end(void) {
         for (unsigned i = 0; i < 20 && state == DELIVERY_OWED; i++) {
                 const Notice *down = fixture_find(value, "oncall", NOTICE_DOWN);
 
-                fixture_apply(&value, alerts_on_outcome(value, down->id, "webhook", &late,
+                fixture_apply(&value, fixture_on_outcome(value, down->id, "webhook", &late,
                                                       WALL + GIVE_UP_USEC + SEC, &state));
         }
         g_assert_cmpint(state, ==, DELIVERY_GAVE_UP);
@@ -697,11 +698,11 @@ static void test_outcomes_of_what_is_not_owed(void) {
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
         fixture_flip(&value, CHECK_DOWN, WALL);
         notice = fixture_notice(value, 0);
-        g_assert_null(alerts_on_outcome(value, "no-such-notice", "webhook", &outcome, WALL, &state));
-        g_assert_null(alerts_on_outcome(value, notice->id, "a@x", &outcome, WALL, &state));
+        g_assert_null(fixture_on_outcome(value, "no-such-notice", "webhook", &outcome, WALL, &state));
+        g_assert_null(fixture_on_outcome(value, notice->id, "a@x", &outcome, WALL, &state));
         id = g_strdup(notice->id);
         deliver("oncall", NOTICE_DOWN, "webhook");
-        g_assert_null(alerts_on_outcome(value, id, "webhook", &outcome, WALL, &state));
+        g_assert_null(fixture_on_outcome(value, id, "webhook", &outcome, WALL, &state));
         finish();
 }
 
@@ -717,7 +718,7 @@ static void test_an_answer_is_cut_on_a_character(void) {
         start();
         fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
         fixture_flip(&value, CHECK_DOWN, WALL);
-        fixture_apply(&value, alerts_on_outcome(value, fixture_notice(value, 0)->id, "webhook", &outcome,
+        fixture_apply(&value, fixture_on_outcome(value, fixture_notice(value, 0)->id, "webhook", &outcome,
                                               WALL, &state));
         recipient = notice_recipient(fixture_notice(value, 0), "webhook");
         g_assert_cmpuint(strlen(recipient->answer), ==, DETAIL_MAX_BYTES - 1);

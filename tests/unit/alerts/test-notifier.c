@@ -3,6 +3,7 @@
 /* What the scenarios in tests/notifications/ do not cover: certificates, failing alerts, confirming rounds,
  * wrong clocks and limits. */
 
+#include "alerts/backlog.h"
 #include "alerts/message.h"
 #include "base/limits.h"
 #include "fixture.h"
@@ -406,7 +407,7 @@ static void test_skipped_event_is_no_delivery(void) {
                         &value, fixture_find(value, "pager", NOTICE_DOWN), "webhook", ATTEMPT_REFUSED, WALL);
         flip(1, CHECK_UP, WALL + DAY);
         expect(WALL + DAY, "ALERT FAILING pager-name, UP name-1");
-        fixture_apply(&value, alerts_on_outcome(value, fixture_find(value, "pager", NOTICE_UP)->id,
+        fixture_apply(&value, fixture_on_outcome(value, fixture_find(value, "pager", NOTICE_UP)->id,
                                               "webhook", &skipped, WALL + DAY, &state));
         expect(WALL + DAY, "");
 }
@@ -450,7 +451,7 @@ static void test_refusal_committed_by_the_next_master(void) {
 
                 start(1);
                 fixture_flip(&value, CHECK_DOWN, WALL);
-                outcome = alerts_on_outcome(
+                outcome = fixture_on_outcome(
                                 value, fixture_notice(value, 0)->id, "webhook", &refused, WALL, &state);
                 doubts = change_find_doubts(value, outcome, term);
                 fixture_apply(&value, outcome);
@@ -580,6 +581,48 @@ static void test_corrected_pager(void) {
         g_assert_cmpuint(fixture_summary(value, "oncall", NULL).n_owed, ==, n_checks);
 }
 
+/* Returns the number of records in the largest change. */
+static unsigned notify_in_steps(void) {
+        _cleanup_(verdict_freep) Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+        _cleanup_(outbox_freep) Outbox *outbox = outbox_new(0);
+        _cleanup_(notifier_freep) Notifier *notifier =
+                        notifier_new("node-0", &rule_timing_default, verdict, outbox);
+        unsigned largest = 0, n = 1;
+
+        for (usec_t now = SEC; n > 0; now += SEC) {
+                Delta *delta = notifier_plan(notifier, value, TERM, now, WALL);
+
+                n = delta->ops->len;
+                largest = MAX(largest, n);
+                fixture_apply(&value, delta);
+                notifier_answered(notifier, CHANGE_DONE, now);
+        }
+        return largest;
+}
+
+/* Events wait while a working pager has a long queue. If it fails, all are kept for it. */
+static void test_slow_pager(void) {
+        const unsigned n_checks = BACKLOG_UNTRIED_MAX + 10;
+        Alert *alert = fixture_discord("oncall", true);
+
+        start(n_checks);
+        alert->per_incident = true;
+        fixture_put(&value, RECORD_ALERT, alert);
+        for (unsigned i = 0; i < n_checks; i++)
+                flip(i, CHECK_DOWN, WALL);
+        g_assert_cmpuint(notify_in_steps(), <=, TRANSITION_OPS_MAX / 4);
+        g_assert_cmpuint(count_pending(), ==, BACKLOG_UNTRIED_MAX);
+
+        for (size_t i = 0; i < 2; i++) {
+                _cleanup_(value_unrefp) Value *before = value_ref(value);
+
+                fail_oldest("oncall", i == 0 ? ATTEMPT_DELIVERED : ATTEMPT_RETRY, WALL);
+                g_assert_cmpuint(count_pending(), ==, i == 0 ? n_checks - 1 : n_checks);
+                (void) value_unref(value);
+                value = TAKE_PTR(before);
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -609,5 +652,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/late-refusal", test_refusal_committed_by_the_next_master);
         g_test_add_func("/notifier/failing-alert-is-removed", test_failing_alert_is_removed);
         g_test_add_func("/notifier/outages-under-an-older-master", test_outages_under_an_older_master);
+        g_test_add_func("/alerts/notifier/slow-pager", test_slow_pager);
         return g_test_run();
 }

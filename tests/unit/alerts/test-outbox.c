@@ -234,7 +234,7 @@ static void send_for(usec_t duration, AttemptResult result, unsigned logins[3]) 
                         if (result == ATTEMPT_NEEDS_EDIT) /* as the manager does */
                                 outbox_hold(outbox, notice->id, BOOT + now + SEC);
                         outbox_finished(outbox, notice->id, effect->recipient, BOOT + now);
-                        fixture_apply(&value, alerts_on_outcome(value, notice->id, effect->recipient,
+                        fixture_apply(&value, fixture_on_outcome(value, notice->id, effect->recipient,
                                                               &outcome, WALL + now, &state));
                 }
                 committed_all(effects);
@@ -586,6 +586,103 @@ static void test_a_relay_of_moods(void) {
         finish();
 }
 
+static void fail_checks(unsigned n) {
+        for (unsigned i = 0; i < n; i++) {
+                g_autofree char *id = g_strdup_printf("check-%04u", i);
+
+                fixture_flip_at(&value, id, CHECK_DOWN, WALL);
+        }
+        committed();
+}
+
+/* Delivers the messages that have been started. */
+static unsigned deliver_started(void) {
+        g_autoptr(GPtrArray) effects = outbox_take_effects(outbox, UINT_MAX);
+
+        FOREACH (const OutboxEffect, effect, effects) {
+                outbox_record(outbox, effect->notice_id, effect->recipient,
+                                &(AttemptOutcome){ .result = ATTEMPT_DELIVERED });
+                outbox_finished(outbox, effect->notice_id, effect->recipient, BOOT + now);
+        }
+        return effects->len;
+}
+
+static bool plans_change(void) {
+        _cleanup_(change_freep) Change *change = outbox_plan(outbox, value, TERM, BOOT + now, WALL + now);
+
+        return change;
+}
+
+/* The outcomes of a stream of messages are committed together, and not too many wait for that. */
+static void test_a_stream(void) {
+        const unsigned n_alerts = 10, n_checks = 60;
+        unsigned n_sent = 0, n;
+
+        start();
+        for (unsigned i = 0; i < n_alerts; i++) {
+                g_autofree char *id = g_strdup_printf("alert-%u", i);
+
+                fixture_put(&value, RECORD_ALERT, fixture_discord(id, true));
+        }
+        fail_checks(n_checks);
+        (void) deliver_started();
+        g_assert_true(plans_change());
+        outbox_answered(outbox, CHANGE_CONFLICT, BOOT + now);
+
+        while ((n = deliver_started()) > 0)
+                n_sent += n;
+        g_assert_cmpuint(n_sent, <, (n_alerts * n_checks) - DELIVERIES_AT_ONCE);
+        now += SEC;
+        g_assert_true(plans_change());
+        outbox_answered(outbox, CHANGE_DONE, BOOT + now);
+        g_assert_cmpuint(deliver_started(), >, 0);
+        g_assert_false(plans_change());
+        now = outbox_next_deadline(outbox) - BOOT;
+        g_assert_cmpuint(now, <=, SEC + SEC / 10);
+        g_assert_true(plans_change());
+        finish();
+}
+
+static void free_attempt(void *attempt) {
+        g_free(((FinishedAttempt *) attempt)->notice_id);
+        g_free(attempt);
+}
+
+static void test_outcomes_together_equal_single_ones(void) {
+        static const AttemptResult results[] = { ATTEMPT_DELIVERED, ATTEMPT_DELIVERED, ATTEMPT_RETRY,
+                ATTEMPT_REFUSED, ATTEMPT_UNKNOWN };
+        g_autoptr(GRand) rand = g_rand_new_with_seed(7);
+        g_autoptr(GPtrArray) attempts = g_ptr_array_new_with_free_func(free_attempt);
+        _cleanup_(value_unrefp) Value *singly = NULL;
+
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_smtp("ops", "a@x,b@x", true));
+        fail_checks(60);
+        for (unsigned i = 0; i < 200; i++) {
+                const FinishedAttempt attempt = {
+                        .notice_id = g_strdup(
+                                        fixture_notice(value, (size_t) g_rand_int_range(rand, 0, 60))->id),
+                        .recipient = (char *) (g_rand_boolean(rand) ? "a@x" : "b@x"),
+                        .outcome = { .result = results[g_rand_int(rand) % G_N_ELEMENTS(results)],
+                                        .term = TERM },
+                };
+
+                g_ptr_array_add(attempts, g_memdup2(&attempt, sizeof attempt));
+        }
+
+        singly = value_ref(value);
+        for (size_t done = 0, n, one; done < attempts->len; done += n) {
+                FinishedAttempt *const *rest = (FinishedAttempt *const *) attempts->pdata + done;
+
+                fixture_apply(&value, alerts_on_outcomes(value, rest, attempts->len - done, WALL, &n));
+                g_assert_cmpuint(n, >=, MIN(attempts->len - done, 2));
+                for (size_t i = 0; i < n; i++)
+                        fixture_apply(&singly, alerts_on_outcomes(singly, rest + i, 1, WALL, &one));
+                g_assert_false(value_differs(value, singly, RECORD_KINDS_ALL));
+        }
+        finish();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
@@ -609,5 +706,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/outbox/limit-in-all", test_all_alerts_together_have_a_limit);
         g_test_add_func("/alerts/outbox/owed-no-longer", test_what_is_owed_no_longer_is_cancelled);
         g_test_add_func("/alerts/outbox/relay-of-moods", test_a_relay_of_moods);
+        g_test_add_func("/alerts/outbox/stream", test_a_stream);
+        g_test_add_func("/alerts/outbox/outcomes-together", test_outcomes_together_equal_single_ones);
         return g_test_run();
 }

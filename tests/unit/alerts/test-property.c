@@ -351,7 +351,7 @@ static void tell_broken_off(World *world, const Attempt *attempt) {
                 .result = ATTEMPT_BROKEN_OFF, .attempt = attempt->number, .term = world->term
         };
         DeliveryState state;
-        _cleanup_(delta_freep) Delta *delta = alerts_on_outcome(world->value, attempt->notice_id,
+        _cleanup_(delta_freep) Delta *delta = fixture_on_outcome(world->value, attempt->notice_id,
                         attempt->recipient, &outcome, WALL + world->now, &state);
 
         if (delta)
@@ -417,7 +417,7 @@ static void commit_one(World *world, guint i) {
 
         if (!attempt->finished)
                 return;
-        delta = alerts_on_outcome(
+        delta = fixture_on_outcome(
                         world->value, attempt->notice_id, recipient, &outcome, WALL + world->now, &state);
         if (outcome.result == ATTEMPT_UNKNOWN)
                 g_hash_table_add(world->said, g_strdup_printf("%s %s", attempt->notice_id, recipient));

@@ -342,7 +342,7 @@ static Change *delivery_of(const Value *base, const Notice *notice) {
         AttemptOutcome outcome = { .result = ATTEMPT_DELIVERED, .attempt = 1 };
         DeliveryState state;
         _cleanup_(delta_freep) Delta *delta =
-                        alerts_on_outcome(base, notice->id, "webhook", &outcome, WALL, &state);
+                        fixture_on_outcome(base, notice->id, "webhook", &outcome, WALL, &state);
 
         return change_from_delta(base, delta);
 }
