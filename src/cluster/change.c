@@ -100,10 +100,11 @@ static bool plan_kind(Plan *plan) {
         switch (plan->change->kind) {
         case CHANGE_ADD:
         case CHANGE_ADD_PAGE:
-                return plan_add(plan);
+                return plan_add(plan) && plan_survives_outage(plan);
         case CHANGE_EDIT:
-                return g_strcmp0(plan->change->object_kind, document_type.name) == 0 ? plan_settings(plan)
-                                                                                     : plan_edit(plan);
+                if (g_strcmp0(plan->change->object_kind, document_type.name) == 0)
+                        return plan_settings(plan);
+                return plan_edit(plan) && plan_survives_outage(plan);
         case CHANGE_EDIT_PAGE:
                 return plan_edit(plan);
         case CHANGE_REMOVE:

@@ -31,7 +31,7 @@ static size_t count_pairs(const Value *value, const char *check_id) {
         return n_pairs;
 }
 
-static size_t most_pairs(const Value *value) {
+size_t value_most_pairs(const Value *value) {
         size_t n, n_checks, n_pairs = value_index_weight(value, RECORD_CHECK, VALUE_WITH_ALERTS);
         Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
 
@@ -45,7 +45,7 @@ static size_t most_pairs(const Value *value) {
 }
 
 static bool may_exceed_pairs(const Scope *scope) {
-        if (most_pairs(scope->after) <= PAIRS_ADVISED_MAX)
+        if (value_most_pairs(scope->after) <= PAIRS_ADVISED_MAX)
                 return false;
         FOREACH (const char, id, scope->ids)
                 if (count_pairs(scope->after, id) > count_pairs(scope->before, id))

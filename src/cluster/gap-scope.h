@@ -9,3 +9,6 @@
 /* Returns two configurations with the same new gaps, and with as few checks as possible. now is
  * CLOCK_REALTIME. */
 void gap_scope_reduce(Value *before, Value *after, usec_t now, Value **ret_before, Value **ret_after);
+
+/* An upper bound of gaps_count_pairs() that reads no check. */
+size_t value_most_pairs(const Value *value);

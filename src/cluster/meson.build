@@ -23,6 +23,7 @@ room_sources = files(
         'plan-records.c',
         'plan-references.c',
         'plan-replacement.c',
+        'plan-size.c',
         'plan-window.c',
         'plan.c',
         'record.c',

@@ -57,6 +57,7 @@ bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object); /* b
 bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object, const char *own_id);
 bool plan_references(Plan *plan, const Check *check);
 bool plan_dependencies(Plan *plan, const Check *check);
+bool plan_survives_outage(Plan *plan); /* config/outage-size.h */
 /* After all planners: follows the checks that the delta renames or removes. */
 void plan_update_references(Plan *plan);
 /* After that: makes the periods follow the windows. */

@@ -39,7 +39,7 @@ static const Gap kinds[_GAP_KIND_MAX] = {
         [GAP_UNUSED_ALERT] = { .topic = "unused alert", .remedy = ATTACH_REMEDY },
         [GAP_SUPPRESSED_ALERT] = { .remedy = "remove the alert from --alerts or from --suppress-alerts" },
         [GAP_TOO_MANY_PAIRS] = { .topic = "size",
-                        .remedy = "use fewer default alerts, or a large outage can stop the cluster" },
+                        .remedy = "use fewer default alerts, or a large outage takes much time and memory" },
         [GAP_NO_PROBER] = { .is_failure = true,
                         .remedy = "add the node again, or choose other nodes with \"quctl check edit "
                                   "--nodes\"" },
@@ -424,4 +424,13 @@ void gaps_warn(const Document *document, const Document *before, usec_t now, GPt
                 g_ptr_array_add(warnings,
                                 diagnostic_new(0, 0, /* field= */ NULL,
                                                 g_strdup_printf("%s; %s", gap->text, gap->remedy)));
+}
+
+size_t gaps_count_pairs(const Document *document) {
+        g_autoptr(GHashTable) known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        Survey survey = { .document = document, .learns = true, .known = known };
+
+        if (document->checks && document->alerts)
+                survey_coverage(&survey);
+        return survey.n_pairs_before;
 }

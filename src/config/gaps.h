@@ -22,3 +22,5 @@ typedef struct Gap {
 GPtrArray *gaps_find(const Document *document, const Document *before, usec_t now);
 /* Adds the same gaps as Diagnostics. */
 void gaps_warn(const Document *document, const Document *before, usec_t now, GPtrArray *warnings);
+/* The pairs of an enabled check and an alert that applies to it, without the checks of nodes. */
+size_t gaps_count_pairs(const Document *document);

@@ -12,6 +12,7 @@
 #include "config/newer.h"
 #include "config/node-entries.h"
 #include "config/normalize.h"
+#include "config/outage-size.h"
 #include "config/replace.h"
 #include "config/secrets.h"
 #include "config/settings.h"
@@ -486,6 +487,8 @@ static bool merge(Judge *judge) {
                 return reject(judge, HAND_EDIT_CONFLICT, "The edit conflicts with a newer change: %s.",
                                 problem);
         }
+        if (!input->adopt && outage_size_validate(edit->merged, input->current, &text) < 0)
+                return reject(judge, HAND_EDIT_WRONG, "%s", text);
         if (edit->removed_peer)
                 add_removed_peer(edit, input->current);
         if (edit->differences->len > 0)

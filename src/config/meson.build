@@ -12,6 +12,7 @@ room_sources = files(
         'json-entries.c',
         'merge.c',
         'node-entries.c',
+        'outage-size.c',
         'newer.c',
         'normalize.c',
         'portable.c',

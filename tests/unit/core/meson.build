@@ -9,6 +9,7 @@ unit_tests += [
         ['core-members', files('test-members.c', 'cluster.c'), pure_dep],
         ['core-no-quorum', files('test-no-quorum.c', 'cluster.c'), pure_dep],
         ['core-nodes', files('test-nodes.c', 'cluster.c'), pure_dep],
+        ['core-outage', files('test-outage.c', 'cluster.c'), pure_dep],
         ['core-probers', files('test-probers.c', 'cluster.c'), pure_dep],
         ['core-self-watch', files('test-self-watch.c', 'cluster.c'), pure_dep],
         ['core-verdicts', files('test-verdicts.c', 'cluster.c'), pure_dep],
