@@ -131,9 +131,17 @@ static unsigned fail_targets(Crowd *crowd, uint64_t lost) {
         return n[true];
 }
 
+static uint64_t mask_of(unsigned first, unsigned n) {
+        uint64_t mask = 0;
+
+        for (unsigned i = first; i < MIN(first + n, PEERS_MAX); i++)
+                mask |= UINT64_C(1) << i;
+        return mask;
+}
+
 /* The first nodes include the master. */
 static void kill_nodes(Crowd *crowd, unsigned n) {
-        if (fail_targets(crowd, (UINT64_C(1) << n) - 1) == 0)
+        if (fail_targets(crowd, mask_of(0, n)) == 0)
                 fail("no check loses its majority");
         crowd_play(crowd, 12 * USEC_PER_SEC); /* some checks are down by now, and some in a round */
         for (unsigned i = 0; i < n; i++)
@@ -147,7 +155,7 @@ static void cut_off_nodes(Crowd *crowd, unsigned n) {
         const unsigned first = crowd->n_nodes - n;
 
         recover_targets(crowd);
-        if (fail_targets(crowd, ((UINT64_C(1) << n) - 1) << first) == 0)
+        if (fail_targets(crowd, mask_of(first, n)) == 0)
                 fail("no check loses its majority");
         for (unsigned i = first; i < crowd->n_nodes; i++)
                 crowd_cut_off(crowd, &crowd->nodes[i], /* is_cut_off= */ true);

@@ -28,7 +28,7 @@ static unsigned find_voters(Sim *sim) {
 }
 
 /* An isolated node sees every target down. A deaf one reaches the master, but gets no rounds. */
-static void lose(Sim *sim, SimNode *node, Loss loss, const SimNode *master) {
+static void lose(Sim *sim, SimNode *node, Loss loss, int master) {
         if (loss == LOSS_DIES) {
                 faults_restart(sim, node, USEC_PER_DAY);
         } else if (loss == LOSS_ISOLATED) {
@@ -37,13 +37,13 @@ static void lose(Sim *sim, SimNode *node, Loss loss, const SimNode *master) {
                 targets_look(sim);
         } else {
                 sim_say(sim, node, "does not hear the master");
-                sim->net.cut[master->index][node->index] = true;
+                sim->net.cut[master][node->index] = true;
         }
 }
 
 static void lose_all(Sim *sim, unsigned lost) {
-        const SimNode *master = faults_leader(sim);
-        const bool master_stays = master && !(lost & 1U << master->index);
+        const int master = faults_leader(sim) ? faults_leader(sim)->index : -1;
+        const bool master_stays = master >= 0 && !(lost & 1U << master);
 
         for (unsigned i = 0; i < sim->n_nodes; i++)
                 if (lost & 1U << i)
