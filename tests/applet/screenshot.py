@@ -20,12 +20,13 @@ def main():
     reason = desktop.missing()
     if reason:
         raise SystemExit(reason)
-    with Desktop("1000x460") as d, Cluster(3, base=tempfile.mkdtemp(prefix="quptime-"), addresses=NODES,
+    with Desktop("1000x500") as d, Cluster(3, base=tempfile.mkdtemp(prefix="quptime-"), addresses=NODES,
                                            timing="confirm-delay=200ms,round-slack=200ms") as cluster:
         first = cluster.up().nodes[0]
         home, shop, broken = HttpTarget().start(), HttpTarget().start(), HttpTarget().start()
         mail, database = TcpTarget().start(), TcpTarget().start()
         broken.status = 503
+        first.quctl("alert", "add", "discord", "chat", "--webhook", f"http://127.0.0.1:{free_port()}/", "--default")
         for kind, name, target in (
                 ("http", "homepage", home.url), ("http", "shop", shop.url), ("http", "status page", broken.url),
                 ("tcp", "mail", f"127.0.0.1:{mail.port}"), ("tcp", "database", f"127.0.0.1:{database.port}"),
@@ -38,6 +39,7 @@ def main():
         cluster.nodes[2].stop()  # one node of three may be silent
         wait_until("it is silent", lambda: "(dead)" in d.line("peers"))
         wait_until("the others do", lambda: {row[5] for row in d.rows() if row[0] == "up"} == {"2/3"})
+        wait_until("the alert fails", lambda: d.line("alerts"))
         wait_until("no problem", lambda: d.line("problem") == "")
         wait_until("one is chosen", lambda: d.keys("Down") or d.line("detail"))
         wait_until("the first is chosen", lambda: d.keys("Home") or d.line("detail").startswith("backup"))
