@@ -29,6 +29,7 @@ struct List {
 
         char *cursor_id; /* the row with the cursor; NULL: none */
         size_t cursor;   /* index in shown */
+        bool is_chosen;  /* the user has moved the cursor, or searched for a row */
         size_t top;
         size_t page; /* rows that fit on the screen */
 };
@@ -213,6 +214,7 @@ bool list_key(List *list, const Key *key) {
         default:
                 return false;
         }
+        list->is_chosen = true;
         move_to(list, place);
         return true;
 }
@@ -267,6 +269,9 @@ void list_set_rows(List *list, GPtrArray *all, usec_t now_realtime) {
                 measure(list, now_realtime);
         list->measured = rows->len;
         rearrange(list);
+        /* An unattended list must not scroll away from its urgent rows. */
+        if (!list->is_chosen && list->top == 0 && list->cursor >= list->page)
+                move_to(list, 0);
 }
 
 void list_set_chart(List *list, ListChart chart, void *userdata) {
@@ -281,6 +286,7 @@ void list_set_filter(List *list, const char *filter) {
 
         g_free(list->filter);
         list->filter = g_strdup(filter ?: "");
+        list->is_chosen = list->is_chosen || *list->filter;
         rearrange(list);
 }
 

@@ -190,8 +190,10 @@ void recent_hours_chart(void *userdata, const void *row, unsigned width, Line *l
                 return;
         memcpy(hours, bar->hours, sizeof hours);
         /* The history ends up to a minute ago, and would contradict the state beside it. */
-        if (is_down_now(check))
-                hours[BAR_HOURS - 1] = outage = report_slot_format("0", &(Seconds){ .of[TIME_DOWN] = 1 });
+        if (is_down_now(check)) {
+                outage = report_slot_format("0", &(Seconds){ .of[TIME_DOWN] = 1 });
+                hours[BAR_HOURS - 1] = outage;
+        }
         chart_add_bar(line, hours, BAR_HOURS, BAR_HOURS / width, recent->context->ascii);
 }
 

@@ -433,6 +433,7 @@ static void test_down_first(void) {
         world_init(&world);
         homepage = g_ptr_array_index(world.checks, 0);
         db = g_ptr_array_index(world.checks, 1);
+        assert_line(&world, 4, "│ db ");
         g_assert_true(list_selected(world.layout.lists[TAB_CHECKS]) == db);
         homepage->state = CHECK_DOWN;
         assert_line(&world, 4, "│ homepage ");

@@ -130,6 +130,23 @@ static void test_cursor_follows(void) {
         g_assert_cmpstr(list_selected(list), ==, "n");
 }
 
+static void test_unattended(void) {
+        _cleanup_(list_freep) List *list = list_new(&model);
+
+        set_rows(list, "a b c");
+        assert_picture(list, 20, 3, "TEXT  LENGTH\na     1\nb     1\n");
+        set_rows(list, "b a c");
+        g_assert_cmpstr(list_selected(list), ==, "a");
+        set_rows(list, "b c a");
+        assert_picture(list, 20, 3, "TEXT  LENGTH\nb     1\nc     1\n");
+        g_assert_cmpstr(list_selected(list), ==, "b");
+
+        type(list, TYPED_HOME);
+        set_rows(list, "a c b");
+        assert_picture(list, 20, 3, "TEXT  LENGTH\nc     1\nb     1\n");
+        g_assert_cmpstr(list_selected(list), ==, "b");
+}
+
 static void test_filter(void) {
         _cleanup_(list_freep) List *list = list_new(&model);
 
@@ -210,6 +227,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/list/cursor", test_cursor);
         g_test_add_func("/list/resize", test_resize);
         g_test_add_func("/list/cursor-follows", test_cursor_follows);
+        g_test_add_func("/list/unattended", test_unattended);
         g_test_add_func("/list/filter", test_filter);
         g_test_add_func("/list/sort", test_sort);
         g_test_add_func("/list/widths", test_widths);
