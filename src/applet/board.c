@@ -7,7 +7,7 @@
 #include "base/cleanup.h"
 #include "base/limits.h"
 #include "base/text.h"
-#include "display/cells.h"
+#include "client/failing-alerts.h"
 #include "model/node-check.h"
 
 struct Board {

@@ -4,6 +4,7 @@ room_sources = files(
         'calls.c',
         'connection.c',
         'error.c',
+        'failing-alerts.c',
         'history.c',
         'hold-text.c',
         'lists.c',

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Texts about checks, alerts and test messages that several clients show. */
+/* Texts about checks and test messages that quctl and the dashboard both show. */
 
 #include "model/info.h"
 
@@ -16,8 +16,3 @@ char *check_votes_text(const CheckInfo *check);
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime);
 /* Always false for a disabled check, whose state is out of date. */
 bool check_is(const CheckInfo *check, CheckState state);
-
-/* An enabled alert whose attempts fail, or that no live node can send. peers: of PeerInfo */
-bool alert_is_failing(const AlertInfo *alert, const GPtrArray *peers);
-/* Names the failing ones among alerts (of AlertInfo), not escaped. NULL: there is none. Caller frees. */
-char *failing_alerts_text(const GPtrArray *alerts, const GPtrArray *peers);

@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "client/failing-alerts.h"
 #include "display/cells.h"
 #include "display/text.h"
 #include "model/node-check.h"

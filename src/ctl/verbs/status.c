@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "client/failing-alerts.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
 #include "ctl/deprecated.h"
@@ -12,7 +13,6 @@
 #include "ctl/pager.h"
 #include "ctl/show.h"
 #include "ctl/verbs.h"
-#include "display/cells.h"
 
 typedef struct Report {
         NodeInfo *node;
