@@ -28,6 +28,9 @@ static const ProbeVTable *const probe_vtables[_CHECK_KIND_MAX] = { CHECK_KINDS(L
 /* A response that is already there is read before the time-out that came in the same turn. */
 #define TIMER_PRIORITY (SD_EVENT_PRIORITY_NORMAL + 10)
 #define TIMER_ACCURACY_USEC (10 * USEC_PER_MSEC)
+/* Of the probes that begin in one turn. They share system calls, but wait for each other, and that counts
+ * as the response time of their targets. */
+#define BEGUN_COST_MAX 32
 
 /* ---- one probe ---- */
 
@@ -249,13 +252,14 @@ static int on_begin(sd_event_source *source, void *userdata) {
 
         while (context->young.head && ((Probe *) context->young.head->data)->began_usec <= young_since)
                 probe_move(context->young.head->data, &context->running);
-        for (unsigned n = 0; n < PROBES_BEGUN_AT_ONCE && probe_context_next(context); n++) {
+        for (unsigned cost = 0; cost < BEGUN_COST_MAX && probe_context_next(context);) {
                 if (context->young_cost >= PROBES_YOUNG_COST_MAX || context->cost >= PROBES_COST_MAX) {
                         /* the end of a probe wakes this, too */
                         (void) sd_event_source_set_enabled(source, SD_EVENT_OFF);
                         (void) sd_event_source_set_time_relative(context->again, PROBE_YOUNG_USEC / 10);
                         return sd_event_source_set_enabled(context->again, SD_EVENT_ONESHOT);
                 }
+                cost += probe_context_next(context)->cost;
                 begin_next(context);
         }
         return 0;
