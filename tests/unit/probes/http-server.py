@@ -39,6 +39,8 @@ async def answer(path, fields, writer):
     verb, rest = words[0], words[1] if len(words) > 1 else ""
     if verb == "ok":
         writer.write(full(b"hello world"))
+    elif verb == "new-session":
+        writer.write(full(b"", 409 if writer.get_extra_info("ssl_object").session_reused else 200))
     elif verb == "status":
         status, _, reason = rest.partition("/")
         writer.write(full(b"", status, reason.replace("_", " ").replace("ESC", "\x1b[31m")))

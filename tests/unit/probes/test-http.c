@@ -521,6 +521,30 @@ static void test_no_bundle(void) {
         (void) g_unlink(path);
 }
 
+/* Each probe makes a full handshake, or the server would answer 409, and notices a changed CA file. */
+static void test_probed_again(void) {
+        g_autofree char *path = g_build_filename(folder, "changing.pem", NULL), *bundle = NULL;
+        g_autofree char *target = url("https", "127.0.0.1", "good", "new-session");
+        _cleanup_(observation_freep) Observation *observation = NULL;
+        const Check check = make_check(CHECK_HTTP, target);
+        Authority other = authority_new("Other Root");
+        Fixture f;
+
+        g_assert_true(g_file_get_contents(ca_file, &bundle, NULL, NULL));
+        g_assert_true(g_file_set_contents(path, bundle, -1, NULL));
+        fixture_open(&f, &(NetworkOptions){ .ca_file = path });
+        for (unsigned i = 0; i < 3; i++)
+                expect(&f, &check, OBSERVATION_OK, "");
+
+        authority_save(&other, path);
+        observation = observe(&f, &check);
+        g_assert_cmpint(observation->result, ==, OBSERVATION_FAILED);
+        g_assert_nonnull(strstr(observation->detail, "issuer is not trusted"));
+        fixture_close(&f);
+        authority_done(&other);
+        (void) g_unlink(path);
+}
+
 /* Two hundred targets that take the connection and then stay silent hold up nobody. */
 static void test_silent_targets(void) {
         _cleanup_(closep) int silent = make_listener(AF_INET, SOCK_STREAM, 256);
@@ -681,6 +705,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/costly-tls", test_costly_tls);
         g_test_add_func("/probes/http/another-handshake", test_another_handshake);
         g_test_add_func("/probes/http/no-bundle", test_no_bundle);
+        g_test_add_func("/probes/http/probed-again", test_probed_again);
         g_test_add_func("/probes/http/silent-targets", test_silent_targets);
         g_test_add_func("/probes/http/cancel", test_cancel);
         g_test_add_func("/probes/http/many", test_many);
