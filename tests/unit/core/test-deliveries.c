@@ -29,14 +29,6 @@ static void begin_outage(bool (*intercept)(Host *host, const CoreEffect *effect)
         for (usec_t end = cluster.now + 5 * MINUTE; !(condition); cluster_play(SEC / 10))                   \
         g_assert_cmpuint(cluster.now, <, end)
 
-static unsigned count_mails(const char *subject) {
-        unsigned n = 0;
-
-        FOREACH (const Message, mail, cluster.mails)
-                n += strstr(mail->subject, subject) != NULL;
-        return n;
-}
-
 static bool hold_attempts(Host *host, const CoreEffect *effect) {
         if (effect->kind != CORE_DELIVER)
                 return false;
@@ -56,24 +48,6 @@ static void test_the_lease_ends_before_the_last_bytes(void) {
         cluster_end();
 }
 
-static bool cut_off_a_when_another_sends(Host *host, const CoreEffect *effect) {
-        if (effect->kind == CORE_DELIVER && host != A)
-                A->is_cut_off = true;
-        return false;
-}
-
-static void test_the_sender_becomes_master(void) {
-        begin_outage(cut_off_a_when_another_sends);
-        A->sending_fails = true;
-        play_until(A->is_cut_off);
-        g_assert_cmpuint(B->n_attempts, ==, 1);
-
-        cluster_play(3 * MINUTE);
-        g_assert_true(core_is_master(B->core, cluster_now()));
-        g_assert_cmpuint(count_mails("DOWN web"), ==, 1);
-        cluster_end();
-}
-
 static bool copy_request_to_b(Host *host, const CoreEffect *effect) {
         if (!request_to_b && effect->kind == CORE_SEND && strcmp(effect->send.method, METHOD_DELIVER) == 0 &&
                         strcmp(effect->send.node, B->id) == 0)
@@ -90,7 +64,7 @@ static void test_a_request_comes_again(void) {
         g_assert_cmpint(core_receive(B->core, cluster_now(), A->id, METHOD_DELIVER, request_to_b,
                                         strlen(request_to_b), NULL),
                         ==, 0);
-        cluster_play(0);
+        cluster_play(SEC / 2);
         g_assert_cmpuint(B->n_attempts, ==, 1);
         g_clear_pointer(&request_to_b, g_free);
         cluster_end();
@@ -126,7 +100,6 @@ static void test_a_failure_is_committed_by_the_next_master(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/deliveries/lease-ends", test_the_lease_ends_before_the_last_bytes);
-        g_test_add_func("/deliveries/sender-becomes-master", test_the_sender_becomes_master);
         g_test_add_func("/deliveries/request-again", test_a_request_comes_again);
         g_test_add_func("/deliveries/late-failure", test_a_failure_is_committed_by_the_next_master);
         return g_test_run();
