@@ -221,6 +221,8 @@ static void read_event(Reader *reader, const DatedEvent *dated) {
         else if (event->kind == HISTORY_CHECK) {
                 reader->now.check = event;
                 reader->now.disabled = event->disabled;
+                if (event->state == CHECK_UP)
+                        read_state(reader, event);
         } else if (event->kind == HISTORY_STATE)
                 read_state(reader, event);
         else if (event->kind == HISTORY_BLIND)

@@ -220,13 +220,17 @@ void entries_add_changes(Entries *entries, const Value *before, const Value *aft
 
 /* ---- snapshots ---- */
 
-static void add_whole_check(Entries *entries, const Value *value, const Check *check) {
-        const CheckStatus *status = value_object(value, RECORD_STATUS, check->id);
+/* Most checks are up. One event for each keeps the snapshot small, and its commit short. */
+static void add_whole_check(
+                Entries *entries, const Value *value, const Check *check, const CheckStatus *status) {
         const Incident *incident = status ? value_object(value, RECORD_INCIDENT, status->incident) : NULL;
         const Blind *blind = value_object(value, RECORD_BLIND, check->id);
+        HistoryEvent event = event_of_check(check);
 
-        add_check(entries, check->id, /* old= */ NULL, check);
-        if (status && status->state != CHECK_UNKNOWN)
+        if (status && status->state == CHECK_UP)
+                event.state = CHECK_UP;
+        entries_add(entries, &event);
+        if (status && status->state == CHECK_DOWN)
                 add_state(entries, value, check->id);
         if (blind)
                 add_blind(entries, check->id, blind);
@@ -238,9 +242,24 @@ static void add_whole_check(Entries *entries, const Value *value, const Check *c
         add_acknowledged(entries, incident);
 }
 
-uint64_t entries_add_snapshot(Entries *entries, const Value *value, bool monthly) {
-        size_t n_checks, n_periods;
+/* Both slices are sorted by ID. Walking them is much faster than searching for each status. */
+static void add_all_checks(Entries *entries, const Value *value) {
+        size_t n_checks, n_statuses, s = 0;
         Record *const *checks = value_slice(value, RECORD_CHECK, &n_checks);
+        Record *const *statuses = value_slice(value, RECORD_STATUS, &n_statuses);
+
+        for (size_t i = 0; i < n_checks; i++) {
+                const CheckStatus *status = NULL;
+
+                for (; s < n_statuses && strcmp(statuses[s]->id, checks[i]->id) <= 0; s++)
+                        if (g_str_equal(statuses[s]->id, checks[i]->id))
+                                status = statuses[s]->object;
+                add_whole_check(entries, value, checks[i]->object, status);
+        }
+}
+
+uint64_t entries_add_snapshot(Entries *entries, const Value *value, bool monthly) {
+        size_t n_periods;
         Record *const *periods = value_slice(value, RECORD_PERIOD, &n_periods);
         uint64_t first = entries->next;
         HistoryEvent *head;
@@ -249,8 +268,7 @@ uint64_t entries_add_snapshot(Entries *entries, const Value *value, bool monthly
         entries_add(entries, &(HistoryEvent){ .kind = HISTORY_SNAPSHOT, .monthly = monthly });
         head = g_ptr_array_index(last_entry(entries)->events, 0);
 
-        for (size_t i = 0; i < n_checks; i++)
-                add_whole_check(entries, value, checks[i]->object);
+        add_all_checks(entries, value);
         for (size_t i = 0; i < n_periods; i++)
                 add_period(entries, value, periods[i]->id, periods[i]->object);
         head->entries = entries->next - first;

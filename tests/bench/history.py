@@ -22,7 +22,7 @@ from bench import harness
 
 HOUR, DAY = 3600, 86400
 MONTH = 30 * DAY
-CHECKS_PER_ENTRY = 1200
+CHECKS_PER_ENTRY = 2000
 HOURS_KEPT, DAYS_KEPT = 336, 730
 IDLE_SECONDS = 190
 CLOCK_SHIM = harness.BUILD / "tests" / "chaos" / "chaos-shim.so"
@@ -37,8 +37,8 @@ def check_id(number):
 def entries(ids, start, months):
     """Yields (at, events as JSON), oldest first."""
     for at in range(start, start + months * MONTH, MONTH):
-        listed = [f'{{"kind":"check","check":"{i}","name":"check-{n}","tags":["prod"]}},'
-                  f'{{"kind":"state","check":"{i}","state":"up"}}' for n, i in enumerate(ids)]
+        listed = [f'{{"kind":"check","check":"{i}","name":"check-{n}","tags":["prod"],"state":"up"}}'
+                  for n, i in enumerate(ids)]
         parts = [",".join(listed[n:n + CHECKS_PER_ENTRY]) for n in range(0, len(ids), CHECKS_PER_ENTRY)]
         yield at, f'{{"kind":"snapshot","entries":{len(parts)},"monthly":true}},{parts[0]}'
         yield from ((at, part) for part in parts[1:])
@@ -72,9 +72,9 @@ def write_response_times(path, end, months):
 
 
 def best(node, *args):
-    """Milliseconds of the fastest of three runs, and the output."""
+    """Milliseconds of the fastest of five runs, and the output."""
     times = []
-    for _ in range(3):
+    for _ in range(5):
         began = time.monotonic()
         done = node.quctl(*args)
         times.append((time.monotonic() - began) * 1000)
