@@ -33,8 +33,7 @@ static const char tables[] =
                 "  UNIQUE (length, start)"
                 ");"
                 "CREATE TABLE IF NOT EXISTS response ("
-                "  period INTEGER, subject INTEGER, count INTEGER NOT NULL, sum INTEGER NOT NULL,"
-                "  minimum INTEGER NOT NULL, maximum INTEGER NOT NULL, PRIMARY KEY (period, subject)"
+                "  period INTEGER, block INTEGER, times BLOB NOT NULL, PRIMARY KEY (period, block)"
                 ") WITHOUT ROWID;"
                 "CREATE TABLE IF NOT EXISTS import (number INTEGER PRIMARY KEY, body TEXT NOT NULL);";
 
@@ -52,9 +51,16 @@ static int select_with(HistoryDb *db, HistoryRows **ret, const char *sql, const 
                 g_hash_table_insert(db->statements, (void *) sql, statement);
         }
         for (int i = 0; code == SQLITE_OK && types[i]; i++)
-                code = types[i] == 'i' ? sqlite3_bind_int64(statement, i + 1, va_arg(ap, int64_t))
-                                       : sqlite3_bind_text(statement, i + 1, va_arg(ap, const char *), -1,
-                                                         SQLITE_STATIC);
+                if (types[i] == 'i')
+                        code = sqlite3_bind_int64(statement, i + 1, va_arg(ap, int64_t));
+                else if (types[i] == 'b') {
+                        const GByteArray *bytes = va_arg(ap, const GByteArray *);
+
+                        code = sqlite3_bind_blob(
+                                        statement, i + 1, bytes->data, (int) bytes->len, SQLITE_STATIC);
+                } else
+                        code = sqlite3_bind_text(
+                                        statement, i + 1, va_arg(ap, const char *), -1, SQLITE_STATIC);
         *ret = statement;
         return schema_errno(db->sql, code);
 }

@@ -38,7 +38,7 @@ int history_db_check_space(const HistoryDb *db);
 /* ---- statements ----
  *
  * `sql` is a string literal. `types` has a letter for each parameter: "i" for an int64_t or uint64_t, "s"
- * for a text. Texts are borrowed until the rows are released. */
+ * for a text, "b" for a GByteArray. They are borrowed until the rows are released. */
 
 typedef sqlite3_stmt HistoryRows;
 static inline void history_rows_releasep(HistoryRows **rows) {

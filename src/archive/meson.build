@@ -7,6 +7,7 @@ room_sources = files(
         'queries.c',
         'reader.c',
         'requests.c',
+        'response-block.c',
         'response-query.c',
         'response-table.c',
         'rows.c',

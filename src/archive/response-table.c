@@ -2,6 +2,7 @@
 #include "archive/response-table.h"
 
 #include "archive/entry-table.h"
+#include "archive/response-block.h"
 
 /* A row of `period` is an hour or a day. The key of `response` begins with it, so saving an hour writes
  * pages that lie together. With the check first, it would write a page for each check. */
@@ -14,7 +15,18 @@ typedef struct Resolution {
 static const Resolution hourly = { USEC_PER_HOUR, RESPONSE_HOURS_KEPT };
 static const Resolution daily = { USEC_PER_DAY, RESPONSE_DAYS_KEPT };
 
+static int decode_column(HistoryRows *rows, int column, ResponseBlock *ret) {
+        const uint8_t *bytes = sqlite3_column_blob(rows, column);
+
+        return response_block_decode(bytes, (size_t) sqlite3_column_bytes(rows, column), ret);
+}
+
 /* ---- writing ---- */
+
+typedef struct SubjectTime {
+        int64_t subject;
+        const ResponseTime *time;
+} SubjectTime;
 
 static int expire(HistoryDb *db, const Resolution *resolution) {
         int64_t period = 0;
@@ -46,35 +58,77 @@ static int ensure_period(HistoryDb *db, const Resolution *resolution, usec_t at,
         return expire(db, resolution);
 }
 
-static int merge_row(HistoryDb *db, int64_t period, int64_t subject, const ResponseTime *time) {
-        return history_db_run(db, NULL,
-                        "INSERT INTO response VALUES (?1, ?2, ?3, ?4, ?5, ?6) ON CONFLICT DO UPDATE SET "
-                        "count = count + ?3, sum = sum + ?4, minimum = min(minimum, ?5), "
-                        "maximum = max(maximum, ?6)",
-                        "iiiiii", period, subject, time->count, time->sum, time->minimum, time->maximum);
+/* Leaves *block unchanged if there is no such row. */
+static int read_block(HistoryDb *db, int64_t period, int64_t number, ResponseBlock *block) {
+        _cleanup_(history_rows_releasep) HistoryRows *rows = NULL;
+        int r;
+
+        r = history_db_select(db, &rows, "SELECT times FROM response WHERE period = ? AND block = ?", "ii",
+                        period, number);
+        if (r >= 0)
+                r = history_rows_next(rows);
+        return r <= 0 ? r : decode_column(rows, 0, block);
 }
 
-static int save_hour(HistoryDb *db, usec_t start, GHashTable *times) {
-        int64_t hour = 0, day = 0;
+/* times: of SubjectTime, sorted by subject. Saves those from *i on that share a block, and advances *i. */
+static int save_block(HistoryDb *db, int64_t period, const GArray *times, unsigned *i) {
+        const int64_t number = g_array_index(times, SubjectTime, *i).subject / RESPONSE_BLOCK_SUBJECTS;
+        g_autoptr(GByteArray) bytes = NULL;
+        ResponseBlock block = {};
+        int r;
+
+        r = read_block(db, period, number, &block);
+        if (r < 0)
+                return r;
+        for (; *i < times->len; ++*i) {
+                const SubjectTime *next = &g_array_index(times, SubjectTime, *i);
+
+                if (next->subject / RESPONSE_BLOCK_SUBJECTS != number)
+                        break;
+                response_time_merge(
+                                &block.of[(uint64_t) next->subject % RESPONSE_BLOCK_SUBJECTS], next->time);
+        }
+        bytes = response_block_encode(&block);
+        return history_db_run(db, NULL, "INSERT OR REPLACE INTO response VALUES (?, ?, ?)", "iib", period,
+                        number, bytes);
+}
+
+static int save_period(HistoryDb *db, const Resolution *resolution, usec_t at, const GArray *times) {
+        int64_t period = 0;
+        int r;
+
+        r = ensure_period(db, resolution, at, &period);
+        for (unsigned i = 0; r >= 0 && i < times->len;)
+                r = save_block(db, period, times, &i);
+        return r;
+}
+
+static int compare_subjects(const void *a, const void *b) {
+        const SubjectTime *x = a, *y = b;
+
+        return (x->subject > y->subject) - (x->subject < y->subject);
+}
+
+static int save_hour(HistoryDb *db, usec_t start, GHashTable *by_check) {
+        g_autoptr(GArray) times = g_array_new(FALSE, FALSE, sizeof(SubjectTime));
         GHashTableIter iter;
         void *value;
         int r;
 
-        r = ensure_period(db, &hourly, start, &hour);
-        if (r >= 0)
-                r = ensure_period(db, &daily, start, &day);
-        g_hash_table_iter_init(&iter, times);
-        while (r >= 0 && g_hash_table_iter_next(&iter, NULL, &value)) {
+        g_hash_table_iter_init(&iter, by_check);
+        while (g_hash_table_iter_next(&iter, NULL, &value)) {
                 const UnsavedTime *unsaved = value;
-                int64_t subject = 0;
+                SubjectTime one = { .time = &unsaved->time };
 
-                r = entry_table_add_subject(db, unsaved->check_id, &subject);
-                if (r >= 0)
-                        r = merge_row(db, hour, subject, &unsaved->time);
-                if (r >= 0)
-                        r = merge_row(db, day, subject, &unsaved->time);
+                r = entry_table_add_subject(db, unsaved->check_id, &one.subject);
+                if (r < 0)
+                        return r;
+                g_array_append_val(times, one);
         }
-        return r;
+        g_array_sort(times, compare_subjects);
+
+        r = save_period(db, &hourly, start, times);
+        return r < 0 ? r : save_period(db, &daily, start, times);
 }
 
 int response_table_save(HistoryDb *db, usec_t spared) {
@@ -119,19 +173,22 @@ static int read_saved(HistoryDb *db, const char *check_id, usec_t length, usec_t
 
         /* CROSS JOIN fixes the order of the loops: one look-up for each period. */
         r = history_db_select(db, &rows,
-                        "SELECT start, count, sum, minimum, maximum "
-                        "FROM subject CROSS JOIN period CROSS JOIN response "
-                        "WHERE check_id = ? AND length = ? AND start >= ? AND start < ? AND count > 0 "
-                        "AND response.period = period.id AND response.subject = subject.id ORDER BY start",
-                        "siii", check_id, length, from, to);
-        while (r >= 0 && (r = history_rows_next(rows)) > 0)
-                merge_into(times, &(ResponseTime){
-                                                  .start = (usec_t) sqlite3_column_int64(rows, 0),
-                                                  .count = (uint64_t) sqlite3_column_int64(rows, 1),
-                                                  .sum = (usec_t) sqlite3_column_int64(rows, 2),
-                                                  .minimum = (usec_t) sqlite3_column_int64(rows, 3),
-                                                  .maximum = (usec_t) sqlite3_column_int64(rows, 4),
-                                  });
+                        "SELECT start, subject.id, times FROM subject CROSS JOIN period CROSS JOIN response "
+                        "WHERE check_id = ? AND length = ? AND start >= ? AND start < ? "
+                        "AND response.period = period.id AND block = subject.id / ? ORDER BY start",
+                        "siiii", check_id, length, from, to, (int64_t) RESPONSE_BLOCK_SUBJECTS);
+        while (r >= 0 && (r = history_rows_next(rows)) > 0) {
+                ResponseBlock block;
+                ResponseTime *time;
+
+                r = decode_column(rows, 2, &block);
+                if (r < 0)
+                        return r;
+                time = &block.of[(uint64_t) sqlite3_column_int64(rows, 1) % RESPONSE_BLOCK_SUBJECTS];
+                time->start = (usec_t) sqlite3_column_int64(rows, 0);
+                if (time->count > 0)
+                        merge_into(times, time);
+        }
         return r;
 }
 

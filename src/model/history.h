@@ -27,8 +27,8 @@ DECLARE_OBJECT(HistoryIncident, history_incident);
 
 /* Each kind lists the members of HistoryEvent that it uses. */
 typedef enum HistoryEventKind {
-        /* check, name, tags, disabled, is_node: it was added, or one changed. A snapshot adds state if it is
-         * up. check, removed: it was removed. If it returns, it is unknown and not blind. */
+        /* check, name, tags, disabled, is_node: it was added or changed. In a snapshot also state, if up.
+         * check, removed: it was removed. If it returns, it is unknown and not blind. */
         HISTORY_CHECK,
         /* check, state; if it is down also incident and detail. A check is unknown before its first one. */
         HISTORY_STATE,

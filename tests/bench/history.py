@@ -10,6 +10,7 @@ import contextlib
 import json
 import sqlite3
 import struct
+import subprocess
 import sys
 import threading
 import time
@@ -23,7 +24,7 @@ from bench import harness
 HOUR, DAY = 3600, 86400
 MONTH = 30 * DAY
 CHECKS_PER_ENTRY = 2000
-HOURS_KEPT, DAYS_KEPT = 336, 730
+HOURS_KEPT, DAYS_KEPT, BLOCK_SUBJECTS = 336, 730, 32
 IDLE_SECONDS = 190
 CLOCK_SHIM = harness.BUILD / "tests" / "chaos" / "chaos-shim.so"
 
@@ -60,15 +61,20 @@ def write_export(path, count, end, months):
         file.write('{"end":true}\n')
 
 
+def leb128(number):
+    return bytes([number]) if number < 128 else bytes([number % 128 + 128]) + leb128(number // 128)
+
+
 def write_response_times(path, end, months):
-    """As if each check were probed every 30 s, and took 100 ms."""
+    """As if each check were probed every 30 s, and took 100 ms. src/archive/response-block.h has the format."""
     with contextlib.closing(sqlite3.connect(path)) as db, db:
+        blocks = range(db.execute("SELECT max(id) FROM subject").fetchone()[0] // BLOCK_SUBJECTS + 1)
         for length, count in ((DAY, DAYS_KEPT * months // 24), (HOUR, HOURS_KEPT)):
+            times = b"".join(map(leb128, (length // 30, length // 30 * 100000, 60000, 900000))) * BLOCK_SUBJECTS
             for age in reversed(range(count)):
                 period = db.execute("INSERT INTO period (length, start) VALUES (?, ?)",
                                     (length * 10**6, (end // length - age) * length * 10**6)).lastrowid
-                db.execute("INSERT INTO response SELECT ?1, id, ?2, ?2 * 100000, 60000, 900000 FROM subject "
-                           "ORDER BY id", (period, length // 30))
+                db.executemany("INSERT INTO response VALUES (?, ?, ?)", ((period, block, times) for block in blocks))
 
 
 def best(node, *args):
@@ -79,6 +85,13 @@ def best(node, *args):
         done = node.quctl(*args)
         times.append((time.monotonic() - began) * 1000)
     return min(times), done.stdout
+
+
+def count_response_days(node, check):
+    done = subprocess.run(["busctl", f"--address=unix:path={node.socket}", "--json=short", "call", "org.quptime1",
+                           "/org/quptime1", "org.quptime1.Manager", "GetResponseTimes", "sa{sv}", check,
+                           "1", "days", "b", "true"], capture_output=True, text=True, check=True)
+    return len(json.loads(done.stdout)["data"][0])
 
 
 def fill(node, export, count, end, months):
@@ -110,6 +123,7 @@ def measure_past(count, months):
         every, text = best(node, "report", "--csv", *month)
         assert sum(line.endswith(",99.997,100.000,1,60") for line in text.splitlines()) == count, text[:500]
         one, _ = best(node, "report", "check-1", *month)
+        assert count_response_days(node, "check-1") == DAYS_KEPT * months // 24
         with_days, _ = best(node, "report", "--json", *month)
         held = max(held, stalls.read()[0])
         stalls.stop()

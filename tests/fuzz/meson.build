@@ -30,6 +30,7 @@ fuzz_targets = [
         ['proxy', files('fuzz-proxy.c'), shell_dep],
         ['rdap', files('fuzz-rdap.c'), shell_dep],
         ['relay', files('fuzz-relay.c'), shell_dep],
+        ['response', files('fuzz-response.c'), shell_dep],
         ['starttls', files('fuzz-starttls.c'), shell_dep],
         ['store', files('fuzz-store.c'), shell_dep],
         ['text', files('fuzz-text.c'), shell_dep],

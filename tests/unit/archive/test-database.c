@@ -309,6 +309,33 @@ static void test_times_merge(Fixture *f, const void *data) {
         }
 }
 
+/* Several rows, numbers of several sizes, and then a damaged row. */
+static void test_times_of_many_checks(Fixture *f, const void *data) {
+        g_autoptr(GPtrArray) times = NULL;
+
+        for (unsigned round = 1; round <= 2; round++) {
+                for (unsigned i = 0; i < 100; i++) {
+                        g_autofree char *id = g_strdup_printf("check-%u", i);
+
+                        probe(f, id, 0, (usec_t) round * i * i * i * i);
+                }
+                save_all(f);
+        }
+        for (unsigned i = 0; i < 100; i++) {
+                const unsigned n = i * i * i * i;
+                g_autofree char *id = g_strdup_printf("check-%u", i);
+                g_autofree char *expected = g_strdup_printf("0:2,%u,%u,%u ", 3 * n, n, 2 * n);
+
+                assert_times(f, id, (ResponseRange){}, expected);
+                assert_times(f, id, (ResponseRange){ .days = true }, expected);
+        }
+
+        g_assert_cmpint(schema_execute(f->db->sql, "UPDATE response SET times = substr(times, 1, 20)"), ==,
+                        0);
+        g_assert_cmpint(response_table_read(f->db, "check-1", &(ResponseRange){ .to = EVERYTHING }, &times),
+                        ==, -EBADMSG);
+}
+
 static void test_running_hour_is_not_written(Fixture *f, const void *data) {
         probe(f, "web", 0, 1);
         g_assert_cmpint(response_table_save(f->db, START_USEC + 5), ==, 0);
@@ -367,6 +394,7 @@ int main(int argc, char **argv) {
                 { "/archive/damage/file", test_damaged_file },
                 { "/archive/damage/foreign-file", test_foreign_file },
                 { "/archive/times/merge", test_times_merge },
+                { "/archive/times/many-checks", test_times_of_many_checks },
                 { "/archive/times/running-hour", test_running_hour_is_not_written },
                 { "/archive/times/bounded", test_unsaved_times_are_bounded },
                 { "/archive/times/expiry", test_times_expire },
