@@ -248,6 +248,7 @@ def test_completions_are_the_table(table):
     before = [f"--{name}" for name in {**table.connection, **table.output}]
     assert sorted(completed("bash", "quctl --")) == sorted(before)
     assert completed("bash", "quctl --json=s", "=") == ["short"]
+    assert completed("bash", "quctl cluster edit --probes ") == ["3", "5", "all"]
     assert completed("bash", "quctl --nonsense=") == completed("bash", "quctl nonsense ") == []
 
 
