@@ -39,6 +39,11 @@ char *newer_part(const ObjectType *type, const void *object) {
         return part;
 }
 
+/* Parsing a preset costs about as much as building a request from it. */
+static bool has_built_in_preset(const Alert *alert) {
+        return g_strcmp0(preset_text_corrected(alert->preset), preset_built_in(alert->type_name)) == 0;
+}
+
 char *newer_part_for_sending(const Alert *alert, const Notice *notice) {
         _cleanup_(preset_freep) Preset *preset = NULL;
         char *part = newer_part(&alert_type, alert);
@@ -50,7 +55,7 @@ char *newer_part_for_sending(const Alert *alert, const Notice *notice) {
                 if (item->newer_event)
                         return describe("event", item->newer_event);
         /* the master that stored the preset could parse it */
-        if (alert->preset && preset_of_alert(alert, &preset, NULL, NULL) < 0)
+        if (alert->preset && !has_built_in_preset(alert) && preset_of_alert(alert, &preset, NULL, NULL) < 0)
                 return describe("syntax of the preset", alert->type_name);
         return NULL;
 }
