@@ -18,7 +18,7 @@ DEFINE_CLEANUP(Backlog, backlog_free);
 void backlog_make_room(Backlog *backlog, const NoticeItem *next);
 
 /* Whether BACKLOG_UNTRIED_MAX notifications wait for a per_incident alert that has no failure. It then gets
- * nothing new, and its events stay due. A due event takes no memory, and the message would leave no sooner. */
+ * nothing new, and its events stay due. That saves memory, and delays no message. */
 #define BACKLOG_UNTRIED_MAX 2048
 bool backlog_is_draining(const Value *value, const Alert *alert);
 

@@ -10,15 +10,17 @@
 #define PORTION_USEC (2 * USEC_PER_MSEC)
 #define PAUSE_USEC (20 * USEC_PER_MSEC)
 #define SLEEP_MAX_USEC USEC_PER_MINUTE /* the wall clock can be set */
+/* A record of these kinds can change the holds of any check. */
+#define GLOBAL_KINDS (RECORD_BIT(RECORD_ALERT) | RECORD_BIT(RECORD_PERIOD) | RECORD_BIT(RECORD_WINDOW))
 
 struct HoldWatch {
         LocalNode *local;
         Holds *current; /* for clients; NULL until needed */
         sd_event_source *timer;
-        Value *value;       /* of the last commit; NULL before the first */
-        GQueue queue;       /* IDs of the checks whose holds may have changed */
-        GHashTable *queued; /* the same, borrowed */
-        usec_t expires;     /* CLOCK_BOOTTIME; then time alone may change the holds of any check */
+        Value *value;          /* of the last commit; NULL before the first */
+        GQueue queue;          /* IDs of the checks whose holds may have changed */
+        GHashTable *queued;    /* the same, borrowed */
+        usec_t expires;        /* CLOCK_BOOTTIME; then time alone may change the holds of any check */
         GHashTable *announced; /* ID of a check with holds -> summary() */
 };
 
@@ -106,8 +108,8 @@ static void enqueue_all(HoldWatch *watch) {
 }
 
 static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *after) {
-        g_autoptr(GPtrArray) ids = changed_checks(
-                        before, after, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS));
+        g_autoptr(GPtrArray) ids =
+                        changed_checks(before, after, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS));
         size_t n;
         Record *const *dependents = value_index(after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
         RecordWalk walk;
@@ -119,8 +121,7 @@ static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *
         record_walk_init(&walk, before, after, RECORD_INCIDENT);
         while (record_walk_next(&walk))
                 enqueue(watch, ((const Incident *) (walk.new ?: walk.old)->object)->transition->check->id);
-        if (value_differs(before, after,
-                            RECORD_BIT(RECORD_ALERT) | RECORD_BIT(RECORD_PERIOD) | RECORD_BIT(RECORD_WINDOW)))
+        if (value_differs(before, after, GLOBAL_KINDS))
                 enqueue_all(watch);
 }
 
