@@ -95,7 +95,8 @@ def measure(cluster, receiver, options, event, cause):
     cause()
     while len(arrivals) < expected and time.monotonic() - begin < options.patience:
         time.sleep(QUIET)
-        print(f"{time.monotonic() - begin:6.1f} s: {len(arrivals)} of {expected} {event}", flush=True)
+        print(f"{time.monotonic() - begin:6.1f} s: {len(arrivals)} of {expected} {event}, "
+              f"peak {max(map(bench.memory_mib, pids)):.0f} MiB", flush=True)
     time.sleep(QUIET)
     used = [bench.cpu_seconds(pid) - was for pid, was in zip(pids, before)]
     seconds = (max(arrivals.values()) if len(arrivals) == expected else time.monotonic()) - begin
