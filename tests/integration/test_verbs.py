@@ -330,6 +330,8 @@ HISTORY = [
     ok("history database", r"(?s).*database .*"),
     no(REFUSED, "history nope", 'no check "nope"'),
     ok("report database", r"(?s)CHECK +AVAILABILITY +COVERAGE .*\ndatabase .*"),
+    ok("check show database", r"(?s)check +database\nstate +down.*SETTINGS\n.*AVAILABILITY\n.*RESPONSE TIMES.*"),
+    no(REFUSED, "check show nope", 'No check named "nope"'),
     no(USAGE, "report --month 13", "--month needs a year and a month"),
     ok("history export {export}", "exported the history\n"),
     no(REFUSED, "history export /nonexistent/history", "Cannot write"),
