@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "base/names.h"
+#include "cluster/changed-checks.h"
 #include "core/target-plan.h"
 #include "loop/journal.h"
 #include "loop/timing.h"
@@ -79,21 +80,44 @@ static void queue_changes(Targets *t) {
         queue_difference(t, t->wanted, t->active);
 }
 
-static void want_checks(Targets *t, Value *value) {
-        size_t n = 0;
-        Record *const *checks = value ? value_slice(value, RECORD_CHECK, &n) : NULL;
+/* NULL: none */
+static char *unit_of(const Value *value, const char *check_id) {
+        const Check *check = value ? value_object(value, RECORD_CHECK, check_id) : NULL;
 
-        (void) value_unref(t->value);
-        t->value = value ? value_ref(value) : NULL;
-        g_hash_table_remove_all(t->wanted);
-        for (size_t i = 0; i < n; i++) {
-                char *unit = target_of_check(
-                                checks[i]->object, value_object(value, RECORD_STATUS, checks[i]->id));
+        return check ? target_of_check(check, value_object(value, RECORD_STATUS, check_id)) : NULL;
+}
 
+/* Returns whether Targets.wanted has changed. All removals come first, because checks can swap names. */
+static bool want_changed_checks(Targets *t, const Value *before) {
+        g_autoptr(GPtrArray) added = g_ptr_array_new();
+        g_autoptr(GPtrArray) ids = changed_checks(
+                        before, t->value, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS));
+        bool has_changed = false;
+
+        FOREACH (const char, id, ids) {
+                g_autofree char *old = unit_of(before, id), *unit = unit_of(t->value, id);
+
+                if (g_strcmp0(old, unit) == 0)
+                        continue;
+                has_changed = true;
+                if (old)
+                        (void) g_hash_table_remove(t->wanted, old);
                 if (unit)
-                        (void) g_hash_table_add(t->wanted, unit);
+                        g_ptr_array_add(added, TAKE_PTR(unit));
         }
-        queue_changes(t);
+        FOREACH (char, unit, added)
+                (void) g_hash_table_add(t->wanted, unit);
+        return has_changed;
+}
+
+static void want_checks(Targets *t, Value *value) {
+        _cleanup_(value_unrefp) Value *before = t->value;
+
+        t->value = value ? value_ref(value) : NULL;
+        if (!value)
+                g_hash_table_remove_all(t->wanted);
+        if (!value || want_changed_checks(t, before) || !before)
+                queue_changes(t);
 }
 
 static void plan(Targets *t, usec_t now) {
