@@ -72,26 +72,39 @@ static void add_check(GPtrArray *ids, const char *id) {
                 g_ptr_array_add(ids, g_strdup(id));
 }
 
-static ExitStatus select_checks(Context *context, const Arguments *arguments, GPtrArray *ids) {
-        g_autoptr(GPtrArray) checks = NULL;
+/* The first argument is the text of the note. */
+static ExitStatus select_named(Context *context, const Arguments *arguments, size_t i, GPtrArray *ids) {
+        const char *word = arguments_word(arguments, i);
+        g_autoptr(GPtrArray) found = NULL;
+        const Check *check;
         ExitStatus status;
 
-        status = daemon_list(context, "ListChecks", &checks);
+        status = daemon_find_checks(context, word, &found);
         if (status != STATUS_DONE)
                 return status;
-        if (row_find(checks, &check_info_type, arguments_word(arguments, 0)))
-                return fail(STATUS_USAGE, "The text comes first. Usage: quctl note add \"TEXT\" %s",
-                                arguments_word(arguments, 0));
-        for (size_t i = 1; i < arguments_n_words(arguments); i++) {
-                const Check *check = row_find(checks, &check_info_type, arguments_word(arguments, i));
-
-                if (!check)
-                        return fail(STATUS_FAILED,
-                                        "There is no check \"%s\". If that is a part of the text, put the "
-                                        "text in quotes.",
-                                        arguments_word(arguments, i));
+        check = row_find(found, &check_info_type, word);
+        if (i == 0 && check)
+                return fail(STATUS_USAGE, "The text comes first. Usage: quctl note add \"TEXT\" %s", word);
+        if (i > 0 && !check)
+                return fail(STATUS_FAILED,
+                                "There is no check \"%s\". If that is a part of the text, put the text in "
+                                "quotes.",
+                                word);
+        if (check)
                 add_check(ids, check->id);
-        }
+        return STATUS_DONE;
+}
+
+static ExitStatus select_checks(Context *context, const Arguments *arguments, GPtrArray *ids) {
+        g_autoptr(GPtrArray) checks = NULL;
+        ExitStatus status = STATUS_DONE;
+
+        for (size_t i = 0; i < arguments_n_words(arguments) && status == STATUS_DONE; i++)
+                status = select_named(context, arguments, i, ids);
+        if (status == STATUS_DONE && arguments_given(arguments, "tags"))
+                status = daemon_list(context, "ListChecks", &checks);
+        if (status != STATUS_DONE)
+                return status;
         for (char *const *tag = arguments_list(arguments, "tags"); tag && *tag; tag++) {
                 bool is_used = false;
 
