@@ -134,7 +134,13 @@ GPtrArray *delta_to_wire(const Delta *delta) {
         return records;
 }
 
-int delta_from_wire(const GPtrArray *records, Delta **ret, char **reterr_text) {
+static Record *find_equal(const Value *known, RecordKind kind, const char *id, const char *body) {
+        Record *record = known ? (Record *) value_find(known, kind, id) : NULL;
+
+        return record && strcmp(record->body, body) == 0 ? record_ref(record) : NULL;
+}
+
+int delta_from_wire(const GPtrArray *records, const Value *known, Delta **ret, char **reterr_text) {
         _cleanup_(delta_freep) Delta *delta = delta_new();
         int r;
 
@@ -156,7 +162,9 @@ int delta_from_wire(const GPtrArray *records, Delta **ret, char **reterr_text) {
                         delta_delete(delta, kind, id);
                         continue;
                 }
-                r = record_decode(kind, id, wire->body, strlen(wire->body), &record, reterr_text);
+                record = find_equal(known, kind, id, wire->body);
+                r = record ? 0
+                           : record_decode(kind, id, wire->body, strlen(wire->body), &record, reterr_text);
                 if (r < 0)
                         return r;
                 delta_put(delta, record);

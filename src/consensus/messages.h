@@ -138,4 +138,5 @@ DECLARE_OBJECT(Removed, removed);
 
 /* records <-> deltas; decoding: -EBADMSG and a sentence */
 GPtrArray *delta_to_wire(const Delta *delta);
-int delta_from_wire(const GPtrArray *records, Delta **ret, char **reterr_text);
+/* known: a value whose records are shared if they are equal, or NULL */
+int delta_from_wire(const GPtrArray *records, const Value *known, Delta **ret, char **reterr_text);

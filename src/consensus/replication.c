@@ -49,13 +49,13 @@ Offer *offer_from_values(const Value *base, Stamp base_at, const Stamped *to) {
 }
 
 /* -EBADMSG: a record is malformed, the hash differs, or the result has no meta record or no voter */
-int offer_to_value(const Offer *offer, const Value *base, Value **ret) {
+int offer_to_value(const Offer *offer, const Value *base, const Value *known, Value **ret) {
         _cleanup_(value_unrefp) Value *value = NULL;
         _cleanup_(delta_freep) Delta *delta = NULL;
         char hash[RECORD_DIGEST_TEXT_SIZE];
         int r;
 
-        r = delta_from_wire(offer->records, &delta, NULL);
+        r = delta_from_wire(offer->records, known, &delta, NULL);
         if (r < 0)
                 return r;
         value = value_apply(base, delta);
@@ -186,7 +186,7 @@ void replication_received(Consensus *c, const char *from, const Offer *offer) {
                 /* The leader may have made this offer before it had the answer to the last one. */
                 replication_remember(c, &c->memory.accepted);
                 base = base_at.seq == 0 ? empty : replication_recall(c, base_at);
-                if (!base || offer_to_value(offer, base, &value) < 0) {
+                if (!base || offer_to_value(offer, base, c->memory.accepted.value, &value) < 0) {
                         lease_pong(c, from, NULL, /* wants_whole= */ true);
                         return;
                 }

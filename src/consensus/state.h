@@ -259,7 +259,7 @@ void replication_received(Consensus *c, const char *from, const Offer *offer);
 void replication_commit_step(Consensus *c);
 /* Whether this node leads and has committed its accepted value in its own term. */
 bool replication_is_ready(const Consensus *c);
-int offer_to_value(const Offer *offer, const Value *base, Value **ret);
+int offer_to_value(const Offer *offer, const Value *base, const Value *known, Value **ret);
 Offer *offer_from_values(const Value *base, Stamp base_at, const Stamped *to);
 void replication_show(Consensus *c, const Stamped *stamped);
 /* Records contact with a leader. committed: the newest value known at that time. */

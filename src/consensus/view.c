@@ -324,7 +324,7 @@ void view_value(Consensus *c, const char *from, const Offer *offer) {
                 return;
         if (base_at.seq != 0 && !stamp_equal(base_at, c->shown.at))
                 return;
-        if (offer_to_value(offer, base_at.seq == 0 ? empty : c->shown.value, &value) < 0)
+        if (offer_to_value(offer, base_at.seq == 0 ? empty : c->shown.value, c->shown.value, &value) < 0)
                 return;
 
         g_clear_pointer(&c->fetch_from, g_free);

@@ -48,7 +48,7 @@ static void check_wire(const Value *before, const Value *after, const Delta *del
         g_autoptr(GPtrArray) wire = delta_to_wire(delta);
         g_autofree char *error = NULL;
 
-        PROMISE(delta_from_wire(wire, &there, &error) == 0);
+        PROMISE(delta_from_wire(wire, /* known= */ NULL, &there, &error) == 0);
         copy = value_apply(before, there);
         PROMISE(memcmp(value_hash(copy), value_hash(after), sizeof(RecordDigest)) == 0);
         for (unsigned i = 0; i < wire->len; i++)

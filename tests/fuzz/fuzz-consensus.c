@@ -236,7 +236,8 @@ static char *hashed(const Play *play, const char *params) {
         if (codec_decode(&offer_type, params, strlen(params), &object, NULL) < 0)
                 return g_strdup(params);
         offer = object;
-        if (g_strcmp0(offer->hash, "?") == 0 && delta_from_wire(offer->records, &delta, NULL) == 0) {
+        if (g_strcmp0(offer->hash, "?") == 0 &&
+                        delta_from_wire(offer->records, /* known= */ NULL, &delta, NULL) == 0) {
                 value = value_apply(offer->base_seq == 0 ? empty : play->consensus->memory.accepted.value,
                                 delta);
                 g_free(offer->hash);

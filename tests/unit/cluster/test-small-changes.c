@@ -6,9 +6,11 @@
 #include "alerts/change-warnings.h"
 #include "base/limits.h"
 #include "base/list.h"
+#include "cluster/changed-checks.h"
 #include "cluster/id-prefix.h"
 #include "cluster/recent-versions.h"
 #include "config/gaps.h"
+#include "consensus/messages.h"
 
 #define NOW (UINT64_C(1800000000) * USEC_PER_SEC)
 #define N_CHECKS 8
@@ -206,11 +208,33 @@ static void test_recent_versions(void) {
         }
 }
 
+/* ---- whole values ---- */
+
+/* Otherwise a node that is sent the whole value would have each record twice. */
+static void test_received_records_are_shared(void) {
+        _cleanup_(value_unrefp) Value *known = fixture_value(1, N_CHECKS, USEC_PER_MINUTE),
+                                      *sent = fixture_value(1, N_CHECKS, USEC_PER_MINUTE),
+                                      *empty = value_new_empty(), *received = NULL;
+        _cleanup_(delta_freep) Delta *whole = NULL, *decoded = NULL;
+        g_autoptr(GPtrArray) wire = NULL, ids = NULL;
+
+        fixture_put(&sent, RECORD_CHECK, fixture_check(3, USEC_PER_HOUR));
+        whole = delta_between(empty, sent);
+        wire = delta_to_wire(whole);
+        g_ptr_array_set_free_func(wire, wire_record_free_item);
+        g_assert_cmpint(delta_from_wire(wire, known, &decoded, NULL), ==, 0);
+        received = value_apply(empty, decoded);
+        g_assert_false(value_differs(received, sent, RECORD_KINDS_ALL));
+        ids = changed_checks(known, received, RECORD_BIT(RECORD_CHECK));
+        g_assert_cmpuint(ids->len, ==, 1);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/small-changes/warnings", test_warnings);
         g_test_add_func("/small-changes/warning-of-size", test_warning_of_size);
         g_test_add_func("/small-changes/prefixes", test_prefixes);
         g_test_add_func("/small-changes/recent-versions", test_recent_versions);
+        g_test_add_func("/small-changes/received-records", test_received_records_are_shared);
         return g_test_run();
 }
