@@ -145,17 +145,17 @@ char *record_digest_to_string(const RecordDigest *digest, char buffer[static REC
         return buffer;
 }
 
-/* body and object are consumed */
-static Record *record_make(RecordKind kind, char *body, size_t size, void *object) {
+/* object is consumed. body is copied, also because the encoder's buffer is up to twice as large. */
+static Record *record_make(RecordKind kind, const char *body, size_t size, void *object) {
         const DocumentList *list = document_list_of(kinds[kind].type->name);
         Record *record = g_new(Record, 1);
 
         *record = (Record){
                 .n_ref = 1,
                 .kind = kind,
-                .id = g_strdup(object_id(kind, object)),
+                .id = (char *) object_id(kind, object),
                 .name = list ? document_list_label(list, object) : NULL,
-                .body = body,
+                .body = g_strndup(body, size),
                 .body_size = size,
                 .object = object,
         };
@@ -169,7 +169,7 @@ static Record *record_make(RecordKind kind, char *body, size_t size, void *objec
 }
 
 Record *record_new(RecordKind kind, void *object) {
-        char *body;
+        g_autofree char *body = NULL;
 
         assert(kind >= 0 && kind < _RECORD_KIND_MAX);
         assert(object);
@@ -215,7 +215,7 @@ int record_decode(RecordKind kind, const char *id, const char *body, size_t size
                 return -EBADMSG;
         }
 
-        *ret = record_make(kind, g_strndup(body, size), size, object);
+        *ret = record_make(kind, body, size, object);
         return 0;
 }
 
@@ -233,7 +233,6 @@ Record *record_unref(Record *record) {
         (void) object_free(kinds[record->kind].type, record->object);
         g_free(record->newer);
         g_free(record->body);
-        g_free(record->id);
         g_free(record);
         return NULL;
 }

@@ -380,24 +380,18 @@ GPtrArray *value_in_order(const Value *value, RecordKind kind) {
         return list;
 }
 
-static GPtrArray *copied_in_order(const Value *value, RecordKind kind) {
-        GPtrArray *list = value_in_order(value, kind);
-
-        for (unsigned i = 0; i < list->len; i++)
-                list->pdata[i] = object_copy(record_object_type(kind), list->pdata[i]);
-        return list;
-}
-
+/* The entries of nodes are new objects. */
 static GPtrArray *listed_checks(const Value *value) {
-        g_autoptr(GPtrArray) all = value_in_order(value, RECORD_CHECK);
-        GPtrArray *list = object_list_new(&check_type);
+        GPtrArray *list = value_in_order(value, RECORD_CHECK);
+        unsigned n = 0;
 
-        FOREACH (const Check, check, all) {
-                Check *entry = check->type == CHECK_NODE ? node_check_entry(check) : check_copy(check);
+        FOREACH (Check, check, list) {
+                Check *entry = check->type == CHECK_NODE ? node_check_entry(check) : check;
 
                 if (entry)
-                        g_ptr_array_add(list, entry);
+                        list->pdata[n++] = entry;
         }
+        g_ptr_array_set_size(list, (gint) n);
         return list;
 }
 
@@ -419,13 +413,31 @@ Document *value_settings(const Value *value) {
         return document;
 }
 
-Document *value_document(const Value *value) {
+Document *value_borrow_document(const Value *value) {
         Document *document = value_settings(value);
 
-        document->peers = copied_in_order(value, RECORD_PEER);
+        document->peers = value_in_order(value, RECORD_PEER);
         document->checks = listed_checks(value);
-        document->alerts = copied_in_order(value, RECORD_ALERT);
-        document->maintenance = copied_in_order(value, RECORD_WINDOW);
-        document->pages = copied_in_order(value, RECORD_PAGE);
+        document->alerts = value_in_order(value, RECORD_ALERT);
+        document->maintenance = value_in_order(value, RECORD_WINDOW);
+        document->pages = value_in_order(value, RECORD_PAGE);
         return document;
+}
+
+Document *borrowed_document_free(Document *document) {
+        if (!document)
+                return NULL;
+
+        FOREACH (Check, check, document->checks)
+                if (check->type == CHECK_NODE)
+                        (void) check_free(check);
+        for (size_t i = 0; i < DOCUMENT_N_LISTS; i++)
+                g_clear_pointer(document_list_at(&document_lists[i], document), g_ptr_array_unref);
+        return document_free(document);
+}
+
+Document *value_document(const Value *value) {
+        _cleanup_(borrowed_document_freep) Document *document = value_borrow_document(value);
+
+        return document_copy(document);
 }

@@ -86,6 +86,10 @@ GPtrArray *value_in_order(const Value *value, RecordKind kind);
 Document *value_settings(const Value *value);
 /* The cluster configuration. The caller frees it. */
 Document *value_document(const Value *value);
+/* The same without copies of the objects, for reading while the value lives. */
+Document *value_borrow_document(const Value *value);
+Document *borrowed_document_free(Document *document);
+DEFINE_CLEANUP(Document, borrowed_document_free);
 
 /* deltas */
 Delta *delta_new(void);

@@ -36,7 +36,7 @@ typedef struct Making {
 } Making;
 
 char *document_text(const Value *value, bool masked) {
-        _cleanup_(document_freep) Document *document = value_document(value);
+        _cleanup_(borrowed_document_freep) Document *document = value_borrow_document(value);
 
         return yaml_emit(&document_type, document, masked ? masked_comment : file_comment,
                         masked ? YAML_END_MARK | YAML_MASK_SECRETS : YAML_END_MARK);
