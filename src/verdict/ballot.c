@@ -116,6 +116,7 @@ bool ballot_vote(Ballot *ballot, size_t i, Observation *observation, usec_t at, 
                   slot->observation->result != observation->result ||
                   g_strcmp0(slot->observation->detail, observation->detail) != 0;
         (void) observation_free(slot->observation);
+        g_clear_pointer(&observation->check_id, g_free);
         slot->observation = observation;
         slot->at = at;
         return differs;

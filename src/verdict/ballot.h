@@ -8,7 +8,7 @@
 #include "model/observation.h"
 
 typedef struct BallotSlot {
-        Observation *observation; /* the vote; NULL: none yet */
+        Observation *observation; /* the vote, without check_id to save memory; NULL: none yet */
         usec_t at;                /* when that probe ended, see vote_instant() */
         uint64_t n_later;         /* votes in a row whose certificate outlasts the committed one */
         usec_t later_end;         /* the earliest end among those */

@@ -22,7 +22,7 @@ CheckVotes *check_votes_free(CheckVotes *votes) {
                 g_sequence_remove(votes->place);
         ballot_done(&votes->ballot);
         g_free(votes->past);
-        (void) check_view_free(votes->pushed);
+        (void) packed_view_free(votes->pushed);
         record_unref(votes->status);
         record_unref(votes->certificate);
         record_unref(votes->record);

@@ -5,6 +5,7 @@
 
 #include "cluster/dependencies.h"
 #include "verdict/ballot.h"
+#include "verdict/packed-view.h"
 #include "verdict/verdict.h"
 
 /* A vote may be older than this host's boot. This offset to CLOCK_BOOTTIME keeps all fresh votes
@@ -57,7 +58,7 @@ typedef struct CheckVotes {
         usec_t limited_at;      /* when that round opened */
         uint64_t round;
         usec_t round_opened_at;
-        RoundPast *past; /* ROUNDS_KEPT of them, the newest first; NULL: none yet */
+        RoundPast *past; /* at most ROUNDS_KEPT, the newest first */
         size_t n_past;
         CheckState candidate; /* the state that the last rounds agreed on */
         unsigned n_agreed;    /* rounds in a row */
@@ -67,8 +68,8 @@ typedef struct CheckVotes {
 
         uint64_t changed; /* number of the last change of its view */
         usec_t changed_at;
-        size_t n_fresh;    /* fresh votes at that time */
-        CheckView *pushed; /* by the master, on a follower */
+        size_t n_fresh;     /* fresh votes at that time */
+        PackedView *pushed; /* by the master, on a follower */
         usec_t pushed_at;
 } CheckVotes;
 
@@ -86,10 +87,10 @@ struct Verdict {
         char *node_id;
         VerdictTiming timing;
         Value *value;
-        GPtrArray *voters; /* of char *, sorted */
-        GPtrArray *checks; /* of CheckVotes, by check id */
+        GPtrArray *voters;             /* of char *, sorted */
+        GPtrArray *checks;             /* of CheckVotes, by check id */
         GSequence *queues[_QUEUE_MAX]; /* of CheckVotes with a deadline, by (due, check id) */
-        GPtrArray *effects; /* of VerdictEffect */
+        GPtrArray *effects;            /* of VerdictEffect */
         bool leading;
         uint64_t term;
         uint64_t n_rounds; /* opened in this term */

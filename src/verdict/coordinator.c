@@ -13,8 +13,10 @@
 
 #define PUSH_EVERY_USEC (1 * USEC_PER_SEC)
 #define PUSH_REST_USEC (100 * USEC_PER_MSEC) /* until the next VIEWS_BATCH_MAX */
-/* A commit costs every node time for each record, changed or not. Further transitions wait this long and are
- * batched. */
+/* Until the next OBSERVE_BATCH_MAX of a greeting. The changes that waited for the master go in between. */
+#define GREET_REST_USEC (50 * USEC_PER_MSEC)
+/* After a commit, the master's notifier visits all states and incidents. So further transitions wait this
+ * long and are batched. */
 #define COMMIT_USEC_PER_RECORD 20
 
 /* The last view change that was pushed to a follower. */
@@ -38,7 +40,9 @@ struct Coordinator {
         uint64_t number;       /* of the current or last change */
         usec_t commit_at;      /* the next change, at the earliest */
         usec_t push_at;        /* USEC_INFINITY: nothing to push */
-        uint64_t term;         /* in which this node was last master */
+        char *greet_from;      /* the check at which the greeting continues; NULL: it is complete */
+        usec_t greet_at;
+        uint64_t term; /* in which this node was last master */
         char *last_leader;
 };
 
@@ -102,6 +106,7 @@ Coordinator *coordinator_free(Coordinator *coordinator) {
         g_ptr_array_unref(coordinator->decided);
         (void) value_unref(coordinator->value);
         (void) verdict_free(coordinator->verdict);
+        g_free(coordinator->greet_from);
         g_free(coordinator->last_leader);
         g_free(coordinator->node_id);
         g_free(coordinator);
@@ -139,9 +144,13 @@ static void probe(Coordinator *coordinator, const char *check_id, uint64_t round
 
 /* ---- to the master ---- */
 
+static bool has_other_leader(const Coordinator *coordinator, const CoordinatorNow *now) {
+        return *now->leader && strcmp(now->leader, coordinator->node_id) != 0;
+}
+
 static void send_observations(
                 Coordinator *coordinator, GPtrArray *observations, bool greets, const CoordinatorNow *now) {
-        if (!*now->leader || strcmp(now->leader, coordinator->node_id) == 0)
+        if (!has_other_leader(coordinator, now))
                 return;
 
         for (unsigned i = 0; i < observations->len || (greets && i == 0); i += OBSERVE_BATCH_MAX) {
@@ -162,13 +171,25 @@ static void flush(Coordinator *coordinator, const CoordinatorNow *now) {
         g_ptr_array_set_size(coordinator->batch, 0);
 }
 
-void coordinator_greet(Coordinator *coordinator, const CoordinatorNow *now) {
+static void continue_greeting(Coordinator *coordinator, bool begins, const CoordinatorNow *now) {
         g_autoptr(GPtrArray) own = NULL;
 
+        if (!has_other_leader(coordinator, now)) {
+                g_clear_pointer(&coordinator->greet_from, g_free);
+                return;
+        }
+        own = verdict_some_own_observations(
+                        coordinator->verdict, &coordinator->greet_from, OBSERVE_BATCH_MAX, now->now_usec);
+        send_observations(coordinator, own, begins, now);
+        coordinator->greet_at = now->now_usec + GREET_REST_USEC;
+}
+
+void coordinator_greet(Coordinator *coordinator, const CoordinatorNow *now) {
         assert(coordinator);
 
-        own = verdict_own_observations(coordinator->verdict, now->now_usec);
-        send_observations(coordinator, own, /* greets= */ true, now);
+        g_free(coordinator->greet_from);
+        coordinator->greet_from = g_strdup("");
+        continue_greeting(coordinator, /* begins= */ true, now);
 }
 
 void coordinator_seen(Coordinator *coordinator, Observation *observation, const CoordinatorNow *now) {
@@ -530,6 +551,8 @@ CoordinatorEffect *coordinator_next(Coordinator *coordinator, const CoordinatorN
 
         if (g_queue_is_empty(&coordinator->effects)) {
                 flush(coordinator, now);
+                if (coordinator->greet_from && now->now_usec >= coordinator->greet_at)
+                        continue_greeting(coordinator, /* begins= */ false, now);
                 judge(coordinator, now);
                 commit_certificates(coordinator, now);
                 if (verdict_is_leading(coordinator->verdict))
@@ -546,6 +569,8 @@ usec_t coordinator_next_deadline(const Coordinator *coordinator) {
         commit_at = coordinator->n_committing == 0 && coordinator->decided->len > 0 ? coordinator->commit_at
                                                                                     : USEC_INFINITY;
         commit_at = MIN(commit_at, verdict_certificates_deadline(coordinator->verdict));
+        if (coordinator->greet_from)
+                commit_at = MIN(commit_at, coordinator->greet_at);
         return MIN(commit_at, MIN(verdict_next_deadline(coordinator->verdict), coordinator->push_at));
 }
 

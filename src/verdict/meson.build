@@ -7,6 +7,7 @@ room_sources = files(
         'coordinator.c',
         'lookup.c',
         'messages.c',
+        'packed-view.c',
         'rounds.c',
         'status.c',
         'unprobed.c',

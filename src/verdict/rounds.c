@@ -184,13 +184,12 @@ static void round_agreed(
 }
 
 static void remember(CheckVotes *votes, const Tally *tally, CheckState said) {
-        if (!votes->past)
-                votes->past = g_new0(RoundPast, ROUNDS_KEPT);
-        memmove(votes->past + 1, votes->past, (ROUNDS_KEPT - 1) * sizeof *votes->past);
+        votes->n_past = MIN(votes->n_past + 1, ROUNDS_KEPT);
+        votes->past = g_renew(RoundPast, votes->past, votes->n_past);
+        memmove(votes->past + 1, votes->past, (votes->n_past - 1) * sizeof *votes->past);
         votes->past[0] = (RoundPast){
                 .number = votes->round, .opened_at = votes->round_opened_at, .tally = *tally, .said = said
         };
-        votes->n_past = MIN(votes->n_past + 1, ROUNDS_KEPT);
 }
 
 static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {

@@ -7,27 +7,42 @@
 /* Reports on the verdict: views for `quctl status`, rounds for `quctl why`, and this node's observations for
  * a new master. */
 
-static Observation *observation_aged(const BallotSlot *slot, usec_t now_usec) {
+static Observation *observation_aged(const CheckVotes *votes, const BallotSlot *slot, usec_t now_usec) {
         Observation *observation = observation_copy(slot->observation);
 
+        observation->check_id = g_strdup(votes->record->id);
         observation->age = usec_sub(vote_instant(now_usec, 0), slot->at);
         return observation;
 }
 
-GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec) {
+GPtrArray *verdict_some_own_observations(
+                const Verdict *verdict, char **next_id, size_t max, usec_t now_usec) {
         GPtrArray *observations = g_ptr_array_new_with_free_func(observation_free_item);
+        guint i;
 
         assert(verdict);
 
-        for (guint i = 0; i < verdict->checks->len; i++) {
+        (void) verdict_locate(verdict, *next_id, &i);
+        for (; i < verdict->checks->len && observations->len < max; i++) {
                 const CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
                 usec_t fresh_after = check_votes_fresh_after(verdict, votes, now_usec);
                 int own = check_votes_slot(verdict, votes, verdict->node_id);
 
                 if (own >= 0 && ballot_is_fresh(&votes->ballot, (size_t) own, fresh_after))
-                        g_ptr_array_add(observations, observation_aged(&votes->ballot.slots[own], now_usec));
+                        g_ptr_array_add(observations,
+                                        observation_aged(votes, &votes->ballot.slots[own], now_usec));
         }
+        g_clear_pointer(next_id, g_free);
+        if (i < verdict->checks->len)
+                *next_id = g_strdup(
+                                ((const CheckVotes *) g_ptr_array_index(verdict->checks, i))->record->id);
         return observations;
+}
+
+GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec) {
+        g_autofree char *next_id = g_strdup("");
+
+        return verdict_some_own_observations(verdict, &next_id, SIZE_MAX, now_usec);
 }
 
 /* ---- why ---- */
@@ -99,7 +114,7 @@ int verdict_judgement(const Verdict *verdict, const char *check_id, usec_t now_u
                 .rounds = rounds_of(votes, now_usec),
         };
         if (own >= 0 && votes->ballot.slots[own].observation)
-                ret->own = observation_aged(&votes->ballot.slots[own], now_usec);
+                ret->own = observation_aged(votes, &votes->ballot.slots[own], now_usec);
         return 0;
 }
 
@@ -137,7 +152,7 @@ static void fill_votes(const Verdict *verdict, const CheckVotes *votes, CheckVie
                         continue;
                 vote = vote_new();
                 vote->node_id = g_strdup(check_votes_node(verdict, votes, i));
-                vote->observation = observation_aged(slot, now_usec);
+                vote->observation = observation_aged(votes, slot, now_usec);
                 g_ptr_array_add(view->votes, vote);
         }
 }
@@ -163,10 +178,8 @@ static CheckView *view_from_votes(
 
 /* The state comes from the local commit, because the pushed view may be older or newer. */
 static CheckView *view_from_push(const CheckVotes *votes, bool with_votes, usec_t now_usec) {
-        CheckView *view = check_view_copy(votes->pushed);
+        CheckView *view = packed_view_unpack(votes->pushed, votes->record->id, with_votes);
 
-        if (!with_votes)
-                object_clear_field(object_field(&check_view_type, "votes"), view);
         view->live = true;
         view->state = check_votes_state(votes);
         check_view_age(view, usec_sub(now_usec, votes->pushed_at));
@@ -240,20 +253,19 @@ uint64_t verdict_changed_views(
         return since;
 }
 
-void verdict_merge_view(Verdict *verdict, CheckView *view, usec_t now_usec) {
+void verdict_merge_view(Verdict *verdict, CheckView *view_consumed, usec_t now_usec) {
+        _cleanup_(check_view_freep) CheckView *view = view_consumed;
         CheckVotes *votes;
 
         assert(verdict);
         assert(view);
 
         votes = verdict_find(verdict, view->check_id);
-        if (!votes || verdict->leading) {
-                (void) check_view_free(view);
+        if (!votes || verdict->leading)
                 return;
-        }
 
-        (void) check_view_free(votes->pushed);
-        votes->pushed = view;
+        (void) packed_view_free(votes->pushed);
+        votes->pushed = packed_view_new(view);
         votes->pushed_at = now_usec;
         votes->unprobed_since =
                         view->unprobed_for > 0 ? MAX(vote_instant(now_usec, view->unprobed_for), 1) : 0;
@@ -267,6 +279,6 @@ void verdict_forget_views(Verdict *verdict, usec_t now_usec) {
 
                 if (votes->pushed)
                         verdict->no_master_since = now_usec;
-                votes->pushed = check_view_free(votes->pushed);
+                votes->pushed = packed_view_free(votes->pushed);
         }
 }

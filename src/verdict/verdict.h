@@ -95,6 +95,9 @@ bool verdict_is_contradicted(const Verdict *verdict, const char *check_id);
 uint64_t verdict_progress(const Verdict *verdict);
 /* This node's fresh observations with their ages, for a new master. The caller frees the array. */
 GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec);
+/* At most max of these, from the check *next_id on. Replaces *next_id, by NULL after the last check. */
+GPtrArray *verdict_some_own_observations(
+                const Verdict *verdict, char **next_id, size_t max, usec_t now_usec);
 
 /* checks without a verdict; only the master knows them */
 

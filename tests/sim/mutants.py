@@ -377,8 +377,8 @@ MUTANTS = {
     "who learns late who leads gets no views": (
         "verdict/coordinator.c", "if (observe->greets) follower_get(coordinator, from)->told = 0;", ""),
     "a new leader is not told what we saw": (
-        "verdict/coordinator.c", "own = verdict_own_observations(coordinator->verdict, now->now_usec);",
-        "own = g_ptr_array_new();"),
+        "verdict/coordinator.c", "send_observations(coordinator, own, begins, now);",
+        "g_ptr_array_set_size(own, 0); send_observations(coordinator, own, begins, now);"),
     "observations do not travel": (
         "verdict/coordinator.c", "send_observations(coordinator, coordinator->batch, /* greets= */ false, now);", ""),
     "the views of yesterday's master are shown": (

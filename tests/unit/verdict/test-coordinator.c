@@ -454,6 +454,52 @@ static void test_views_of_others(void) {
         finish();
 }
 
+/* Returns how many observations go to the master in this turn. */
+static unsigned take_observations(bool greets) {
+        CoordinatorNow i = instant();
+        unsigned n = 0;
+
+        for (CoordinatorEffect *e; (e = coordinator_next(coordinator, &i));
+                        (void) coordinator_effect_free(e)) {
+                _cleanup_(observe_params_freep) ObserveParams *params = NULL;
+
+                g_assert_cmpstr(e->send.method, ==, METHOD_OBSERVE);
+                g_assert_cmpint(codec_decode(&observe_params_type, e->send.params, strlen(e->send.params),
+                                                (void **) &params, NULL),
+                                ==, 0);
+                g_assert_cmpint(params->greets, ==, greets);
+                n += params->observations->len;
+        }
+        return n;
+}
+
+/* All at once would hold up the changes that have waited for the new master. */
+static void test_greeting_is_paced(void) {
+        const unsigned n_checks = 2 * OBSERVE_BATCH_MAX + 3;
+        CoordinatorNow i;
+
+        start(n_checks);
+        is_master = false;
+        i = instant();
+        coordinator_leadership(coordinator, &i);
+        for (unsigned k = 0; k < n_checks; k++) {
+                g_autofree char *id = g_strdup_printf("check-%04u", k);
+
+                coordinator_seen(coordinator, failure(id, 0), &i);
+        }
+        turn();
+
+        coordinator_greet(coordinator, &i);
+        g_assert_cmpuint(take_observations(/* greets= */ true), ==, OBSERVE_BATCH_MAX);
+        now = coordinator_next_deadline(coordinator);
+        g_assert_cmpuint(take_observations(/* greets= */ false), ==, OBSERVE_BATCH_MAX);
+        now = coordinator_next_deadline(coordinator);
+        g_assert_cmpuint(take_observations(/* greets= */ false), ==, 3);
+        g_assert_cmpuint(now - i.now_usec, <, SEC);
+        g_assert_cmpuint(coordinator_next_deadline(coordinator), >, now + SEC);
+        finish();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/coordinator/mass-outage", test_mass_outage);
@@ -462,6 +508,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/coordinator/lead-ends", test_lead_ends);
         g_test_add_func("/coordinator/asked", test_asked);
         g_test_add_func("/coordinator/views-of-others", test_views_of_others);
+        g_test_add_func("/coordinator/greeting-is-paced", test_greeting_is_paced);
         g_test_add_func("/outcomes", test_outcomes);
         g_test_add_func("/side-by-side/texts", test_texts);
         g_test_add_func("/side-by-side/overtaken", test_overtaken);
