@@ -6,6 +6,7 @@
 #include <getopt.h>
 #include <glib.h>
 #include <inttypes.h>
+#include <malloc.h>
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -106,6 +107,14 @@ static void keep_secrets(void) {
         (void) umask(0077);
         (void) setrlimit(RLIMIT_CORE, &(struct rlimit){ 0, 0 });
         (void) prctl(PR_SET_DUMPABLE, 0);
+}
+
+/* By default, each thread has a heap of its own, so the loop could not reuse what a large edit has freed.
+ * And once a large buffer is freed, glibc puts all later ones into the heap, where they leave holes. */
+static void limit_heap(void) {
+        (void) mallopt(M_ARENA_MAX, 1);
+        (void) mallopt(M_MMAP_THRESHOLD, 256 * 1024);
+        (void) mallopt(M_TRIM_THRESHOLD, 1024 * 1024);
 }
 
 static int on_signal(sd_event_source *source, const struct signalfd_siginfo *info, void *userdata) {
@@ -363,6 +372,7 @@ int main(int argc, char **argv) {
         if (parse(argc, argv, &arguments, &code) <= 0)
                 return code;
         keep_secrets();
+        limit_heap();
         code = arguments.recover ? recover() : arguments.reset ? reset() : run(&arguments);
         (void) sd_notify(0, "STOPPING=1");
         return code;

@@ -44,6 +44,7 @@ static const char setup[] = "PRAGMA locking_mode = EXCLUSIVE;"
                             "PRAGMA journal_mode = WAL;"
                             "PRAGMA synchronous = FULL;"
                             "PRAGMA secure_delete = FAST;"
+                            "PRAGMA cache_size = -512;" /* KiB; the kernel caches the rest */
                             "PRAGMA trusted_schema = OFF;"
                             "PRAGMA cell_size_check = ON;"
                             "PRAGMA journal_size_limit = 16777216;";
