@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "config/condition.h"
 #include "model/kinds.h"
 #include "net/clock.h"
@@ -126,9 +127,9 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         if (slow && observation->total - probe->own_delay <= limit)
                 doubt = RESOLVER_IS_SLOW;
         observation->result = doubt ? OBSERVATION_ABSTAINED : result;
-        observation->detail = doubt     ? detail_clean_printf("%s: %s", doubt, detail)
-                              : *detail ? detail_clean(detail, strlen(detail))
-                                        : g_strdup("");
+        observation->detail = doubt                 ? detail_clean_printf("%s: %s", doubt, detail)
+                              : text_is_set(detail) ? detail_clean(detail, strlen(detail))
+                                                    : g_strdup("");
         if (probe->check->invert)
                 invert(observation, probe->check->type);
 
