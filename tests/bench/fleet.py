@@ -98,7 +98,7 @@ class Fleet:
 
     def start(self):
         self.process = subprocess.Popen(["/usr/sbin/nginx", "-e", "stderr", "-c", self.folder / "nginx.conf"],
-                                        preexec_fn=harness.die_with_parent)
+                                        start_new_session=True, preexec_fn=harness.die_with_parent)
         harness.wait_for("nginx answers",
                          lambda: socket.create_connection((ADDRESSES[-1], self.ports["https"])).close() or True)
 
