@@ -94,9 +94,18 @@ static int compare_due(gconstpointer a, gconstpointer b, gpointer userdata) {
         return g_strcmp0(x->record->id, y->record->id);
 }
 
+static bool is_new_and_sound(const CheckVotes *votes) {
+        return !votes->forced && check_votes_state(votes) == CHECK_UNKNOWN &&
+               ballot_tally(&votes->ballot, /* fresh_after= */ 0).not_ok == 0;
+}
+
 static Queue queue_of(const CheckVotes *votes, CheckPhase phase) {
+        if (phase == CHECK_PHASE_ROUND)
+                return QUEUE_OPEN;
         if (phase != CHECK_PHASE_SUSPECT)
-                return QUEUE_BEGUN;
+                return is_new_and_sound(votes) ? QUEUE_NEW_BEGUN : QUEUE_BEGUN;
+        if (is_new_and_sound(votes))
+                return QUEUE_NEW;
         return votes->suspected_by_many || votes->forced ? QUEUE_SUSPECTS : QUEUE_DOUBTS;
 }
 

@@ -75,9 +75,14 @@ typedef struct CheckVotes {
 
 /* If more rounds are due than may open, the queues are served in this order. */
 typedef enum Queue {
+        QUEUE_OPEN, /* checks with an open round */
         /* Checks that have had their first round. So a mass outage is reported from its first seconds on. */
         QUEUE_BEGUN,
         QUEUE_SUSPECTS,
+        /* New checks that have not failed. Nothing is urgent about them, so they wait while many rounds are
+         * open. Otherwise their probes would pile up in the memory of busy nodes. */
+        QUEUE_NEW_BEGUN,
+        QUEUE_NEW,
         /* Checks that only a minority suspects. One node with a bad uplink suspects thousands repeatedly. */
         QUEUE_DOUBTS,
         _QUEUE_MAX

@@ -334,6 +334,24 @@ static CheckVotes *first_of(GSequence *queue) {
         return g_sequence_iter_is_end(first) ? NULL : g_sequence_get(first);
 }
 
+/* While the rounds of two spans are open, new checks get only a fifth of a span's rounds. */
+static bool has_room_for_new(const Verdict *verdict) {
+        const unsigned at_once = verdict->timing.rounds_at_once;
+
+        return (unsigned) g_sequence_get_length(verdict->queues[QUEUE_OPEN]) / 2 < at_once ||
+               verdict->n_opened <= (at_once - 1) / 5;
+}
+
+static usec_t queue_deadline(const Verdict *verdict, Queue queue) {
+        const CheckVotes *first = first_of(verdict->queues[queue]);
+
+        if (!first)
+                return USEC_INFINITY;
+        if ((queue == QUEUE_NEW_BEGUN || queue == QUEUE_NEW) && !has_room_for_new(verdict))
+                return MAX(first->due, verdict->span_ends);
+        return first->due;
+}
+
 void verdict_tick(Verdict *verdict, usec_t now_usec) {
         assert(verdict);
 
@@ -342,11 +360,11 @@ void verdict_tick(Verdict *verdict, usec_t now_usec) {
                 verdict->n_opened = 0;
         }
         while (verdict_next_deadline(verdict) <= now_usec) {
-                CheckVotes *votes = NULL;
+                Queue queue = 0;
 
-                for (Queue queue = 0; queue < _QUEUE_MAX && (!votes || votes->due > now_usec); queue++)
-                        votes = first_of(verdict->queues[queue]);
-                check_votes_act(verdict, votes, now_usec);
+                while (queue_deadline(verdict, queue) > now_usec)
+                        queue++;
+                check_votes_act(verdict, first_of(verdict->queues[queue]), now_usec);
         }
 }
 
@@ -356,10 +374,9 @@ usec_t verdict_next_deadline(const Verdict *verdict) {
         assert(verdict);
 
         for (Queue queue = 0; queue < _QUEUE_MAX; queue++) {
-                const CheckVotes *first = first_of(verdict->queues[queue]);
+                const usec_t deadline = queue_deadline(verdict, queue);
 
-                if (first)
-                        due = MIN(due, first->due);
+                due = MIN(due, deadline);
         }
         return verdict->n_opened < verdict->timing.rounds_at_once ? due : MAX(due, verdict->span_ends);
 }

@@ -785,7 +785,7 @@ static void test_ten_thousand_checks(void) {
                 g_autofree char *node_id = g_strdup_printf("node-%u", k);
 
                 for (unsigned i = 0; i < 10000; i++) {
-                        Observation *observation = sim_observation(1, 0, OBSERVATION_OK, "");
+                        Observation *observation = sim_observation(1, 0, OBSERVATION_FAILED, "");
 
                         g_free(observation->check_id);
                         observation->check_id = g_strdup_printf("check-%04u", i);
@@ -850,11 +850,11 @@ static void test_an_outage_among_doubts(void) {
         }
 }
 
-static void answer_failed(Verdict *verdict, const VerdictEffect *round, usec_t now) {
+static void answer_with(Verdict *verdict, const VerdictEffect *round, ObservationResult result, usec_t now) {
         static const char *const voters[] = { "node-0", "node-1" };
 
         for (size_t i = 0; i < G_N_ELEMENTS(voters); i++) {
-                Observation *observation = sim_observation(1, round->round, OBSERVATION_FAILED, "");
+                Observation *observation = sim_observation(1, round->round, result, "");
 
                 g_free(observation->check_id);
                 observation->check_id = g_strdup(round->check_id);
@@ -883,9 +883,60 @@ static void test_a_mass_outage_is_decided_steadily(void) {
                 effects = verdict_take_effects(verdict);
                 FOREACH (const VerdictEffect, effect, effects)
                         if (effect->kind == VERDICT_ASK_ROUND)
-                                answer_failed(verdict, effect, now);
+                                answer_with(verdict, effect, OBSERVATION_FAILED, now);
                         else
                                 n_decided++;
+        }
+}
+
+static Verdict *lead_new_checks(unsigned n_checks, usec_t now) {
+        _cleanup_(value_unrefp) Value *value = fixture_value(3, n_checks, I);
+        Verdict *verdict = verdict_new("node-0", &verdict_timing_default);
+
+        verdict_configure(verdict, value, now);
+        verdict_lead(verdict, 1, now);
+        for (unsigned i = 0; i < 2 * n_checks; i++)
+                vote_on(verdict, i % 2, i / 2, OBSERVATION_OK, now);
+        return verdict;
+}
+
+static void test_new_checks_come_up_fast(void) {
+        const unsigned n_checks = 2000, per_second = 250;
+        const usec_t begin = 100 * SEC;
+        _cleanup_(verdict_freep) Verdict *verdict = lead_new_checks(n_checks, begin);
+        unsigned n_decided = 0;
+
+        for (usec_t now = begin; n_decided < n_checks; now += verdict_timing_default.rounds_span) {
+                g_autoptr(GPtrArray) effects = NULL;
+
+                g_assert_cmpuint(now, <=, begin + 5 * SEC + n_decided * SEC / per_second);
+                verdict_tick(verdict, now);
+                effects = verdict_take_effects(verdict);
+                FOREACH (const VerdictEffect, effect, effects)
+                        if (effect->kind == VERDICT_ASK_ROUND)
+                                answer_with(verdict, effect, OBSERVATION_OK, now);
+                        else
+                                n_decided++;
+        }
+}
+
+/* The nodes answer no round. New checks slow down, but neither stop nor delay checks that fail. */
+static void test_new_checks_wait_for_busy_nodes(void) {
+        static const unsigned n_rounds[] = { 50, 50, 10, 10, 10, 50, 50, 10 };
+        usec_t now = 100 * SEC;
+        _cleanup_(verdict_freep) Verdict *verdict = lead_new_checks(1000, now);
+
+        now += 2 * SEC;
+        for (size_t span = 0; span < G_N_ELEMENTS(n_rounds); span++) {
+                g_autoptr(GPtrArray) effects = NULL;
+
+                for (unsigned i = 0; span == 5 && i < 200; i++)
+                        vote_on(verdict, i % 2, 900 + i / 2, OBSERVATION_FAILED, now);
+                verdict_tick(verdict, now);
+                effects = verdict_take_effects(verdict);
+                g_assert_cmpuint(effects->len, ==, n_rounds[span]);
+                now += verdict_timing_default.rounds_span;
+                g_assert_cmpuint(verdict_next_deadline(verdict), ==, now);
         }
 }
 
@@ -1012,6 +1063,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/why/open-round", test_judgement_of_an_open_round);
         g_test_add_func("/verdict/why/rounds-are-bounded", test_no_more_rounds_are_kept);
         g_test_add_func("/verdict/ten-thousand-checks", test_ten_thousand_checks);
+        g_test_add_func("/verdict/new-checks-come-up-fast", test_new_checks_come_up_fast);
+        g_test_add_func("/verdict/new-checks-wait-for-busy-nodes", test_new_checks_wait_for_busy_nodes);
         g_test_add_func("/verdict/an-outage-among-doubts", test_an_outage_among_doubts);
         g_test_add_func("/verdict/mass-outage", test_a_mass_outage_is_decided_steadily);
         return g_test_run();
