@@ -78,10 +78,8 @@
 #define PROBE_YOUNG_USEC (500 * USEC_PER_MSEC)
 #define PROBES_YOUNG_COST_MAX 4096
 #define PROBES_COST_MAX 65536
-#define PROBES_BEGUN_AT_ONCE 16
-#define LOOP_DISPATCH_USEC (10 * USEC_PER_MSEC)  /* for one kind of event, before other kinds run */
-#define ECHO_PACKETS 3                           /* of one ICMP probe, spread over its time-out */
-#define TRUST_RECHECK_USEC (1 * USEC_PER_MINUTE) /* whether the CA bundle has changed */
+#define LOOP_DISPATCH_USEC (10 * USEC_PER_MSEC) /* for one kind of event, before other kinds run */
+#define ECHO_PACKETS 3                          /* of one ICMP probe, spread over its time-out */
 
 /* TLS */
 #define CHAIN_CERTIFICATES_MAX 16 /* that a server sends; the rest is ignored */
