@@ -13,6 +13,7 @@ import os
 import pathlib
 import pty
 import re
+import select
 import shlex
 import signal
 import subprocess
@@ -617,7 +618,8 @@ def in_terminal(node):
         os.execve(str(harness.QUCTL), ["quctl", "tui"], {**node.env(), "TERM": "xterm"})
     shown = b""
     try:
-        while b"quit" not in shown:
+        while b"help" not in shown:  # ncurses splits "quit" if it ends in the last cell
+            assert select.select([fd], [], [], 20 * harness.PATIENCE)[0], shown
             shown += os.read(fd, 65536)
         os.write(fd, b"q")
         while os.read(fd, 65536):
