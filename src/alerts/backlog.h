@@ -19,7 +19,7 @@ void backlog_make_room(Backlog *backlog, const NoticeItem *next);
 
 /* Whether BACKLOG_UNTRIED_MAX notifications wait for a per_incident alert that has no failure. It then gets
  * nothing new, and its events stay due. That saves memory, and delays no message. */
-#define BACKLOG_UNTRIED_MAX 2048
+#define BACKLOG_UNTRIED_MAX 1024
 bool backlog_is_draining(const Value *value, const Alert *alert);
 
 /* The recipients whose pending notifications exceed the alert's share of NOTICES_MAX_BYTES. Returns true if
