@@ -343,6 +343,11 @@ void document_file_committed(DocumentFile *file, bool at_once) {
                 write_later(file, n_checks * DELAY_USEC_PER_CHECK);
 }
 
+void document_file_hasten(DocumentFile *file) {
+        if (file->is_due)
+                write_file(file);
+}
+
 /* ---- stop ---- */
 
 typedef struct Flush {

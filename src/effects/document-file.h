@@ -21,6 +21,8 @@ DEFINE_CLEANUP(DocumentFile, document_file_free);
 /* Reads the file as if it had been saved in place. */
 void document_file_reload(DocumentFile *file);
 void document_file_committed(DocumentFile *file, bool at_once);
+/* Ends the delay. This stores the current version, so it is the base of an edit even after a restart. */
+void document_file_hasten(DocumentFile *file);
 /* Writes what is delayed. Call this right before core_loop_stop() when the daemon stops. */
 void document_file_flush(DocumentFile *file);
 /* CORE_EDITING and CORE_EDITED. Edits from other sources are ignored. */

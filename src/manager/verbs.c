@@ -99,6 +99,8 @@ void manager_check_test(Manager *m, const char *id_or_name, const char *state, m
 
 void manager_document_read(Manager *m, manager_answer_t done, void *userdata) {
         document_texts_read(m->texts, call_new(m->local.calls, done, userdata));
+        if (m->file)
+                document_file_hasten(m->file);
 }
 
 /* for call_wait_for() */

@@ -2,6 +2,7 @@
 """cluster.yaml edited by hand, well and badly, on any node."""
 
 import os
+import re
 import signal
 
 import harness
@@ -200,14 +201,16 @@ def test_a_large_file_is_written_later():
         wait_for("the file is rewritten", lambda: "  - id: " in text_of(node))
 
         # an edit of a version that never was in the file
+        unwritten = re.sub(r"(?m)^version: (\d+)$", lambda m: f"version: {int(m[1]) + 1}", text_of(node))
         move("c1", "first")
-        shown = node.quctl("config", "show").stdout
         move("c2", "second")
-        draft.write_text(shown.replace("h3:1", "third:1"))
+        draft.write_text(unwritten.replace("h1:1", "first:1").replace("h3:1", "third:1"))
         node.quctl("config", "apply", draft, "--yes")
         assert (target("c2"), target("c3")) == ("second:1", "third:1")
 
         # a stop writes the file
+        move("c7", "seventh")
+        shown = node.quctl("config", "show").stdout
         move("c4", "fourth")
         node.stop()
         assert "fourth:1" in text_of(node)
@@ -221,6 +224,11 @@ def test_a_large_file_is_written_later():
         wait_for("the file has both", lambda: all(host in text_of(node) for host in ("fifth:1", "sixth:1")))
         assert (target("c5"), target("c6")) == ("fifth:1", "sixth:1")
         assert not (node.dir / "cluster.yaml.rejected").exists()
+
+        # a version that was shown is still a base after the restarts
+        draft.write_text(shown.replace("h8:1", "eighth:1"))
+        node.quctl("config", "apply", draft, "--yes")
+        assert (target("c4"), target("c8")) == ("fourth:1", "eighth:1")
 
 
 if __name__ == "__main__":
