@@ -40,7 +40,6 @@ typedef struct Holds {
         const Period *period_of_all;
         GHashTable *period_by_check;
         GHashTable *period_by_tag;
-
 } Holds;
 
 /* The arguments are borrowed. Use one Holds for many checks. */

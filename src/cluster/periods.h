@@ -17,7 +17,7 @@ GPtrArray *periods_of(const Value *value, const char *window_id);
  * gone. */
 const char *period_label(const Value *value, const Period *period);
 
-/* These add to the delta. `checks` resolves names, and its value has the existing periods. */
+/* These add to the delta. The value has the checks and the existing periods. */
 
 /* Follows a change of a window. old or window is NULL if the window was added or removed. */
 void periods_follow(const Value *value, const Maintenance *old, const Maintenance *window, usec_t now,

@@ -49,9 +49,8 @@ int outage_size_validate(const Document *document, const Document *before, char 
 
         *reterr_text = g_strdup_printf(
                         "There would be %zu pairs of a check and an alert. If all checks failed, the "
-                        "cluster "
-                        "state would grow to about %zu MiB, and nodes can transfer only %d MiB. Use fewer "
-                        "default alerts, or attach alerts to single checks with --alerts.",
+                        "cluster state would grow to about %zu MiB, and nodes can transfer only %d MiB. "
+                        "Use fewer default alerts, or attach alerts to single checks with --alerts.",
                         n_pairs, (size + MIB - 1) / MIB, FRAME_MAX_TRUSTED / MIB);
         return -E2BIG;
 }

@@ -95,8 +95,8 @@ int documents_get(sqlite3 *db, uint64_t version, char **ret) {
         assert(ret);
 
         code = sqlite3_prepare_v2(db,
-                        "SELECT text, version FROM documents WHERE version <= ? ORDER BY version DESC LIMIT "
-                        "1;",
+                        "SELECT text, version FROM documents WHERE version <= ? "
+                        "ORDER BY version DESC LIMIT 1;",
                         -1, &s, NULL);
         if (code == SQLITE_OK) {
                 (void) sqlite3_bind_int64(s, 1, (sqlite3_int64) version);

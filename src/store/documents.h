@@ -8,6 +8,6 @@
 #include <stdint.h>
 
 int documents_put(sqlite3 *db, uint64_t version, const char *text); /* inside the caller's transaction */
-/* Returns 1 if it has only an earlier version, and then gives the newest of those. -ENOENT; -EBADMSG:
- * damaged */
+/* Returns 1 with the newest earlier text if this version is not kept. -ENOENT: there is none either.
+ * -EBADMSG: the text is damaged. */
 int documents_get(sqlite3 *db, uint64_t version, char **ret);

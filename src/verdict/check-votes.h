@@ -41,7 +41,8 @@ typedef struct CheckVotes {
         uint64_t probes_since; /* the oldest revision with the current probe settings */
         usec_t known_since;    /* when this node began to gather its votes */
         Ballot ballot;
-        usec_t majority_at;      /* ballot_majority_at() before abstentions or other voters came */
+        /* The latest ballot_majority_at(), saved whenever an abstention or new voters may lower it. */
+        usec_t majority_at;
         usec_t unprobed_since;   /* a vote_instant(); 0: it has a verdict, or needs none */
         bool awaits_beat;        /* the nodes abstain until the first beat is due, which is no fault */
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
