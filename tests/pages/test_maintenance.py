@@ -28,6 +28,7 @@ def test_maintenance():
         with Page("docs/history.md") as page:
             assert "connection refused" in run("What happened")
             assert "TOTAL" in run("Availability")
+            assert "website" in run("Response times")
 
 
 if __name__ == "__main__":

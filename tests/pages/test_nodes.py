@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The commands of quptime-nodes(7). They need daemons, but no booted host."""
 
+import re
 import subprocess
 
 from hosts import harness, wait_for
@@ -49,6 +50,11 @@ def test_nodes():
 
         run("The heartbeat URL")
         wait_for("no hint", lambda: "heartbeat_url" not in shown("status"))
+
+        node.quctl("check", "add", "tcp", "homepage", f"127.0.0.1:{web.port}")
+        run("Fewer probes in a large cluster")
+        text = node.quctl("config", "show").stdout
+        assert re.search(r"(?m)^probes: \W?3\W?$", text) and "    probes: all\n" in text, text
 
 
 if __name__ == "__main__":

@@ -82,6 +82,7 @@ def expectations(node, other):
         "check add http": lambda a: row_of(node, "check", "homepage")["id"] == a[0],
         "check add tcp": lambda a: row_of(node, "check", "mail")["id"] == a[0],
         "check add icmp": lambda a: row_of(node, "check", "router")["id"] == a[0],
+        "check list router": lambda a: [row["name"] for row in a[0]] == ["router"],
         "check list": lambda a: a[1] == 3 + len(node.status()["peers"]) and (
             same_as_quctl(node, ("check", "list", "--all"), a[0], ("id", "name", "type", "target", "revision")) or True),
         "alert add smtp": lambda a: row_of(node, "alert", "ops")["id"] == a[0],
