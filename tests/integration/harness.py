@@ -32,6 +32,8 @@ import time
 BUILD = pathlib.Path(os.environ.get("QUPTIME_BUILD", pathlib.Path(__file__).resolve().parents[2] / "build"))
 QUPTIMED = BUILD / "src" / "quptimed"
 QUCTL = BUILD / "src" / "quctl"
+# Node.status() is polled all the time, and a sanitized quctl takes five times as long to start.
+STATUS_QUCTL = os.environ.get("QUPTIME_STATUS_QUCTL") or QUCTL
 # how much longer everything may take than it should: for sanitizers and busy machines
 PATIENCE = float(os.environ.get("QUPTIME_PATIENCE", "1"))
 # Each transition is notified at once. A test of the notification rules sets its own times, or REAL_DELAYS.
@@ -209,8 +211,8 @@ class Node:
         return [line for line in self.text().splitlines()
                 if "Sanitizer" in line or "runtime error:" in line or "-CRITICAL **" in line]
 
-    def quctl(self, *args, input=None, check=True, timeout=100):
-        program = self.programs / "quctl" if self.programs else QUCTL
+    def quctl(self, *args, input=None, check=True, timeout=100, program=QUCTL):
+        program = self.programs / "quctl" if self.programs else program
         done = subprocess.run([str(program), *map(str, args)], env=self.env(), input=input or "",
                               capture_output=True, text=True, timeout=timeout * PATIENCE)
         if check and done.returncode != 0:
@@ -229,7 +231,7 @@ class Node:
         return out
 
     def status(self):
-        done = self.quctl("--json=short", "status", check=False)
+        done = self.quctl("--json=short", "status", check=False, program=STATUS_QUCTL)
         try:
             return json.loads(done.stdout)
         except ValueError as error:
