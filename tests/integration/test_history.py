@@ -159,6 +159,7 @@ def test_all_nodes_have_the_same_past():
         check_formats(last, report)
         backup, config = last.quctl("history", "export").stdout, (first.dir / "cluster.yaml").read_text()
         check_response_times(cluster, last, target)
+    target.start()  # or the new cluster would have an outage of its own
     restore(backup, config, span, history, report)
 
 
