@@ -105,14 +105,14 @@ static void on_response_times(void *userdata, const ClientError *error, const An
         if (!take_answer(reader, error))
                 return;
         g_clear_pointer(&reader->past.response_times, g_ptr_array_unref);
-        reader->past.response_times = object_list_new(&response_time_type);
+        reader->past.response_times = g_ptr_array_new_with_free_func(response_time_free_item);
         reader->past.response_from = reader->response_from;
         FOREACH (const ResponseTime, time, answer->response_times)
                 g_ptr_array_add(reader->past.response_times, response_time_copy(time));
 
         g_clear_pointer(&reader->cursor, g_free);
         g_clear_pointer(&reader->incidents, g_ptr_array_unref);
-        reader->incidents = object_list_new(&incident_row_type);
+        reader->incidents = g_ptr_array_new_with_free_func(incident_row_free_item);
         reader->n_incidents = 0;
         ask_incidents(reader);
 }

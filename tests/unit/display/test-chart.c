@@ -79,7 +79,7 @@ static void assert_plot(const GPtrArray *times, unsigned hours, bool ascii, cons
 }
 
 static void test_response_times(void) {
-        g_autoptr(GPtrArray) times = object_list_new(&response_time_type);
+        g_autoptr(GPtrArray) times = g_ptr_array_new_with_free_func(response_time_free_item);
 
         assert_plot(times, 1, /* ascii= */ false, "    ", 0);
         g_assert_null(text_response_times(times));

@@ -131,7 +131,7 @@ static void world_init(World *w) {
                         >=, 0);
         w->recent = recent_hours_new(&w->context);
         w->reader = past_reader_new(&w->context, "c0");
-        w->checks = object_list_new(&check_info_type);
+        w->checks = g_ptr_array_new_with_free_func(check_info_free_item);
         w->list = list_new(tab_models[TAB_CHECKS]);
         list_set_chart(w->list, recent_hours_chart, w->recent);
 }
