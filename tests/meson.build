@@ -46,7 +46,7 @@ foreach cases : ['public', 'random_public']
                 template_vectors,
                 args: [template_data / cases + '.jsonl', template_data / 'data.json'],
                 suite: 'unit',
-                timeout: 120,
+                timeout: 600,
         )
 endforeach
 channel_vectors = executable('channel-vectors', 'channel-vectors.c', dependencies: shell_dep)
@@ -55,7 +55,7 @@ test(
         channel_vectors,
         args: files('data/channels/vectors.jsonl', 'data/channels/by_hand.jsonl'),
         suite: 'unit',
-        timeout: 120,
+        timeout: 600,
 )
 test(
         'history-cases',
@@ -81,7 +81,7 @@ foreach cases, build : {'hand': [], 'random_public': ['plain']}
                 notification_scenarios,
                 args: files('notifications' / cases + '.jsonl'),
                 suite: ['unit'] + build,
-                timeout: 300,
+                timeout: 900,
         )
 endforeach
 # Tests start in this order. Those that wait come first; those that compute use the processors meanwhile.

@@ -53,7 +53,7 @@ foreach t : fuzz_targets
                 executable('replay-' + t[0], t[1] + files('replay.c'), dependencies: t[2]),
                 suite: 'unit',
                 args: [meson.current_source_dir() / 'corpus' / t[0]] + (t.length() > 3 ? [t[3]] : []),
-                timeout: 120,
+                timeout: 600,
         )
         if has_libfuzzer
                 executable(

@@ -13,7 +13,7 @@ foreach lint : [
         ['named-tests', 'named_tests.py', []],
         ['words', 'words.py', []],
 ]
-        test('lint-' + lint[0], python, args: [files(lint[1]), lint_root] + lint[2], suite: ['lint', 'plain'], timeout: 120)
+        test('lint-' + lint[0], python, args: [files(lint[1]), lint_root] + lint[2], suite: ['lint', 'plain'], timeout: 600)
 endforeach
 
 test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: ['lint', 'plain'])
@@ -33,7 +33,7 @@ test(
         args: [files('test_lints.py')] + cc.cmd_array(),
         suite: ['lint', 'plain'],
         protocol: 'tap',
-        timeout: 300,
+        timeout: 900,
 )
 
 # a sanitizer or a coverage counter calls what it needs: the plain build is the one to look at

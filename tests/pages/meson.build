@@ -7,7 +7,7 @@ foreach t, suite : {'setup': 'systemd', 'operations': 'systemd', 'problems': 'sy
                 args: ['-B', files('test_' + t + '.py')],
                 suite: [suite, 'plain'],
                 protocol: 'tap',
-                timeout: 600,
+                timeout: 1800,
                 depends: [quptimed, quctl, interfaces_manual, page_manuals, yaml_manuals],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )

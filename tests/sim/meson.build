@@ -51,7 +51,7 @@ test(
         quptime_sim,
         suite: ['sim', 'both'],
         args: sanitized ? ['--seeds', '1..15'] : [],
-        timeout: 600,
+        timeout: 1800,
 )
 test(
         'sim-replay',

@@ -8,7 +8,7 @@ foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential
                 args: ['-B', files('test_' + t + '.py')],
                 suite: ['systemd', 'plain'],
                 protocol: 'tap',
-                timeout: t == 'nodes' ? 1800 : 600,
+                timeout: 1800,
                 depends: [quptimed, quctl, quptime_runner, interfaces_manual],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )

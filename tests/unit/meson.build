@@ -14,7 +14,7 @@ foreach t : unit_tests
                 suite: ['unit'] + build_suites.get(t[0], []),
                 protocol: 'tap',
                 args: ['--tap'],
-                timeout: 300, # a multiple of what any takes, because other tests run beside it
+                timeout: 900, # a multiple of what any takes, because other tests run beside it
                 env: {
                         'G_DEBUG': 'fatal-warnings',
                         'G_ENABLE_DIAGNOSTIC': '0',

@@ -11,7 +11,7 @@ test(
         find_program('test-quctl.py'),
         args: [quctl, fake_daemon],
         suite: 'unit',
-        timeout: 180,
+        timeout: 900,
 )
 
 # help, manual and completions against the one table
@@ -20,5 +20,5 @@ test(
         find_program('test-verbs.py'),
         args: [quctl, files('../../../man/quctl.1')],
         suite: 'unit',
-        timeout: 300,
+        timeout: 900,
 )

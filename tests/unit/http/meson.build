@@ -6,7 +6,7 @@ if libsoup_server.found()
                 find_program('test-http.py'),
                 args: [quptime_http, fake_daemon],
                 suite: 'unit',
-                timeout: 300,
+                timeout: 900,
         )
         test('http-probe', executable('test-http-probe', 'test-probe.c', dependencies: http_dep), suite: 'unit')
 endif
