@@ -137,7 +137,7 @@ int response_table_save(HistoryDb *db, usec_t spared) {
         if (!unsaved_times_has_hour(db->unsaved, spared))
                 return 0;
         r = history_db_check_space(db);
-        /* The loop goes on adding, so the number of rounds needs a limit. */
+        /* The event loop adds more hours meanwhile, so this loop needs a limit. */
         for (size_t i = 0; r >= 0 && i < UNSAVED_HOURS_MAX; i++) {
                 usec_t start = 0;
                 g_autoptr(GHashTable) times = unsaved_times_take_hour(db->unsaved, spared, &start);

@@ -33,8 +33,8 @@ static int add_named(HistoryDb *db, const char *id_or_name, const char *first, G
         int r;
 
         r = history_db_select(db, &rows,
-                        "SELECT check_id, name FROM subject WHERE (check_id = ?1 OR name = ?1) AND named > "
-                        "0 "
+                        "SELECT check_id, name FROM subject "
+                        "WHERE (check_id = ?1 OR name = ?1) AND named > 0 "
                         "ORDER BY check_id = ?1 DESC, named DESC, check_id",
                         "s", id_or_name);
         if (r >= 0)
