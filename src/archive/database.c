@@ -95,8 +95,9 @@ int history_db_run(HistoryDb *db, int64_t *ret, const char *sql, const char *typ
         r = select_with(db, &rows, sql, types, ap);
         va_end(ap);
         while (r >= 0 && (r = history_rows_next(rows)) > 0) {
-                if (ret && !has_row)
-                        *ret = sqlite3_column_int64(rows, 0);
+                if (!ret || has_row)
+                        continue;
+                *ret = sqlite3_column_int64(rows, 0);
                 has_row = true;
         }
         return r < 0 ? r : has_row;
@@ -160,7 +161,7 @@ static int create(HistoryDb *db) {
 }
 
 static int set_up(HistoryDb *db) {
-        int64_t n_tables = 0, application = 0, format = 0;
+        int64_t n_tables = 0, application = 0, format = 0, found;
         int r;
 
         r = history_db_run(db, &n_tables, "SELECT count(*) FROM sqlite_master", "");
@@ -177,7 +178,7 @@ static int set_up(HistoryDb *db) {
         if (format > FORMAT)
                 return -ENOTSUP;
 
-        r = history_db_run(db, NULL, "SELECT 1 FROM meta WHERE name = 'cluster_id' AND value = ?", "s",
+        r = history_db_run(db, &found, "SELECT 1 FROM meta WHERE name = 'cluster_id' AND value = ?", "s",
                         db->cluster_id);
         if (r <= 0)
                 return r < 0 ? r : -ESTALE;

@@ -49,7 +49,8 @@ static inline void history_rows_releasep(HistoryRows **rows) {
 int history_db_select(HistoryDb *db, HistoryRows **ret, const char *sql, const char *types, ...);
 int history_rows_next(HistoryRows *rows);                     /* 1: a row; 0: the end */
 const char *history_rows_text(HistoryRows *rows, int column); /* never NULL */
-/* Runs a statement to its end. Returns 1 and the first column if it has a row. ret may be NULL. */
+/* Runs a statement to its end. Returns 1 and the first column if it has a row. If ret is NULL, success is
+ * always 0, because statements such as "PRAGMA incremental_vacuum" have rows at times. */
 int history_db_run(HistoryDb *db, int64_t *ret, const char *sql, const char *types, ...);
 
 int history_db_begin(HistoryDb *db);

@@ -260,11 +260,12 @@ static int read_staged(HistoryDb *db, GPtrArray *records, uint64_t *ret_lowest) 
 int import_continue(HistoryDb *db, const History *history) {
         g_autoptr(GPtrArray) records = g_ptr_array_new_with_free_func(record_unref_item);
         uint64_t lowest = 0;
+        int64_t found;
         bool has_more;
         int r;
 
         /* History.first alone would do, but for an import of the same size on another node. */
-        r = history_db_run(db, NULL,
+        r = history_db_run(db, &found,
                         "SELECT 1 FROM meta AS a, meta AS b WHERE a.name = 'import_first' AND a.value <= ? "
                         "AND "
                         "b.name = 'import_since' AND b.value = ?",
@@ -285,9 +286,10 @@ int import_continue(HistoryDb *db, const History *history) {
 }
 
 int import_drop_unfinished(HistoryDb *db) {
+        int64_t found;
         int r;
 
-        r = history_db_run(db, NULL,
+        r = history_db_run(db, &found,
                         "SELECT 1 FROM import WHERE NOT EXISTS (SELECT 1 FROM meta WHERE name = "
                         "'import_first') LIMIT 1",
                         "");

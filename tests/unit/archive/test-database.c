@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "archive/entry-table.h"
+#include "archive/import.h"
 #include "archive/response-table.h"
 #include "archive/rows.h"
 #include "base/zone.h"
@@ -213,6 +214,24 @@ static void test_pages_are_full(Fixture *f, const void *data) {
         g_assert_cmpint(size, <, number_from(f, "SELECT sum(length(body)) FROM entry") * 14 / 10);
 }
 
+/* The second import frees the pages of the first. */
+static void test_import_after_unfinished_one(Fixture *f, const void *data) {
+        const History history = { .first = 100, .next = 100, .since = START, .until = START };
+        g_autofree char *filler = g_strnfill(20000, 'x'), *part = NULL, *error = NULL;
+        _cleanup_(import_freep) Import *first = import_new(&history), *second = import_new(&history);
+        _cleanup_(history_change_freep) HistoryChange *change = NULL;
+
+        part = g_strdup_printf("{'quptime_history':1,'next':3,'until':1000}\n"
+                               "{'number':2,'at':900,'events':[{'kind':'newer','detail':'%s'}]}\n"
+                               "{'number':1,'at':800,'events':[" SNAPSHOT "]}\n",
+                        filler);
+        (void) g_strdelimit(part, "'", '"');
+        g_assert_cmpint(import_read(first, f->db, part, &change, &error), ==, 0);
+        g_assert_cmpint(import_read(second, f->db, part, &change, &error), ==, 0);
+        g_assert_cmpint(import_read(second, f->db, HISTORY_EXPORT_END "\n", &change, &error), ==, 1);
+        g_assert_cmpuint(change->since, ==, 800);
+}
+
 /* ---- damage ---- */
 
 static void test_changed_entry(Fixture *f, const void *data) {
@@ -390,6 +409,7 @@ int main(int argc, char **argv) {
                 { "/archive/entries/expiry", test_expiry },
                 { "/archive/entries/contradiction", test_contradiction },
                 { "/archive/entries/pages-are-full", test_pages_are_full },
+                { "/archive/import/after-unfinished-one", test_import_after_unfinished_one },
                 { "/archive/damage/changed-entry", test_changed_entry },
                 { "/archive/damage/file", test_damaged_file },
                 { "/archive/damage/foreign-file", test_foreign_file },
