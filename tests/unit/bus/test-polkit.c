@@ -102,6 +102,21 @@ typedef struct Fixture {
         bool skipped;
 } Fixture;
 
+/* Returns when the bus daemon has answered. */
+static void call_broker(Fixture *f, const char *member, const char *types, ...) {
+        _cleanup_(sd_bus_message_unrefp) sd_bus_message *call = NULL, *reply = NULL;
+        va_list arguments;
+
+        g_assert_cmpint(sd_bus_message_new_method_call(f->authority.sd, &call, "org.freedesktop.DBus",
+                                        "/org/freedesktop/DBus", "org.freedesktop.DBus", member),
+                        >=, 0);
+        va_start(arguments, types);
+        g_assert_cmpint(sd_bus_message_appendv(call, types, arguments), >=, 0);
+        va_end(arguments);
+        reply = world_call_message(&f->world, f->authority.sd, call);
+        g_assert_false(sd_bus_message_is_method_error(reply, NULL));
+}
+
 static void set_up(Fixture *f, gconstpointer data) {
         f->skipped = !broker_up(&f->broker) || geteuid() != 0;
         if (f->skipped) {
@@ -116,8 +131,7 @@ static void set_up(Fixture *f, gconstpointer data) {
         g_assert_cmpint(sd_bus_add_object_vtable(f->authority.sd, NULL, POLKIT_PATH, POLKIT_INTERFACE,
                                         authority_vtable, &f->authority),
                         >=, 0);
-        g_assert_cmpint(sd_bus_request_name_async(f->authority.sd, NULL, POLKIT_NAME, 0, NULL, NULL), >=, 0);
-        world_turns(&f->world, 200);
+        call_broker(f, "RequestName", "su", POLKIT_NAME, 0);
         take(&journal_last_call, NULL);
 }
 
@@ -247,8 +261,7 @@ static void test_no_authority(Fixture *f, gconstpointer data) {
         if (f->skipped)
                 return;
         f->authority.authorized = true;
-        g_assert_cmpint(sd_bus_release_name_async(f->authority.sd, NULL, POLKIT_NAME, NULL, NULL), >=, 0);
-        world_turns(&f->world, 200);
+        call_broker(f, "ReleaseName", "s", POLKIT_NAME);
         ASSERT_SOMEBODY(f, true, SD_BUS_ERROR_ACCESS_DENIED);
         g_assert_null(f->world.manager->last);
 }
@@ -532,8 +545,8 @@ static void test_invalid(Fixture *f, gconstpointer data) {
                 name = call_as(&f->world, SOMEBODY, false, BUS_PATH, BUS_INTERFACE_MANAGER, "EditAlert",
                                 "sa{sv}", "pager", 2, "hunter2", "s", "hunter3", "default", "s", "hunter4");
                 g_assert_cmpstr(name, ==, BUS_ERROR_INVALID);
-                if (i > 0)
-                        continue;
+                if (i == AUDIT_REFUSALS_MAX)
+                        break;
                 WORLD_UNTIL(&f->world, journal_last_call);
                 g_test_message("%s", journal_last_call);
                 g_assert_cmpint(journal_last_event, ==, EVENT_CHANGE_REFUSED);
