@@ -131,7 +131,7 @@ def test_nginx_as_target():
             cluster.all_see(name, state)
         assert "body does not contain the expected text" in node.check_state("ill")["detail"]
         assert "418" in node.check_state("tea")["detail"]
-        process.terminate()
+        process.kill()  # nginx misses any other signal that comes just before it sleeps
         process.wait()
         cluster.all_see("well", "down")
         nginx()

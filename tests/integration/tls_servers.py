@@ -17,7 +17,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 
-from harness import PATIENCE, die_with_parent, free_port, wait_for
+from harness import die_with_parent, free_port, wait_for
 
 USER = pwd.getpwnam("nobody") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())
 AS_USER = {"user": USER.pw_uid, "group": USER.pw_gid, "extra_groups": []} if os.geteuid() == 0 else {}
@@ -95,9 +95,12 @@ class Servers(contextlib.ExitStack):
 
     def stop(self):
         self.signal(signal.SIGCONT)
-        self.signal(signal.SIGINT)
-        while self.processes:
-            self.processes.pop().wait(60 * PATIENCE)
+
+        def have_ended():
+            self.processes = [process for process in self.processes if process.poll() is None]
+            self.signal(signal.SIGINT)  # again and again: nginx misses a signal that comes just before it sleeps
+            return not self.processes
+        wait_for("the servers end", have_ended, 60)
 
     def nginx(self, *sites):
         """Each site is (name of the port, file of the certificate, more directives)."""
