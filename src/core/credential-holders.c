@@ -12,6 +12,8 @@
 
 /* systemd may refresh the directory at a reload */
 #define LOOK_AGAIN_USEC (10 * USEC_PER_SEC)
+/* After a new credential is named, a node may take this long to announce it. One message may be lost. */
+#define ANNOUNCED_WITHIN_USEC (2 * LOOK_AGAIN_USEC)
 
 static bool holds(const Core *core, const char *node_id, const char *name) {
         char *const *names = g_hash_table_lookup(core->holders, node_id);
@@ -72,6 +74,7 @@ void holders_configure(Core *core, Instant now) {
         g_strfreev(core->wanted);
         core->wanted = g_steal_pointer(&names);
         core->look_at = now.boottime;
+        core->announced_by = now.boottime + ANNOUNCED_WITHIN_USEC;
 }
 
 bool holders_look(Core *core, Instant now) {
@@ -147,12 +150,12 @@ static bool is_live(const Core *core, Instant now, const char *node_id) {
         return life.live;
 }
 
-/* A disconnected node is assumed to keep its credentials. */
-static bool can_send(const Core *core, Instant now, const char *node_id, const Alert *alert) {
+static bool is_live_sender(const Core *core, Instant now, const char *node_id, const Alert *alert) {
         return peer_is_among(value_peer(core->value, node_id), alert->senders) &&
-               is_live(core, now, node_id) && holds_all(core, node_id, alert);
+               is_live(core, now, node_id);
 }
 
+/* A disconnected node is assumed to keep its credentials. */
 char **holders_able(const Core *core, Instant now, const Alert *alert, bool *ret_has_others) {
         g_autoptr(GStrvBuilder) able = g_strv_builder_new();
         bool has_others = false;
@@ -161,10 +164,13 @@ char **holders_able(const Core *core, Instant now, const Alert *alert, bool *ret
 
         for (size_t i = 0; i < n; i++) {
                 const char *id = peers[i]->id;
+                bool is_self = strcmp(id, core->node_id) == 0;
 
-                if (!can_send(core, now, id, alert))
+                if (!is_live_sender(core, now, id, alert))
                         continue;
-                if (strcmp(id, core->node_id) == 0 || g_hash_table_contains(core->connected, id))
+                if (!holds_all(core, id, alert))
+                        has_others |= !is_self && now.boottime < core->announced_by;
+                else if (is_self || g_hash_table_contains(core->connected, id))
                         g_strv_builder_add(able, id);
                 else
                         has_others = true;
@@ -189,7 +195,7 @@ char **core_lacking(const Core *core, Instant now, const Alert *alert, unsigned 
         assert(core);
 
         for (size_t i = 0; i < n; i++) {
-                if (!peer_is_among(peers[i]->object, alert->senders) || !is_live(core, now, peers[i]->id))
+                if (!is_live_sender(core, now, peers[i]->id, alert))
                         continue;
                 n_live++;
                 if (!holds_all(core, peers[i]->id, alert))

@@ -289,6 +289,8 @@ MUTANTS = {
     "a refusal is final while a node is not connected": (
         "alerts/attempt-result.c", "return !outcome->has_others || retry_is_late(recipient->pauses);",
         "return true;"),
+    "a refusal is final before credentials are announced": (
+        "core/credential-holders.c", "now.boottime < core->announced_by", "false"),
     "what cannot be sent here waits for this node": (
         "core/deliveries.c", "return retry_node(able, core->node_id, tried, is_last) ?:", "return core->node_id ?:"),
     "the lease is not looked at again before a delivery": (

@@ -160,9 +160,9 @@ static void finish(void) {
                         stop(&nodes[i]);
 }
 
-/* An alert for all checks, which names a credential or not, and another for none; the first node becomes
- * master. is_down: it owes a notice. */
-static void begin_owing(unsigned n, const char *credential, bool is_down) {
+/* An alert for all checks, which names a credential or not, and another for none. is_down: it owes a
+ * notice. */
+static void start_owing(unsigned n, const char *credential, bool is_down) {
         _cleanup_(value_unrefp) Value *value = fixture_value(n, 1, 30 * SEC);
         Alert *alert = fixture_smtp("oncall", "a@example.com", true);
 
@@ -185,6 +185,11 @@ static void begin_owing(unsigned n, const char *credential, bool is_down) {
                 for (unsigned k = 0; k < n; k++)
                         if (i != k)
                                 core_connected(nodes[i].core, instant(), nodes[k].id);
+}
+
+/* The first node becomes master. */
+static void begin_owing(unsigned n, const char *credential, bool is_down) {
+        start_owing(n, credential, is_down);
         play(90 * SEC);
         g_assert_true(core_is_master(nodes[0].core, instant()));
 }
@@ -487,6 +492,26 @@ static void test_sender_becomes_master(void) {
         finish();
 }
 
+/* The master is refused before it knows that another node has the credential too. */
+static void test_refused_before_announcement(void) {
+        g_autofree char *refused = NULL;
+
+        hold(0, "mail");
+        hold(1, "");
+        start_owing(2, "mail", /* is_down= */ true);
+        for (unsigned i = 0; i < 90 && !last(&nodes[0], CORE_DELIVER); i++)
+                play(SEC);
+        answer_delivery(&nodes[0], ATTEMPT_REFUSED, "not from this address");
+        refused = g_strdup(last(&nodes[0], CORE_DELIVER)->deliver.message->notice_id);
+        play(SEC);
+
+        g_strfreev(nodes[1].holds);
+        hold(1, "mail");
+        await_request();
+        g_assert_cmpstr(last(&nodes[1], CORE_DELIVER)->deliver.message->notice_id, ==, refused);
+        finish();
+}
+
 static void test_nobody(void) {
         const CoreEffect *tested;
 
@@ -667,6 +692,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/deliver/slow-reply", test_slow_reply);
         g_test_add_func("/core/deliver/no-reply", test_no_reply);
         g_test_add_func("/core/deliver/asked-again-before-the-reply", test_asked_again_before_the_reply);
+        g_test_add_func("/core/deliver/refused-before-announcement", test_refused_before_announcement);
         g_test_add_func("/core/deliver/nobody", test_nobody);
         g_test_add_func("/core/lies/flood", test_flood);
         g_test_add_func("/core/lies/other-alert", test_other_alert);
