@@ -216,18 +216,19 @@ static void test_pages_are_full(Fixture *f, const void *data) {
 
 /* The second import frees the pages of the first. */
 static void test_import_after_unfinished_one(Fixture *f, const void *data) {
-        const History history = { .first = 100, .next = 100, .since = START, .until = START };
-        g_autofree char *filler = g_strnfill(20000, 'x'), *part = NULL, *error = NULL;
+        const History history = { .first = 1000, .next = 1000, .since = START, .until = START };
+        g_autoptr(GString) part = g_string_new("{'quptime_history':1,'next':301,'until':1000}\n");
         _cleanup_(import_freep) Import *first = import_new(&history), *second = import_new(&history);
         _cleanup_(history_change_freep) HistoryChange *change = NULL;
+        g_autofree char *error = NULL;
 
-        part = g_strdup_printf("{'quptime_history':1,'next':3,'until':1000}\n"
-                               "{'number':2,'at':900,'events':[{'kind':'newer','detail':'%s'}]}\n"
-                               "{'number':1,'at':800,'events':[" SNAPSHOT "]}\n",
-                        filler);
-        (void) g_strdelimit(part, "'", '"');
-        g_assert_cmpint(import_read(first, f->db, part, &change, &error), ==, 0);
-        g_assert_cmpint(import_read(second, f->db, part, &change, &error), ==, 0);
+        for (unsigned number = 300; number > 1; number--)
+                g_string_append_printf(part, "{'number':%u,'at':900,'events':[" UP("web") "]}\n", number);
+        g_string_append(part, "{'number':1,'at':800,'events':[" SNAPSHOT "]}\n");
+        (void) g_strdelimit(part->str, "'", '"');
+
+        g_assert_cmpint(import_read(first, f->db, part->str, &change, &error), ==, 0);
+        g_assert_cmpint(import_read(second, f->db, part->str, &change, &error), ==, 0);
         g_assert_cmpint(import_read(second, f->db, HISTORY_EXPORT_END "\n", &change, &error), ==, 1);
         g_assert_cmpuint(change->since, ==, 800);
 }
