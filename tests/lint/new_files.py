@@ -89,7 +89,10 @@ def commands(linter, files, build):
         # A header is checked as a file of its own, and never through a file that includes it: old ones stay exempt.
         # Compiler warnings are the matter of the build.
         options = [f"--config-file={PROJECT}/.clang-tidy", "-p", build, "--quiet", "--extra-arg=-w"]
-        return [[linter, *options, path] for path in files]
+        # Starting it takes longer than a header. But after its first file, the analyzer no longer knows va_start().
+        headers = [path for path in files if path.endswith(".h")]
+        groups = [[path] for path in files if path not in headers] + [headers[i::8] for i in range(8)]
+        return [[linter, *options, *group] for group in groups if group]
     if linter == "mypy":
         # One by one, because mypy takes two scripts without a suffix for the same module. A package is one run.
         packages = {os.path.dirname(path) for path in files if os.path.basename(path) == "__init__.py"}

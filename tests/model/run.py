@@ -39,8 +39,10 @@ ONE_ACTS = "no two act at one instant"
 class Run:
     """A model with some settings. expected: None: it holds; else the name of the CHECK that must break."""
 
-    def __init__(self, model, variant=None, expected=None, fence=False, depth=200_000, bounded=0, bits=0, **settings):
+    def __init__(self, model, variant=None, expected=None, fence=False, depth=200_000, bounded=0, bits=0, late=False,
+                 **settings):
         self.model, self.variant, self.expected, self.fence = model, variant, expected, fence
+        self.late = late  # caught only after a million states
         self.depth, self.bounded, self.bits, self.settings = depth, bounded, bits, settings
 
     def name(self):
@@ -73,7 +75,7 @@ NORMAL = [
     Run("election", "OLDER_TERM_COMMITTED", NOT_LOST),
     Run("election", "NEWEST_WINS_WHOEVER_STAMPED", NOT_LOST),
 
-    Run("membership", "CHANGE_WITHOUT_OWN_TERM_COMMIT", NOT_LOST, depth=72, **FOUR),
+    Run("membership", "CHANGE_WITHOUT_OWN_TERM_COMMIT", NOT_LOST, depth=72, late=True, **FOUR),
     Run("membership", "TWO_VOTERS_AT_A_TIME", ONE_LEADER),
     Run("membership", "LEADER_REMOVES_ITSELF", VOTER),
     Run("membership", "NO_NEW_TERM_FOR_A_SOLE_VOTER", ONE_LEADER),
@@ -86,7 +88,7 @@ NORMAL = [
     Run("lease", "LEASE_OF_THE_LEADERS_OWN_E", ONE_ACTS),
     Run("lease", "LEASE_OF_THE_ANSWERED_E_ALONE", ONE_ACTS),
     Run("lease", "LEASE_OF_E_AS_TOLD", ONE_ACTS, BEHIND=2),
-    Run("lease", "LESSER_E_IN_BETWEEN_FORGOTTEN", ONE_ACTS),
+    Run("lease", "LESSER_E_IN_BETWEEN_FORGOTTEN", ONE_ACTS, late=True),
     Run("lease", "NO_SILENCE_AFTER_A_PING", ONE_ACTS),
     Run("lease", "NO_SILENCE_AFTER_A_RESTART", ONE_ACTS),
     Run("lease", "STANDS_AFTER_A_RESTART", ONE_ACTS),
@@ -132,8 +134,8 @@ def build(run, folder):
                    stdout=subprocess.DEVNULL)
     memory = 3000 if run.bits > 28 else 1000
     flags = ["-DSAFETY", "-DNOREDUCE", f"-DMEMLIM={memory}"] + (["-DBITSTATE"] if run.bits else [])
-    # a broken variant is found so soon that the compiler would take longer than the search
-    level = "-O0" if run.expected else "-O1"
+    # most broken variants are found so soon that the compiler would take longer than the search
+    level = "-O0" if run.expected and not run.late else "-O1"
     subprocess.run(["gcc", level, "-w", *flags, "-o", "pan", "pan.c"], cwd=folder, check=True)
 
 
