@@ -8,13 +8,13 @@ build_suites = {
         'alerts-property': ['plain'], # only computes, sanitized for over two minutes
         'bus-polkit': ['plain'], # its calls of 15 MiB take a sanitized program longer than the bus waits
         'core-verdicts': ['plain'], # only computes; ten times as long if sanitized
+        'ctl-verbs': ['plain'], # compares texts, and starts quctl 1,700 times
         'http-server': ['both'], # its bound of memory holds only without sanitizers
         'node-power-loss': ['plain', 'slow'], # only computes; the sanitized build has time for a third of the crash points
         'secrets': ['plain'], # a sanitized quctl needs too long until it hides its arguments
         'silent_targets': ['plain'], # measures how late probes are
         'strangers': ['both'], # its bounds of memory hold only without sanitizers
         'transport-stranger': ['both'], # the same
-        'tui-dashboard': ['both'], # sanitizers catch two of the signals that it sends
 }
 
 # Stretches every time-out of the tests: many run at the same time, and sanitized programs are slower.

@@ -9,6 +9,7 @@ A Node is one quptimed with its own QUPTIME_DIR and private control socket. It m
 """
 
 import base64
+import collections
 import contextlib
 import ctypes
 import email
@@ -32,8 +33,9 @@ import time
 BUILD = pathlib.Path(os.environ.get("QUPTIME_BUILD", pathlib.Path(__file__).resolve().parents[2] / "build"))
 QUPTIMED = BUILD / "src" / "quptimed"
 QUCTL = BUILD / "src" / "quctl"
-# Node.status() is polled all the time, and a sanitized quctl takes five times as long to start.
-STATUS_QUCTL = os.environ.get("QUPTIME_STATUS_QUCTL") or QUCTL
+# A sanitized quctl takes five times as long to start. This one sets up clusters, and repeats commands that are polled.
+FAST_QUCTL = os.environ.get("QUPTIME_FAST_QUCTL") or QUCTL
+RUNS = collections.Counter()
 # how much longer everything may take than it should: for sanitizers and busy machines
 PATIENCE = float(os.environ.get("QUPTIME_PATIENCE", "1"))
 # Each transition is notified at once. A test of the notification rules sets its own times, or REAL_DELAYS.
@@ -211,7 +213,10 @@ class Node:
         return [line for line in self.text().splitlines()
                 if "Sanitizer" in line or "runtime error:" in line or "-CRITICAL **" in line]
 
-    def quctl(self, *args, input=None, check=True, timeout=100, program=QUCTL):
+    def quctl(self, *args, input=None, check=True, timeout=100, fast=False):
+        command = (*map(str, args), hash(input))
+        RUNS[command] += 1
+        program = FAST_QUCTL if fast or RUNS[command] > 3 else QUCTL
         program = self.programs / "quctl" if self.programs else program
         done = subprocess.run([str(program), *map(str, args)], env=self.env(), input=input or "",
                               capture_output=True, text=True, timeout=timeout * PATIENCE)
@@ -225,13 +230,13 @@ class Node:
                 "--port", self.port, *more]
         if secret:
             args += ["--secret", secret]
-        out = self.quctl(*args)
+        out = self.quctl(*args, fast=not more)
         status = self.status()
         self.node_id = status["node_id"]
         return out
 
     def status(self):
-        done = self.quctl("--json=short", "status", check=False, program=STATUS_QUCTL)
+        done = self.quctl("--json=short", "status", check=False)
         try:
             return json.loads(done.stdout)
         except ValueError as error:
@@ -286,7 +291,7 @@ class Cluster:
         self.nodes.sort(key=lambda node: node.node_id)
         first = self.nodes[0]
         for node in self.nodes[1:]:
-            first.quctl("node", "add", node.advertise, "--yes")
+            first.quctl("node", "add", node.advertise, "--yes", fast=True)
         if len(self.nodes) > 1 and "updated_at: " not in (first.dir / "cluster.yaml").read_text():
             raise Failure(f"{first.name}: a document without a date after a node has joined")
         self.settled()

@@ -5,10 +5,22 @@ foreach t : ['dashboard', 'forms']
                 'tui-' + t,
                 python,
                 args: ['-B', files('test_' + t + '.py')],
-                suite: ['tui'] + build_suites.get('tui-' + t, []),
+                suite: 'tui',
                 protocol: 'tap',
                 timeout: 900,
                 depends: [quptimed, quctl],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach
+
+# Sanitizers catch two of the signals that this case sends.
+test(
+        'tui-crashes',
+        python,
+        args: ['-B', files('test_dashboard.py'), 'test_every_way_out'],
+        suite: ['tui', 'plain'],
+        protocol: 'tap',
+        timeout: 900,
+        depends: [quptimed, quctl],
+        env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
+)

@@ -8,9 +8,11 @@ foreach room : pure_rooms + api_rooms + shell_rooms + ['client', 'display', 'ctl
 endforeach
 
 foreach t : unit_tests
+        # Optimizing a test's own code takes longer than running it, except for those that mostly compute.
+        options = t[0] in build_suites ? [] : ['optimization=0']
         test(
                 t[0],
-                executable('test-' + t[0], t[1], dependencies: t[2]),
+                executable('test-' + t[0], t[1], dependencies: t[2], override_options: options),
                 suite: ['unit'] + build_suites.get(t[0], []),
                 protocol: 'tap',
                 args: ['--tap'],

@@ -19,6 +19,6 @@ test(
         'ctl-verbs',
         find_program('test-verbs.py'),
         args: [quctl, files('../../../man/quctl.1')],
-        suite: 'unit',
+        suite: ['unit'] + build_suites['ctl-verbs'],
         timeout: 900,
 )
