@@ -12,7 +12,7 @@ import harness
 from harness import HttpTarget, SmtpReceiver
 from test_endpoints import SECRET, TOO_SLOW, UP, World
 
-PROXY_SECRET = "pro@xy/4711"
+PROXY_SECRET = "pro@xy/hidden4711"
 
 
 def nginx(world):
@@ -217,13 +217,13 @@ def test_proxy_and_secrets():
         document = world.quctl("config show").stdout
         assert document.count(f"http://***@{world['dead']}") == 3
         world.quctl("config check -", input=document)
-        world.quctl("config apply -", input=document.replace("3s", "4s"))
+        world.quctl("config apply -", input=document.replace("interval: 3s", "interval: 4s"))
         difference = world.quctl("config diff -", input=document.replace("***@", f"ann:{PROXY_SECRET}@"), check=False)
         shown = [world.quctl(f"--json=short {verb}").stdout for verb in ("check list", "alert list", "status")]
         for text in document, difference.stdout, world.node.text(), *shown:
-            assert "4711" not in text
+            assert "hidden4711" not in text
         file = world.node.dir / "cluster.yaml"
-        harness.wait_for("the logins are kept", lambda: "4s" in file.read_text() and
+        harness.wait_for("the logins are kept", lambda: "interval: 4s" in file.read_text() and
                          file.read_text().count(PROXY_SECRET) == 3)
 
 
