@@ -50,7 +50,12 @@ has_libfuzzer = cc.get_id() == 'clang' and cc.links(
 foreach t : fuzz_targets
         test(
                 'fuzz-' + t[0],
-                executable('replay-' + t[0], t[1] + files('replay.c'), dependencies: t[2]),
+                executable(
+                        'replay-' + t[0],
+                        t[1] + files('replay.c'),
+                        dependencies: t[2],
+                        override_options: ['optimization=0'], # compiles faster
+                ),
                 suite: 'unit',
                 args: [meson.current_source_dir() / 'corpus' / t[0]] + (t.length() > 3 ? [t[3]] : []),
                 timeout: 600,

@@ -18,6 +18,7 @@ import shutil
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 from rooms import report, walk
 
@@ -84,15 +85,16 @@ def new_files(root, linter):
     return files
 
 
-def commands(linter, files, build):
+def commands(root, linter, files, build):
     if linter == "clang-tidy":
         # A header is checked as a file of its own, and never through a file that includes it: old ones stay exempt.
         # Compiler warnings are the matter of the build.
         options = [f"--config-file={PROJECT}/.clang-tidy", "-p", build, "--quiet", "--extra-arg=-w"]
-        # Starting it takes longer than a header. But after its first file, the analyzer no longer knows va_start().
-        headers = [path for path in files if path.endswith(".h")]
-        groups = [[path] for path in files if path not in headers] + [headers[i::8] for i in range(8)]
-        return [[linter, *options, *group] for group in groups if group]
+        # Its start is a third of the time for a file. But after its first file, the analyzer misjudges va_start().
+        single = [path for path in files if "va_list" in Path(root, path).read_text(encoding="utf-8")]
+        others = [path for path in files if path not in single]
+        groups = [[path] for path in single] + [others[i:i + 10] for i in range(0, len(others), 10)]
+        return [[linter, *options, *group] for group in groups]
     if linter == "mypy":
         # One by one, because mypy takes two scripts without a suffix for the same module. A package is one run.
         packages = {os.path.dirname(path) for path in files if os.path.basename(path) == "__init__.py"}
@@ -115,7 +117,7 @@ def run_linter(root, linter, build):
 
     files = new_files(root, linter)
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        runs = list(pool.map(run, commands(linter, files, build)))
+        runs = list(pool.map(run, commands(root, linter, files, build)))
     complaints = [r.stdout.strip() or f"{' '.join(r.args)}: exit {r.returncode}" for r in runs if r.returncode != 0]
     return report(complaints, f"{linter} on {len(files)} new files")
 
