@@ -6,6 +6,7 @@
 
 #include "cluster.h"
 #include "core/messages.h"
+#include "wire/codec.h"
 
 #define A (&cluster.hosts[0])
 #define B (&cluster.hosts[1])
@@ -55,16 +56,49 @@ static bool copy_request_to_b(Host *host, const CoreEffect *effect) {
         return false;
 }
 
+static void ask_b(const char *request) {
+        g_assert_cmpint(core_receive(B->core, cluster_now(), A->id, METHOD_DELIVER, request, strlen(request),
+                                        NULL),
+                        ==, 0);
+        cluster_play(SEC / 2);
+}
+
 static void test_a_request_comes_again(void) {
         begin_outage(copy_request_to_b);
         for (unsigned i = 0; i < 3; i++)
                 cluster.hosts[i].sending_fails = true;
         play_until(B->n_attempts > 0);
 
-        g_assert_cmpint(core_receive(B->core, cluster_now(), A->id, METHOD_DELIVER, request_to_b,
-                                        strlen(request_to_b), NULL),
+        ask_b(request_to_b);
+        g_assert_cmpuint(B->n_attempts, ==, 1);
+        g_clear_pointer(&request_to_b, g_free);
+        cluster_end();
+}
+
+static bool hold_request_to_b(Host *host, const CoreEffect *effect) {
+        if (request_to_b)
+                return false;
+        (void) copy_request_to_b(host, effect);
+        return request_to_b != NULL;
+}
+
+/* The master knows an edit of the alert that has not reached the sender yet. */
+static void test_a_request_for_a_newer_alert(void) {
+        _cleanup_(deliver_params_freep) DeliverParams *params = NULL;
+        g_autofree char *newer = NULL;
+
+        begin_outage(hold_request_to_b);
+        A->sending_fails = true;
+        play_until(request_to_b);
+        g_assert_cmpint(codec_decode(&deliver_params_type, request_to_b, strlen(request_to_b),
+                                        (void **) &params, NULL),
                         ==, 0);
-        cluster_play(SEC / 2);
+        params->revision++;
+        newer = codec_encode_text(&deliver_params_type, params);
+
+        ask_b(newer);
+        g_assert_cmpuint(B->n_attempts, ==, 0);
+        ask_b(request_to_b);
         g_assert_cmpuint(B->n_attempts, ==, 1);
         g_clear_pointer(&request_to_b, g_free);
         cluster_end();
@@ -101,6 +135,7 @@ int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/deliveries/lease-ends", test_the_lease_ends_before_the_last_bytes);
         g_test_add_func("/deliveries/request-again", test_a_request_comes_again);
+        g_test_add_func("/deliveries/newer-alert", test_a_request_for_a_newer_alert);
         g_test_add_func("/deliveries/late-failure", test_a_failure_is_committed_by_the_next_master);
         return g_test_run();
 }

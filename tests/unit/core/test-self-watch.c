@@ -60,6 +60,18 @@ static void test_just_started(void) {
         cluster_end();
 }
 
+/* Only the master reaches the new node. For the others, its silence begins when it joins. */
+static void test_just_joined(void) {
+        cluster_begin(4);
+        cluster_play(2 * MINUTE);
+        for (unsigned i = 1; i < 4; i++)
+                cluster.hosts[4].is_cut_from[i] = true;
+        cluster_add(4, "e");
+        assert_mails(50 * SEC, "");
+        assert_mails(40 * SEC, "DOWN e");
+        cluster_end();
+}
+
 static void test_return_while_another_is_dead(void) {
         cluster_begin(3);
         host_stop(2);
@@ -313,6 +325,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/self-watch/dead-master", test_dead_master);
         g_test_add_func("/core/self-watch/two-of-five", test_two_of_five);
         g_test_add_func("/core/self-watch/just-started", test_just_started);
+        g_test_add_func("/core/self-watch/just-joined", test_just_joined);
         g_test_add_func("/core/self-watch/return-while-another-is-dead", test_return_while_another_is_dead);
         g_test_add_func("/core/self-watch/alone", test_alone);
         g_test_add_func("/core/self-watch/no-quorum", test_no_quorum);
