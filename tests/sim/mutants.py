@@ -3,7 +3,7 @@
 """Removes one rule of the pure folders at a time, and requires that a test fails.
 
     mutants.py SOURCE_DIR BUILD_DIR [NAME…]  run all mutants, or those named
-    mutants.py --check SOURCE_DIR            only check that each mutant applies, and each recorded test exists
+    mutants.py --check SOURCE_DIR            only check that each mutant applies and has a record, and that each test exists
 
 mutants.txt has the seed or the unit test that notices each mutant. That one is tried first, then a few seeds, the
 unit tests, and the other seeds up to SEEDS_MAX. The run updates the file. The exit status is 1 if a mutant is not
@@ -558,7 +558,9 @@ def check(source):
     tests = "".join(path.read_text() for path in (source / "tests/unit").glob("*/test-*.c"))
     for name in MUTANTS:
         mutate(source, name)
-        if name in known and not known[name][0].isdigit() and f'"{known[name][1]}"' not in tests:
+        if name not in known:
+            return f"{name}: mutants.txt has no seed or test that notices it. Run mutants.py for it."
+        if not known[name][0].isdigit() and f'"{known[name][1]}"' not in tests:
             return f"{name}: the test {known[name][1]} does not exist."
     print(f"{len(MUTANTS)} mutants, each finds its place")
     return 0
