@@ -109,9 +109,10 @@ def answers(shared):
         "How was the check homepage edited?": (
             ["Check homepage was added", "Check homepage was changed: body_match"], ["-> down", "router"]),
         "Which notifications were never delivered?": (
-            ["Alert ops: RECOVERED of homepage to ops@example.com", "550"], ["was delivered", "451"]),
+            ["Alert ops: RECOVERED of homepage to ops@example.com", "550"], ["was delivered", "451 4.7.1"]),
         "Which notifications were retried, and why?": (
-            ["QUPTIME_ALERT_NAME=ops", "QUPTIME_RECIPIENT=ops@example.com", "QUPTIME_DETAIL=", "451", "550"], ["250"]),
+            ["QUPTIME_ALERT_NAME=ops", "QUPTIME_RECIPIENT=ops@example.com", "QUPTIME_DETAIL=", "451 4.7.1", "550 5.1.1"],
+            ["250 2.0.0"]),
         "Was ops@example.com notified that homepage was down?": (
             ["Alert ops: DOWN of homepage to ops@example.com was delivered"], ["RECOVERED", " UP "]),
         "Which node was master, and when?": (
