@@ -39,6 +39,7 @@ static int send_portion(Bus *bus) {
         uint64_t now = 0;
 
         (void) sd_event_source_set_enabled(bus->turn, SD_EVENT_OFF);
+        snapshot_drop_outdated(bus->snapshot);
         again = bus_observe_more(bus, bus_share(bus));
         for (unsigned i = 0; i < bus->connections->len; i++)
                 switch (connection_flush(g_ptr_array_index(bus->connections, i), bus_share(bus))) {

@@ -109,6 +109,10 @@ static void on_node_changed(void *userdata) {
         bus_schedule(bus);
 }
 
+static void on_committed(void *userdata) {
+        bus_schedule(userdata); /* for snapshot_drop_outdated() */
+}
+
 static void on_object_added(void *userdata, RecordKind kind, const char *id) {
         if (!shown_kind(kind))
                 return;
@@ -173,6 +177,7 @@ static void on_delivery(
 
 static const ManagerObserver observer = {
         .node_changed = on_node_changed,
+        .committed = on_committed,
         .object_added = on_object_added,
         .object_removed = on_object_removed,
         .object_changed = on_object_changed,

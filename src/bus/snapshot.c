@@ -33,16 +33,17 @@ Snapshot *snapshot_free(Snapshot *snapshot) {
         return NULL;
 }
 
-const Value *snapshot_value(Snapshot *snapshot) {
-        const Value *value;
-
+void snapshot_drop_outdated(Snapshot *snapshot) {
         assert(snapshot);
 
-        value = manager_value(snapshot->manager);
-        if (value != snapshot->value) {
+        if (snapshot->value != manager_value(snapshot->manager))
                 snapshot_clear(snapshot);
-                snapshot->value = value_ref((Value *) value);
-        }
+}
+
+const Value *snapshot_value(Snapshot *snapshot) {
+        snapshot_drop_outdated(snapshot);
+        if (!snapshot->value)
+                snapshot->value = value_ref((Value *) manager_value(snapshot->manager));
         return snapshot->value;
 }
 

@@ -12,6 +12,9 @@ typedef struct Snapshot Snapshot;
 Snapshot *snapshot_new(Manager *manager);
 Snapshot *snapshot_free(Snapshot *snapshot);
 DEFINE_CLEANUP(Snapshot, snapshot_free);
+/* Call this in a turn after each commit. Otherwise the replaced records stay in memory until a client asks
+ * again. */
+void snapshot_drop_outdated(Snapshot *snapshot);
 
 /* questions; borrowed until the loop turns */
 const Value *snapshot_value(Snapshot *snapshot);

@@ -370,6 +370,8 @@ void announcements_after(Announcements *announcements, GArray *events, const Val
                 const Value *after, bool missed) {
         LocalNode *local = announcements->local;
 
+        if (local->observer)
+                local->observer->committed(local->observer_userdata);
         for (unsigned i = 0; local->observer && i < events->len; i++)
                 announce(local, &g_array_index(events, ClusterEvent, i), before, after);
 

@@ -11,6 +11,7 @@
 
 typedef struct ManagerObserver {
         void (*node_changed)(void *userdata); /* ManagerStatus may have changed */
+        void (*committed)(void *userdata);    /* manager_value() has changed; the details follow */
         void (*object_added)(void *userdata, RecordKind kind, const char *id); /* check, alert or peer */
         /* called while the object can still be looked up */
         void (*object_removed)(void *userdata, RecordKind kind, const char *id);

@@ -123,6 +123,8 @@ static void apply(Manager *m, Delta *delta) {
 
         (void) value_unref(m->value);
         m->value = next;
+        if (m->observer)
+                m->observer->committed(m->observer_userdata);
         (void) delta_free(delta);
 }
 

@@ -204,6 +204,26 @@ static void test_owed(void) {
         assert_property(&w, client, path, BUS_INTERFACE_ALERT, "Pending", " 2");
 }
 
+/* A notice causes no signal, so only the commit itself can release the old one. */
+static void test_replaced_records_are_released(void) {
+        _cleanup_(sd_bus_unrefp) sd_bus *client = NULL;
+        _cleanup_(record_unrefp) Record *old = NULL;
+        g_autofree char *path = bus_object_path(RECORD_ALERT, "a-1");
+        _world_ w;
+
+        world_up(&w, BUS_NONE);
+        client = world_client(&w, w.address);
+        fake_manager_put_alert(w.manager, fake_alert("a-1", "pager"));
+        fake_manager_put_notice(w.manager, fake_notice("n-1", DELIVERY_OWED));
+        assert_property(&w, client, path, BUS_INTERFACE_ALERT, "Pending", " 1");
+        world_turns(&w, 100);
+        old = record_ref((Record *) value_find(w.manager->value, RECORD_NOTICE, "n-1"));
+
+        fake_manager_put_notice(w.manager, fake_notice("n-1", DELIVERY_DELIVERED));
+        world_turns(&w, 100);
+        g_assert_cmpuint(old->n_ref, ==, 1);
+}
+
 static void test_secrets(void) {
         static const struct {
                 const char *path, *interface, *member;
@@ -802,6 +822,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/bus/objects/no-such-object", test_no_such_object);
         g_test_add_func("/bus/objects/lists", test_lists);
         g_test_add_func("/bus/objects/owed", test_owed);
+        g_test_add_func("/bus/objects/replaced-records-are-released", test_replaced_records_are_released);
         g_test_add_func("/bus/objects/secrets", test_secrets);
         g_test_add_func("/bus/objects/add", test_add);
         g_test_add_func("/bus/objects/add-refused", test_add_refused);
