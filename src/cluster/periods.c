@@ -3,6 +3,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/changed-checks.h"
 
 GPtrArray *periods_of(const Value *value, const char *window_id) {
         GPtrArray *periods = g_ptr_array_new();
@@ -19,6 +20,37 @@ const char *period_label(const Value *value, const Period *period) {
         const Maintenance *window = value_object(value, RECORD_WINDOW, period->window_id);
 
         return !text_is_set(period->window_id) ? period->id : window && window->name ? window->name : "";
+}
+
+static GPtrArray *changed_periods(const Value *before, const Value *after) {
+        GPtrArray *periods = g_ptr_array_new();
+        RecordWalk walk;
+
+        record_walk_init(&walk, before, after, RECORD_PERIOD);
+        while (record_walk_next(&walk)) {
+                if (walk.old)
+                        g_ptr_array_add(periods, walk.old->object);
+                if (walk.new)
+                        g_ptr_array_add(periods, walk.new->object);
+        }
+        record_walk_init(&walk, before, after, RECORD_WINDOW);
+        while (record_walk_next(&walk))
+                g_ptr_array_extend_and_steal(periods, periods_of(after, (walk.new ?: walk.old)->id));
+        return periods;
+}
+
+GPtrArray *periods_changed_checks(const Value *before, const Value *after) {
+        g_autoptr(GPtrArray) periods = changed_periods(before, after);
+        g_autoptr(GPtrArray) ids = g_ptr_array_new();
+
+        FOREACH (const Period, period, periods) {
+                if (period->all || (period->tags && *period->tags))
+                        return NULL;
+                for (char **p = period->checks; p && *p; p++)
+                        g_ptr_array_add(ids, *p);
+        }
+        ids_sort(ids);
+        return TAKE_PTR(ids);
 }
 
 /* Every master makes the same ID, and IDs sort by start. The window's own ID may be too long to be a

@@ -16,6 +16,10 @@ GPtrArray *periods_of(const Value *value, const char *window_id);
 /* What users call a period: the name of its window, or its ID if it never had one. "": the window is
  * gone. */
 const char *period_label(const Value *value, const Period *period);
+/* The IDs of the checks that are covered by a period that differs, or whose window differs. NULL: it can be
+ * any check, because such a period has tags or covers all. The caller frees the array; the IDs are borrowed
+ * from both values. */
+GPtrArray *periods_changed_checks(const Value *before, const Value *after);
 
 /* These add to the delta. The value has the checks and the existing periods. */
 

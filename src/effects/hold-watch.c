@@ -10,8 +10,6 @@
 #define PORTION_USEC (2 * USEC_PER_MSEC)
 #define PAUSE_USEC (20 * USEC_PER_MSEC)
 #define SLEEP_MAX_USEC USEC_PER_MINUTE /* the wall clock can be set */
-/* A record of these kinds can change the holds of any check. */
-#define GLOBAL_KINDS (RECORD_BIT(RECORD_ALERT) | RECORD_BIT(RECORD_PERIOD) | RECORD_BIT(RECORD_WINDOW))
 
 struct HoldWatch {
         LocalNode *local;
@@ -110,10 +108,13 @@ static void enqueue_all(HoldWatch *watch) {
 static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *after) {
         g_autoptr(GPtrArray) ids =
                         changed_checks(before, after, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS));
+        g_autoptr(GPtrArray) covered = periods_changed_checks(before, after);
         size_t n;
         Record *const *dependents = value_index(after, RECORD_CHECK, VALUE_DEPENDENTS, &n);
         RecordWalk walk;
 
+        if (covered)
+                g_ptr_array_extend(ids, covered, /* func= */ NULL, /* user_data= */ NULL);
         FOREACH (const char, id, ids)
                 enqueue(watch, id);
         for (size_t i = 0; ids->len > 0 && i < n; i++)
@@ -121,7 +122,7 @@ static void enqueue_changed(HoldWatch *watch, const Value *before, const Value *
         record_walk_init(&walk, before, after, RECORD_INCIDENT);
         while (record_walk_next(&walk))
                 enqueue(watch, ((const Incident *) (walk.new ?: walk.old)->object)->transition->check->id);
-        if (value_differs(before, after, GLOBAL_KINDS))
+        if (!covered || value_differs(before, after, RECORD_BIT(RECORD_ALERT)))
                 enqueue_all(watch);
 }
 

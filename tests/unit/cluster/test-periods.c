@@ -164,6 +164,37 @@ static void test_rules_and_limits(void) {
         assert_refused(ask(&p, CHANGE_ADD, HOURLY), "maximum");
 }
 
+/* Asks for the change, and lists the checks whose maintenance it may have changed. */
+static const char *concerned(Planner *p, ChangeKind kind, const char *body) {
+        _cleanup_(value_unrefp) Value *before = value_ref(p->value);
+        g_autoptr(GPtrArray) ids = NULL;
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        assert_done(ask(p, kind, body));
+        ids = periods_changed_checks(before, p->value);
+        FOREACH (const char, id, ids)
+                g_string_append_printf(text, "%s ", id);
+        return ids ? g_intern_string(g_strchomp(text->str)) : "any";
+}
+
+static void test_changed_checks(void) {
+        PLANNER(p);
+
+        g_assert_cmpstr(concerned(&p, CHANGE_ADD, "{'name':'w','checks':['name-1']}"), ==, "check-0001");
+        g_assert_cmpstr(concerned(&p, CHANGE_EXTEND, "30m"), ==, "check-0001");
+        g_assert_cmpstr(concerned(&p, CHANGE_EDIT, "{'checks':['name-0']}"), ==, "check-0000 check-0001");
+        g_assert_cmpstr(concerned(&p, CHANGE_EDIT, "{'tags':['a']}"), ==, "any");
+        g_assert_cmpstr(concerned(&p, CHANGE_EDIT, "{'tags':[]}"), ==, "any");
+}
+
+/* Users see the name of the window, which the period does not have. */
+static void test_changed_checks_of_a_renamed_window(void) {
+        PLANNER(p);
+
+        assert_done(ask(&p, CHANGE_ADD, "{'name':'w','checks':['name-1']}"));
+        g_assert_cmpstr(concerned(&p, CHANGE_EDIT, "{'name':'other'}"), ==, "check-0001");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/periods/one-off", test_one_off);
@@ -176,5 +207,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/periods/whole-configuration", test_whole_configuration);
         g_test_add_func("/periods/period-without-a-window", test_period_without_a_window);
         g_test_add_func("/periods/rules-and-limits", test_rules_and_limits);
+        g_test_add_func("/periods/changed-checks", test_changed_checks);
+        g_test_add_func("/periods/changed-checks-of-a-renamed-window",
+                        test_changed_checks_of_a_renamed_window);
         return g_test_run();
 }
