@@ -221,6 +221,11 @@ static int compare_changed(gconstpointer a, gconstpointer b) {
         return x->changed < y->changed ? -1 : x->changed > y->changed;
 }
 
+/* The single votes are most of a view. A follower shows them only if the master does not answer `why`. */
+static bool pushes_votes(const Verdict *verdict) {
+        return (size_t) verdict->checks->len * verdict->voters->len <= VIEWS_WITH_VOTES_MAX;
+}
+
 uint64_t verdict_changed_views(
                 Verdict *verdict, uint64_t since, size_t max, usec_t now_usec, GPtrArray *views) {
         g_autoptr(GPtrArray) changed = g_ptr_array_new();
@@ -247,7 +252,7 @@ uint64_t verdict_changed_views(
         for (guint i = 0; i < changed->len && i < max; i++) {
                 const CheckVotes *votes = g_ptr_array_index(changed, i);
 
-                g_ptr_array_add(views, view_from_votes(verdict, votes, /* with_votes= */ true, now_usec));
+                g_ptr_array_add(views, view_from_votes(verdict, votes, pushes_votes(verdict), now_usec));
                 since = votes->changed;
         }
         return since;

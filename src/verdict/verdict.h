@@ -145,6 +145,9 @@ int verdict_judgement(const Verdict *verdict, const char *check_id, usec_t now_u
 
 /* views */
 
+/* Checks times nodes. In a larger cluster, pushed views have only the counts of the votes. */
+#define VIEWS_WITH_VOTES_MAX 5000
+
 /* The master builds the view from the votes; a follower uses the pushed view. Without either, `live` is
  * false and the view has the committed state and locally known votes. The caller frees it. NULL: no such
  * check. */

@@ -210,6 +210,33 @@ static void test_a_long_list_is_pushed_in_parts(void) {
         sim_done(&sim);
 }
 
+static void test_a_large_cluster_pushes_only_counts(void) {
+        const unsigned n_nodes = 5, n_checks = VIEWS_WITH_VOTES_MAX / n_nodes;
+        g_autoptr(GPtrArray) small = NULL, large = NULL;
+        const CheckView *view;
+        uint64_t since = 0;
+
+        sim_init(&sim, n_nodes, I, CHECK_UP, silence);
+        for (unsigned i = 1; i < n_checks; i++)
+                fixture_put(&sim.value, RECORD_CHECK, fixture_check(i, I));
+        verdict_configure(sim.verdict, sim.value, sim.now);
+        sim_vote(&sim, 0, OBSERVATION_OK, "", 0);
+        small = changed(&since, n_checks);
+        view = g_ptr_array_index(small, small->len - 1);
+        g_assert_cmpuint(view->votes->len, ==, 1);
+
+        fixture_put(&sim.value, RECORD_CHECK, fixture_check(n_checks, I));
+        verdict_configure(sim.verdict, sim.value, sim.now);
+        sim_vote(&sim, 1, OBSERVATION_FAILED, "timeout", 0);
+        large = changed(&since, n_checks);
+        view = g_ptr_array_index(large, large->len - 1);
+        g_assert_null(view->votes);
+        g_assert_cmpuint(view->ok, ==, 1);
+        g_assert_cmpuint(view->not_ok, ==, 1);
+        g_assert_cmpstr(view->detail, ==, "timeout");
+        sim_done(&sim);
+}
+
 static void test_the_follower_shows_the_same(void) {
         _cleanup_(verdict_freep) Verdict *follower = verdict_new("node-1", &verdict_timing_default);
         _cleanup_(check_view_freep) CheckView *shown = NULL, *own = NULL, *bare = NULL, *committed = NULL;
@@ -338,6 +365,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/view/stale", test_stale);
         g_test_add_func("/verdict/view/only-what-changed-is-pushed", test_only_what_changed_is_pushed);
         g_test_add_func("/verdict/view/long-list-in-parts", test_a_long_list_is_pushed_in_parts);
+        g_test_add_func("/verdict/view/large-cluster-pushes-only-counts",
+                        test_a_large_cluster_pushes_only_counts);
         g_test_add_func("/verdict/view/follower-shows-the-same", test_the_follower_shows_the_same);
         g_test_add_func("/verdict/view/stale-grows-on-the-follower", test_stale_grows_on_the_follower);
         g_test_add_func("/verdict/view/merge-refuses", test_merge_refuses_what_it_cannot_use);
