@@ -22,7 +22,7 @@ JSON_SLIPS = {"^```": "a fence of Markdown; remove the line", "^(//|/\\*|#)": "J
               r"^[\]}]": "a comma or colon without a value after it"}
 
 if TYPE_CHECKING:
-    BaseLoader = yaml.SafeLoader
+    from yaml import SafeLoader as BaseLoader
 else:
     BaseLoader = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 
