@@ -221,7 +221,7 @@ static int compare_changed(gconstpointer a, gconstpointer b) {
         return x->changed < y->changed ? -1 : x->changed > y->changed;
 }
 
-/* The single votes are most of a view. A follower shows them only if the master does not answer `why`. */
+/* The single votes are most of a view. A follower shows them only if `why` has no answer of the master. */
 static bool pushes_votes(const Verdict *verdict) {
         return (size_t) verdict->checks->len * verdict->voters->len <= VIEWS_WITH_VOTES_MAX;
 }
