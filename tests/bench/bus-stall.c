@@ -151,8 +151,8 @@ static int append(sd_bus_message *m, const char *signature, char **words) {
                         return append_dictionary(m, words);
                 else if (!*words)
                         return -EINVAL;
-                else if (*signature == 'u')
-                        r = sd_bus_message_append(m, "u", (uint32_t) strtoul(*words, NULL, 10));
+                else if (*signature == 't')
+                        r = sd_bus_message_append(m, "t", (uint64_t) strtoull(*words, NULL, 10));
                 else
                         r = sd_bus_message_append(m, "s", *words);
         return r;
