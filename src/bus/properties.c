@@ -219,10 +219,17 @@ static bool is_named(const Field *field, const char *property) {
         return !*property;
 }
 
-static int append_property(sd_bus_message *reply, const Shown *shown, const char *property) {
-        for (size_t i = 0; i < shown->type->n_fields; i++)
-                if (is_named(&shown->type->fields[i], property))
-                        return message_append_field(reply, &shown->type->fields[i], shown->object);
+/* sd-bus asks for all properties in the order of the fields, so the search begins at the last one. */
+static int append_property(sd_bus_message *reply, Shown *shown, const char *property) {
+        const ObjectType *type = shown->type;
+
+        for (size_t n = 0; n < type->n_fields; n++) {
+                const Field *field = &type->fields[shown->position];
+
+                if (is_property(field) && is_named(field, property))
+                        return message_append_field(reply, field, shown->object);
+                shown->position = (shown->position + 1) % type->n_fields;
+        }
         return -ENOENT;
 }
 

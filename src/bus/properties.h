@@ -21,6 +21,7 @@ NodeInfo *show_node(Bus *bus);
 typedef struct Shown {
         const ObjectType *type;
         void *object;
+        size_t position; /* the field of the last property that was read */
 } Shown;
 void shown_done(Shown *shown);
 
