@@ -29,6 +29,7 @@ def commands(number, target):
         ("why", ["why", CHECK]),
         ("check disable", ["check", "disable", CHECK]),
         ("check enable", ["check", "enable", CHECK]),
+        ("check show", ["check", "show", CHECK]),
         ("check list NAME", ["check", "list", CHECK]),
         ("history NAME", ["history", CHECK]),
         ("report NAME", ["report", CHECK]),

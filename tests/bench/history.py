@@ -145,7 +145,7 @@ def count_snapshots(node):
 
 
 def measure_present(count):
-    """Returns the time of "check show" alone and among all, and for how long a monthly snapshot holds each loop."""
+    """Returns for how long a monthly snapshot holds each loop."""
     with fleet.Fleet(["tcp"]) as targets, harness.Cluster(3) as cluster:
         clock = cluster.base / "clock"
         clock.write_bytes(bytes(4096))
@@ -157,10 +157,7 @@ def measure_present(count):
             cluster.nodes[0].quctl("node", "add", node.advertise, "--yes")
         master = cluster.settled()
 
-        add_checks(master, targets, [0])
-        alone, _ = best(master, "check", "show", check_id(0))
-        add_checks(master, targets, range(1, count))
-        among, _ = best(master, "check", "show", check_id(0))
+        add_checks(master, targets, range(count))
 
         before = count_snapshots(master)
         stalls = [Stalls(node) for node in cluster.nodes]
@@ -171,8 +168,7 @@ def measure_present(count):
         for each in stalls:
             each.stop()
         assert count_snapshots(master) == before + 1
-        return {"check show, alone": alone, "check show, among all": among, "snapshot, master": held.pop(master),
-                "snapshot, follower": max(held.values())}
+        return {"snapshot, master": held.pop(master), "snapshot, follower": max(held.values())}
 
 
 # ---- an idle node ----
@@ -222,8 +218,6 @@ def report(count, short, long, present, pause):
          max(long["loop held"], present["snapshot, master"], present["snapshot, follower"]), 50),
         (f"a month's report with {long['months']} months against {short['months']}",
          long["all, CSV"] / short["all, CSV"], 2),
-        ("check show among all checks against alone",
-         present["check show, among all"] / present["check show, alone"], 2),
         ("writes a minute of an idle node", round(60 / pause, 1), 1),
     ]
     bench.table("The promises", ["", "measured", "at most"], bounds)
