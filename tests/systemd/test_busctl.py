@@ -263,8 +263,11 @@ def test_one_announcement_for_each_flip_on_each_node():
     if WHY:
         return WHY
     shared = bed.shared()
-    shared.cluster()
-    wait_for("it was told", lambda: shared.smtp.subjects(" UP "))
+    # The first UP changes the state's record, which is announced. Earlier tests have left other UP mails.
+    master, target = shared.cluster(), shared.http.url + "flips"
+    master.quctl("check", "remove", "homepage")
+    master.quctl("check", "add", "http", "homepage", target, *bed.FAST)
+    wait_for("its UP was mailed", lambda: any(target in mail.text for mail in shared.smtp.mails), 60)
     path = "/org/quptime1/check/" + node_path(shared.nodes[0])
     for node in shared.nodes:
         monitor(node)
