@@ -152,7 +152,7 @@ def test_each_question_has_its_answer():
     if wrong:
         raise Failure("\n".join(wrong))
     # who it was, as the page says
-    out = node.sh("journalctl QUPTIME_CHECK_NAME=homepage QUPTIME_MEMBER=EditCheck")
+    out = node.sh(f"journalctl QUPTIME_VERSION={edited}")
     assert "User 0" in out and f"version {edited}" in out, out
 
 
