@@ -27,6 +27,8 @@
 #define ELECTION_USEC (5 * USEC_PER_SEC) /* for which a call without quorum is repeated … */
 #define REPEAT_USEC (USEC_PER_SEC / 4)   /* … after this pause */
 
+#define MAYBE_APPLIED "A requested change may have been applied"
+
 typedef struct Call {
         Client *client;
         const Method *method;
@@ -64,7 +66,13 @@ static int code_of(const sd_bus_error *error, int r) {
         return r == -ECONNRESET || r == -EPIPE || r == -ENOTCONN ? -ENOTCONN : r == -EINVAL ? -EBADMSG : r;
 }
 
-int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r, usec_t timeout) {
+/* BeatWithToken needs no action, and has no result. */
+static bool may_change(const Method *method) {
+        return method && (method->action || !*method->results);
+}
+
+int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r, const Method *method,
+                usec_t timeout) {
         const bool is_ours = error->name && g_str_has_prefix(error->name, BUS_NAME ".Error.");
         const char *text = error->message && *error->message ? error->message : g_strerror(-r);
         const int code = code_of(error, r);
@@ -82,17 +90,17 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
 
         switch (-r) {
         case ETIMEDOUT:
-                return client_error_set(reterr, r,
-                                "Timed out after %" G_GUINT64_FORMAT
-                                " s. A requested change may have been applied; check with \"quctl status\".",
-                                timeout / USEC_PER_SEC);
+                return client_error_set(reterr, r, "Timed out after %" G_GUINT64_FORMAT " s. %s",
+                                timeout / USEC_PER_SEC,
+                                may_change(method) ? MAYBE_APPLIED "; check with \"quctl status\"."
+                                                   : "The daemon does not answer.");
         case ECONNRESET:
         case ENOTCONN:
         case EPIPE:
                 return client_error_set(reterr, -ENOTCONN,
-                                "The daemon closed the connection before replying. A requested change may "
-                                "have been applied. Run \"systemctl status quptime\" to see whether the "
-                                "daemon is running.");
+                                "The daemon closed the connection before replying. %sRun \"systemctl status "
+                                "quptime\" to see whether the daemon is running.",
+                                may_change(method) ? MAYBE_APPLIED ". " : "");
         case EACCES:
         case EPERM:
                 return client_error_set(reterr, -EACCES, "%.*s. Run quctl as root or as the daemon's user.",
@@ -102,7 +110,8 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
         }
 }
 
-int client_error_from_reply(ClientError *reterr, sd_bus_message *reply, usec_t timeout) {
+int client_error_from_reply(
+                ClientError *reterr, sd_bus_message *reply, const Method *method, usec_t timeout) {
         const sd_bus_error *error = sd_bus_message_get_error(reply);
         int r;
 
@@ -112,7 +121,7 @@ int client_error_from_reply(ClientError *reterr, sd_bus_message *reply, usec_t t
         /* sd-bus has one name for an answer that is late and for one that will never come */
         if (r == -ETIMEDOUT && !sd_bus_is_open(sd_bus_message_get_bus(reply)))
                 r = -ECONNRESET;
-        return client_error_from_bus(reterr, error, r, timeout);
+        return client_error_from_bus(reterr, error, r, method, timeout);
 }
 
 int client_error_not_understood(ClientError *reterr, const char *text) {
@@ -232,7 +241,7 @@ int client_call(Client *client, const char *name, const char *json, Answer **ret
         r = sd_bus_call(client->connection.bus, request, timeout, &error, &reply);
         agent_stop(agent);
         if (r < 0)
-                return client_error_from_bus(reterr, &error, r, timeout);
+                return client_error_from_bus(reterr, &error, r, method, timeout);
 
         r = answer_read(method, reply, &answer, reterr);
         if (r >= 0 && ret)
@@ -340,7 +349,7 @@ static int on_answer(sd_bus_message *reply, void *userdata, sd_bus_error *reterr
 
         if (begin_asking(call, reply))
                 return 0;
-        if (client_error_from_reply(&call->error, reply, call->timeout) < 0 && repeat(call))
+        if (client_error_from_reply(&call->error, reply, call->method, call->timeout) < 0 && repeat(call))
                 return 0;
         if (call->error.code == 0)
                 (void) answer_read(call->method, reply, &call->answer, &call->error);

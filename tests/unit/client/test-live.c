@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "base/names.h"
+#include "client/internal.h"
 #include "server.h"
 
 #define PATIENCE_USEC (30 * USEC_PER_SEC)
@@ -25,6 +26,7 @@ typedef struct World {
         uint64_t term;
         bool is_default; /* its only alert */
         bool initialized;
+        bool hangs;                /* it answers nothing */
         bool silent;               /* it does not answer what would change something */
         unsigned n_without_quorum; /* so many calls are refused */
 
@@ -75,6 +77,8 @@ static void on_call(void *userdata, sd_bus_message *call, const char *method) {
         g_autofree char *json = NULL;
         World *world = userdata;
 
+        if (world->hangs)
+                return;
         if (strcmp(method, "RemoveCheck") == 0) {
                 server_refuse(call, "NotFound", "no check named \"x\"");
                 return;
@@ -284,6 +288,24 @@ static void test_restart(void) {
         g_assert_cmpint(world.code, ==, 0);
 }
 
+static void test_hang(void) {
+        _cleanup_(world_done) World world;
+
+        world_init(&world, &node_observer);
+        world.hangs = true;
+        world.client->connection.options.timeout_usec = USEC_PER_MSEC;
+        client_refresh(world.client);
+        WAIT_FOR(&world, client_problem(world.client));
+        g_assert_cmpstr(client_problem(world.client), ==,
+                        "Timed out after 0 s. The daemon does not answer.");
+        client_ask(world.client, "ListPeers", NULL, on_done, &world);
+        WAIT_FOR(&world, world.n_done == 1);
+        g_assert_cmpstr(world.text, ==, client_problem(world.client));
+        client_ask(world.client, "EditAlert", NULL, on_done, &world);
+        WAIT_FOR(&world, world.n_done == 2);
+        g_assert_nonnull(strstr(world.text, "may have been applied"));
+}
+
 static void test_not_initialized(void) {
         _cleanup_(world_done) World world;
 
@@ -305,6 +327,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/client/live/election", test_election);
         g_test_add_func("/client/live/errors", test_errors);
         g_test_add_func("/client/live/restart", test_restart);
+        g_test_add_func("/client/live/hang", test_hang);
         g_test_add_func("/client/live/not-initialized", test_not_initialized);
         return g_test_run();
 }
