@@ -130,10 +130,7 @@ static void on_disconnecting(void *userdata) {
 static void on_woken(void *userdata, bool has_slept) {
         const Applet *applet = userdata;
 
-        if (has_slept)
-                feed_reconnect(applet->feed);
-        else if (applet->board->summary.troubles[TROUBLE_CONNECTION].title)
-                feed_refresh(applet->feed);
+        feed_wake(applet->feed, has_slept);
 }
 
 /* Forgets all about the previous daemon. */

@@ -129,7 +129,14 @@ void feed_refresh(Feed *feed) {
                 client_refresh(client);
 }
 
-void feed_reconnect(Feed *feed) {
-        stop(feed);
-        start(feed);
+void feed_wake(Feed *feed, bool has_slept) {
+        const Client *client = client_loop_client(feed->loop);
+
+        if (client && client_is_denied(client))
+                return;
+        if (has_slept) { /* the connection may be dead */
+                stop(feed);
+                start(feed);
+        } else if (feed->board->summary.troubles[TROUBLE_CONNECTION].title)
+                feed_refresh(feed);
 }

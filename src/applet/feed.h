@@ -20,7 +20,8 @@ Feed *feed_free(Feed *feed);
 
 void feed_set_live(Feed *feed, bool live); /* whether to poll values without signals; initially false */
 void feed_refresh(Feed *feed);             /* reads or connects now */
-void feed_reconnect(Feed *feed);           /* drops a connection that may be dead, as after sleep */
+/* After sleep or a change of the network, connects again if that may help. */
+void feed_wake(Feed *feed, bool has_slept);
 
 /* For calls that the caller makes before it returns to the main loop. NULL: it has never connected. */
 Client *feed_client(Feed *feed);

@@ -54,6 +54,7 @@ struct Live {
         char *problem;
 
         bool lost;   /* the connection is lost; the timer reconnects */
+        bool denied; /* by a rejected login: only client_refresh() ends the wait early */
         bool paused; /* no periodic reads */
         bool reading;
         bool again; /* another reading is wanted after this one */
@@ -381,7 +382,7 @@ static void begin(Live *live) {
 static void want_reading(Live *live) {
         if (live->reading)
                 live->again = true;
-        else
+        else if (!live->denied)
                 set_timer(live, usec_sub(live->ended_usec + live->took_usec * (COST_FACTOR - 1),
                                                 now_usec()));
 }
@@ -531,7 +532,8 @@ static void connection_lost(Live *live) {
         live->lost = true;
         drop_reading(live);
         reason = ssh ? ssh_read_error(ssh) : NULL;
-        if (reason && strstr(reason, "Permission denied"))
+        live->denied = reason && ssh_is_rejection(reason);
+        if (live->denied)
                 live->retry_usec = SSH_DENIED_USEC;
         set_problem(live, reason ?: DAEMON_IS_GONE);
         clear_timer(live);
@@ -546,6 +548,7 @@ static void reconnect(Live *live) {
         calls_end(live->client, "The daemon is not reachable. The change may have been applied; check with "
                                 "\"quctl status\".");
         drop_slots(live);
+        live->denied = false;
         connection_close(connection);
         r = connection_open_again(connection);
         if (r >= 0)
@@ -627,6 +630,10 @@ GPtrArray *client_alerts(const Client *client) {
 
 const char *client_problem(const Client *client) {
         return client->live->problem;
+}
+
+bool client_is_denied(const Client *client) {
+        return client->live->denied;
 }
 
 usec_t client_read_at(const Client *client) {

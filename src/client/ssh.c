@@ -106,12 +106,21 @@ Ssh *ssh_free(Ssh *ssh) {
         return NULL;
 }
 
+/* Without the list of methods, "Permission denied" is about a socket or a file. */
+bool ssh_is_rejection(const char *error) {
+        return strstr(error, "Permission denied (") || strstr(error, "Too many authentication failures");
+}
+
 char *ssh_read_error(Ssh *ssh) {
         g_autofree char *text = g_malloc0(PIPE_BYTES + 1);
-        const char *line_break;
+        char *line = text;
 
         if (read(ssh->errors_fd, text, PIPE_BYTES) <= 0 || !*g_strchomp(text))
                 return NULL;
-        line_break = strrchr(text, '\n');
-        return g_utf8_make_valid(line_break ? line_break + 1 : text, -1);
+        for (char *end; (end = strchr(line, '\n')); line = end + 1) {
+                *end = '\0';
+                if (ssh_is_rejection(line))
+                        break;
+        }
+        return g_utf8_make_valid(g_strchomp(line), -1);
 }

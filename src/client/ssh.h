@@ -17,5 +17,7 @@ bool ssh_host_is_valid(const char *host);
 int ssh_open(const char *host, Ssh **ret, sd_bus **ret_bus);
 Ssh *ssh_free(Ssh *ssh); /* ends the process */
 
-/* The last line that ssh has printed since the previous call, not escaped; NULL: none. Caller frees. */
+/* Of the lines that ssh has printed since the previous call, the one that reports a rejected login, or else
+ * the last. Not escaped; NULL: none. Caller frees. */
 char *ssh_read_error(Ssh *ssh);
+bool ssh_is_rejection(const char *error);

@@ -351,6 +351,62 @@ static void test_comes_back(void) {
         g_assert_cmpuint(w.board->down->len, ==, 2);
 }
 
+/* ---- an ssh that only counts its runs, and fails ---- */
+
+static unsigned n_logins(const char *log) {
+        GStatBuf status;
+
+        return g_stat(log, &status) == 0 ? (unsigned) status.st_size : 0;
+}
+
+static void assert_login(const char *output, const char *shown, bool is_denied) {
+        g_autofree char *folder = g_dir_make_tmp("quptime-feed-XXXXXX", NULL);
+        g_autofree char *ssh = g_build_filename(folder, "ssh", NULL), *log = g_strconcat(ssh, ".log", NULL);
+        g_autofree char *script = g_strdup_printf("#!/bin/sh\necho >>'%s'\nprintf '%s' >&2\n", log, output);
+        g_autofree char *path = g_strdup(g_getenv("PATH") ?: "");
+        _cleanup_(board_freep) Board *board = board_new();
+        Feed *feed;
+
+        g_assert_true(g_file_set_contents(ssh, script, -1, NULL));
+        g_assert_cmpint(g_chmod(ssh, 0700), ==, 0);
+        g_assert_true(g_setenv("PATH", folder, /* overwrite= */ TRUE));
+        feed = feed_new(board, CLIENT_HOST, "localhost", &feed_observer, NULL);
+        wait_until(board->summary.troubles[TROUBLE_CONNECTION].text);
+        g_assert_cmpstr(board->summary.troubles[TROUBLE_CONNECTION].text, ==, shown);
+        g_assert_cmpint(client_is_denied(feed_client(feed)), ==, is_denied);
+
+        if (is_denied) {
+                feed_wake(feed, /* has_slept= */ false);
+                feed_wake(feed, /* has_slept= */ true);
+                feed_set_live(feed, true); /* the window opens */
+                for (unsigned i = 0; i < 10; i++) {
+                        g_usleep(5 * USEC_PER_MSEC);
+                        (void) g_main_context_iteration(NULL, FALSE);
+                        g_assert_true(client_is_denied(feed_client(feed)));
+                }
+                g_assert_cmpuint(n_logins(log), ==, 1);
+                feed_refresh(feed); /* Retry */
+        }
+        wait_until(n_logins(log) >= 2);
+
+        feed_free(feed);
+        g_assert_true(g_setenv("PATH", path, /* overwrite= */ TRUE));
+        (void) g_unlink(ssh);
+        (void) g_unlink(log);
+        (void) g_rmdir(folder);
+}
+
+static void test_rejected_login(void) {
+        assert_login("ann@a: Permission denied (publickey).\r\n", "ann@a: Permission denied (publickey).",
+                        /* is_denied= */ true);
+        assert_login("Hello\nReceived disconnect from ::1 port 22:2: Too many authentication failures\r\n"
+                     "Disconnected from ::1 port 22\r\n",
+                        "Received disconnect from ::1 port 22:2: Too many authentication failures",
+                        /* is_denied= */ true);
+        assert_login("Hello\nssh: connect to host a port 22: Permission denied\r\n",
+                        "ssh: connect to host a port 22: Permission denied", /* is_denied= */ false);
+}
+
 static void test_freed_at_any_time(void) {
         for (unsigned turns = 0; turns < 40; turns++) {
                 _world_ w;
@@ -363,6 +419,8 @@ static void test_freed_at_any_time(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
+        /* first, because it sets a variable, and GDBus starts threads */
+        g_test_add_func("/feed/rejected-login", test_rejected_login);
         g_test_add_func("/feed/pages", test_pages);
         g_test_add_func("/feed/polls-only-if-live", test_polls_only_if_live);
         g_test_add_func("/feed/document-changes-between-pages", test_document_changes_between_pages);
