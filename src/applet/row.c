@@ -37,7 +37,7 @@ bool row_has_hold(const Row *row, HoldKind kind) {
 bool row_is_held(const Row *row) {
         return row_has_hold(row, HOLD_MAINTENANCE) || row_has_hold(row, HOLD_AFTER_MAINTENANCE) ||
                row_has_hold(row, HOLD_ACKNOWLEDGED) || row_has_hold(row, HOLD_BEHIND) ||
-               row_has_hold(row, HOLD_WAITING) || row->is_behind;
+               (row_has_hold(row, HOLD_WAITING) && !row->is_due) || row->is_behind;
 }
 
 bool row_can_acknowledge(const Row *row) {

@@ -11,6 +11,8 @@
 typedef struct World {
         NodeInfo node;
         GPtrArray *checks;
+        GPtrArray *peers;
+        GPtrArray *alerts;
         const char *problem;
         Board *board;
         Notifications *notifications;
@@ -39,13 +41,32 @@ static void on_withdraw(void *userdata, const char *id) {
 
 static const NotificationSink sink = { on_show, on_withdraw };
 
+static void add_peer(World *w) {
+        PeerInfo *peer = peer_info_new();
+
+        peer->live = true;
+        g_ptr_array_add(w->peers, peer);
+}
+
+static AlertInfo *add_alert(World *w, const char *name) {
+        AlertInfo *alert = alert_info_new();
+
+        alert->alert.id = g_strdup(name);
+        alert->alert.name = g_strdup(name);
+        g_ptr_array_add(w->alerts, alert);
+        return alert;
+}
+
 static void world_up(World *w) {
         *w = (World){ .node = { .initialized = true, .quorum = true },
                 .checks = g_ptr_array_new_with_free_func(check_info_free_item),
+                .peers = g_ptr_array_new_with_free_func(peer_info_free_item),
+                .alerts = g_ptr_array_new_with_free_func(alert_info_free_item),
                 .board = board_new(),
                 .now_usec = USEC_PER_HOUR,
                 .shown = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free) };
         w->notifications = notifications_new(&sink, w);
+        add_peer(w);
         for (unsigned i = 0; i < N_CHECKS; i++) {
                 CheckInfo *check = check_info_new();
 
@@ -61,6 +82,8 @@ static void world_down(World *w) {
         g_assert_cmpuint(g_hash_table_size(w->shown), ==, 0);
         g_hash_table_unref(w->shown);
         g_ptr_array_unref(w->checks);
+        g_ptr_array_unref(w->peers);
+        g_ptr_array_unref(w->alerts);
         board_free(w->board);
         g_free(w->body);
 }
@@ -87,6 +110,8 @@ static void run(World *w, usec_t span) {
 
         board_update(w->board, &(DaemonView){ .problem = w->problem,
                                                .node = &w->node,
+                                               .peers = w->peers,
+                                               .alerts = w->alerts,
                                                .checks = w->checks,
                                                .now_realtime = w->now_realtime });
         while (w->now_usec <= end) {
@@ -195,6 +220,32 @@ static void test_holds(void) {
                 AFTER(&w, SETTLE, "c0 is up again");
                 g_assert_cmpuint(w.n_banners, ==, 2);
         }
+}
+
+static void test_hours_do_not_hold(void) {
+        _world_ w;
+        AlertInfo *office;
+
+        world_up(&w);
+        add_alert(&w, "other")->alert.hours = g_strdup("Mon 09:00");
+        office = add_alert(&w, "office");
+        office->alert.hours = g_strdup("Mon 09:00");
+        office->alert.after_usec = USEC_PER_MINUTE;
+        check(&w, 0)->alerts = object_list_new(&notified_alert_type);
+        g_ptr_array_add(check(&w, 0)->alerts,
+                        notified_alert_copy(&(NotifiedAlert){ .name = office->alert.name }));
+        check(&w, 0)->state = CHECK_DOWN;
+        hold(&w, 0, HOLD_WAITING);
+        AFTER(&w, SETTLE, "");
+
+        w.now_realtime = USEC_PER_MINUTE;
+        check(&w, 0)->check.after_usec = USEC_PER_HOUR;
+        AFTER(&w, SETTLE, "");
+        w.now_realtime = USEC_PER_HOUR;
+        AFTER(&w, SETTLE, "c0 is down");
+        hold(&w, 0, -1); /* Monday */
+        AFTER(&w, SETTLE, "c0 is down");
+        g_assert_cmpuint(w.n_banners, ==, 1);
 }
 
 static void test_dependency_without_alerts(void) {
@@ -394,6 +445,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/outages-at-the-start", test_outages_at_the_start);
         g_test_add_func("/notifications/disabled-and-removed", test_disabled_and_removed);
         g_test_add_func("/notifications/holds", test_holds);
+        g_test_add_func("/notifications/hours-do-not-hold", test_hours_do_not_hold);
         g_test_add_func("/notifications/dependency-without-alerts", test_dependency_without_alerts);
         g_test_add_func("/notifications/flapping", test_flapping);
         g_test_add_func("/notifications/many", test_many);
