@@ -43,7 +43,8 @@ static const struct {
         Urgency urgency;
         const char *over; /* the title when it ends; NULL: it is only withdrawn */
 } trouble_rules[_TROUBLE_KIND_MAX] = {
-        [TROUBLE_CONNECTION] = { "connection", 10 * USEC_PER_SEC, URGENCY_URGENT, "Monitoring has resumed" },
+        [TROUBLE_CONNECTION] = { "connection", 10 * USEC_PER_SEC, URGENCY_URGENT,
+                        "The connection is restored" },
         [TROUBLE_QUORUM] = { "quorum", 15 * USEC_PER_SEC, URGENCY_URGENT, "The quorum is restored" },
         [TROUBLE_STALE] = { "stale", 10 * USEC_PER_MINUTE, URGENCY_NORMAL, NULL },
         [TROUBLE_ALERTS] = { "alerts", 10 * USEC_PER_MINUTE, URGENCY_NORMAL, NULL },
@@ -105,10 +106,13 @@ static void forget_trouble(Notifications *notifications, TroubleKind kind) {
 
 static void end_trouble(Notifications *notifications, TroubleKind kind) {
         TroubleState *state = &notifications->troubles[kind];
+        const char *over = kind == TROUBLE_CONNECTION && notifications->board->summary.is_alone
+                                           ? "Monitoring has resumed"
+                                           : trouble_rules[kind].over;
 
-        if (state->shown && trouble_rules[kind].over) {
+        if (state->shown && over) {
                 show(notifications, (Notification){ .id = trouble_rules[kind].id,
-                                                    .title = trouble_rules[kind].over,
+                                                    .title = over,
                                                     .urgency = URGENCY_NORMAL });
                 state->says_over = true;
         } else if (state->shown)

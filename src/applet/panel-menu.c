@@ -31,8 +31,7 @@ static void add_item(GVariantBuilder *items, const char *text, const char *actio
 }
 
 static void add_check(GVariantBuilder *items, const Row *row) {
-        const char *more = row_is_held(row) && !row->is_behind ? row->holds : row->detail;
-        g_autofree char *text = g_strconcat(row->name, *more ? ": " : "", more, NULL);
+        g_autofree char *text = row_menu_text(row);
 
         add_item(items, text, "details", row->id);
 }

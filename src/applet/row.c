@@ -61,6 +61,12 @@ char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
         return g_strdup_printf("%s for %s", row->state == ROW_UP ? "Up" : "Down", age);
 }
 
+char *row_menu_text(const Row *row) {
+        const char *more = row_is_held(row) && !row->is_behind ? row->holds : row->detail;
+
+        return g_strconcat(row->name, row->stale ? " (stale)" : "", *more ? ": " : "", more, NULL);
+}
+
 /* ---- updating ---- */
 
 static bool update_text(char **member, const char *value) {

@@ -59,5 +59,6 @@ char **row_fold(const char *search); /* caller frees with g_strfreev() */
 
 int row_compare(const Row *a, const Row *b); /* by state, then by name */
 
+char *row_menu_text(const Row *row); /* "web (stale): refused"; caller frees */
 /* "Down for 4m", "Was up, stale for 2m: no master"; caller frees. is_current: the daemon is reachable. */
 char *row_state_text(const Row *row, bool is_current, usec_t now_realtime);

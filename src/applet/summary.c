@@ -3,6 +3,7 @@
 
 #include "applet/text.h"
 #include "base/list.h"
+#include "base/text.h"
 #include "client/failing-alerts.h"
 
 char *checks_are(unsigned n, const char *what) {
@@ -10,18 +11,27 @@ char *checks_are(unsigned n, const char *what) {
 }
 
 static Trouble connection_trouble(const Summary *summary, const char *problem) {
-        char *title = summary->host ? g_strconcat("No monitoring through ", summary->host, NULL)
-                                    : g_strdup("Monitoring has stopped");
+        char *title = summary->is_alone && !summary->host
+                                      ? g_strdup("Monitoring has stopped")
+                                      : g_strconcat("No monitoring through ",
+                                                        summary->host ?: "this machine", NULL);
 
         return (Trouble){ title, shown_text(problem) };
+}
+
+/* The hint may have the reason, for example that the node was removed. */
+static Trouble quorum_trouble(const char *hint) {
+        g_autofree char *text = g_strconcat("This node detects no outages. Other nodes may have a quorum.",
+                        text_is_set(hint) ? " Hint: " : "", hint, NULL);
+
+        return (Trouble){ g_strdup("No quorum on this node"), shown_text(text) };
 }
 
 static void find_cluster_troubles(Summary *summary, const DaemonView *view, const Counts *counts) {
         g_autofree char *failing = failing_alerts_text(view->alerts, view->peers);
 
         if (!view->node->quorum)
-                summary->troubles[TROUBLE_QUORUM] = (Trouble){ g_strdup("No quorum"),
-                        g_strdup("Outages are not detected until enough nodes can reach each other.") };
+                summary->troubles[TROUBLE_QUORUM] = quorum_trouble(view->node->hint);
         else if (counts->stale > 0)
                 summary->troubles[TROUBLE_STALE] = (Trouble){ checks_are(counts->stale, "stale"),
                         g_strdup("The nodes cannot confirm the current state.") };
@@ -37,10 +47,10 @@ static char *headline_of(const Summary *summary, const DaemonView *view, const C
                 return g_strdup(summary->troubles[TROUBLE_CONNECTION].title);
         if (view->is_connecting)
                 return g_strdup("Connecting…");
-        if (in[ROW_DOWN] > 0)
-                return checks_are(in[ROW_DOWN], "down");
         if (summary->troubles[TROUBLE_QUORUM].title)
                 return g_strdup(summary->troubles[TROUBLE_QUORUM].title);
+        if (in[ROW_DOWN] > 0)
+                return checks_are(in[ROW_DOWN], "down");
         if (in[ROW_UNKNOWN] > 0)
                 return checks_are(in[ROW_UNKNOWN], "unknown");
         if (in[ROW_UP] == 0)
@@ -79,7 +89,8 @@ void summary_init(Summary *summary, const DaemonView *view, const Counts *counts
                 .state = state_of(view, counts),
                 .figures = is_current ? figures_of(view, counts) : g_strdup(""),
                 .host = view->host ? shown_text(view->host) : NULL,
-                .hint = shown_text(is_current ? view->node->hint : NULL),
+                .hint = shown_text(is_current && view->node->quorum ? view->node->hint : NULL),
+                .is_alone = list_length(view->peers) == 1,
         };
         if (view->problem)
                 summary->troubles[TROUBLE_CONNECTION] = connection_trouble(summary, view->problem);

@@ -42,7 +42,8 @@ typedef struct Summary {
         char *headline; /* "4 checks are down" */
         char *figures;  /* "12 up · 1 disabled · 2 of 3 nodes live" */
         char *host;     /* NULL: this computer */
-        char *hint;     /* of the daemon; may be empty */
+        char *hint;     /* of the daemon; empty if there is none, or a trouble contains it */
+        bool is_alone;  /* the cluster had one node when it was last read */
         Trouble troubles[_TROUBLE_KIND_MAX];
 } Summary;
 

@@ -68,6 +68,22 @@ static void test_states(void) {
                         "Was down, stale for 4m: too few votes");
 }
 
+static void test_menu_text(void) {
+        CheckInfo check = {
+                .check.name = (char *) "web", .state = CHECK_DOWN, .detail = (char *) "refused"
+        };
+        g_autofree char *current = NULL, *stale = NULL;
+        g_autoptr(Row) row = row_new("a");
+
+        (void) row_update(row, &check, NOW);
+        current = row_menu_text(row);
+        g_assert_cmpstr(current, ==, "web: refused");
+        check.stale_since = 1;
+        (void) row_update(row, &check, NOW);
+        stale = row_menu_text(row);
+        g_assert_cmpstr(stale, ==, "web (stale): refused");
+}
+
 static void test_passes(void) {
         _board_ *board = board_new();
         const Row *row;
@@ -129,7 +145,9 @@ static void test_headline(void) {
         PASS(board, up, other);
         assert_headline(board, ROW_UP, "All 2 checks are up");
         pass(board, &(NodeInfo){ .initialized = true }, &up, 1);
-        assert_headline(board, ROW_UNKNOWN, "No quorum");
+        assert_headline(board, ROW_UNKNOWN, "No quorum on this node");
+        pass(board, &(NodeInfo){ .initialized = true }, &down, 1);
+        assert_headline(board, ROW_DOWN, "No quorum on this node");
         other.stale_since = 1;
         PASS(board, up, other);
         assert_headline(board, ROW_UNKNOWN, "1 check is unknown");
@@ -137,7 +155,7 @@ static void test_headline(void) {
         assert_headline(board, ROW_DOWN, "1 check is down");
 
         board_update(board, &(DaemonView){ .problem = "gone" });
-        assert_headline(board, ROW_UNKNOWN, "Monitoring has stopped");
+        assert_headline(board, ROW_UNKNOWN, "No monitoring through this machine");
         g_assert_cmpuint(n_rows(board), ==, 3);
 
         down.check.disabled = true;
@@ -232,6 +250,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/board/passes", test_passes);
         g_test_add_func("/board/holds", test_holds);
         g_test_add_func("/board/states", test_states);
+        g_test_add_func("/board/menu-text", test_menu_text);
         g_test_add_func("/board/garbage", test_garbage);
         g_test_add_func("/board/limit", test_limit);
         g_test_add_func("/board/headline", test_headline);

@@ -336,6 +336,22 @@ static void test_connection(void) {
         AFTER(&w, 0, "c0 is up again; c1 is down");
 }
 
+static void test_one_node_of_several(void) {
+        _world_ w;
+
+        world_up(&w);
+        add_peer(&w);
+        w.problem = "gone";
+        AFTER(&w, USEC_PER_MINUTE, "No monitoring through this machine");
+        w.problem = NULL;
+        AFTER(&w, 0, "The connection is restored");
+
+        w.node.quorum = false;
+        w.node.hint = (char *) "this node was removed";
+        AFTER(&w, USEC_PER_MINUTE, "No quorum on this node");
+        g_assert_true(g_str_has_suffix(w.body, " Hint: this node was removed"));
+}
+
 static void test_quorum_and_stale_checks(void) {
         _world_ w;
 
@@ -343,7 +359,7 @@ static void test_quorum_and_stale_checks(void) {
         w.node.quorum = false;
         check(&w, 0)->stale_since = 1;
         AFTER(&w, 5 * USEC_PER_SEC, ""); /* an election */
-        AFTER(&w, USEC_PER_HOUR, "No quorum");
+        AFTER(&w, USEC_PER_HOUR, "No quorum on this node");
         w.node.quorum = true;
         AFTER(&w, USEC_PER_MINUTE, "The quorum is restored");
         AFTER(&w, USEC_PER_HOUR, "1 check is stale; The quorum is restored");
@@ -360,7 +376,7 @@ static void test_no_return_without_quorum(void) {
         w.problem = NULL;
         w.node.quorum = false;
         AFTER(&w, SETTLE, "Monitoring has stopped");
-        AFTER(&w, USEC_PER_MINUTE, "No quorum");
+        AFTER(&w, USEC_PER_MINUTE, "No quorum on this node");
         w.node.quorum = true;
         AFTER(&w, 0, "The quorum is restored");
 
@@ -372,7 +388,7 @@ static void test_no_return_without_quorum(void) {
         w.node.quorum = true;
         AFTER(&w, 0, "Monitoring has resumed");
         w.node.quorum = false;
-        AFTER(&w, USEC_PER_MINUTE, "No quorum");
+        AFTER(&w, USEC_PER_MINUTE, "No quorum on this node");
 }
 
 static void test_daemon_that_keeps_restarting(void) {
@@ -452,6 +468,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/no-outage-lacks-a-notification",
                         test_no_outage_lacks_a_notification);
         g_test_add_func("/notifications/connection", test_connection);
+        g_test_add_func("/notifications/one-node-of-several", test_one_node_of_several);
         g_test_add_func("/notifications/quorum-and-stale-checks", test_quorum_and_stale_checks);
         g_test_add_func("/notifications/no-return-without-quorum", test_no_return_without_quorum);
         g_test_add_func("/notifications/daemon-that-keeps-restarting", test_daemon_that_keeps_restarting);
