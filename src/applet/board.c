@@ -129,12 +129,8 @@ static void mark_behind(Board *board, const GPtrArray *checks) {
         }
 }
 
-static int compare_rows(const void *a, const void *b) {
-        return row_compare(*(Row *const *) a, *(Row *const *) b);
-}
-
 static Counts count_and_list_down(Board *board) {
-        Counts counts = {};
+        Counts counts = { .stale = g_ptr_array_new() };
         GHashTableIter iter;
         Row *row;
 
@@ -144,11 +140,12 @@ static Counts count_and_list_down(Board *board) {
                 if (row->is_hidden)
                         continue;
                 counts.in[row->state]++;
-                counts.stale += row->stale && !row_is_held(row);
+                if (row->stale && !row_is_held(row))
+                        g_ptr_array_add(counts.stale, row->id);
                 if (row->state == ROW_DOWN)
                         g_ptr_array_add(board->down, row);
         }
-        g_ptr_array_sort(board->down, compare_rows);
+        g_ptr_array_sort(board->down, row_compare_items);
         return counts;
 }
 
@@ -165,4 +162,5 @@ void board_update(Board *board, const DaemonView *view) {
         counts = count_and_list_down(board);
         summary_done(&board->summary);
         summary_init(&board->summary, view, &counts);
+        g_ptr_array_unref(counts.stale);
 }

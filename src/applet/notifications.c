@@ -9,7 +9,8 @@
 
 #define ID_DOWN "down" /* for many checks */
 #define ID_UP "up"
-#define NAMES_MAX 10 /* in the body of one notification */
+#define NAMES_MAX 10                               /* in the body of one notification */
+#define CORRECTION_MAX_USEC (10 * USEC_PER_MINUTE) /* until a changed detail is shown */
 
 /* What may be said of a check. */
 typedef enum Phase {
@@ -25,15 +26,19 @@ typedef struct Entry {
         usec_t due_usec;        /* for `wanted` */
         usec_t same_until_usec; /* an outage that begins later is another one; the cluster's time */
         Phase shown;
-        bool awaits_up;  /* it was reported down, and not yet up */
-        int slot;        /* of its own notification; -1: none */
-        char *name;      /* in that notification */
-        bool is_in_down; /* ID_DOWN counts it */
+        bool awaits_up; /* it was reported down, and not yet up */
+        int slot;       /* of its own notification; -1: none */
+        char *name;     /* in that notification */
+        char *detail;   /* likewise */
+        usec_t shown_usec;
+        usec_t pause_usec; /* from shown_usec until a new detail is shown; doubled each time */
+        bool is_in_down;   /* ID_DOWN counts it */
 } Entry;
 
 typedef struct TroubleState {
-        usec_t due_usec; /* 0: there is no such trouble */
-        char *shown;     /* the title; NULL: none */
+        usec_t due_usec;      /* 0: there is no such trouble */
+        char *shown;          /* title and text; NULL: none */
+        GHashTable *subjects; /* ID -> usec_t: when it gets a banner; USEC_INFINITY: it has had one */
         bool says_over;
 } TroubleState;
 
@@ -41,12 +46,13 @@ static const struct {
         const char *id;
         usec_t grace;
         Urgency urgency;
-        const char *over; /* the title when it ends; NULL: it is only withdrawn */
+        const char *over;     /* the title when it ends; NULL: it is only withdrawn */
+        usec_t grace_of_more; /* for a subject that is added while the trouble is shown */
 } trouble_rules[_TROUBLE_KIND_MAX] = {
         [TROUBLE_CONNECTION] = { "connection", 10 * USEC_PER_SEC, URGENCY_URGENT,
                         "The connection is restored" },
         [TROUBLE_QUORUM] = { "quorum", 15 * USEC_PER_SEC, URGENCY_URGENT, "The quorum is restored" },
-        [TROUBLE_STALE] = { "stale", 10 * USEC_PER_MINUTE, URGENCY_NORMAL, NULL },
+        [TROUBLE_STALE] = { "stale", 10 * USEC_PER_MINUTE, URGENCY_NORMAL, NULL, 10 * USEC_PER_MINUTE },
         [TROUBLE_ALERTS] = { "alerts", 10 * USEC_PER_MINUTE, URGENCY_NORMAL, NULL },
 };
 
@@ -61,11 +67,13 @@ struct Notifications {
         usec_t window_end_usec;
         unsigned n_in_window;
 
-        char *down_text;        /* count and names in ID_DOWN; NULL: it is not shown */
+        char *down_text;        /* title and names in ID_DOWN; NULL: it is not shown */
         usec_t down_loud_usec;  /* when ID_DOWN may show a banner again */
         usec_t down_quiet_usec; /* when it may be corrected again */
         bool down_has_grown;    /* since its last banner */
-        unsigned n_up;          /* that ID_UP counts */
+        bool shows_up;          /* ID_UP exists */
+        unsigned n_up;          /* that ID_UP counts in this burst */
+        GString *up_names;      /* of the first few of them */
 
         /* of the running update */
         const Board *board;
@@ -101,6 +109,7 @@ static void forget_trouble(Notifications *notifications, TroubleKind kind) {
         if (state->shown || state->says_over)
                 withdraw(notifications, trouble_rules[kind].id);
         g_free(state->shown);
+        g_clear_pointer(&state->subjects, g_hash_table_unref);
         *state = (TroubleState){};
 }
 
@@ -118,28 +127,56 @@ static void end_trouble(Notifications *notifications, TroubleKind kind) {
         } else if (state->shown)
                 withdraw(notifications, trouble_rules[kind].id);
         g_clear_pointer(&state->shown, g_free);
+        g_clear_pointer(&state->subjects, g_hash_table_unref);
         state->due_usec = 0;
+}
+
+/* Returns true if one of them needs a banner now. The first banner covers all that exist then. */
+static bool update_subjects(Notifications *notifications, TroubleKind kind, const Trouble *trouble) {
+        TroubleState *state = &notifications->troubles[kind];
+        g_autoptr(GHashTable) before = state->subjects;
+        const usec_t grace = state->shown ? trouble_rules[kind].grace_of_more : 0;
+        bool has_grown = false;
+
+        state->subjects = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free);
+        FOREACH (const char, id, trouble->subjects) {
+                const usec_t *known = before ? g_hash_table_lookup(before, id) : NULL;
+                usec_t due_usec = known ? *known : notifications->now_usec + grace;
+
+                if (is_due(notifications, due_usec)) {
+                        has_grown = true;
+                        due_usec = USEC_INFINITY;
+                }
+                g_hash_table_insert(state->subjects, g_strdup(id), g_memdup2(&due_usec, sizeof(due_usec)));
+        }
+        return has_grown;
 }
 
 /* trouble->title may be NULL only while the applet connects. */
 static void continue_trouble(Notifications *notifications, TroubleKind kind, const Trouble *trouble) {
         TroubleState *state = &notifications->troubles[kind];
+        g_autofree char *words = NULL;
+        bool is_loud;
 
         if (state->due_usec == 0)
                 state->due_usec = notifications->now_usec + trouble_rules[kind].grace;
         if (state->says_over)
                 withdraw(notifications, trouble_rules[kind].id);
         state->says_over = false;
-        if (!is_due(notifications, state->due_usec) || !trouble->title ||
-                        g_strcmp0(state->shown, trouble->title) == 0)
+        if (!is_due(notifications, state->due_usec) || !trouble->title)
                 return;
-        show(notifications, (Notification){ .id = trouble_rules[kind].id,
-                                            .title = trouble->title,
-                                            .body = trouble->text,
-                                            .urgency = state->shown ? URGENCY_QUIET
-                                                                    : trouble_rules[kind].urgency });
+
+        words = g_strconcat(trouble->title, "\n", trouble->text, NULL);
+        is_loud = update_subjects(notifications, kind, trouble) || !state->shown;
+        if (!is_loud && g_str_equal(state->shown, words))
+                return;
+        show(notifications,
+                        (Notification){ .id = trouble_rules[kind].id,
+                                        .title = trouble->title,
+                                        .body = trouble->text,
+                                        .urgency = is_loud ? trouble_rules[kind].urgency : URGENCY_QUIET });
         g_free(state->shown);
-        state->shown = g_strdup(trouble->title);
+        state->shown = TAKE_PTR(words);
 }
 
 /* Without a connection, nothing is known of the other troubles. A daemon that is back monitors nothing until
@@ -213,24 +250,64 @@ static void show_single(Notifications *notifications, Entry *entry, const Row *r
                                             is_down ? ids : NULL });
         g_free(entry->name);
         entry->name = g_strdup(row->name);
+        g_free(entry->detail);
+        entry->detail = g_strdup(row->detail);
+        entry->shown_usec = notifications->now_usec;
+        entry->pause_usec = urgency == URGENCY_QUIET ? MIN(2 * entry->pause_usec, CORRECTION_MAX_USEC)
+                                                     : NOTIFICATIONS_SETTLE_USEC;
+}
+
+static bool differs_in_words(const char *a, const char *b) {
+        for (;; a++, b++) {
+                a += strspn(a, G_CSET_DIGITS ".");
+                b += strspn(b, G_CSET_DIGITS ".");
+                if (*a != *b || !*a)
+                        return *a != *b;
+        }
+}
+
+/* A correction ends the banner, and returns a dismissed notification to the list. So a detail that keeps
+ * changing, such as a measured time, is corrected rarely. */
+static bool needs_correction(Notifications *notifications, const Entry *entry, const Row *row) {
+        if (!g_str_equal(entry->name, row->name))
+                return true;
+        if (entry->shown != PHASE_DOWN || !*row->detail || g_str_equal(entry->detail, row->detail))
+                return false;
+
+        const usec_t pause = differs_in_words(entry->detail, row->detail) ? entry->pause_usec
+                                                                          : CORRECTION_MAX_USEC;
+
+        return is_due(notifications, entry->shown_usec + pause);
 }
 
 /* ---- the notifications of many checks ---- */
 
+/* n: how many names came before it */
+static void append_name(GString *names, unsigned n, const char *name) {
+        if (n <= NAMES_MAX)
+                g_string_append_printf(names, "%s%s", n > 0 ? ", " : "", n < NAMES_MAX ? name : "…");
+}
+
 static void forget_up(Notifications *notifications) {
-        if (notifications->n_up > 0)
+        if (notifications->shows_up)
                 withdraw(notifications, ID_UP);
+        notifications->shows_up = false;
         notifications->n_up = 0;
 }
 
-static void show_up(Notifications *notifications, unsigned n_more, bool continues) {
-        const bool is_update = continues && notifications->n_up > 0;
+static void show_up(Notifications *notifications, const GPtrArray *rows) {
+        const bool is_update = notifications->n_up > 0;
         g_autofree char *title = NULL;
 
-        notifications->n_up = n_more + (is_update ? notifications->n_up : 0);
+        if (!is_update)
+                g_string_truncate(notifications->up_names, 0);
+        FOREACH (const Row, row, rows)
+                append_name(notifications->up_names, notifications->n_up++, row->name);
+        notifications->shows_up = true;
         title = checks_are(notifications->n_up, "up again");
         show(notifications, (Notification){ .id = ID_UP,
                                             .title = title,
+                                            .body = notifications->up_names->str,
                                             .urgency = is_update ? URGENCY_QUIET : URGENCY_NORMAL });
 }
 
@@ -243,17 +320,14 @@ static GPtrArray *list_down(Notifications *notifications, GString *names) {
 
                 if (!entry || !entry->is_in_down)
                         continue;
-                if (ids->len <= NAMES_MAX)
-                        g_string_append_printf(names, "%s%s", ids->len > 0 ? ", " : "",
-                                        ids->len < NAMES_MAX ? row->name : "…");
+                append_name(names, ids->len, row->name);
                 g_ptr_array_add(ids, row->id);
         }
         return ids;
 }
 
-static void show_down(Notifications *notifications, const GPtrArray *ids, const char *names) {
-        const bool has_all = ids->len == notifications->board->down->len;
-        g_autofree char *title = checks_are(ids->len, has_all ? "down" : "also down");
+static void show_down(
+                Notifications *notifications, const GPtrArray *ids, const char *title, const char *names) {
         Notification notification = { ID_DOWN, title, names, URGENCY_QUIET };
 
         if (ids->len <= CHANGE_AFFECTED_MAX)
@@ -269,14 +343,16 @@ static void show_down(Notifications *notifications, const GPtrArray *ids, const 
 static void update_down(Notifications *notifications) {
         g_autoptr(GString) names = g_string_new(NULL);
         g_autoptr(GPtrArray) ids = list_down(notifications, names);
-        g_autofree char *text = ids->len > 0 ? g_strdup_printf("%u %s", ids->len, names->str) : NULL;
+        const bool has_all = ids->len == notifications->board->down->len;
+        g_autofree char *title = checks_are(ids->len, has_all ? "down" : "also down");
+        g_autofree char *text = ids->len > 0 ? g_strconcat(title, "\n", names->str, NULL) : NULL;
         const bool is_loud = notifications->down_has_grown;
 
         if (text && (is_loud || g_strcmp0(text, notifications->down_text) != 0)) {
                 if (!is_due(notifications, is_loud ? notifications->down_loud_usec
                                                    : notifications->down_quiet_usec))
                         return;
-                show_down(notifications, ids, names->str);
+                show_down(notifications, ids, title, names->str);
         } else if (!text && notifications->down_text)
                 withdraw(notifications, ID_DOWN);
         notifications->down_has_grown = false;
@@ -290,6 +366,7 @@ static void entry_free(void *data) {
         Entry *entry = data;
 
         g_free(entry->name);
+        g_free(entry->detail);
         g_free(entry);
 }
 
@@ -339,7 +416,7 @@ static bool settle(Notifications *notifications, Entry *entry, const Row *row) {
 
         if (entry->wanted == entry->shown) {
                 entry->is_in_down = entry->shown == PHASE_DOWN && entry->slot < 0;
-                if (entry->slot >= 0 && strcmp(entry->name, row->name) != 0)
+                if (entry->slot >= 0 && needs_correction(notifications, entry, row))
                         show_single(notifications, entry, row, URGENCY_QUIET);
                 return false;
         }
@@ -356,7 +433,7 @@ static bool settle(Notifications *notifications, Entry *entry, const Row *row) {
         return false;
 }
 
-/* Returns the rows that need a banner. */
+/* Returns the rows that need a banner, in order. */
 static GPtrArray *find_due(Notifications *notifications) {
         GPtrArray *due = g_ptr_array_new();
         GHashTableIter iter;
@@ -377,24 +454,26 @@ static GPtrArray *find_due(Notifications *notifications) {
                 else if (row && settle(notifications, entry, row))
                         g_ptr_array_add(due, row);
         }
+        g_ptr_array_sort(due, row_compare_items);
         return due;
 }
 
 static void announce(Notifications *notifications, const GPtrArray *due) {
         const bool continues = notifications->now_usec < notifications->window_end_usec;
-        unsigned n_up = 0;
+        g_autoptr(GPtrArray) up = g_ptr_array_new();
         bool are_few;
 
         if (!continues) {
                 notifications->window_end_usec = notifications->now_usec + NOTIFICATIONS_WINDOW_USEC;
                 notifications->n_in_window = 0;
+                notifications->n_up = 0;
         }
         notifications->n_in_window += due->len;
         are_few = notifications->n_in_window <= (notifications->has_started ? NOTIFICATIONS_AT_ONCE : 1);
         if (!are_few) /* a burst lasts until there is a pause */
                 notifications->window_end_usec = notifications->now_usec + NOTIFICATIONS_WINDOW_USEC;
 
-        FOREACH (const Row, row, due) {
+        FOREACH (Row, row, due) {
                 Entry *entry = g_hash_table_lookup(notifications->entries, row->id);
                 const bool is_down = entry->wanted == PHASE_DOWN;
 
@@ -409,10 +488,11 @@ static void announce(Notifications *notifications, const GPtrArray *due) {
                 retract(notifications, entry);
                 entry->is_in_down = is_down;
                 notifications->down_has_grown |= is_down;
-                n_up += !is_down;
+                if (!is_down)
+                        g_ptr_array_add(up, row);
         }
-        if (n_up > 0)
-                show_up(notifications, n_up, continues);
+        if (up->len > 0)
+                show_up(notifications, up);
 }
 
 usec_t notifications_update(Notifications *notifications, const Board *board, usec_t now_usec) {
@@ -455,6 +535,7 @@ Notifications *notifications_new(const NotificationSink *sink, void *userdata) {
         notifications->sink = sink;
         notifications->userdata = userdata;
         notifications->entries = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, entry_free);
+        notifications->up_names = g_string_new(NULL);
         withdraw_all(notifications);
         return notifications;
 }
@@ -465,8 +546,11 @@ Notifications *notifications_free(Notifications *notifications) {
 
         withdraw_all(notifications);
         g_hash_table_unref(notifications->entries);
-        for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++)
+        for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++) {
                 g_free(notifications->troubles[kind].shown);
+                g_clear_pointer(&notifications->troubles[kind].subjects, g_hash_table_unref);
+        }
+        g_string_free(notifications->up_names, /* free_segment= */ TRUE);
         g_free(notifications->down_text);
         g_free(notifications);
         return NULL;

@@ -156,6 +156,10 @@ int row_compare(const Row *a, const Row *b) {
         return strcmp(a->sort_key, b->sort_key) ?: strcmp(a->id, b->id);
 }
 
+int row_compare_items(const void *a, const void *b) {
+        return row_compare(*(Row *const *) a, *(Row *const *) b);
+}
+
 /* ---- lifecycle ---- */
 
 static void row_finalize(GObject *object) {

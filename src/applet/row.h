@@ -57,7 +57,8 @@ bool row_can_acknowledge(const Row *row);
 bool row_matches(const Row *row, char *const *words);
 char **row_fold(const char *search); /* caller frees with g_strfreev() */
 
-int row_compare(const Row *a, const Row *b); /* by state, then by name */
+int row_compare(const Row *a, const Row *b);         /* by state, then by name */
+int row_compare_items(const void *a, const void *b); /* for g_ptr_array_sort() */
 
 char *row_menu_text(const Row *row); /* "web (stale): refused"; caller frees */
 /* "Down for 4m", "Was up, stale for 2m: no master"; caller frees. is_current: the daemon is reachable. */

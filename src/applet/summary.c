@@ -27,17 +27,33 @@ static Trouble quorum_trouble(const char *hint) {
         return (Trouble){ g_strdup("No quorum on this node"), shown_text(text) };
 }
 
+static Trouble stale_trouble(const GPtrArray *stale) {
+        GPtrArray *ids = g_ptr_array_new_with_free_func(g_free);
+
+        FOREACH (const char, id, stale)
+                g_ptr_array_add(ids, g_strdup(id));
+        return (Trouble){ checks_are(ids->len, "stale"),
+                g_strdup("The nodes cannot confirm the current state."), ids };
+}
+
+static Trouble alerts_trouble(const DaemonView *view, const char *text) {
+        GPtrArray *ids = g_ptr_array_new_with_free_func(g_free);
+
+        FOREACH (const AlertInfo, alert, view->alerts)
+                if (alert_is_failing(alert, view->peers))
+                        g_ptr_array_add(ids, g_strdup(alert->alert.id ?: ""));
+        return (Trouble){ g_strdup("Alerts cannot be sent"), shown_text(text), ids };
+}
+
 static void find_cluster_troubles(Summary *summary, const DaemonView *view, const Counts *counts) {
         g_autofree char *failing = failing_alerts_text(view->alerts, view->peers);
 
         if (!view->node->quorum)
                 summary->troubles[TROUBLE_QUORUM] = quorum_trouble(view->node->hint);
-        else if (counts->stale > 0)
-                summary->troubles[TROUBLE_STALE] = (Trouble){ checks_are(counts->stale, "stale"),
-                        g_strdup("The nodes cannot confirm the current state.") };
+        else if (counts->stale->len > 0)
+                summary->troubles[TROUBLE_STALE] = stale_trouble(counts->stale);
         if (failing)
-                summary->troubles[TROUBLE_ALERTS] =
-                                (Trouble){ g_strdup("Alerts cannot be sent"), shown_text(failing) };
+                summary->troubles[TROUBLE_ALERTS] = alerts_trouble(view, failing);
 }
 
 static char *headline_of(const Summary *summary, const DaemonView *view, const Counts *counts) {
@@ -107,6 +123,7 @@ void summary_done(Summary *summary) {
         for (TroubleKind kind = 0; kind < _TROUBLE_KIND_MAX; kind++) {
                 g_free(summary->troubles[kind].title);
                 g_free(summary->troubles[kind].text);
+                g_clear_pointer(&summary->troubles[kind].subjects, g_ptr_array_unref);
         }
         *summary = (Summary){};
 }

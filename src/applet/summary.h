@@ -19,7 +19,7 @@ typedef struct DaemonView {
 
 typedef struct Counts {
         unsigned in[_ROW_STATE_MAX];
-        unsigned stale; /* and not held */
+        GPtrArray *stale; /* the IDs of those that are also not held, borrowed */
 } Counts;
 
 /* Why outages may remain unreported. The worst is first. */
@@ -34,6 +34,7 @@ typedef enum TroubleKind {
 typedef struct Trouble {
         char *title; /* NULL: there is no such trouble */
         char *text;
+        GPtrArray *subjects; /* the IDs of its checks or alerts; may be NULL */
 } Trouble;
 
 /* Each text is one line and safe to display. */

@@ -298,6 +298,7 @@ static void test_many(void) {
         for (unsigned i = 0; i < N_CHECKS; i++)
                 check(&w, i)->state = CHECK_UP;
         AFTER(&w, USEC_PER_MINUTE, "40 checks are up again");
+        g_assert_cmpstr(w.body, ==, "c0, c1, c2, c3, c4, c5, c6, c7, c8, c9, …");
         check(&w, 7)->state = CHECK_DOWN;
         AFTER(&w, SETTLE, "c7 is down");
 }
@@ -365,6 +366,108 @@ static void test_quorum_and_stale_checks(void) {
         AFTER(&w, USEC_PER_HOUR, "1 check is stale; The quorum is restored");
         check(&w, 0)->stale_since = 0;
         AFTER(&w, 0, "The quorum is restored");
+}
+
+static void test_failing_alerts(void) {
+        _world_ w;
+        AlertInfo *pager;
+
+        world_up(&w);
+        add_alert(&w, "mail")->failing_since = 1;
+        pager = add_alert(&w, "pager");
+        AFTER(&w, USEC_PER_HOUR, "Alerts cannot be sent");
+        g_assert_cmpstr(w.body, ==, "Alert mail is failing");
+
+        g_hash_table_remove_all(w.shown); /* the user dismisses it */
+        AFTER(&w, USEC_PER_HOUR, "");
+        pager->failing_since = 1;
+        AFTER(&w, 0, "Alerts cannot be sent");
+        g_assert_cmpstr(w.body, ==, "2 alerts are failing: mail, pager");
+        g_assert_cmpuint(w.n_banners, ==, 2);
+
+        g_ptr_array_remove_index(w.alerts, 0);
+        pager->alert.name[0] = 'P';
+        pager->answer = g_strdup("status 500");
+        AFTER(&w, 0, "Alerts cannot be sent");
+        g_assert_cmpstr(w.body, ==, "Alert Pager is failing: status 500");
+        g_assert_cmpuint(w.n_banners, ==, 2);
+        pager->failing_since = 0;
+        AFTER(&w, 0, "");
+}
+
+static void test_another_stale_check(void) {
+        _world_ w;
+
+        world_up(&w);
+        check(&w, 0)->stale_since = 1;
+        AFTER(&w, USEC_PER_HOUR, "1 check is stale");
+        check(&w, 0)->stale_since = 0;
+        check(&w, 1)->stale_since = 1;
+        run(&w, 10 * USEC_PER_MINUTE - 1);
+        g_assert_cmpuint(w.n_banners, ==, 1);
+        AFTER(&w, USEC_PER_HOUR, "1 check is stale");
+        g_assert_cmpuint(w.n_banners, ==, 2);
+}
+
+static void set_detail(World *w, const char *detail) {
+        g_free(check(w, 0)->detail);
+        check(w, 0)->detail = g_strdup(detail);
+}
+
+static void test_reasons_are_corrected(void) {
+        _world_ w;
+
+        world_up(&w);
+        check(&w, 0)->state = CHECK_DOWN;
+        set_detail(&w, "took 1.5 s");
+        AFTER(&w, 0, "c0 is down");
+        set_detail(&w, "took 12 s");
+        run(&w, USEC_PER_MINUTE);
+        g_assert_cmpstr(w.body, ==, "took 1.5 s");
+        set_detail(&w, "status 500");
+        run(&w, 0);
+        g_assert_cmpstr(w.body, ==, "status 500");
+        set_detail(&w, "status 503");
+        run(&w, 10 * USEC_PER_MINUTE);
+        g_assert_cmpstr(w.body, ==, "status 503");
+        set_detail(&w, "refused");
+        run(&w, SETTLE); /* the pause has grown */
+        g_assert_cmpstr(w.body, ==, "status 503");
+        run(&w, USEC_PER_MINUTE);
+        g_assert_cmpstr(w.body, ==, "refused");
+        g_assert_cmpuint(w.n_banners, ==, 1);
+
+        w.problem = "Network is unreachable";
+        run(&w, USEC_PER_MINUTE);
+        w.problem = "Permission denied";
+        run(&w, 0);
+        g_assert_cmpstr(w.body, ==, "Permission denied");
+        g_assert_cmpuint(w.n_banners, ==, 2);
+}
+
+static void test_counts_are_current(void) {
+        _world_ w;
+
+        world_up(&w);
+        for (unsigned i = 0; i < 13; i++)
+                check(&w, i)->state = CHECK_DOWN;
+        AFTER(&w, USEC_PER_MINUTE, "13 checks are down");
+        check(&w, 13)->state = CHECK_DOWN;
+        AFTER(&w, USEC_PER_MINUTE, "13 checks are also down; c13 is down");
+        for (unsigned i = 0; i < 7; i++)
+                check(&w, i)->state = CHECK_UP;
+        check(&w, 13)->check.disabled = true;
+        AFTER(&w, USEC_PER_MINUTE, "6 checks are down; 7 checks are up again");
+
+        /* The next burst begins with single notifications. */
+        for (unsigned i = 7; i < 13; i++) {
+                check(&w, i)->state = CHECK_UP;
+                run(&w, USEC_PER_SEC);
+        }
+        AFTER(&w, SETTLE,
+                        "1 check is up again; c10 is up again; c11 is up again; c7 is up again; c8 is up "
+                        "again; c9 is up again");
+        g_assert_cmpstr(w.body, ==, "c12");
 }
 
 static void test_no_return_without_quorum(void) {
@@ -470,6 +573,10 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/connection", test_connection);
         g_test_add_func("/notifications/one-node-of-several", test_one_node_of_several);
         g_test_add_func("/notifications/quorum-and-stale-checks", test_quorum_and_stale_checks);
+        g_test_add_func("/notifications/failing-alerts", test_failing_alerts);
+        g_test_add_func("/notifications/another-stale-check", test_another_stale_check);
+        g_test_add_func("/notifications/reasons-are-corrected", test_reasons_are_corrected);
+        g_test_add_func("/notifications/counts-are-current", test_counts_are_current);
         g_test_add_func("/notifications/no-return-without-quorum", test_no_return_without_quorum);
         g_test_add_func("/notifications/daemon-that-keeps-restarting", test_daemon_that_keeps_restarting);
         g_test_add_func("/notifications/new-outage-after-sleep", test_new_outage_after_sleep);
