@@ -59,9 +59,10 @@ static const char *server_of(const Http *http) {
                                : http->url->host;
 }
 
-/* A proxy would send the request to the host in its URL. */
+/* A proxy would send the request to the host in its URL, and would change some headers. */
 static bool is_forwarded(const Http *http) {
-        return proxy_forwards(http->proxy, http->url) && server_of(http) == http->url->host;
+        return proxy_forwards(http->proxy, http->url) && server_of(http) == http->url->host &&
+               !probe_request_needs_tunnel(http->request, http->url);
 }
 
 /* ---- the verdict ---- */
@@ -201,7 +202,10 @@ static void fail_transfer(Http *http, const Transfer *transfer, CURLcode code) {
         g_autofree char *text = transfer_error_text(transfer, code), *detail = NULL;
 
         if (is_forwarded(http) && !http->head_seen)
-                return blame_proxy(http, text);
+                return blame_proxy(http,
+                                code == CURLE_GOT_NOTHING
+                                                ? "the proxy or the target closed the connection without a response"
+                                                : text);
         if (tls_fault_is_own_limit(fault))
                 return http_finish(http, OBSERVATION_ABSTAINED, text);
 

@@ -127,6 +127,34 @@ static gboolean has_name(const void *line, const void *name) {
         return g_ascii_strncasecmp(line, name, strlen(name)) == 0;
 }
 
+/* RFC 9112 section 3.2.2, RFC 9110 section 7.6.1 */
+static bool is_changed_by_proxy(const char *line, const HttpUrl *url) {
+        g_autofree char *origin = NULL, *host = NULL;
+
+        if (!has_name(line, "Host:"))
+                return has_name(line, "Upgrade:");
+        origin = http_url_origin(url);
+        host = g_strstrip(g_strdup(line + strlen("Host:")));
+        return g_ascii_strcasecmp(host, strrchr(origin, '/') + 1) != 0;
+}
+
+static bool sends_header(const ProbeRequest *request, const char *line) {
+        return !(request->left_origin && has_name(line, "Host:")) &&
+               !(!request->data && check_data(request->check) && has_name(line, "Content-"));
+}
+
+bool probe_request_needs_tunnel(const ProbeRequest *request, const HttpUrl *url) {
+        const char *secrets = request->left_origin ? NULL : request->check->secret_headers;
+
+        for (char **p = request->check->headers; p && *p; p++)
+                if (sends_header(request, *p) && is_changed_by_proxy(*p, url))
+                        return true;
+        for (const char *p = secrets ?: ""; *(p += strspn(p, "\n")); p += strcspn(p, "\n"))
+                if (has_name(p, "Upgrade:")) /* Host cannot be secret */
+                        return true;
+        return false;
+}
+
 static void add_default(ProbeRequest *request, const char *name, const char *prefix, const char *value) {
         if (!g_ptr_array_find_with_equal_func(request->lines, name, has_name, NULL))
                 g_ptr_array_add(request->lines, g_strconcat(name, prefix, value, NULL));
@@ -164,13 +192,11 @@ static void announce_headers(ProbeRequest *request, CURL *easy) {
 }
 
 static void set_headers(ProbeRequest *request, const HttpUrl *url, bool is_forwarded, CURL *easy) {
-        const bool lost_data = !request->data && check_data(request->check);
         GPtrArray *lines = request->lines;
 
         g_ptr_array_set_size(lines, 0);
         for (char **p = request->check->headers; p && *p; p++)
-                if (!(request->left_origin && has_name(*p, "Host:")) &&
-                                !(lost_data && has_name(*p, "Content-")))
+                if (sends_header(request, *p))
                         g_ptr_array_add(lines, g_strdup(*p));
         if (request->digest) {
                 _cleanup_(secret_freep) char *answer = digest_answer(request, url);

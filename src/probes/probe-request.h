@@ -15,6 +15,8 @@ typedef struct ProbeRequest ProbeRequest;
 ProbeRequest *probe_request_new(const Check *check);     /* borrowed; its credentials are read already */
 ProbeRequest *probe_request_free(ProbeRequest *request); /* after its transfer */
 
+/* Whether it has a header that a forwarding proxy would replace or drop. */
+bool probe_request_needs_tunnel(const ProbeRequest *request, const HttpUrl *url);
 /* Sets the options of a transfer. The previous transfer must be gone. Errors are local problems.
  * is_forwarded: a proxy reads the request. */
 int probe_request_apply(ProbeRequest *request, const HttpUrl *url, bool is_forwarded, CURL *easy);

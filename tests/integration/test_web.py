@@ -122,6 +122,7 @@ def test_proxy_of_checks():
             "http://{web}/host --body-match '<127.0.0.1||>'": UP,
             secure + " --body-match '<localhost||>'": UP,
             "http://{web}/host --server-name site.test --body-match '<site.test|'": UP,
+            "http://{web}/host --header Host:site.test --body-match '<site.test|'": UP,
             "http://{dead}/": "failed: proxy 127.0.0.1:*: status 50? *",
             "https://{dead}/": "failed: proxy 127.0.0.1:*: status 50? *",
             "http://{silent}/": "failed: timeout after 2s",

@@ -115,6 +115,8 @@ async def answer(path, fields, writer):
         writer.write(urllib.parse.unquote_to_bytes(path.partition("/raw/")[2]))
     elif path.endswith("/cache"):  # also as a proxy
         writer.write(full(f"<{fields.get('cache-control', '')}>".encode()))
+    elif path.endswith(":1"):  # as a proxy, for CONNECT
+        writer.write(full(b"", 403, "No Tunnel"))
     elif verb == "cookies":
         writer.write(full(f"<{fields.get('cookie', '')}>".encode()))
     elif verb == "auth":

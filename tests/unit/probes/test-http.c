@@ -449,6 +449,27 @@ static void test_cache_of_proxy(void) {
         fixture_close(&f);
 }
 
+/* The proxy forwards requests, and refuses tunnels. */
+static void test_headers_and_proxy(void) {
+        g_autofree char *proxy = g_strdup_printf("127.0.0.1:%u", helper_port(&server, "http"));
+        g_autofree char *refusal = g_strdup_printf("proxy %s: status 403 No Tunnel", proxy);
+        Check check = make_check(CHECK_HTTP, "http://four.test:1/cache");
+        Fixture f;
+
+        fixture_open(&f, &options);
+        check.proxy = proxy;
+        check.headers = (char *[]){ (char *) "Host: Four.test:1", NULL };
+        expect(&f, &check, OBSERVATION_OK, "");
+        check.headers = (char *[]){ (char *) "host: shop.test", NULL };
+        expect(&f, &check, OBSERVATION_ABSTAINED, refusal);
+        check.headers = (char *[]){ (char *) "Upgrade: websocket", NULL };
+        expect(&f, &check, OBSERVATION_ABSTAINED, refusal);
+        check.headers = NULL;
+        check.secret_headers = (char *) "X-Key: 1\nUpgrade: websocket";
+        expect(&f, &check, OBSERVATION_ABSTAINED, refusal);
+        fixture_close(&f);
+}
+
 /* The check accepts every status of the target. */
 static void test_pages_of_proxy(void) {
         g_autofree char *proxy = g_strdup_printf("127.0.0.1:%u", helper_port(&server, "http"));
@@ -463,6 +484,7 @@ static void test_pages_of_proxy(void) {
                         OBSERVATION_FAILED, "proxy *: status 502 *");
         expect_bytes(&f, &check, "raw", "HTTP/1.1 302\r\nX-Squid-Error: 403\r\nLocation: /ok\r\n\r\n",
                         OBSERVATION_ABSTAINED, "proxy *: status 302 *");
+        expect_bytes(&f, &check, "raw", "", OBSERVATION_ABSTAINED, "proxy *: the proxy or the target closed *");
         fixture_close(&f);
 }
 
@@ -927,6 +949,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/socks", test_socks);
         g_test_add_func("/probes/http/earliest-certificate", test_earliest_certificate);
         g_test_add_func("/probes/http/cache-of-proxy", test_cache_of_proxy);
+        g_test_add_func("/probes/http/headers-and-proxy", test_headers_and_proxy);
         g_test_add_func("/probes/http/pages-of-proxy", test_pages_of_proxy);
         g_test_add_func("/probes/http/own-name-and-proxy", test_own_name_and_proxy);
         g_test_add_func("/probes/http/last-response", test_last_response);
