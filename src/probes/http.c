@@ -21,6 +21,11 @@
 #define CAUSE_MAX_BYTES 380      /* so that a detail has room for the origin */
 #define STREAM_USEC USEC_PER_SEC /* a body without a length that lasts longer counts as a stream */
 
+/* What a probe has measured up to a moment. */
+typedef struct Times {
+        usec_t now, resolve, connect, tls, first_byte, own_delay;
+} Times;
+
 typedef struct Http {
         Probe *probe;
         HttpUrl *url;
@@ -33,6 +38,8 @@ typedef struct Http {
         GPtrArray *visited;      /* the URLs that redirected, without their queries */
         bool avoids_http2;       /* a server has refused a request over it */
         bool avoids_decoding;    /* libcurl has refused a Content-Encoding that browsers ignore */
+        usec_t discarded;        /* the time of that request */
+        Times before;            /* when the present request began */
         AddressScope scope;      /* of the address that answered last */
         AddressScope redirected; /* of the present request: see DialOptions */
 
@@ -234,6 +241,21 @@ static char *key_problem(const Http *http, CURLcode code, const char *error) {
         return problem;
 }
 
+/* A browser needs only one request, so the time of the first is not the target's. */
+static void repeat_without_decoding(Http *http) {
+        Probe *probe = http->probe;
+
+        http->avoids_decoding = true;
+        http->discarded = now_boottime() - http->before.now;
+        probe->began_usec += http->discarded;
+        probe->own_delay = http->before.own_delay;
+        probe->observation->resolve = http->before.resolve;
+        probe->observation->connect = http->before.connect;
+        probe->observation->tls = http->before.tls;
+        probe->observation->first_byte = http->before.first_byte;
+        http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
+}
+
 static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
         Http *http = userdata;
         const Transfer *transfer = TAKE_PTR(http->transfer);
@@ -278,10 +300,8 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 break;
         }
         if (code == CURLE_BAD_CONTENT_ENCODING && head->is_complete && !http->avoids_decoding &&
-                        !http_response_is_compressed(http->response)) {
-                http->avoids_decoding = true;
-                return http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
-        }
+                        !http_response_is_compressed(http->response))
+                return repeat_without_decoding(http);
         fail_transfer(http, transfer, code);
 }
 
@@ -466,6 +486,14 @@ static void http_ask(Http *http, AddressScope redirected) {
                 .patience_usec = probe->patience,
         };
 
+        http->before = (Times){
+                .now = now_boottime(),
+                .resolve = probe->observation->resolve,
+                .connect = probe->observation->connect,
+                .tls = probe->observation->tls,
+                .first_byte = probe->observation->first_byte,
+                .own_delay = probe->own_delay,
+        };
         http->excerpt = http_excerpt_free(http->excerpt);
         options.dial.redirected = http->redirected = redirected;
         http->route = route_start(&options, server_of(http), http->url->port, on_dialled, http);
@@ -477,6 +505,10 @@ static void time_out(Http *http, const char *phase) {
         g_autofree char *limit = usec_to_duration(http->probe->timeout);
         g_autofree char *detail = g_strdup_printf("timeout after %s%s", limit, phase);
 
+        if (http->discarded > http->probe->timeout / 10)
+                return http_finish(http, OBSERVATION_ABSTAINED,
+                                "an unknown Content-Encoding needs a second request, for which the timeout "
+                                "is too short");
         http_finish(http, OBSERVATION_FAILED, detail);
 }
 

@@ -18,6 +18,8 @@ import urllib.parse
 import warnings
 import zlib
 
+ASKED = set()
+
 
 def head(status, reason, *fields):
     return "\r\n".join([f"HTTP/1.1 {status} {reason}", *fields, "", ""]).encode("latin-1")
@@ -89,6 +91,13 @@ async def answer(path, fields, writer):
         for coding in rest.split(","):
             body = {"gzip": gzip.compress, "deflate": zlib.compress}.get(coding, bytes)(body)
         writer.write(full(body, 200, "OK", f"Content-Encoding: {rest}"))
+    elif verb == "odd":  # the first request takes 0.4 s; the second is answered "at-once" or "never"
+        if rest not in ASKED:
+            ASKED.add(rest)
+            await asyncio.sleep(0.4)
+        elif rest == "never":
+            await asyncio.sleep(3600)
+        writer.write(full(b"hello", 200, "OK", "Content-Encoding: UTF-8"))
     elif verb == "members":
         writer.write(full(gzip.compress(b"hel") + gzip.compress(b"lo"), 200, "OK", "Content-Encoding: gzip"))
     elif verb == "error":  # a 503 with a body of this kind

@@ -321,6 +321,29 @@ static void test_compression(void) {
         fixture_close(&f);
 }
 
+static void test_time_of_repeat(void) {
+        g_autofree char *at_once = url("http", "127.0.0.1", "http", "odd/at-once");
+        g_autofree char *never = url("http", "127.0.0.1", "http", "odd/never");
+        _cleanup_(observation_freep) Observation *o = NULL;
+        Check check = make_check(CHECK_HTTP, at_once);
+        usec_t began;
+        Fixture f;
+
+        fixture_open(&f, &options);
+        check.body_match = (char *) "hello";
+        began = now_boottime();
+        o = observe(&f, &check);
+        g_assert_cmpint(o->result, ==, OBSERVATION_OK);
+        g_assert_cmpuint(o->total + 300 * USEC_PER_MSEC, <, now_boottime() - began);
+        g_assert_cmpuint(o->total, >=, o->resolve + o->connect + o->first_byte);
+
+        check.target = never;
+        check.timeout = 3 * USEC_PER_SEC;
+        expect(&f, &check, OBSERVATION_ABSTAINED,
+                        "an unknown Content-Encoding needs a second request, for which the timeout is too short");
+        fixture_close(&f);
+}
+
 static void expect_cookies(Fixture *f, const char *path, const char *secret_headers, const char *cookies) {
         g_autofree char *target = url("http", "127.0.0.1", "http", path);
         Check check = make_check(CHECK_HTTP, target);
@@ -945,6 +968,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/slow-short-body", test_slow_short_body);
         g_test_add_func("/probes/http/streams", test_streams);
         g_test_add_func("/probes/http/compression", test_compression);
+        g_test_add_func("/probes/http/time-of-repeat", test_time_of_repeat);
         g_test_add_func("/probes/http/cookies", test_cookies);
         g_test_add_func("/probes/http/socks", test_socks);
         g_test_add_func("/probes/http/earliest-certificate", test_earliest_certificate);
