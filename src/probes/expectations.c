@@ -17,8 +17,7 @@ static ObservationResult search_is_too_costly(char **ret_detail) {
                         ret_detail);
 }
 
-/* Every local user reads details, but not every one may read what is behind a login. */
-static bool may_quote(const Check *check) {
+bool expectations_may_quote(const Check *check) {
         return !check_has_secret(check, /* or_credential= */ true);
 }
 
@@ -46,7 +45,7 @@ ObservationResult expectations_judge_headers(
                 const Condition *condition = &g_array_index(conditions, Condition, i);
                 g_autofree char *value = http_head_values(head, condition->header);
                 const bool is_quotable =
-                                may_quote(check) && g_ascii_strcasecmp(condition->header, "Set-Cookie") != 0;
+                                expectations_may_quote(check) && g_ascii_strcasecmp(condition->header, "Set-Cookie") != 0;
 
                 if (value)
                         result = judge_text(&condition->comparison, value, strlen(value), is_quotable, limit,
@@ -96,7 +95,7 @@ static ObservationResult judge_body(const Check *check, const Comparison *compar
                 return judge_text(comparison, body->str, body->len, /* is_quotable= */ false, limit,
                                 ret_detail);
         trimmed = g_strstrip(g_strdup(body->str)); /* "OK" usually comes with a line break */
-        return judge_text(comparison, trimmed, strlen(trimmed), may_quote(check), limit, ret_detail);
+        return judge_text(comparison, trimmed, strlen(trimmed), expectations_may_quote(check), limit, ret_detail);
 }
 
 ObservationResult expectations_judge_body(const Check *check, const GString *body, bool is_cut,
@@ -120,7 +119,7 @@ ObservationResult expectations_judge_body(const Check *check, const GString *bod
         }
         r = is_cut || !has_comparisons(check) ? 1
                                               : json_compare(check->json_comparisons, body->str, body->len,
-                                                                may_quote(check), limit, ret_detail);
+                                                                expectations_may_quote(check), limit, ret_detail);
         if (r == 0)
                 return json_is_too_deep(body->str, body->len) ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED;
         if (r < 0 || is_costly)

@@ -18,3 +18,7 @@ ObservationResult expectations_judge_headers(
  * it depends on the unread part. */
 ObservationResult expectations_judge_body(const Check *check, const GString *body, bool is_cut,
                 const SearchLimit *limit, char **ret_detail);
+
+/* Whether a detail may quote the response. Every local user reads details, but not every one may read a
+ * secret, or what is behind a login. */
+bool expectations_may_quote(const Check *check);

@@ -163,6 +163,8 @@ bool http_response_is_compressed(const HttpResponse *response) {
 char *http_response_coding_problem(const HttpResponse *response) {
         g_autofree char *coding = http_head_values(&response->head, "content-encoding");
 
+        if (coding && !expectations_may_quote(response->check))
+                return g_strdup("cannot decompress the body");
         return coding ? g_strdup_printf("cannot decompress the body, whose Content-Encoding is \"%.*s\"",
                                         QUOTE_MAX_BYTES, coding)
                       : NULL;
@@ -191,6 +193,8 @@ bool http_response_header(HttpResponse *response, const char *line, size_t n) {
                 return false;
         if (!response->head.is_complete)
                 return true;
+        if (!expectations_may_quote(response->check)) /* a server may repeat a secret there */
+                g_clear_pointer(&response->head.reason, g_free);
         prepare_body(response);
         if (response->is_layered)
                 return false;
@@ -352,9 +356,7 @@ static ResponseVerdict judge_body(const HttpResponse *response, char **ret_detai
         if (expects_json(check)) {
                 if (response->is_cut)
                         return because(RESPONSE_UNABLE, "JSON body is larger than " BODY_LIMIT, ret_detail);
-                /* Every local user reads details, but not every one may read what is behind a login. */
-                *ret_detail = json_mismatch(check->json, body->str, body->len,
-                                !check_has_secret(check, /* or_credential= */ true));
+                *ret_detail = json_mismatch(check->json, body->str, body->len, expectations_may_quote(check));
                 if (*ret_detail)
                         return json_is_too_deep(body->str, body->len) ? RESPONSE_UNABLE : RESPONSE_FAILED;
         }

@@ -568,6 +568,22 @@ static void test_user(void) {
         fixture_close(&f);
 }
 
+static void test_repeated_secret(void) {
+        g_autofree char *proxy = g_strdup_printf("127.0.0.1:%u", helper_port(&server, "http"));
+        Check check = make_check(CHECK_HTTP, "");
+        Fixture f;
+
+        fixture_open(&f, &options);
+        check.bearer = (char *) "hush";
+        check.body_match = (char *) "hello";
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 401 hush\r\n\r\n", OBSERVATION_FAILED, "status 401 Unauthorized");
+        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Encoding: gzip\r\n\r\nhello", OBSERVATION_FAILED, "cannot decompress the body");
+        check.proxy = proxy;
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 403 hush\r\nX-Squid-Error: 1\r\n\r\n", OBSERVATION_ABSTAINED, "proxy *: status 403 Forbidden");
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 599 hush\r\nX-Squid-Error: 1\r\n\r\n", OBSERVATION_FAILED, "proxy *: status 599");
+        fixture_close(&f);
+}
+
 static void test_earliest_certificate(void) {
         static const char *const ways[][2] = { { "good", "expired" }, { "expired", "good" } };
         Fixture f;
@@ -979,6 +995,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/last-response", test_last_response);
         g_test_add_func("/probes/http/proxy-of-cluster", test_proxy_of_cluster);
         g_test_add_func("/probes/http/user", test_user);
+        g_test_add_func("/probes/http/repeated-secret", test_repeated_secret);
         g_test_add_func("/probes/http/tls", test_tls);
         g_test_add_func("/probes/http/tls-refused", test_tls_refused);
         g_test_add_func("/probes/http/costly-tls", test_costly_tls);
