@@ -19,6 +19,7 @@
 #include "probes/proxy-control.h"
 
 #define CAUSE_MAX_BYTES 380      /* so that a detail has room for the origin */
+#define WITHHELD "the check's secrets do not follow a redirect to another server"
 #define STREAM_USEC USEC_PER_SEC /* a body without a length that lasts longer counts as a stream */
 
 /* What a probe has measured up to a moment. */
@@ -77,7 +78,7 @@ static bool is_forwarded(const Http *http) {
 /* Frees http. Of a redirect it names only the origin, because the path may contain a secret. */
 static void http_finish(Http *http, ObservationResult result, const char *detail) {
         g_autofree char *origin =
-                        http->origin && result != OBSERVATION_OK ? http_url_origin(http->url) : NULL;
+                        http->origin && *detail ? http_url_origin(http->url) : NULL;
         g_autofree char *located = NULL;
 
         if (http->response && http_response_status(http->response) > 0) {
@@ -124,9 +125,28 @@ static void end_redirects(Http *http, const HttpUrl *next) {
                                 "too many redirects: quptime follows at most " G_STRINGIFY(REDIRECTS_MAX));
 }
 
+/* Removes the query and the last slash. */
+static char *cut_to_path(char *resource) {
+        const size_t n = strcspn(resource, "?");
+
+        resource[n > 0 && resource[n - 1] == '/' ? n - 1 : n] = 0;
+        return resource;
+}
+
+/* The same page at another scheme, host or port needs the same login. A link to a download has another path,
+ * or brings its own login in the query. */
+static bool has_moved(const HttpUrl *from, const HttpUrl *to) {
+        g_autofree char *old = http_url_resource(from), *new = http_url_resource(to);
+
+        if (strchr(new, '?') && g_strcmp0(strchr(new, '?'), strchr(old, '?')) != 0)
+                return false;
+        return g_str_has_suffix(cut_to_path(new), cut_to_path(old));
+}
+
 static void http_redirect(Http *http, const char *location) {
         _cleanup_(http_url_freep) HttpUrl *next = NULL;
-        bool same_host;
+        const bool withheld = probe_request_withholds_secret(http->request);
+        bool same_host, needs_secret;
         const char *phrase;
 
         if (http_url_follow(http->url, location, &next, &phrase) < 0)
@@ -137,13 +157,15 @@ static void http_redirect(Http *http, const char *location) {
         if (http->visited->len > REDIRECTS_MAX)
                 return end_redirects(http, next);
 
-        if (!probe_request_redirect(http->request, http_response_status(http->response),
-                            http_url_same_origin(http->url, next)))
-                return http_finish(http, OBSERVATION_FAILED,
-                                "redirect of secret data to another server refused");
+        needs_secret = !probe_request_redirect(http->request, http_response_status(http->response),
+                            http_url_same_origin(http->url, next));
+        if (!withheld && probe_request_withholds_secret(http->request) && has_moved(http->url, next))
+                needs_secret = true;
         same_host = g_ascii_strcasecmp(http->url->host, next->host) == 0;
         (void) http_url_free(http->url);
         http->url = TAKE_PTR(next);
+        if (needs_secret)
+                return http_finish(http, OBSERVATION_ABSTAINED, WITHHELD "; enter the final URL");
         /* A target must not send this node's requests to services that only this node or its proxy can
          * reach. For the same host, the proxy has already chosen the address. */
         http_ask(http, http->proxy && same_host ? SCOPE_HOST : http->scope);
@@ -172,9 +194,12 @@ static void fail_response(Http *http, const char *detail) {
         g_autofree char *explained = NULL;
 
         if ((status == 401 || status == 403) && probe_request_withholds_secret(http->request))
-                explained = g_strconcat(detail,
-                                "; the check's secrets do not follow a redirect to another server", NULL);
+                explained = g_strconcat(detail, "; " WITHHELD, NULL);
         http_finish(http, OBSERVATION_FAILED, explained ?: detail);
+}
+
+static void pass_response(Http *http) {
+        http_finish(http, OBSERVATION_OK, probe_request_withholds_secret(http->request) ? WITHHELD : "");
 }
 
 /* ---- one transfer ---- */
@@ -289,7 +314,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
         case RESPONSE_OK:
                 if (is_cut_off(code) && http_response_is_short(http->response))
                         break;
-                return http_finish(http, OBSERVATION_OK, "");
+                return pass_response(http);
         case RESPONSE_FAILED:
                 return fail_response(http, detail);
         case RESPONSE_UNABLE:
@@ -540,7 +565,7 @@ static void http_expired(Probe *probe) {
 
         switch (http_response_judge(http->response, /* whole= */ false, &detail)) {
         case RESPONSE_OK:
-                return http_finish(http, OBSERVATION_OK, "");
+                return pass_response(http);
         case RESPONSE_FAILED:
                 return http_finish(http, OBSERVATION_FAILED, detail);
         case RESPONSE_UNABLE:

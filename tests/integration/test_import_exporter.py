@@ -249,7 +249,8 @@ def own_verdicts(node, text):
 
     def states():
         known = {check["name"]: check["state"] for check in node.status()["checks"]
-                 if check["state"] in ("up", "down") and re.fullmatch(r"m\d+", check["name"])}
+                 if (check["state"] in ("up", "down") or "enter the final URL" in (check.get("detail") or ""))
+                 and re.fullmatch(r"m\d+", check["name"])}
         return len(known) == count and known
 
     return wait_for("a verdict of each check", states, 120, every=1)

@@ -39,7 +39,7 @@ def review_check(result: Result, check: Entry) -> None:
     elif check["type"] == "http" and not check.get("follow") and (
             any(field in check for field in SECRETS["checks"]) or re.match("[^/]*//[^/]*@", check["target"])):
         result.note("after a redirect to another scheme, host or port, the check sends no login or uncommon header, "
-                    "and fails rather than send a request body; if the URL redirects, enter the final one")
+                    "and abstains rather than send a request body; if the URL redirects, enter the final one")
 
 
 def review_alert(result: Result, alert: Entry) -> None:

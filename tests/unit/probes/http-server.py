@@ -51,6 +51,10 @@ async def answer(path, fields, writer):
         writer.write(full(b"there") if n == 0 else full(b"", 302, "Found", f"Location: /redirect/{n - 1}"))
     elif verb == "to":
         writer.write(full(b"", 307, "Temporary Redirect", f"location:  {rest}"))
+    elif verb == "moved":  # the path and the query are kept, before the suffix in X-Append
+        location = f"http://four.test:{writer.get_extra_info('sockname')[1]}{path}{fields.get('x-append', '')}"
+        is_there = fields["host"].startswith("four.test")
+        writer.write(full(b"") if is_there else full(b"", 301, "Moved", f"Location: {location}"))
     elif verb == "early":
         writer.write(head(103, "Early Hints", "Link: </x>") + full(b"hello"))
     elif verb == "chunked":

@@ -20,6 +20,7 @@
         "body does not contain the expected text in its first 1 MiB, the most that quptime reads"
 #define CUT_SHORT "incomplete response: the server closed the connection before the end of the body"
 #define NOT_HTTP "the reply is not HTTP; check the port and the scheme of the URL"
+#define WITHHELD "the check's secrets do not follow a redirect to another server"
 #define OK_HEAD "HTTP/1.1 200 OK\r\n"
 
 static Helper server;
@@ -206,6 +207,13 @@ static Observation *observe_bytes(Fixture *f, Check check, const char *verb, con
         return observe(f, &check);
 }
 
+static void expect_like(Fixture *f, const Check *check, ObservationResult result, const char *pattern) {
+        _cleanup_(observation_freep) Observation *o = observe(f, check);
+
+        if (o->result != result || !g_pattern_match_simple(pattern, o->detail))
+                g_error("%s: %s: %s", check->target, observation_result_to_string(o->result), o->detail);
+}
+
 static void expect_bytes(Fixture *f, const Check *check, const char *verb, const char *bytes,
                 ObservationResult result, const char *pattern) {
         _cleanup_(observation_freep) Observation *o = observe_bytes(f, *check, verb, bytes);
@@ -350,7 +358,7 @@ static void expect_cookies(Fixture *f, const char *path, const char *secret_head
 
         check.secret_headers = (char *) secret_headers;
         check.body_match = (char *) cookies;
-        expect(f, &check, OBSERVATION_OK, "");
+        expect_like(f, &check, OBSERVATION_OK, secret_headers && strstr(path, "://") ? WITHHELD "*" : "");
 }
 
 static void test_cookies(void) {
@@ -382,7 +390,7 @@ static void test_cookies(void) {
                 expect_cookies(&f, via, "Cookie: key=x", scopes[i].sent);
                 check.bearer = (char *) "secret"; /* for which the cookie is given */
                 check.body_match = (char *) "<>";
-                expect(&f, &check, OBSERVATION_OK, "");
+                expect_like(&f, &check, OBSERVATION_OK, WITHHELD "*");
         }
         fixture_close(&f);
 }
@@ -563,8 +571,30 @@ static void test_user(void) {
         expect_url(&f, bare, OBSERVATION_OK, "");
         expect_url(&f, wrong, OBSERVATION_FAILED, "status 401 Unauthorized");
         expect_url(&f, moved, OBSERVATION_OK, "");
-        expect_url(&f, leak, OBSERVATION_OK, "");
+        expect_url(&f, leak, OBSERVATION_OK, strchr(withheld, ';') + strlen("; "));
         expect_url(&f, away, OBSERVATION_FAILED, withheld);
+        fixture_close(&f);
+}
+
+/* The new place answers 200 without the login, as a login page does. */
+static void test_moved_with_secret(void) {
+        static const char *const advice = WITHHELD "; enter the final URL (after a redirect to http://four.test:*)";
+        g_autofree char *target = url("http", "127.0.0.1", "http", "moved/health");
+        g_autofree char *with_query = g_strconcat(target, "?full", NULL);
+        Check check = make_check(CHECK_HTTP, target);
+        Fixture f;
+
+        fixture_open(&f, &options);
+        expect(&f, &check, OBSERVATION_OK, "");
+        check.bearer = (char *) "secret";
+        expect_like(&f, &check, OBSERVATION_ABSTAINED, advice);
+        check.headers = (char *[]){ (char *) "X-Append: /", NULL };
+        expect_like(&f, &check, OBSERVATION_ABSTAINED, advice);
+        check.headers = (char *[]){ (char *) "X-Append: ?signature=1", NULL };
+        expect_like(&f, &check, OBSERVATION_OK, WITHHELD " (after a redirect to http://four.test:*)");
+        check.headers = NULL;
+        check.target = with_query;
+        expect_like(&f, &check, OBSERVATION_ABSTAINED, advice);
         fixture_close(&f);
 }
 
@@ -995,6 +1025,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/last-response", test_last_response);
         g_test_add_func("/probes/http/proxy-of-cluster", test_proxy_of_cluster);
         g_test_add_func("/probes/http/user", test_user);
+        g_test_add_func("/probes/http/moved-with-secret", test_moved_with_secret);
         g_test_add_func("/probes/http/repeated-secret", test_repeated_secret);
         g_test_add_func("/probes/http/tls", test_tls);
         g_test_add_func("/probes/http/tls-refused", test_tls_refused);
