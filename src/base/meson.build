@@ -12,5 +12,6 @@ room_sources = files(
         'timestamp.c',
         'usec.c',
         'uuid.c',
+        'western.c',
         'zone.c',
 )

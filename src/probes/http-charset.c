@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/western.h"
 
 #define LABEL_CHARACTERS G_CSET_a_2_z G_CSET_DIGITS "-_."
 #define REPLACEMENT "\xef\xbf\xbd"
@@ -21,6 +22,7 @@ struct HttpCharset {
         char *source; /* the converter's character set; NULL: there is no converter */
         GIConv converter;
         bool may_be_utf8;
+        bool repairs;
 };
 
 /* ---- labels ---- */
@@ -164,6 +166,18 @@ static void pass_utf8(HttpCharset *charset, bool is_last, GString *text) {
         g_string_erase(input, 0, end - input->str);
 }
 
+/* There is no converter. */
+static void pass_on(HttpCharset *charset, bool is_last, GString *text) {
+        GString *input = charset->input;
+        size_t n = input->len;
+
+        if (charset->repairs)
+                n = western_repair(input->str, input->len, is_last, text);
+        else
+                g_string_append_len(text, input->str, (gssize) n);
+        g_string_erase(input, 0, (gssize) n);
+}
+
 static void convert(HttpCharset *charset, bool is_last, GString *text) {
         char *in = charset->input->str, buffer[4096], *out;
         size_t n_in = charset->input->len, n_out;
@@ -193,20 +207,14 @@ static void convert(HttpCharset *charset, bool is_last, GString *text) {
 }
 
 void http_charset_convert(HttpCharset *charset, const char *piece, size_t n, bool is_last, GString *text) {
-        if (charset->is_decided && !charset->source) {
-                g_string_append_len(text, piece, (gssize) n);
-                return;
-        }
         g_string_append_len(charset->input, piece, (gssize) n);
         if (!charset->is_decided && !is_last && !can_decide(charset))
                 return pass_ascii(charset, text);
         if (!charset->is_decided)
                 decide(charset);
 
-        if (!charset->source) {
-                g_string_append_len(text, charset->input->str, (gssize) charset->input->len);
-                return;
-        }
+        if (!charset->source)
+                return pass_on(charset, is_last, text);
         if (charset->may_be_utf8)
                 pass_utf8(charset, is_last, text);
         if (!charset->may_be_utf8)
@@ -229,6 +237,10 @@ HttpCharset *http_charset_new(const char *content_type) {
         charset->is_markup = !*type || strstr(type, "html") || strstr(type, "xml");
         charset->input = g_string_new(NULL);
         return charset;
+}
+
+void http_charset_repair(HttpCharset *charset) {
+        charset->repairs = true;
 }
 
 HttpCharset *http_charset_free(HttpCharset *charset) {

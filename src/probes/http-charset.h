@@ -11,6 +11,8 @@ typedef struct HttpCharset HttpCharset;
 
 HttpCharset *http_charset_new(const char *content_type); /* may be NULL */
 HttpCharset *http_charset_free(HttpCharset *charset);
+/* Before the first piece. Bytes that would stay are repaired as in base/western.h. */
+void http_charset_repair(HttpCharset *charset);
 
 /* Appends to `text` what can be converted so far. is_last: nothing follows the piece, which may be empty. */
 void http_charset_convert(HttpCharset *charset, const char *piece, size_t n, bool is_last, GString *text);

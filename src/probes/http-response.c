@@ -170,6 +170,20 @@ char *http_response_coding_problem(const HttpResponse *response) {
                       : NULL;
 }
 
+/* A quoted value may have escapes. */
+static bool has_wide_text(char *const *entries) {
+        for (char *const *p = entries; p && *p; p++)
+                if (!g_str_is_ascii(*p) || strstr(*p, "\\u"))
+                        return true;
+        return false;
+}
+
+/* For other checks the body may be binary, and keeps its bytes and its length. */
+static bool expects_wide_text(const Check *check) {
+        return !g_str_is_ascii(check->body_match ?: "") || has_wide_text(check->conditions) ||
+               has_wide_text(check->json) || has_wide_text(check->json_comparisons);
+}
+
 static void prepare_body(HttpResponse *response) {
         const HttpHead *head = &response->head;
 
@@ -182,6 +196,8 @@ static void prepare_body(HttpResponse *response) {
                         1;
         if (response->match || response->body)
                 response->charset = http_charset_new(http_head_value(head, "content-type"));
+        if (response->charset && expects_wide_text(response->check))
+                http_charset_repair(response->charset);
 }
 
 bool http_response_header(HttpResponse *response, const char *line, size_t n) {
@@ -238,7 +254,7 @@ static int search_whole(const HttpResponse *response) {
         const int r = search(response, response->body->str, response->body->len, /* may_continue= */ false);
         size_t size;
         g_autofree char *bytes =
-                        r == 0 ? http_charset_restore(response->charset, response->body, &size) : NULL;
+                        r == 0 && pattern_names_bytes(response->check->body_regex) ? http_charset_restore(response->charset, response->body, &size) : NULL;
 
         return bytes ? search(response, bytes, size, /* may_continue= */ false) : r;
 }

@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Translates the regular expressions of Go.
 
-Go matches characters, its anchors mean the whole text, and only LF ends a line. quptime matches bytes, its anchors
-mean each line, and CR also ends one.
+Go matches characters, its anchors mean the whole text, and only LF ends a line. In quptime, the anchors mean each
+line, and CR also ends one. The translation also works on bytes, which older nodes match. Others do so only if the
+expression names a byte outside ASCII.
 """
 
 import re
@@ -68,7 +69,7 @@ def from_go(notices: Notices, regex: str) -> str:
                    regex, flags=re.S)
     tokens = TOKEN.findall(regex)
     groups: list[set[str]] = [set()]  # the flags of each open group
-    text, sees_lines = "", False
+    text, sees_lines, has_wide_class = "", False, False
     for token, following in zip(tokens, [*tokens[1:], ""]):
         if switches := re.fullmatch(r"\((?:\?(\w*)-?(\w*)([:)]))?", token):
             flags = (groups[-1] | set(switches[1] or "")) - set(switches[2] or "")
@@ -76,9 +77,10 @@ def from_go(notices: Notices, regex: str) -> str:
         elif token == ")" and groups[1:]:
             groups.pop()
         part = translate(token, following, groups[-1])
-        if part is None:
-            notices.note("a class of a regular expression now matches single bytes, and so only ASCII characters")
+        has_wide_class |= part is None
         text += part or token
         sees_lines |= token == "." or (token in "^$" and "m" in groups[-1])
+    if has_wide_class and any(not decoded(escape).isascii() for escape in re.findall(rf"{CODE}|\\.", text)):
+        notices.note("a class of a regular expression now matches single bytes, and so only ASCII characters")
     text = re.sub(r"\\?([\0-\x1f\x7f])|\\.", lambda found: f"\\x{ord(found[1]):02x}" if found[1] else found[0], text)
     return "(*LF)" + text if sees_lines else text or r"\A"

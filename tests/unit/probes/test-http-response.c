@@ -155,6 +155,64 @@ static void test_regex_of_bytes(void) {
                         RESPONSE_OK);
 }
 
+static void test_regex_of_characters(void) {
+        static const struct {
+                const char *regex, *body;
+                ResponseVerdict verdict;
+        } cases[] = {
+                { "St[öo]rung", "Störung", RESPONSE_OK },
+                { "St.rung", "Störung", RESPONSE_OK },
+                { "Stä?ör", "Störung", RESPONSE_OK },
+                { "(?i)ошибка", "ОШИБКА", RESPONSE_OK },
+                { "^\\pL+$", "ОШИБКА", RESPONSE_OK },
+                { "[äü]", "Störung", RESPONSE_FAILED },
+                { "St[^ö]rung", "<meta charset=latin1>St\xf6rung", RESPONSE_FAILED },
+                { "(?i)^a.*STÖRUNG", "a\xff St\xf6rung", RESPONSE_OK },
+                { "\\\\x80|\\x0ab|St.rung", "Störung", RESPONSE_OK },
+                /* as the importer writes them */
+                { "(?i)(?:о|О)(?:ш|Ш)", "ОШИБКА", RESPONSE_OK },
+                { "^.[\\x80-\\xbf]*+»$", "ö»", RESPONSE_OK },
+                { "ö\\w", "öö", RESPONSE_FAILED },
+                /* on bytes */
+                { "^\\xc3.$", "ö", RESPONSE_OK },
+                { "^\\x{c3}.$", "ö", RESPONSE_OK },
+                { "^\\303.$", "ö", RESPONSE_OK },
+                { "^\\C\\C$", "ö", RESPONSE_OK },
+                { "^\\x89PNG", "\x89PNG", RESPONSE_OK },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_test_message("%s", cases[i].regex);
+                assert_regex(cases[i].regex, cases[i].body, cases[i].verdict);
+        }
+}
+
+static void assert_condition(const char *condition, const char *body, ResponseVerdict verdict) {
+        assert_body(&(Check){ .type = CHECK_HTTP, .conditions = (char *[]){ (char *) condition, NULL } }, body, verdict, "*");
+}
+
+static void test_undeclared_charset(void) {
+        static const char mixed[] = "\x80\0ü\xf6\x9f€\xc3", repaired[] = "€\0üöŸ€Ã";
+
+        assert_body(&(Check){ .body_match = (char *) "Störung" }, "St\xf6rung", RESPONSE_OK, "");
+        assert_condition("body !contains Störung", "St\xf6rung", RESPONSE_FAILED);
+        assert_condition("body !contains \"St\\u00f6rung\"", "St\xf6rung", RESPONSE_FAILED);
+        assert_condition("body !contains Störung", "\xa9 Störung", RESPONSE_FAILED);
+        assert_condition("body !matches St\\xf6rung", "St\xf6rung", RESPONSE_FAILED);
+        assert_condition("len(body) == 7", "St\xf6rung", RESPONSE_OK);
+
+        for (size_t cut = 0; cut < sizeof(mixed); cut++) {
+                HttpCharset *charset = http_charset_new("text/plain");
+                g_autoptr(GString) text = g_string_new(NULL);
+
+                http_charset_repair(charset);
+                http_charset_convert(charset, mixed, cut, /* is_last= */ false, text);
+                http_charset_convert(charset, mixed + cut, sizeof(mixed) - 1 - cut, /* is_last= */ true, text);
+                g_assert_cmpmem(text->str, (int) text->len, repaired, (int) sizeof(repaired) - 1);
+                (void) http_charset_free(charset);
+        }
+}
+
 static void test_locations(void) {
         static const char *const cases[][2] = {
                 { "é f?ü \"x\"#top", "https://a.test/dir/%C3%A9%20f?%C3%BC%20%22x%22" },
@@ -232,6 +290,8 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/probes/http-response/memory-of-all", test_memory_of_all);
         g_test_add_func("/probes/http-response/charsets", test_charsets);
         g_test_add_func("/probes/http-response/regex-of-bytes", test_regex_of_bytes);
+        g_test_add_func("/probes/http-response/regex-of-characters", test_regex_of_characters);
+        g_test_add_func("/probes/http-response/undeclared-charset", test_undeclared_charset);
         g_test_add_func("/probes/http-response/locations", test_locations);
         g_test_add_func("/probes/http-response/digest", test_digest);
         g_test_add_func("/probes/http-response/sloppy-status", test_sloppy_status);
