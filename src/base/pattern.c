@@ -30,8 +30,8 @@ static pcre2_code *compile(const char *pattern, uint32_t mode, char **reterr_tex
         if (context)
                 (void) pcre2_set_newline(context, PCRE2_NEWLINE_ANYCRLF);
         code = pcre2_compile((PCRE2_SPTR) pattern, PCRE2_ZERO_TERMINATED,
-                        PCRE2_AUTO_CALLOUT | PCRE2_MULTILINE | PCRE2_NEVER_UCP | mode, &error,
-                        &offset, context);
+                        PCRE2_AUTO_CALLOUT | PCRE2_MULTILINE | PCRE2_NEVER_UCP | mode, &error, &offset,
+                        context);
         if (!code && reterr_text) {
                 (void) pcre2_get_error_message(error, message, sizeof message);
                 *reterr_text = g_strdup_printf("%s at byte %zu", (const char *) message, offset);

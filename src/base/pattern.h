@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Regular expressions (pcre2pattern(3)) on the characters of UTF-8; other bytes count as in base/western.h. As
- * in grep, ^ and $ match at each line. \w, \d, \s and \b know only ASCII. */
+/* Regular expressions (pcre2pattern(3)) on the characters of UTF-8; other bytes count as in base/western.h.
+ * As in grep, ^ and $ match at each line. \w, \d, \s and \b know only ASCII. */
 
 #include <stdbool.h>
 #include <stddef.h>

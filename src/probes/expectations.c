@@ -44,8 +44,8 @@ ObservationResult expectations_judge_headers(
         for (unsigned i = 0; i < conditions->len && result == OBSERVATION_OK; i++) {
                 const Condition *condition = &g_array_index(conditions, Condition, i);
                 g_autofree char *value = http_head_values(head, condition->header);
-                const bool is_quotable =
-                                expectations_may_quote(check) && g_ascii_strcasecmp(condition->header, "Set-Cookie") != 0;
+                const bool is_quotable = expectations_may_quote(check) &&
+                                         g_ascii_strcasecmp(condition->header, "Set-Cookie") != 0;
 
                 if (value)
                         result = judge_text(&condition->comparison, value, strlen(value), is_quotable, limit,
@@ -95,7 +95,8 @@ static ObservationResult judge_body(const Check *check, const Comparison *compar
                 return judge_text(comparison, body->str, body->len, /* is_quotable= */ false, limit,
                                 ret_detail);
         trimmed = g_strstrip(g_strdup(body->str)); /* "OK" usually comes with a line break */
-        return judge_text(comparison, trimmed, strlen(trimmed), expectations_may_quote(check), limit, ret_detail);
+        return judge_text(comparison, trimmed, strlen(trimmed), expectations_may_quote(check), limit,
+                        ret_detail);
 }
 
 ObservationResult expectations_judge_body(const Check *check, const GString *body, bool is_cut,
@@ -117,9 +118,10 @@ ObservationResult expectations_judge_body(const Check *check, const GString *bod
                 else if (result == OBSERVATION_FAILED)
                         return because(result, TAKE_PTR(detail), ret_detail);
         }
-        r = is_cut || !has_comparisons(check) ? 1
-                                              : json_compare(check->json_comparisons, body->str, body->len,
-                                                                expectations_may_quote(check), limit, ret_detail);
+        r = is_cut || !has_comparisons(check)
+                            ? 1
+                            : json_compare(check->json_comparisons, body->str, body->len,
+                                              expectations_may_quote(check), limit, ret_detail);
         if (r == 0)
                 return json_is_too_deep(body->str, body->len) ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED;
         if (r < 0 || is_costly)

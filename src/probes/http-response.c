@@ -254,7 +254,9 @@ static int search_whole(const HttpResponse *response) {
         const int r = search(response, response->body->str, response->body->len, /* may_continue= */ false);
         size_t size;
         g_autofree char *bytes =
-                        r == 0 && pattern_names_bytes(response->check->body_regex) ? http_charset_restore(response->charset, response->body, &size) : NULL;
+                        r == 0 && pattern_names_bytes(response->check->body_regex)
+                                        ? http_charset_restore(response->charset, response->body, &size)
+                                        : NULL;
 
         return bytes ? search(response, bytes, size, /* may_continue= */ false) : r;
 }
@@ -372,7 +374,8 @@ static ResponseVerdict judge_body(const HttpResponse *response, char **ret_detai
         if (expects_json(check)) {
                 if (response->is_cut)
                         return because(RESPONSE_UNABLE, "JSON body is larger than " BODY_LIMIT, ret_detail);
-                *ret_detail = json_mismatch(check->json, body->str, body->len, expectations_may_quote(check));
+                *ret_detail = json_mismatch(
+                                check->json, body->str, body->len, expectations_may_quote(check));
                 if (*ret_detail)
                         return json_is_too_deep(body->str, body->len) ? RESPONSE_UNABLE : RESPONSE_FAILED;
         }

@@ -18,7 +18,7 @@
 #include "probes/probe-request.h"
 #include "probes/proxy-control.h"
 
-#define CAUSE_MAX_BYTES 380      /* so that a detail has room for the origin */
+#define CAUSE_MAX_BYTES 380 /* so that a detail has room for the origin */
 #define WITHHELD "the check's secrets do not follow a redirect to another server"
 #define STREAM_USEC USEC_PER_SEC /* a body without a length that lasts longer counts as a stream */
 
@@ -77,8 +77,7 @@ static bool is_forwarded(const Http *http) {
 
 /* Frees http. Of a redirect it names only the origin, because the path may contain a secret. */
 static void http_finish(Http *http, ObservationResult result, const char *detail) {
-        g_autofree char *origin =
-                        http->origin && *detail ? http_url_origin(http->url) : NULL;
+        g_autofree char *origin = http->origin && *detail ? http_url_origin(http->url) : NULL;
         g_autofree char *located = NULL;
 
         if (http->response && http_response_status(http->response) > 0) {
@@ -158,7 +157,7 @@ static void http_redirect(Http *http, const char *location) {
                 return end_redirects(http, next);
 
         needs_secret = !probe_request_redirect(http->request, http_response_status(http->response),
-                            http_url_same_origin(http->url, next));
+                        http_url_same_origin(http->url, next));
         if (!withheld && probe_request_withholds_secret(http->request) && has_moved(http->url, next))
                 needs_secret = true;
         same_host = g_ascii_strcasecmp(http->url->host, next->host) == 0;
@@ -234,10 +233,9 @@ static void fail_transfer(Http *http, const Transfer *transfer, CURLcode code) {
         g_autofree char *text = transfer_error_text(transfer, code), *detail = NULL;
 
         if (is_forwarded(http) && !http->head_seen)
-                return blame_proxy(http,
-                                code == CURLE_GOT_NOTHING
-                                                ? "the proxy or the target closed the connection without a response"
-                                                : text);
+                return blame_proxy(http, code == CURLE_GOT_NOTHING ? "the proxy or the target closed the "
+                                                                     "connection without a response"
+                                                                   : text);
         if (tls_fault_is_own_limit(fault))
                 return http_finish(http, OBSERVATION_ABSTAINED, text);
 

@@ -188,7 +188,8 @@ static void test_regex_of_characters(void) {
 }
 
 static void assert_condition(const char *condition, const char *body, ResponseVerdict verdict) {
-        assert_body(&(Check){ .type = CHECK_HTTP, .conditions = (char *[]){ (char *) condition, NULL } }, body, verdict, "*");
+        assert_body(&(Check){ .type = CHECK_HTTP, .conditions = (char *[]){ (char *) condition, NULL } },
+                        body, verdict, "*");
 }
 
 static void test_undeclared_charset(void) {
@@ -207,7 +208,8 @@ static void test_undeclared_charset(void) {
 
                 http_charset_repair(charset);
                 http_charset_convert(charset, mixed, cut, /* is_last= */ false, text);
-                http_charset_convert(charset, mixed + cut, sizeof(mixed) - 1 - cut, /* is_last= */ true, text);
+                http_charset_convert(
+                                charset, mixed + cut, sizeof(mixed) - 1 - cut, /* is_last= */ true, text);
                 g_assert_cmpmem(text->str, (int) text->len, repaired, (int) sizeof(repaired) - 1);
                 (void) http_charset_free(charset);
         }

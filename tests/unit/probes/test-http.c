@@ -348,7 +348,8 @@ static void test_time_of_repeat(void) {
         check.target = never;
         check.timeout = 3 * USEC_PER_SEC;
         expect(&f, &check, OBSERVATION_ABSTAINED,
-                        "an unknown Content-Encoding needs a second request, for which the timeout is too short");
+                        "an unknown Content-Encoding needs a second request, for which the timeout is too "
+                        "short");
         fixture_close(&f);
 }
 
@@ -515,7 +516,8 @@ static void test_pages_of_proxy(void) {
                         OBSERVATION_FAILED, "proxy *: status 502 *");
         expect_bytes(&f, &check, "raw", "HTTP/1.1 302\r\nX-Squid-Error: 403\r\nLocation: /ok\r\n\r\n",
                         OBSERVATION_ABSTAINED, "proxy *: status 302 *");
-        expect_bytes(&f, &check, "raw", "", OBSERVATION_ABSTAINED, "proxy *: the proxy or the target closed *");
+        expect_bytes(&f, &check, "raw", "", OBSERVATION_ABSTAINED,
+                        "proxy *: the proxy or the target closed *");
         fixture_close(&f);
 }
 
@@ -578,7 +580,8 @@ static void test_user(void) {
 
 /* The new place answers 200 without the login, as a login page does. */
 static void test_moved_with_secret(void) {
-        static const char *const advice = WITHHELD "; enter the final URL (after a redirect to http://four.test:*)";
+        static const char *const advice =
+                        WITHHELD "; enter the final URL (after a redirect to http://four.test:*)";
         g_autofree char *target = url("http", "127.0.0.1", "http", "moved/health");
         g_autofree char *with_query = g_strconcat(target, "?full", NULL);
         Check check = make_check(CHECK_HTTP, target);
@@ -606,11 +609,15 @@ static void test_repeated_secret(void) {
         fixture_open(&f, &options);
         check.bearer = (char *) "hush";
         check.body_match = (char *) "hello";
-        expect_bytes(&f, &check, "raw", "HTTP/1.1 401 hush\r\n\r\n", OBSERVATION_FAILED, "status 401 Unauthorized");
-        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Encoding: gzip\r\n\r\nhello", OBSERVATION_FAILED, "cannot decompress the body");
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 401 hush\r\n\r\n", OBSERVATION_FAILED,
+                        "status 401 Unauthorized");
+        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Encoding: gzip\r\n\r\nhello", OBSERVATION_FAILED,
+                        "cannot decompress the body");
         check.proxy = proxy;
-        expect_bytes(&f, &check, "raw", "HTTP/1.1 403 hush\r\nX-Squid-Error: 1\r\n\r\n", OBSERVATION_ABSTAINED, "proxy *: status 403 Forbidden");
-        expect_bytes(&f, &check, "raw", "HTTP/1.1 599 hush\r\nX-Squid-Error: 1\r\n\r\n", OBSERVATION_FAILED, "proxy *: status 599");
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 403 hush\r\nX-Squid-Error: 1\r\n\r\n",
+                        OBSERVATION_ABSTAINED, "proxy *: status 403 Forbidden");
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 599 hush\r\nX-Squid-Error: 1\r\n\r\n", OBSERVATION_FAILED,
+                        "proxy *: status 599");
         fixture_close(&f);
 }
 
