@@ -64,7 +64,7 @@ static TlsCause cause_of(const CurlTls *tls, unsigned long error) {
                 return TLS_WRONG_KEY;
         case ERR_R_ASN1_LIB:
         case SSL_R_UNABLE_TO_FIND_PUBLIC_KEY_PARAMETERS:
-                return TLS_NO_CERTIFICATE;
+                return TLS_MALFORMED_CERTIFICATE;
         case SSL_R_EXCESSIVE_MESSAGE_SIZE:
                 return TLS_LARGE_CHAIN;
         default:

@@ -5,8 +5,8 @@
 #include <gnutls/gnutls.h>
 #include <string.h>
 
-bool tls_fault_is_own_limit(const TlsFault *fault) {
-        return fault->cause >= TLS_COSTLY_KEY;
+bool tls_fault_is_own_limit(const TlsFault *fault, bool insecure) {
+        return fault->cause >= TLS_COSTLY_KEY || (insecure && fault->cause == TLS_MALFORMED_CERTIFICATE);
 }
 
 static const char *client_certificate_text(const TlsFault *fault) {
@@ -66,7 +66,7 @@ static const char *cause_meaning(const TlsFault *fault) {
         case TLS_WRONG_KEY:
                 return "the server's key does not belong to its certificate";
         case TLS_NO_CERTIFICATE:
-                return "the server sent no readable certificate";
+                return "the server sent no certificate";
         case TLS_LONG_HANDSHAKE:
                 return "the handshake is too long";
         case TLS_DAMAGED:
@@ -90,6 +90,8 @@ char *tls_fault_text(const TlsFault *fault) {
         if (fault->cause == TLS_ALERT)
                 return in_brackets(alert_meaning(fault),
                                 "alert: ", gnutls_alert_get_name(fault->alert) ?: "unknown");
+        if (fault->cause == TLS_MALFORMED_CERTIFICATE)
+                return in_brackets("quptime cannot read the server's certificate", "", fault->phrase);
         if (cause_meaning(fault))
                 return g_strconcat("TLS: ", cause_meaning(fault), NULL);
         return in_brackets(fault->in_handshake ? "the server's handshake is invalid"

@@ -18,6 +18,7 @@ typedef enum TlsCause {
         TLS_LONG_HANDSHAKE,
         TLS_DAMAGED,
         TLS_INVALID, /* in any other way */
+        TLS_MALFORMED_CERTIFICATE,
 
         /* the limits of quptime */
         TLS_COSTLY_KEY,
@@ -27,12 +28,13 @@ typedef enum TlsCause {
 
 typedef struct TlsFault {
         TlsCause cause;
-        const char *phrase; /* of the library, static; for TLS_INVALID */
+        const char *phrase; /* of the library, static; for TLS_INVALID and TLS_MALFORMED_CERTIFICATE */
         unsigned alert;     /* RFC 8446 section 6; for TLS_ALERT */
         bool in_handshake;
         bool wants_certificate; /* the server asked for one of the client */
         bool sent_certificate;
 } TlsFault;
 
-bool tls_fault_is_own_limit(const TlsFault *fault); /* other clients may reach the server */
-char *tls_fault_text(const TlsFault *fault);        /* begins with "TLS: "; the caller frees */
+/* Whether other clients may reach the server. insecure: the user accepts any certificate. */
+bool tls_fault_is_own_limit(const TlsFault *fault, bool insecure);
+char *tls_fault_text(const TlsFault *fault); /* begins with "TLS: "; the caller frees */

@@ -32,6 +32,14 @@ static TlsCause cause_of(int error) {
         case GNUTLS_E_PK_SIG_VERIFY_FAILED:
                 return TLS_WRONG_KEY;
         case GNUTLS_E_CERTIFICATE_ERROR:
+        case GNUTLS_E_CERTIFICATE_TIME_ERROR:
+        case GNUTLS_E_X509_DUPLICATE_EXTENSION:
+        case GNUTLS_E_X509_UNKNOWN_SAN:
+        case GNUTLS_E_ASN1_DER_ERROR:
+        case GNUTLS_E_ASN1_EMBEDDED_NULL_IN_STRING:
+        case GNUTLS_E_ASN1_TAG_ERROR:
+        case GNUTLS_E_ASN1_TIME_ERROR:
+                return TLS_MALFORMED_CERTIFICATE;
         case GNUTLS_E_NO_CERTIFICATE_FOUND:
                 return TLS_NO_CERTIFICATE;
         case GNUTLS_E_HANDSHAKE_TOO_LARGE:

@@ -236,7 +236,7 @@ static void fail_transfer(Http *http, const Transfer *transfer, CURLcode code) {
                 return blame_proxy(http, code == CURLE_GOT_NOTHING ? "the proxy or the target closed the "
                                                                      "connection without a response"
                                                                    : text);
-        if (tls_fault_is_own_limit(fault))
+        if (tls_fault_is_own_limit(fault, http->probe->check->insecure))
                 return http_finish(http, OBSERVATION_ABSTAINED, text);
 
         detail = fault->cause == TLS_NOT_TLS ? g_strconcat(text, "; the URL may need http://", NULL)

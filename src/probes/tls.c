@@ -61,6 +61,7 @@ static ssize_t on_pull(gnutls_transport_ptr_t userdata, void *bytes, size_t size
 static void handshake_fail(TlsProbe *tls, const TlsFault *fault) {
         const bool may_need_starttls =
                         fault->cause == TLS_NOT_TLS && tls->probe->check->starttls == STARTTLS_NONE;
+        const bool is_own_limit = tls_fault_is_own_limit(fault, tls->probe->check->insecure);
         g_autofree char *text = NULL, *detail = NULL;
 
         if (tls->n_read > HANDSHAKE_READ_MAX_BYTES)
@@ -69,8 +70,7 @@ static void handshake_fail(TlsProbe *tls, const TlsFault *fault) {
                 return tls_finish(tls, OBSERVATION_FAILED, "TLS", "too many warnings");
         text = tls_fault_text(fault);
         detail = g_strconcat(text, may_need_starttls ? "; the port may need --starttls" : NULL, NULL);
-        probe_finish(tls->probe, tls_fault_is_own_limit(fault) ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED,
-                        detail);
+        probe_finish(tls->probe, is_own_limit ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED, detail);
 }
 
 static void handshake_continue(TlsProbe *tls) {

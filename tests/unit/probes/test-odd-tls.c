@@ -19,6 +19,7 @@ typedef enum Oddity {
         ODD_PIECES, /* begins a long hello, one byte a record */
         ODD_WRONG_KEY,
         ODD_LONG_CHAIN, /* 40 KiB */
+        ODD_EXTENSIONS, /* 1.2.3.4 and 1.2.3.5 */
         ODD_WANTS_CLIENT,
         ODD_DAMAGED, /* the rest is after the request */
         ODD_ALERT,
@@ -100,6 +101,10 @@ static gnutls_certificate_credentials_t make_credentials(Oddity oddity) {
                 must(gnutls_x509_crt_set_subject_alt_name(
                                 certificate, GNUTLS_SAN_URI, name, 1000, GNUTLS_FSAN_APPEND));
         }
+        if (oddity == ODD_EXTENSIONS) {
+                must(gnutls_x509_crt_set_extension_by_oid(certificate, "1.2.3.4", "\5\0", 2, 0));
+                must(gnutls_x509_crt_set_extension_by_oid(certificate, "1.2.3.5", "\5\0", 2, 0));
+        }
         must(gnutls_x509_crt_sign2(certificate, certificate, key, GNUTLS_DIG_SHA256, 0));
         must(gnutls_certificate_allocate_credentials(&credentials));
         gnutls_certificate_set_flags(credentials, GNUTLS_CERTIFICATE_SKIP_KEY_CERT_MATCH);
@@ -179,25 +184,35 @@ static void *serve(void *userdata) {
         return NULL;
 }
 
-static void test_case(const void *data) {
-        const Case *how = data;
-        const bool differs = how->openssl_detail && g_str_has_prefix(curl_tls_library, "OpenSSL");
-        Server server = { how, make_listener(AF_INET, SOCK_STREAM, 1), make_credentials(how->oddity) };
-        g_autofree char *target = g_strdup_printf("https://127.0.0.1:%u/", port_of(server.listener));
-        _cleanup_(observation_freep) Observation *observation = NULL;
-        Check check = make_check(CHECK_HTTP, target);
+/* Consumes the credentials. ca: NULL stands for --insecure. */
+static Observation *observe_server(
+                const Case *how, gnutls_certificate_credentials_t credentials, CheckKind kind, char *ca) {
+        Server server = { how, make_listener(AF_INET, SOCK_STREAM, 1), credentials };
+        const char *scheme = kind == CHECK_HTTP ? "https://" : "";
+        g_autofree char *target = g_strdup_printf("%s127.0.0.1:%u", scheme, port_of(server.listener));
+        Check check = make_check(kind, target);
+        Observation *observation;
         GThread *thread;
         Fixture f;
 
         g_assert_cmpint(fcntl(server.listener, F_SETFL, 0), ==, 0); /* the thread waits there */
         thread = g_thread_new("server", serve, &server);
         fixture_open(&f, NULL);
-        check.insecure = true;
+        check.insecure = !ca;
+        check.ca = ca;
         observation = observe(&f, &check);
         fixture_close(&f);
         (void) g_thread_join(thread);
         (void) close_fd(server.listener);
         gnutls_certificate_free_credentials(server.credentials);
+        return observation;
+}
+
+static void test_case(const void *data) {
+        const Case *how = data;
+        const bool differs = how->openssl_detail && g_str_has_prefix(curl_tls_library, "OpenSSL");
+        _cleanup_(observation_freep) Observation *observation =
+                        observe_server(how, make_credentials(how->oddity), CHECK_HTTP, /* ca= */ NULL);
 
         if (!g_pattern_match_simple(differs ? how->openssl_detail : how->detail, observation->detail))
                 g_test_fail_printf("%s", observation->detail);
@@ -205,8 +220,54 @@ static void test_case(const void *data) {
                 g_assert_cmpint(observation->result, ==, differs ? how->openssl_result : how->result);
 }
 
+/* One byte of the certificate is changed, after the library has loaded it. */
+static const struct {
+        const char *before; /* the bytes that precede it */
+        uint8_t value;
+} flaws[] = {
+        { "\xa0\3\2\1", 0 }, /* version 1, with extensions */
+        { "\6\3\x2a\3", 5 }, /* the extension 1.2.3.5 twice */
+};
+
+static gnutls_certificate_credentials_t make_malformed(size_t flaw) {
+        gnutls_certificate_credentials_t credentials = make_credentials(ODD_EXTENSIONS);
+        const size_t n = strlen(flaws[flaw].before);
+        gnutls_datum_t der;
+        uint8_t *place;
+
+        must(gnutls_certificate_get_crt_raw(credentials, 0, 0, &der));
+        place = memmem(der.data, der.size, flaws[flaw].before, n);
+        g_assert_nonnull(place);
+        place[n] = flaws[flaw].value;
+        return credentials;
+}
+
+/* Whether a library reads such a certificate depends on its version. */
+static void test_malformed(void) {
+        static const Case how = { "malformed", TLS13, ODD_NOTHING, OK };
+        g_autoptr(GString) pem = g_string_new(NULL);
+        Authority ca = authority_new("Root");
+
+        write_certificate(pem, ca.certificate);
+        authority_done(&ca);
+        for (size_t i = 0; i < 2 * G_N_ELEMENTS(flaws); i++) {
+                const CheckKind kind = i % 2 ? CHECK_HTTP : CHECK_TLS;
+                _cleanup_(observation_freep) Observation *verified =
+                                observe_server(&how, make_malformed(i / 2), kind, pem->str);
+                _cleanup_(observation_freep) Observation *waived =
+                                observe_server(&how, make_malformed(i / 2), kind, /* ca= */ NULL);
+
+                g_test_message("%s; with --insecure: %s", verified->detail, waived->detail);
+                g_assert_cmpint(verified->result, ==, OBSERVATION_FAILED);
+                g_assert_cmpint(waived->result, !=, OBSERVATION_FAILED);
+                if (waived->result != OBSERVATION_OK)
+                        g_assert_nonnull(strstr(waived->detail, "cannot read the server's certificate"));
+        }
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/probes/odd-tls/malformed", test_malformed);
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
                 g_autofree char *path = g_strconcat("/probes/odd-tls/", cases[i].name, NULL);
 
