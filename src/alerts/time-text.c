@@ -120,6 +120,7 @@ char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *z
 
 char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {
         const Unwatched *unwatched = item->unwatched;
+        const char *word = item->wording > 1 ? "observed" : "watched";
         g_autofree char *from = NULL, *to = NULL, *total = NULL;
         bool with_date;
 
@@ -132,7 +133,7 @@ char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {
                 from = clock_text(unwatched->from, zones, with_date);
         to = clock_text(unwatched->to, zones, with_date);
         if (unwatched->total >= usec_sub(unwatched->to, unwatched->from))
-                return g_strdup_printf("not watched from %s to %s", from, to);
+                return g_strdup_printf("not %s from %s to %s", word, from, to);
         total = span_text(unwatched->total);
-        return g_strdup_printf("not watched for %s between %s and %s", total, from, to);
+        return g_strdup_printf("not %s for %s between %s and %s", word, total, from, to);
 }

@@ -18,5 +18,5 @@ char *downtime_text(const NoticeItem *item);
 /* The last line of a DOWN: "down again, second time since 18:23 UTC". note: NoticeItem.note as it is to be
  * shown. NULL: the outage is new, and the message is not late. */
 char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones);
-/* "not watched from 18:36 to 18:41 UTC". NULL: there was no such time. */
+/* "not observed from 18:36 to 18:41 UTC". NULL: there was no such time. */
 char *unwatched_text(const NoticeItem *item, const GPtrArray *zones);

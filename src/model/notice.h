@@ -56,8 +56,8 @@ typedef struct Unwatched {
 } Unwatched;
 DECLARE_OBJECT(Unwatched, unwatched);
 
-/* NoticeItem.wording. An item that an older release made has 0, and keeps the texts of that release. */
-#define NOTICE_WORDING 1
+/* NoticeItem.wording. An item that an older release made has a lower number, and keeps its texts. */
+#define NOTICE_WORDING 2
 
 /* How an incident was first described to an alert: alerts/opening.h. */
 typedef struct Opening {

@@ -7,6 +7,7 @@
 #include "alerts/request.h"
 #include "alerts/sample.h"
 #include "alerts/template-rules.h"
+#include "alerts/time-text.h"
 #include "base/limits.h"
 #include "wire/codec.h"
 
@@ -238,6 +239,20 @@ static void test_older_notices_keep_their_bytes(void) {
         assert_mail(down, "DOWN database",
                         "connection refused\ndb.example.com:5432\n2 of 2 nodes agree\ndown for 5 min, "
                         "again\n");
+}
+
+static void test_time_without_a_master_keeps_its_words(void) {
+        _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_DOWN, "n", WALL);
+        NoticeItem *item = notice->items->pdata[0];
+        g_autofree char *today = NULL, *released = NULL;
+
+        item->unwatched = unwatched_new();
+        *item->unwatched = (Unwatched){ WALL - USEC_PER_MINUTE, WALL, USEC_PER_MINUTE };
+        today = unwatched_text(item, NULL);
+        g_assert_true(g_str_has_prefix(today, "not observed from "));
+        item->wording = 1;
+        released = unwatched_text(item, NULL);
+        g_assert_true(g_str_has_prefix(released, "not watched from "));
 }
 
 static void test_unwatched_and_collapsed(void) {
@@ -672,6 +687,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/message/http", test_http);
         g_test_add_func("/alerts/message/tcp-and-icmp", test_tcp_and_icmp);
         g_test_add_func("/alerts/message/recovered-and-up", test_recovered_and_up);
+        g_test_add_func("/alerts/message/released-words", test_time_without_a_master_keeps_its_words);
         g_test_add_func("/alerts/message/unwatched-and-collapsed", test_unwatched_and_collapsed);
         g_test_add_func("/alerts/message/end-of-a-log", test_gathered_line_keeps_the_end_of_a_log);
         g_test_add_func("/alerts/message/gathered-mail", test_a_mail_names_every_check);

@@ -137,7 +137,7 @@ static void test_gap_in_an_outage(void) {
                 assert_gap(from, from + 4 * MINUTE);
                 assert_matches(mail_with("RECOVERED web")->body, "^was down for 5 min\n");
                 assert_matches(mail_with("RECOVERED web")->body,
-                                "\nnot watched from " CLOCK " to " CLOCK " UTC\n");
+                                "\nnot observed from " CLOCK " to " CLOCK " UTC\n");
                 cluster_end();
         }
 }
@@ -147,11 +147,11 @@ static void test_gaps_before_and_in_an_outage(void) {
         cluster.hosts[0].probes_fail = cluster.hosts[1].probes_fail = true;
         play_gap(/* survivor= */ 2, 3 * MINUTE);
         cluster_play(MINUTE);
-        assert_matches(mail_with("DOWN web")->body, "\nnot watched from " CLOCK " to " CLOCK " UTC\n");
+        assert_matches(mail_with("DOWN web")->body, "\nnot observed from " CLOCK " to " CLOCK " UTC\n");
         play_gap(/* survivor= */ 0, 3 * MINUTE);
         play_targets(/* fail= */ false, 20 * MINUTE);
         assert_matches(mail_with("RECOVERED web")->body,
-                        "\nnot watched for 6 min between " CLOCK " and " CLOCK " UTC\n");
+                        "\nnot observed for 6 min between " CLOCK " and " CLOCK " UTC\n");
 
         play_targets(/* fail= */ true, MINUTE);
         g_assert_null(outage()->unwatched);
@@ -194,7 +194,7 @@ static void test_an_outage_behind_a_cut_link(void) {
                         "could not be probed for 1\\d min, now counts as down");
         play_targets(/* fail= */ false, MINUTE);
         assert_matches(mail_with("RECOVERED web")->body,
-                        "^was down for \\d+ s or more\nweb:80\nnot watched from " CLOCK " to " CLOCK
+                        "^was down for \\d+ s or more\nweb:80\nnot observed from " CLOCK " to " CLOCK
                         " UTC\n");
         cluster_end();
 }
