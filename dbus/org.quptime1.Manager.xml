@@ -967,8 +967,7 @@
       - remedy (s): the fix, or empty
 
       The daemon queries the clocks of the other nodes and looks up one host name. All nodes connect to the mail servers
-      and webhooks, without sending a notification. The call takes up to seven seconds, and its result is cached for
-      five seconds.
+      and webhooks, at most once in five seconds and without sending a notification. The call takes up to seven seconds.
     -->
     <method name="Diagnose">
       <arg type="aa{sv}" name="findings" direction="out"/>

@@ -137,7 +137,7 @@
 #define SURVEY_USEC (7 * USEC_PER_SEC)          /* until they have tried the servers of alerts, too */
 #define REACH_USEC (5 * USEC_PER_SEC)           /* for a mail server or webhook to accept a connection */
 #define REACH_ALERTS_MAX 32                     /* alerts whose servers are tested */
-#define DIAGNOSIS_KEPT_USEC (5 * USEC_PER_SEC)  /* how long the result is cached */
+#define REACH_KEPT_USEC (5 * USEC_PER_SEC)      /* until these servers are tested again */
 #define DOCUMENTS_AT_ONCE 4                     /* validated concurrently for D-Bus clients */
 #define DOCUMENT_READERS_MAX 32                 /* callers who wait for the text at a time */
 #define DOCUMENTS_KEPT 64                       /* texts of cluster.yaml that an edit may start from */

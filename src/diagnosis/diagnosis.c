@@ -23,8 +23,7 @@ struct Diagnosis {
         LocalNode *local;
         DiagnosisParts parts;
         GPtrArray *waiting;  /* of Call */
-        GPtrArray *findings; /* of Finding: cached, or being collected */
-        usec_t done_usec;    /* 0 while the findings are incomplete */
+        GPtrArray *findings; /* of Finding */
         Poll *clocks;
         Poll *servers; /* asks the other nodes which alert servers they reach */
         ReachResult *own_servers;
@@ -278,7 +277,6 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         if (local->core)
                 diagnosis_check_pages(local, diagnosis->findings);
         release(diagnosis);
-        diagnosis->done_usec = now_boottime();
         diagnosis->waiting = g_ptr_array_new();
         for (unsigned i = 0; i < waiting->len; i++)
                 call_answer(g_ptr_array_index(waiting, i),
@@ -399,16 +397,10 @@ static void ask_members(Diagnosis *diagnosis) {
 void diagnosis_ask(Diagnosis *diagnosis, Call *call) {
         assert(diagnosis);
 
-        if (diagnosis->done_usec > 0 && now_boottime() < diagnosis->done_usec + DIAGNOSIS_KEPT_USEC) {
-                call_answer(call,
-                                &(ManagerAnswer){ .outcome = CHANGE_DONE, .findings = diagnosis->findings });
-                return;
-        }
         g_ptr_array_add(diagnosis->waiting, call);
         if (diagnosis->waiting->len > 1)
                 return; /* already running */
 
-        diagnosis->done_usec = 0;
         g_ptr_array_unref(diagnosis->findings);
         diagnosis->findings = g_ptr_array_new_with_free_func(finding_free_item);
         diagnosis_check_host(diagnosis->local, &diagnosis->parts, diagnosis->findings);

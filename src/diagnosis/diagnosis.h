@@ -2,7 +2,7 @@
 #pragma once
 
 /* The daemon's side of "quctl doctor". It checks the host, the resolver, the peers and the alerts, and
- * changes nothing. It takes at most SURVEY_USEC. The result is cached for DIAGNOSIS_KEPT_USEC. */
+ * changes nothing. It takes at most SURVEY_USEC. Calls that overlap share one result. */
 
 #include "archive/archive.h"
 #include "diagnosis/finding.h"

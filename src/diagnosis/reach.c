@@ -168,7 +168,7 @@ static void begin(Reach *reach) {
 }
 
 static void wait_for(Reach *reach, Waiting waiting) {
-        bool is_recent = reach->done_usec > 0 && now_boottime() < reach->done_usec + DIAGNOSIS_KEPT_USEC;
+        bool is_recent = reach->done_usec > 0 && now_boottime() < reach->done_usec + REACH_KEPT_USEC;
 
         g_ptr_array_add(reach->waiting, g_memdup2(&waiting, sizeof waiting));
         if (reach->waiting->len > 1)

@@ -18,7 +18,7 @@ Reach *reach_free(Reach *reach);
 DEFINE_CLEANUP(Reach, reach_free);
 
 /* result is borrowed, with one Reached for each enabled alert that this node can send. It is cached for
- * DIAGNOSIS_KEPT_USEC. The callback runs from the loop, unless reach_forget() cancels it. */
+ * REACH_KEPT_USEC. The callback runs from the loop, unless reach_forget() cancels it. */
 typedef void (*reach_done_t)(void *userdata, const ReachResult *result);
 void reach_query(Reach *reach, reach_done_t done, void *userdata);
 void reach_forget(Reach *reach, void *userdata);

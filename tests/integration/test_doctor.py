@@ -12,7 +12,7 @@ from harness import Cluster, wait_for
 
 
 def diagnose(node, status=None):
-    """Name -> its finding; the daemon answers the same for five seconds."""
+    """Name -> its finding."""
     done = node.quctl("doctor", "--json=short", check=False)
     assert status is None or done.returncode == status, done
     rows = json.loads(done.stdout)
@@ -71,6 +71,8 @@ def test_one():
         (node.dir / ".draft").write_text("checks: [\n")
         os.rename(node.dir / ".draft", node.dir / "cluster.yaml")
         assert "quctl config diff" in until(node, "edit", "warn")["remedy"]
+        (node.dir / "cluster.yaml.rejected").unlink()
+        assert "edit" not in diagnose(node), "doctor repeats its last answer"
         resource.prlimit(node.process.pid, resource.RLIMIT_NOFILE, (128, 128))
         assert "LimitNOFILE" in until(node, "files", "warn")["remedy"]
         assert re.search(r"(?m)^warn  files .*\n +-> .*\n", node.quctl("doctor").stdout)
