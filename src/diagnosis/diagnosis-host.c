@@ -241,8 +241,8 @@ static void check_authorities(const LocalNode *local, GPtrArray *findings) {
 
 static void check_rejected_edit(const LocalNode *local, GPtrArray *findings) {
         g_autofree char *path = paths_config(local->files->paths, FILE_CLUSTER_REJECTED);
-        g_autofree char *remedy =
-                        g_strdup_printf("run \"quctl config diff %s\", then apply or delete the file", path);
+        g_autofree char *remedy = g_strdup_printf(
+                        "run \"quctl config diff %s\", apply the file if you want it, and delete it", path);
 
         if (access(path, F_OK) >= 0)
                 finding_add(findings, "edit", GRADE_WARN, remedy,
