@@ -280,8 +280,7 @@ static void add_source(Page *page) {
         else if (g_strcmp0(e->source, EXPLAINED_BY_PUSH) == 0)
                 line_printf(line, COLOR_NOTICE, "The master %s does not respond. Its last count: ", master);
         else
-                line_add(line, COLOR_NOTICE,
-                                "There is no master. These are the last results of the reachable nodes. ");
+                line_add(line, COLOR_NOTICE, "There is no master. These are the last known results. ");
         if (g_strcmp0(e->source, EXPLAINED_BY_NODES) != 0)
                 line_printf(line, COLOR_NONE,
                                 "%" G_GUINT64_FORMAT " ok, %" G_GUINT64_FORMAT " failing, %" G_GUINT64_FORMAT

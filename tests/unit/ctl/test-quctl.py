@@ -1593,7 +1593,7 @@ class Why(Case):
     def test_without_quorum(self):
         self.daemon("--no-quorum")
         text = self.out("why", "homepage")
-        self.assertIn("There is no master. These are the last results of the reachable nodes", text)
+        self.assertIn("There is no master. These are the last known results", text)
         self.assertIn("Rounds are not available, because no master responds.", text)
 
     def test_evil(self):
