@@ -463,7 +463,7 @@
       Acknowledge: Acknowledges outages in the name of the calling user. Fails if a named check is not down. The result
       lists at most 256 of the acknowledged checks. The request has:
       - checks, tags (as), or all (b): the selected checks
-      - duration (s): by default "12h", at most "365d"
+      - duration (s): at most "365d"; "12h" if it is missing or "0s"
       - reason (s): a text for other users
 
       Requires the polkit action org.quptime1.on-call.
