@@ -46,7 +46,7 @@ NoteWatch *note_watch_free(NoteWatch *watch) {
 }
 
 /* notes: of NoteInfo; may be NULL */
-static void publish(NoteWatch *watch, const GPtrArray *notes) {
+static void publish(NoteWatch *watch, GPtrArray *notes) {
         GPtrArray *open = notes_open(notes, watch->local->value);
 
         if (open->len > 0 || list_length(core_open_notes(watch->local->core)) > 0)

@@ -135,13 +135,22 @@ static GHashTable *ids_open_on_pages(const GPtrArray *notes, const Value *value)
         return ids;
 }
 
+/* Copying the 200 checks of 1,000 notes would hold the loop. */
+static StatusNote *copy_taking_checks(StatusNote *note) {
+        char **checks = g_steal_pointer(&note->checks);
+        StatusNote *copy = status_note_copy(note);
+
+        copy->checks = checks;
+        return copy;
+}
+
 static StatusNote *summary_of(const NoteThread *thread) {
         g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
         g_autofree char **checks = NULL;
         StatusNote summary = *last_note(thread);
 
         if (thread->notes->len == 1)
-                return status_note_copy(&summary);
+                return copy_taking_checks(thread->notes->pdata[0]);
         FOREACH (const StatusNote, note, thread->notes) {
                 summary.title = text_is_set(note->title) ? note->title : summary.title;
                 summary.all |= note->all;
@@ -153,7 +162,7 @@ static StatusNote *summary_of(const NoteThread *thread) {
         return status_note_copy(&summary);
 }
 
-GPtrArray *notes_open(const GPtrArray *notes, const Value *value) {
+GPtrArray *notes_open(GPtrArray *notes, const Value *value) {
         g_autoptr(GPtrArray) threads = notes_threads(notes, /* shown= */ NULL);
         GPtrArray *open = g_ptr_array_new_with_free_func(status_note_free_item);
         g_autoptr(GHashTable) ids = NULL;

@@ -19,5 +19,5 @@ typedef struct NoteThread {
 /* shown: the IDs of the page's checks, or NULL for all checks. The array frees its elements. */
 GPtrArray *notes_threads(const GPtrArray *notes, GHashTable *shown);
 /* A StatusNote for each thread that is open on a page: its last note, with the title and all checks of the
- * thread. The array frees them. notes may be NULL. */
-GPtrArray *notes_open(const GPtrArray *notes, const Value *value);
+ * thread. The array frees them. notes may be NULL, and loses lists of checks. */
+GPtrArray *notes_open(GPtrArray *notes, const Value *value);
