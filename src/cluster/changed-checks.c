@@ -36,11 +36,13 @@ GPtrArray *changed_checks(const Value *before, const Value *after, RecordKinds k
         size_t n;
         Record *const *checks = value_slice(after, RECORD_CHECK, &n);
 
-        if (!before || voters_may_differ(before, after))
-                for (size_t i = 0; i < n; i++)
-                        g_ptr_array_add(ids, checks[i]->id);
+        if (before && !voters_may_differ(before, after))
+                n = 0;
+        for (size_t i = 0; i < n; i++)
+                g_ptr_array_add(ids, checks[i]->id);
         if (before)
                 add_changed(ids, before, after, kinds);
-        ids_sort(ids);
+        if (ids->len > n) /* a slice is sorted already */
+                ids_sort(ids);
         return ids;
 }

@@ -176,7 +176,7 @@ size_t ballot_contradicting(
 
 /* results: bits 1 << ObservationResult */
 static usec_t majority_at(const Ballot *ballot, unsigned results) {
-        g_autofree usec_t *latest = g_new0(usec_t, ballot->n + 1); /* descending */
+        usec_t latest[PEERS_MAX]; /* descending */
         size_t n = 0, majority = majority_of(ballot->n);
 
         for (size_t i = 0; i < ballot->n; i++) {
