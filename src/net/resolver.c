@@ -279,10 +279,12 @@ static void resolve_ask_next_name(Resolve *resolve) {
         resolve_doubt(resolve, LOOKUP_DENIED, RESOLVE_FAILED, denial_detail(resolve));
 }
 
-/* A search domain that does not work must not hide the names after it. */
+/* As in glibc, a name that fails must not hide the names after it, unless it is the host's own and
+ * exists. */
 static bool may_skip_name(const Resolve *resolve) {
         return resolve->names[resolve->n_asked] &&
-               (resolve->four.no_name || !g_str_equal(resolve->names[resolve->n_asked - 1], resolve->host));
+               (resolve->four.no_name || !resolve->exists ||
+                               !g_str_equal(resolve->names[resolve->n_asked - 1], resolve->host));
 }
 
 static void resolve_skip_name(Resolve *resolve) {

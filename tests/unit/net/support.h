@@ -108,6 +108,7 @@ typedef enum FakeDnsFault {
         FAKE_DNS_CACHE_ONLY,  /* SERVFAIL but for "six" and the root servers */
         FAKE_DNS_NO_INTERNET, /* SERVFAIL outside "test" */
         FAKE_DNS_CLOSED,      /* NXDOMAIN outside "test" */
+        FAKE_DNS_NO_UPSTREAM, /* REFUSED outside "test" */
         FAKE_DNS_INTERNAL     /* also has all names in "corp" */
 } FakeDnsFault;
 
@@ -141,6 +142,8 @@ static inline const char *fake_dns_label(const FakeDns *dns, const char *label, 
                 return is_root_server || strcmp(label, "six") == 0 ? "both" : "broken";
         case FAKE_DNS_NO_INTERNET:
                 return is_inside ? label : "broken";
+        case FAKE_DNS_NO_UPSTREAM:
+                return is_inside ? label : "refused";
         case FAKE_DNS_CLOSED:
                 return is_inside ? label : "none";
         default:

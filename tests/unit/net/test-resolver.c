@@ -182,6 +182,25 @@ static void test_search(void) {
         expect_found_by_search("refusing test", FAKE_DNS_WORKS, 0);
 }
 
+/* A name with a dot is asked first without a search domain. That error is neither final nor a denial. */
+static void test_search_after_error(void) {
+        Fixture f;
+
+        g_assert_true(g_setenv("LOCALDOMAIN", "test", TRUE));
+        fixture_open(&f);
+        f.dns.fault = FAKE_DNS_NO_INTERNET;
+        check_answer(&f, "four.dc1", RESOLVE_FOUND, "", 1);
+        check_answer(&f, "four.dc1.", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
+        check_answer(&f, "nowhere.dc1", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
+        f.dns.fault = FAKE_DNS_NO_UPSTREAM;
+        check_answer(&f, "four.dc1", RESOLVE_FOUND, "", 1);
+        check_answer(&f, "nowhere.dc1", RESOLVE_UNABLE, "resolver refused to answer", 0);
+        f.dns.fault = FAKE_DNS_WORKS;
+        check_answer(&f, "broken.dc1", RESOLVE_FAILED, "resolve: server failure", 0);
+        fixture_close(&f);
+        g_unsetenv("LOCALDOMAIN");
+}
+
 static void test_no_data(void) {
         Fixture f;
         Heard heard = {};
@@ -254,7 +273,7 @@ static void test_control_traffic(void) {
 
         f.dns.n_asked = 0;
         f.dns.fault = FAKE_DNS_SERVFAIL;
-        check_answer(&f, "four.a.b.c.d.e.test", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
+        check_answer(&f, "four.a.b.c.d.e.test.", RESOLVE_UNABLE, RESOLVER_FAILS_ALL, 0);
         g_assert_cmpuint(f.dns.n_asked, <=, 2 * RESOLVER_ROUNDS + 2);
         fixture_close(&f);
 }
@@ -444,6 +463,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/net/resolver/no-data", test_no_data);
         g_test_add_func("/net/resolver/no-cache", test_no_cache);
         g_test_add_func("/net/resolver/search", test_search);
+        g_test_add_func("/net/resolver/search-after-error", test_search_after_error);
         g_test_add_func("/net/resolver/numeric", test_numeric);
         g_test_add_func("/net/resolver/hosts-file", test_hosts_file);
         g_test_add_func("/net/resolver/no-resolver", test_no_resolver);
