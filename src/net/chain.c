@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "net/anchor.h"
+#include "net/chain-limits.h"
 
 #define NAMES_SHOWN 3
 
@@ -19,7 +20,14 @@ typedef struct Path {
 } Path;
 
 /* From the worst to the best. */
-typedef enum PathRank { PATH_UNTRUSTED, PATH_INVALID, PATH_EXPIRED, PATH_EARLY, PATH_VALID } PathRank;
+typedef enum PathRank {
+        PATH_UNTRUSTED,
+        PATH_INVALID,
+        PATH_EXPIRED,
+        PATH_EARLY,
+        PATH_UNSUPPORTED, /* GnuTLS refuses it, but it may be valid */
+        PATH_VALID
+} PathRank;
 
 typedef struct Search {
         gnutls_x509_crt_t sent[CHAIN_CERTIFICATES_MAX];
@@ -121,7 +129,7 @@ static bool path_has(const Path *path, gnutls_x509_crt_t certificate) {
 }
 
 /* Everything but the name and the times. Returns the status of GnuTLS. */
-static unsigned path_verify(Path *path, gnutls_x509_crt_t anchor) {
+static unsigned path_verify(Path *path, gnutls_x509_crt_t anchor, unsigned flags) {
         gnutls_typed_vdata_st purpose = { .type = GNUTLS_DT_KEY_PURPOSE_OID,
                 .data = (unsigned char *) GNUTLS_KP_TLS_WWW_SERVER };
         unsigned status = GNUTLS_CERT_INVALID;
@@ -131,13 +139,31 @@ static unsigned path_verify(Path *path, gnutls_x509_crt_t anchor) {
                 return status;
         if (gnutls_x509_trust_list_add_cas(list, &anchor, 1, 0) != 1 ||
                         gnutls_x509_trust_list_verify_crt2(list, path->certificates, path->n, &purpose, 1,
-                                        GNUTLS_VERIFY_DO_NOT_ALLOW_UNSORTED_CHAIN |
+                                        flags | GNUTLS_VERIFY_DO_NOT_ALLOW_UNSORTED_CHAIN |
                                                         GNUTLS_VERIFY_DISABLE_TIME_CHECKS |
                                                         GNUTLS_VERIFY_DISABLE_TRUSTED_TIME_CHECKS,
                                         &status, NULL) < 0)
                 status |= GNUTLS_CERT_INVALID;
         gnutls_x509_trust_list_deinit(list, /* all= */ 0);
         return status;
+}
+
+/* Whether a limit of GnuTLS alone explains the status of path_verify(). If the limit has hidden another
+ * fault, that replaces the status. */
+static bool path_is_unsupported(Path path, gnutls_x509_crt_t anchor, unsigned *status) {
+        const unsigned constraints = GNUTLS_CERT_INVALID | GNUTLS_CERT_SIGNER_CONSTRAINTS_FAILURE;
+
+        path.certificates[path.n] = anchor;
+        if (*status & GNUTLS_CERT_UNKNOWN_CRIT_EXTENSIONS && !(*status & GNUTLS_CERT_SIGNATURE_FAILURE) &&
+                        chain_extensions_are_standard(path.certificates, path.n + 1)) {
+                const unsigned other =
+                                path_verify(&path, anchor, GNUTLS_VERIFY_IGNORE_UNKNOWN_CRIT_EXTENSIONS);
+
+                if (other == 0)
+                        return true;
+                *status = other;
+        }
+        return *status == constraints && chain_names_differ_in_case(path.certificates, path.n + 1);
 }
 
 /* ---- the search ---- */
@@ -172,6 +198,7 @@ static bool search_is_done(const Search *search) {
 static void try_anchor(Search *search, Path path, gnutls_x509_crt_t anchor) {
         const bool is_pinned = path.n == 1 && gnutls_x509_crt_check_issuer(anchor, path.certificates[0]) &&
                                gnutls_x509_crt_check_issuer(anchor, anchor);
+        bool is_unsupported;
         unsigned status;
         PathRank rank;
 
@@ -179,12 +206,14 @@ static void try_anchor(Search *search, Path path, gnutls_x509_crt_t anchor) {
                 search->is_incomplete = true;
                 return;
         }
-        status = path_verify(&path, anchor);
+        status = path_verify(&path, anchor, /* flags= */ 0);
+        is_unsupported = path_is_unsupported(path, anchor, &status);
         if (!is_pinned)
                 path.certificates[path.n++] = anchor;
-        rank = status != 0                                    ? PATH_INVALID
+        rank = status != 0 && !is_unsupported                 ? PATH_INVALID
                : path_end(&path) < search->now                ? PATH_EXPIRED
                : first_too_early(&path, search->now) < path.n ? PATH_EARLY
+               : is_unsupported                               ? PATH_UNSUPPORTED
                                                               : PATH_VALID;
         if (rank < search->rank || (rank == search->rank && path_end(&path) <= path_end(&search->best)))
                 return;
@@ -301,6 +330,16 @@ static char *invalid(const Search *search) {
         return g_strdup_printf("TLS: certificate %s, in the chain to \"%s\"", text, anchor);
 }
 
+static char *unsupported(const Search *search) {
+        g_autofree char *anchor =
+                        name_of(search->best.certificates[search->best.n - 1], /* of_issuer= */ false);
+
+        return g_strdup_printf("TLS: quptime cannot verify the chain to \"%s\": %s", anchor,
+                        search->status & GNUTLS_CERT_UNKNOWN_CRIT_EXTENSIONS
+                                        ? "GnuTLS does not support one of its critical extensions"
+                                        : "a name and a name constraint differ in upper and lower case");
+}
+
 static Trust over_limit(void) {
         return (Trust){ TRUST_UNABLE,
                 g_strdup_printf("TLS: quptime verifies at most %d certificates with %d key purposes each, "
@@ -319,6 +358,8 @@ static Trust search_result(const Search *search) {
                 return (Trust){ TRUST_BAD, untrusted(path) };
         if (search->rank == PATH_INVALID)
                 return (Trust){ TRUST_BAD, invalid(search) };
+        if (search->rank == PATH_UNSUPPORTED)
+                return (Trust){ TRUST_UNABLE, unsupported(search) };
         if (search->rank == PATH_EARLY)
                 return (Trust){ TRUST_BAD,
                         fault_of(search, first_too_early(path, search->now), "is not valid yet") };

@@ -5,6 +5,7 @@ room_sources = files(
         'anchor.c',
         'authorities.c',
         'chain.c',
+        'chain-limits.c',
         'curl-' + curl_tls + '.c',
         'curl-loop.c',
         'detail.c',

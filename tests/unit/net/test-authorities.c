@@ -174,6 +174,80 @@ static void test_own_ca(Fixture *f, const void *unused) {
         expect_after(f, 1, "issuer is not trusted");
 }
 
+/* ---- paths that GnuTLS refuses although they may be valid ---- */
+
+static void trust_changed_ca(Fixture *f) {
+        must(gnutls_x509_crt_sign2(f->ca.certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
+        authority_save(&f->ca, f->file);
+}
+
+static TrustResult result_after(Fixture *f, time_t seconds) {
+        _cleanup_(trust_clear) Trust trust = trust_after(f, seconds);
+
+        g_test_message("%s", trust.problem ?: "good");
+        return trust.result;
+}
+
+static void test_critical_extensions(Fixture *f, const void *unused) {
+        static const uint8_t policy_constraints[] = { 0x30, 3, 0x80, 1, 5 };
+        Authority middle = authority_new("Middle"), forger = authority_new("Middle");
+
+        must(gnutls_x509_crt_set_extension_by_oid(
+                        f->ca.certificate, "2.5.29.36", policy_constraints, sizeof(policy_constraints), 1));
+        trust_changed_ca(f);
+        g_assert_cmpint(result_after(f, 0), ==, TRUST_UNABLE);
+        expect_after(f, 0, "quptime cannot verify the chain to \"Root\": GnuTLS does not support");
+        g_assert_cmpint(result_after(f, 101), ==, TRUST_EXPIRED);
+
+        /* The extension hides no fault further down. */
+        must(gnutls_x509_crt_sign2(middle.certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
+        put_der(f->sent + 1, middle.certificate);
+        serve(f, &middle, f->now + 100);
+        g_assert_cmpint(result_after(f, 0), ==, TRUST_UNABLE);
+        serve(f, &forger, f->now + 100);
+        expect_after(f, 0, "a signature is wrong");
+        g_assert_cmpint(result_after(f, 0), ==, TRUST_BAD);
+
+        serve(f, &middle, f->now + 100);
+        must(gnutls_x509_crt_set_extension_by_oid(f->ca.certificate, "1.2.3.4", "\5\0", 2, 1));
+        trust_changed_ca(f);
+        g_assert_cmpint(result_after(f, 0), ==, TRUST_BAD);
+        authority_done(&middle);
+        authority_done(&forger);
+}
+
+static TrustResult result_of_names(Fixture *f, const char *permitted, const char *const *names) {
+        const gnutls_datum_t subtree = { (unsigned char *) permitted, (unsigned) strlen(permitted) };
+        gnutls_x509_crt_t certificate = make_certificate(f->other_ca.key, HOST, f->now + 100);
+        gnutls_x509_name_constraints_t constraints;
+
+        must(gnutls_x509_name_constraints_init(&constraints));
+        must(gnutls_x509_name_constraints_add_permitted(constraints, GNUTLS_SAN_DNSNAME, &subtree));
+        must(gnutls_x509_crt_set_name_constraints(f->ca.certificate, constraints, 1));
+        gnutls_x509_name_constraints_deinit(constraints);
+        trust_changed_ca(f);
+        authorities_reload(f->authorities);
+
+        for (; *names; names++)
+                must(gnutls_x509_crt_set_subject_alt_name(certificate, GNUTLS_SAN_DNSNAME, *names,
+                                (unsigned) strlen(*names), GNUTLS_FSAN_APPEND));
+        must(gnutls_x509_crt_sign2(certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
+        put_der(f->sent, certificate);
+        gnutls_x509_crt_deinit(certificate);
+        return result_after(f, 0);
+}
+
+/* A version of GnuTLS that ignores case accepts these chains. */
+static void test_name_constraints(Fixture *f, const void *unused) {
+        g_assert_cmpint(result_of_names(f, "test", (const char *[]){ HOST, NULL }), ==, TRUST_GOOD);
+        g_assert_cmpint(result_of_names(f, "Test", (const char *[]){ HOST, NULL }), !=, TRUST_BAD);
+        g_assert_cmpint(result_of_names(f, ".Test", (const char *[]){ NULL }), !=, TRUST_BAD);
+        g_assert_cmpint(result_of_names(f, HOST, (const char *[]){ "SHOP.test", NULL }), !=, TRUST_BAD);
+        g_assert_cmpint(result_of_names(f, "Hop.Test", (const char *[]){ HOST, NULL }), ==, TRUST_BAD);
+        g_assert_cmpint(result_of_names(f, "Test", (const char *[]){ HOST, "a.example", NULL }), ==,
+                        TRUST_BAD);
+}
+
 static void test_count(Fixture *f, const void *unused) {
         const char *file;
 
@@ -193,6 +267,10 @@ int main(int argc, char *argv[]) {
         g_test_add("/net/authorities/other-host", Fixture, NULL, set_up, test_other_host, tear_down);
         g_test_add("/net/authorities/changed-file", Fixture, NULL, set_up, test_changed_file, tear_down);
         g_test_add("/net/authorities/own-ca", Fixture, NULL, set_up, test_own_ca, tear_down);
+        g_test_add("/net/authorities/critical-extensions", Fixture, NULL, set_up, test_critical_extensions,
+                        tear_down);
+        g_test_add("/net/authorities/name-constraints", Fixture, NULL, set_up, test_name_constraints,
+                        tear_down);
         g_test_add("/net/authorities/count", Fixture, NULL, set_up, test_count, tear_down);
         return g_test_run();
 }
