@@ -21,7 +21,7 @@ static void webhook_finish(
 
 static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         Webhook *webhook = userdata;
-        g_autofree char *text = NULL;
+        g_autofree char *text = NULL, *advice = NULL;
         usec_t retry_after_usec;
         AttemptResult result;
 
@@ -32,7 +32,9 @@ static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         /* after a 5xx (RFC 9110 section 15.6), the message may still have been delivered */
         if (result == ATTEMPT_RETRY && outcome->head->status >= 500 && outcome->is_released)
                 result = ATTEMPT_UNKNOWN;
-        webhook_finish(webhook, result, retry_after_usec, text);
+        if (result != ATTEMPT_DELIVERED && outcome->head->status / 100 == 3)
+                advice = g_strconcat(text, "; redirects are not followed, so enter the final URL", NULL);
+        webhook_finish(webhook, result, retry_after_usec, advice ?: text);
 }
 
 static bool is_allowed(void *userdata) {
