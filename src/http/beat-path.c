@@ -3,15 +3,15 @@
 
 #include <errno.h>
 #include <glib.h>
+#include <inttypes.h>
 #include <string.h>
 
+#include "base/boolean.h"
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "model/beat.h"
 #include "wire/codec.h"
-
-#define EXIT_STATUS_MAX 255
 
 void beat_path_done(BeatPath *path) {
         g_free(path->check);
@@ -30,7 +30,7 @@ static char *decode(const char *segment, size_t max) {
 }
 
 static int parse_signal(const char *word, BeatPath *path) {
-        guint64 status;
+        gint64 status; /* Windows has 32 bits, with or without a sign */
 
         if (g_str_equal(word, "start"))
                 path->start = true;
@@ -38,8 +38,8 @@ static int parse_signal(const char *word, BeatPath *path) {
                 path->fail = true;
         else if (g_str_equal(word, "log"))
                 path->log = true;
-        else if (g_ascii_string_to_unsigned(word, 10, 0, EXIT_STATUS_MAX, &status, /* error= */ NULL)) {
-                path->exit_status = (unsigned) status;
+        else if (g_ascii_string_to_signed(word, 10, INT32_MIN, UINT32_MAX, &status, /* error= */ NULL)) {
+                path->exit_status = status;
                 path->fail = status != 0;
         } else
                 return -EINVAL;
@@ -72,9 +72,14 @@ static bool is_word(const char *value, const char *word) {
         return value && g_ascii_strcasecmp(value, word) == 0;
 }
 
+/* An unknown value is no success. */
 static bool reports_failure(const BeatQuery *query) {
-        return (text_is_set(query->status) && !is_word(query->status, "up")) ||
-               is_word(query->success, "false") || is_word(query->state, "fail");
+        bool success = true;
+
+        if (text_is_set(query->success) && bool_from_text(query->success, &success) < 0)
+                return true;
+        return (text_is_set(query->status) && !is_word(query->status, "up")) || !success ||
+               is_word(query->state, "fail");
 }
 
 void beat_path_take_query(BeatPath *path, const BeatQuery *query) {
@@ -100,7 +105,7 @@ static char *message_of(const BeatPath *path, const char *body, size_t body_size
         if (path->start) /* Healthchecks' clients may send a body, but a start has no message */
                 return g_strdup("");
         if (!*message && path->exit_status != 0)
-                return g_strdup_printf("exit status %u", path->exit_status);
+                return g_strdup_printf("exit status %" PRId64, path->exit_status);
         return g_steal_pointer(&message);
 }
 

@@ -5,6 +5,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 #define BEAT_PATH_PREFIX "/beat/"
 
@@ -13,10 +14,10 @@ typedef struct BeatPath {
         char *token;
         bool start;
         bool fail;
-        bool log;             /* only a message, which changes nothing */
-        unsigned exit_status; /* 0: none, or success */
-        const char *message;  /* of the query; borrowed, and may be NULL */
-        const char *run;      /* likewise */
+        bool log;            /* only a message, which changes nothing */
+        int64_t exit_status; /* 0: none, or success */
+        const char *message; /* of the query; borrowed, and may be NULL */
+        const char *run;     /* likewise */
 } BeatPath;
 void beat_path_done(BeatPath *path);
 

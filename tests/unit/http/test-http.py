@@ -328,6 +328,10 @@ class Beats(Case):
                                      ("?status=up&msg=OK&ping=", "", ('"fail":{"b":false}', '"OK"')),
                                      ("?msg=95%+of%20%a&status=down", "", ('"fail":{"b":true}', '"95% of %a"')),
                                      ("?success=false&error=full", "", ('"fail":{"b":true}', '"full"')),
+                                     ("?success=0", "", ('"fail":{"b":true}',)),
+                                     ("?success=partly", "", ('"fail":{"b":true}',)),
+                                     ("/-1", "", ('"fail":{"b":true}', '"exit status -1"')),
+                                     ("/3221225477", "", ('"fail":{"b":true}', '"exit status 3221225477"')),
                                      ("?success=true", "", ('"fail":{"b":false}',)),
                                      ("?state=fail&message=full", "", ('"fail":{"b":true}', '"full"')),
                                      ("?state=run", "", ('"start":{"b":true}', '"fail":{"b":false}')),
@@ -340,7 +344,7 @@ class Beats(Case):
 
     def test_bad_requests(self):
         self.daemon()
-        for path in ("", "job", f"job/{TOKEN}/256", f"job/{TOKEN}/stop"):
+        for path in ("", "job", f"job/{TOKEN}/4294967296", f"job/{TOKEN}/stop"):
             self.assertEqual(self.beat(path)[0], 400, path)
         self.assertEqual(self.beat(f"job%ff/{TOKEN}")[0], 404)
         self.assertEqual(self.beat(f"job/{TOKEN}", "-X", "DELETE")[0], 405)
