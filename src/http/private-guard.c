@@ -29,23 +29,40 @@ static const char *find_query(const char *word, const char *end) {
         return NULL;
 }
 
-/* The argument of a command may contain blanks, if it is quoted. */
+/* The argument of a command may contain blanks, if they are quoted or escaped. */
 static const char *find_query_end(const char *word, const char *query, const char *end) {
         const char *quote = word + strcspn(word, "\"'" BLANKS);
         const char *closing = quote < query ? strchr(quote + 1, *quote) : NULL;
 
-        return closing && closing >= end ? closing + strcspn(closing, BLANKS) : end;
+        if (closing && closing >= end)
+                end = closing + strcspn(closing, BLANKS);
+        while (*end && end[-1] == '\\')
+                end += 1 + strcspn(end + 1, BLANKS);
+        return end;
 }
 
-static void append_without_login(GString *masked, const char *word, const char *end) {
+/* The "@" that ends the login, or NULL. A colon without a port begins a password, which may contain any
+ * character. */
+static const char *find_login_end(const char *host, const char *end, const char *word_end) {
+        const char *slash = memchr(host, '/', (size_t) (end - host));
+        const size_t n = (size_t) ((slash ?: end) - host);
+        const char *at = memrchr(host, '@', n), *colon = memchr(host, ':', n), *after_port;
+
+        if (at || !colon || *host == '[')
+                return at;
+        after_port = colon + 1 + strspn(colon + 1, G_CSET_DIGITS);
+        if (after_port > colon + 1 && !g_ascii_isalpha(*after_port))
+                return NULL;
+        at = memrchr(host, '@', (size_t) (word_end - host));
+        return at ? MIN(at, end - 1) : NULL; /* the rest is hidden as a query */
+}
+
+static void append_without_login(GString *masked, const char *word, const char *end, const char *word_end) {
         const char *scheme;
 
         while ((scheme = g_strstr_len(word, end - word, "://"))) {
-                const char *host = scheme + strlen("://"), *at = NULL;
+                const char *host = scheme + strlen("://"), *at = find_login_end(host, end, word_end);
 
-                for (const char *p = host; p < end && *p != '/'; p++)
-                        if (*p == '@')
-                                at = p;
                 g_string_append_len(masked, word, host - word);
                 if (at)
                         g_string_append(masked, MASK);
@@ -58,7 +75,7 @@ static void append_without_login(GString *masked, const char *word, const char *
 static const char *append_word(GString *masked, const char *word) {
         const char *end = word + strcspn(word, BLANKS), *query = find_query(word, end), *rest;
 
-        append_without_login(masked, word, query ?: end);
+        append_without_login(masked, word, query ?: end, end);
         if (!query)
                 return end;
         rest = find_query_end(word, query, end);
