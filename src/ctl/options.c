@@ -227,7 +227,7 @@ static int option_set(Option *option, const char *text, char **reterr_text) {
         guint64 number = 0;
         bool truth = false;
 
-        if (!g_utf8_validate(text, -1, NULL)) {
+        if (!(flag->bits & FLAG_BYTES) && !g_utf8_validate(text, -1, NULL)) {
                 *reterr_text = g_strdup_printf("The value of --%s is not valid UTF-8.", flag->name);
                 return -EINVAL;
         }
@@ -418,14 +418,16 @@ int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, 
 
         for (i = 0; argv[i]; i++) {
                 bool is_option = !ended && argv[i][0] == '-' && argv[i][1];
+                const bool is_long = is_option && argv[i][1] == '-';
 
-                if (!g_utf8_validate(argv[i], -1, NULL)) {
+                /* option_set() validates the value of an option */
+                if (!g_utf8_validate(argv[i], is_long ? (gssize) strcspn(argv[i], "=") : -1, NULL)) {
                         *reterr_text = g_strdup("An argument is not valid UTF-8.");
                         return -EINVAL;
                 }
                 if (is_option && strcmp(argv[i], "--") == 0)
                         ended = true;
-                else if (is_option && argv[i][1] == '-')
+                else if (is_long)
                         r = parse_long(arguments, argv, &i, reterr_text);
                 else if (is_option)
                         r = parse_letters(arguments, argv, &i, reterr_text);

@@ -32,6 +32,7 @@ typedef enum FlagBits {
         FLAG_FILE = 1 << 4,     /* names a file, whose content becomes the value; "" stays empty */
         FLAG_REPEATED = 1 << 5, /* each use adds one entry to a list, or one line to a text */
         FLAG_ONCE = 1 << 6,     /* a second use is an error, instead of replacing the first */
+        FLAG_BYTES = 1 << 7,    /* the value need not be UTF-8 */
         FLAG_NODES = 1 << 12,   /* a list of nodes, each by ID or name */
 } FlagBits;
 

@@ -15,6 +15,7 @@ static const Flag beat_flags[] = {
         { .name = "fail", .type = FLAG_BOOL, .field = "fail", .help = "Report that the job failed" },
         { .name = "message",
                         .type = FLAG_TEXT,
+                        .bits = FLAG_BYTES,
                         .value = "TEXT",
                         .max = SMALL_FILE_MAX_BYTES,
                         .help = "Show this text with the beat" },
@@ -36,7 +37,7 @@ static const Flag beat_flags[] = {
 /* Prints nothing on success, because cron would mail it. */
 static ExitStatus run_beat(Context *context, const Arguments *arguments) {
         const char *token = arguments_text(arguments, "token");
-        /* A job's output may be long. That must not cost the beat. */
+        /* A job's output may be long, or not UTF-8. That must not cost the beat. */
         g_autofree char *message = beat_message(arguments_text(arguments, "message"),
                         arguments_bool(arguments, "fail"), BEAT_MESSAGE_MAX_BYTES);
         _cleanup_(answer_freep) Answer *answer = NULL;

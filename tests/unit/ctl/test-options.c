@@ -15,6 +15,7 @@ static const Flag flags[] = {
         { .name = "port", .type = FLAG_NUMBER, .value = "PORT" },
         { .name = "to", .type = FLAG_LIST, .value = "ADDRESS" },
         { .name = "secret", .type = FLAG_TEXT, .value = "SECRET", .bits = FLAG_SECRET, .max = 64 },
+        { .name = "log", .type = FLAG_TEXT, .value = "TEXT", .bits = FLAG_BYTES },
         {},
 };
 static const Flag refused[] = {
@@ -124,6 +125,8 @@ static void test_wrong(void) {
                 { "--user", "before the command" },
                 { "a\xff", "UTF-8" },
                 { "--host \xff", "UTF-8" },
+                { "--host=\xff", "UTF-8" },
+                { "--\xff=a", "UTF-8" },
         };
 
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
@@ -134,6 +137,14 @@ static void test_wrong(void) {
                 g_assert_nonnull(error);
                 g_assert_nonnull(strstr(error, cases[i].says));
         }
+}
+
+static void test_bytes(void) {
+        _cleanup_(arguments_freep) Arguments *arguments = NULL;
+        g_autofree char *error = NULL;
+
+        g_assert_cmpint(parse(&arguments, &error, "--log \xfe --log=\xff"), ==, 0);
+        g_assert_cmpstr(arguments_text(arguments, "log"), ==, "\xff");
 }
 
 static void test_limit(void) {
@@ -286,6 +297,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/ctl/options/last-counts", test_last_counts);
         g_test_add_func("/ctl/options/missing-secret", test_missing_secret);
         g_test_add_func("/ctl/options/wrong", test_wrong);
+        g_test_add_func("/ctl/options/bytes", test_bytes);
         g_test_add_func("/ctl/options/limit", test_limit);
         g_test_add_func("/ctl/options/stop-at-word", test_stop_at_word);
         g_test_add_func("/ctl/options/bool", test_bool);
