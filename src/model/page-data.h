@@ -90,11 +90,14 @@ DECLARE_OBJECT(PageUpdate, page_update);
 /* An outage without notes, or a thread of notes with the outages that it is about. */
 typedef struct PageIncident {
         char *id;
-        char *title;     /* empty: the operators gave none */
-        char **services; /* IDs; empty: the whole page */
+        char *title;      /* empty: the operators gave none that is about its outages */
+        char **services;  /* IDs; empty: the whole page */
+        bool all;         /* one of its notes is about the whole page */
+        char **degraded;  /* IDs of the services for which the impact minor of a note still holds */
+        char **disrupted; /* likewise, major */
         usec_t since;
         usec_t until;       /* 0: it is open */
-        usec_t recovered;   /* only without outages: when its services recovered in other incidents */
+        usec_t recovered;   /* if it is open: a recovery of its services that `outages` may lack */
         uint64_t down;      /* of the service that was down longest */
         bool at_least;      /* a part of the outages was not observed */
         uint64_t confirmed; /* locations that see the outage now; 0: not known */

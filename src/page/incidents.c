@@ -103,9 +103,13 @@ static bool names_incident(const Story *thread, const Outage *outage) {
         return false;
 }
 
+static bool note_names(const StatusNote *note, const Source *source) {
+        return note->all || strv_has(note->checks, source->check_id);
+}
+
 static bool names_check(const Story *thread, const Source *source) {
         FOREACH (const NoteInfo, info, thread->notes)
-                if (info->note.all || strv_has(info->note.checks, source->check_id))
+                if (note_names(&info->note, source))
                         return true;
         return false;
 }
@@ -353,6 +357,15 @@ static void publish_outages(const Story *story, PageIncident *incident) {
         }
 }
 
+/* Whether the title of the note can stand above the state or the duration of the outages: those that
+ * continue, or all of a past incident. */
+static bool title_fits(const Story *story, const StatusNote *note, bool is_past) {
+        FOREACH (const Outage, outage, story->outages)
+                if ((is_past || outage->time.end == TIME_OPEN) && !note_names(note, outage->source))
+                        return false;
+        return true;
+}
+
 static void publish_notes(const PageBuilder *builder, const Story *story, PageIncident *incident) {
         const Field *status = object_field(&status_note_type, "status");
 
@@ -372,9 +385,69 @@ static void publish_notes(const PageBuilder *builder, const Story *story, PageIn
                 update->id = public_id("%s %s", builder->data->id, info->note.id);
                 g_ptr_array_add(incident->updates, update);
                 incident->since = MIN(incident->since, info->at);
-                if (!incident->title && text_is_set(info->note.title))
+                incident->all |= info->note.all;
+                if (incident->title || !text_is_set(info->note.title))
+                        continue;
+                if (title_fits(story, &info->note, incident->until != USEC_INFINITY))
                         incident->title = g_strdup(info->note.title);
+                else {
+                        g_free(update->text);
+                        update->text = g_strconcat(info->note.title, "\n", info->note.text, NULL);
+                }
         }
+}
+
+static bool impairs(const StatusNote *note) {
+        return text_is_set(note->impact) && !note_is_notice(note);
+}
+
+/* The newest note that gives the service an impact. NULL: there is none, or a later note has ended it. */
+static const NoteInfo *impairing_note(const Story *story, const Source *source) {
+        for (unsigned i = story->notes->len; i > 0; i--) {
+                const NoteInfo *info = story->notes->pdata[i - 1];
+
+                if (!impairs(&info->note) || info->note.status == NOTE_RESOLVED)
+                        break;
+                if (note_names(&info->note, source))
+                        return info;
+        }
+        return NULL;
+}
+
+/* From the outage that the service had at that instant, in whichever incident. 0: there is none. */
+static usec_t recovery_since(const Source *source, usec_t at) {
+        for (unsigned i = source->outages->len; i > 0; i--) {
+                const Outage *outage = source->outages->pdata[i - 1];
+                const PageOutage times = public_outage(outage);
+                const usec_t recovered = page_outage_recovery(&times, at);
+
+                if (times.since <= at)
+                        return recovered >= at && !outage->unobserved ? recovered : 0;
+        }
+        return 0;
+}
+
+/* An impact holds for each service that its note names, until that service recovers. The last note can lower
+ * it for the whole thread. */
+static void publish_impacts(const PageBuilder *builder, const Story *story, PageIncident *incident) {
+        g_autoptr(GStrvBuilder) degraded = g_strv_builder_new(), disrupted = g_strv_builder_new();
+        const NoteInfo *last = story->notes->pdata[story->notes->len - 1];
+
+        FOREACH (const Source, source, builder->sources) {
+                const NoteInfo *info = impairing_note(story, source);
+                const usec_t recovered = info ? recovery_since(source, info->at) : 0;
+
+                incident->recovered = MAX(incident->recovered, recovered);
+                if (!info || recovered > 0)
+                        continue;
+                if (note_impact_of(info->note.impact) == IMPACT_MAJOR &&
+                                note_impact_of(last->note.impact) == IMPACT_MAJOR)
+                        g_strv_builder_add(disrupted, source->service->id);
+                else
+                        g_strv_builder_add(degraded, source->service->id);
+        }
+        incident->degraded = g_strv_builder_end(degraded);
+        incident->disrupted = g_strv_builder_end(disrupted);
 }
 
 static bool affects(const Story *story, const Source *source) {
@@ -382,7 +455,8 @@ static bool affects(const Story *story, const Source *source) {
                 if (outage->source == source)
                         return true;
         FOREACH (const NoteInfo, info, story->notes)
-                if (strv_has(info->note.checks, source->check_id))
+                if (strv_has(info->note.checks, source->check_id) ||
+                                (info->note.all && impairs(&info->note)))
                         return true;
         return false;
 }
@@ -429,6 +503,8 @@ static PageIncident *publish(const PageBuilder *builder, const Story *story) {
                 incident->until = 0;
         if (incident->until == 0 && story->outages->len == 0)
                 incident->recovered = recovery_of(builder, story);
+        if (story->notes->len > 0 && story->resolved == 0)
+                publish_impacts(builder, story, incident);
         return incident;
 }
 

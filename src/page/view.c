@@ -17,11 +17,20 @@ static const PageUpdate *last_update(const PageIncident *incident) {
         return list_length(incident->updates) > 0 ? incident->updates->pdata[0] : NULL;
 }
 
-static void impair(View *view, PageService *service, NoteImpact impact) {
-        if (impact == IMPACT_MAJOR || !g_hash_table_contains(view->impaired, service))
-                g_hash_table_insert(view->impaired, service,
-                                GUINT_TO_POINTER(impact == IMPACT_MAJOR ? SERVICE_DISRUPTED
-                                                                        : SERVICE_DEGRADED));
+static void impair(View *view, char *const *ids, ServiceState state) {
+        for (; ids && *ids; ids++) {
+                PageService *service = g_hash_table_lookup(view->services, *ids);
+
+                if (state == SERVICE_DISRUPTED || !g_hash_table_contains(view->impaired, service))
+                        g_hash_table_insert(view->impaired, service, GUINT_TO_POINTER(state));
+        }
+}
+
+/* The services that have the worst impact of its notes. NULL: no impact holds. */
+static char *const *most_impaired(const PageIncident *incident) {
+        if (count(incident->disrupted) > 0)
+                return incident->disrupted;
+        return count(incident->degraded) > 0 ? incident->degraded : NULL;
 }
 
 /* A note with an impact may be about trouble that no check sees. A later outage says nothing about that. */
@@ -30,31 +39,15 @@ static usec_t recovery_for_note(const PageIncident *incident, const PageOutage *
                                              : outage->until;
 }
 
-/* While other services of the incident are still down. */
-static bool has_recovered_since_note(const PageIncident *incident, const PageService *service) {
-        FOREACH (const PageOutage, outage, incident->outages)
-                if (recovery_for_note(incident, outage) >= last_update(incident)->at &&
-                                g_strcmp0(outage->service, service->id) == 0)
-                        return true;
-        return false;
-}
-
 static void add_open(View *view, const PageIncident *incident) {
         const NoteImpact impact = incident_impact(incident);
-        const PageUpdate *last = last_update(incident);
 
         if (impact == IMPACT_NONE)
                 return;
         if (!view->open || impact > incident_impact(view->open))
                 view->open = incident;
-        /* An outage keeps an incident open after such notes. */
-        if (!last || !incident_has_impact(incident) || note_impact_of(last->impact) == IMPACT_NONE ||
-                        note_status_from_string(last->status) == NOTE_RESOLVED)
-                return;
-        FOREACH (PageService, service, view->data->services)
-                if ((count(incident->services) == 0 || strv_has(incident->services, service->id ?: "")) &&
-                                !has_recovered_since_note(incident, service))
-                        impair(view, service, note_impact_of(last->impact));
+        impair(view, incident->degraded, SERVICE_DEGRADED);
+        impair(view, incident->disrupted, SERVICE_DISRUPTED);
 }
 
 void view_init(View *view, const PageData *data) {
@@ -65,13 +58,13 @@ void view_init(View *view, const PageData *data) {
                 .impaired = g_hash_table_new(NULL, NULL),
                 .texts = g_string_chunk_new(4096),
         };
+        FOREACH (PageService, service, data->services)
+                g_hash_table_insert(view->services, service->id ?: (char *) "", service);
         FOREACH (const PageIncident, incident, data->incidents)
                 if (incident->until == 0 && !incident_is_monitoring(incident))
                         add_open(view, incident);
-        FOREACH (PageService, service, data->services) {
-                g_hash_table_insert(view->services, service->id ?: (char *) "", service);
+        FOREACH (const PageService, service, data->services)
                 view->counts[view_state(view, service)]++;
-        }
 }
 
 void view_done(View *view) {
@@ -182,7 +175,8 @@ bool incident_is_monitoring(const PageIncident *incident) {
         }
         return incident->until == 0 && last && note_impact_of(last->impact) != IMPACT_NONE &&
                recovered > 0 &&
-               (recovered >= last->at || note_status_from_string(last->status) == NOTE_MONITORING);
+               ((recovered >= last->at && !most_impaired(incident)) ||
+                               note_status_from_string(last->status) == NOTE_MONITORING);
 }
 
 NoteImpact incident_impact(const PageIncident *incident) {
@@ -191,6 +185,8 @@ NoteImpact incident_impact(const PageIncident *incident) {
 
         if (!last || incident_is_down(incident))
                 return IMPACT_MAJOR;
+        if (most_impaired(incident))
+                return count(incident->disrupted) > 0 ? IMPACT_MAJOR : IMPACT_MINOR;
         if (incident->until == 0)
                 return note_impact_of(last->impact);
         FOREACH (const PageUpdate, update, incident->updates)
@@ -291,19 +287,20 @@ const char *view_incident_title(View *view, const PageIncident *incident) {
         };
         const NoteImpact impact = incident_impact(incident);
         const bool is_down = incident_is_down(incident);
+        char *const *services = most_impaired(incident) ?: incident->services;
 
         if (text_is_set(incident->title))
                 return incident->title;
-        if (!is_down && time_of(incident, OUTAGES_UNOBSERVED) > 0)
+        if (!is_down && !most_impaired(incident) && time_of(incident, OUTAGES_UNOBSERVED) > 0)
                 return describe_outages(
                                 view, incident, OUTAGES_UNOBSERVED, /* past= */ true, "last seen down");
         if (list_length(incident->outages) > 0 && (is_down || !is_impaired(incident)) &&
                         (impact == IMPACT_MAJOR || incident_is_monitoring(incident)))
                 return describe_outages(view, incident, is_down ? OUTAGES_OPEN : OUTAGES_ALL,
                                 /* past= */ !is_down, "down");
-        if (count(incident->services) == 0)
+        if (incident->all || count(services) == 0)
                 return words[impact][0];
-        return view_text(view, "%s %s", words[impact][1], view_names(view, incident->services));
+        return view_text(view, "%s %s", words[impact][1], view_names(view, services));
 }
 
 static int compare_steps(const void *a, const void *b) {

@@ -103,6 +103,14 @@ static StatusNote *note(Scene *scene, const char *thread, int minute, unsigned c
         return &info->note;
 }
 
+static StatusNote *note_on_both(Scene *scene, int minute, const char *text) {
+        StatusNote *both = note(scene, "t", minute, A, NOTE_INVESTIGATING, text);
+
+        g_strfreev(both->checks);
+        both->checks = g_strdupv((char *[]){ (char *) ids[A], (char *) ids[B], NULL });
+        return both;
+}
+
 static Knowledge know(const char *check_id, const void *userdata) {
         const Scene *scene = userdata;
         const CheckStatus *status = value_object(scene->planner.value, RECORD_STATUS, check_id);
@@ -891,6 +899,108 @@ static void test_impact_and_a_relapse(Scene *scene, const void *unused) {
         g_assert_true(incident_is_monitoring(newest(scene)));
 }
 
+/* "HEADLINE: STATE OF A, STATE OF B" */
+static const char *states(Scene *scene) {
+        const PageData *data = build(scene);
+        const char *text;
+        View view;
+
+        view_init(&view, data);
+        text = g_intern_string(view_text(&view, "%s: %s, %s", view_headline(&view),
+                        state_words(view_state(&view, data->services->pdata[A])),
+                        state_words(view_state(&view, data->services->pdata[B]))));
+        view_done(&view);
+        return text;
+}
+#define assert_states(scene, expected) g_assert_cmpstr(states(scene), ==, expected)
+
+static void test_impact_beside_an_outage(Scene *scene, const void *unused) {
+        outage(scene, B, -60, OPEN);
+        set_impact(note_on_both(scene, -50, "slow"), "minor");
+        assert_states(scene, "B is down: Degraded, Down");
+        set_impact(note_on_both(scene, -45, "fine"), "none");
+        assert_states(scene, "B is down: Operational, Down");
+        outage(scene, A, -41, -35);
+        set_impact(note_on_both(scene, -40, "broken"), "major");
+        assert_states(scene, "B is down: Operational, Down");
+        set_impact(note_on_both(scene, -30, "still"), "major");
+        assert_states(scene, "B is down: Disrupted, Down");
+        set_impact(note(scene, "t", -20, B, NOTE_RESOLVED, "done"), "major");
+        assert_states(scene, "B is down: Operational, Down");
+}
+
+static void test_recovery_of_another_service(Scene *scene, const void *unused) {
+        StatusNote *both;
+
+        outage(scene, B, -60, -40);
+        both = note_on_both(scene, -50, "payments fail");
+        set_impact(both, "major");
+        assert_states(scene, "Problems with A: Disrupted, Operational");
+        g_clear_pointer(&both->checks, g_strfreev);
+        both->all = true;
+        assert_states(scene, "Service disruption: Disrupted, Operational");
+        both->status = NOTE_MONITORING;
+        assert_states(scene, "All services are operational: Operational, Operational");
+}
+
+static void test_impact_after_a_joint_outage(Scene *scene, const void *unused) {
+        const char *id;
+
+        outage(scene, A, -20, -19);
+        outage(scene, B, -20, -19);
+        id = only_id(scene);
+        set_impact(note(scene, "t", -10, A, NOTE_INVESTIGATING, "slow"), "minor");
+        assert_states(scene, "Degraded performance of A: Degraded, Operational");
+        g_assert_cmpstr(only_id(scene), ==, id);
+}
+
+static void test_impact_on_all_after_an_outage(Scene *scene, const void *unused) {
+        outage(scene, B, -20, -19);
+        set_impact(note(scene, "t", -10, N_CHECKS, NOTE_INVESTIGATING, "logins fail"), "major");
+        assert_states(scene, "Service disruption: Disrupted, Disrupted");
+        g_assert_cmpuint(g_strv_length(newest(scene)->services), ==, 2);
+}
+
+static void test_later_note_names_fewer_services(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -40);
+        outage(scene, B, -60, -40);
+        set_impact(note_on_both(scene, -50, "down"), "major");
+        set_impact(note(scene, "t", -35, A, NOTE_IDENTIFIED, "still"), "major");
+        assert_states(scene, "Problems with A: Disrupted, Operational");
+        set_impact(note_on_both(scene, -30, "slow"), "minor");
+        set_impact(note(scene, "t", -20, B, NOTE_IDENTIFIED, "worse"), "major");
+        assert_states(scene, "Problems with B: Degraded, Disrupted");
+        outage(scene, B, -21, -10);
+        assert_states(scene, "Degraded performance of A: Degraded, Operational");
+}
+
+static void test_title_of_a_joint_incident(Scene *scene, const void *unused) {
+        const char *id;
+
+        outage(scene, A, -60, -50);
+        outage(scene, B, -59, OPEN);
+        id = only_id(scene);
+        note(scene, "t", -55, A, NOTE_INVESTIGATING, "on-it")->title = g_strdup("Shop");
+        (void) note(scene, "t", -45, A, NOTE_RESOLVED, "done");
+        assert_incidents(scene, "-60.. A B done Shop\non-it");
+        g_assert_null(newest(scene)->title);
+        g_assert_cmpstr(only_id(scene), ==, id);
+
+        note(scene, "t", -40, B, NOTE_IDENTIFIED, "disk")->title = g_strdup("Database");
+        g_assert_cmpstr(newest(scene)->title, ==, "Database");
+}
+
+static void test_title_of_a_past_incident(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -50);
+        outage(scene, B, -59, -20);
+        note(scene, "t", -55, A, NOTE_INVESTIGATING, "on-it")->title = g_strdup("Shop");
+        g_assert_cmpstr(newest(scene)->title, ==, "Shop"); /* an open one shows no duration */
+        (void) note(scene, "t", -45, A, NOTE_RESOLVED, "done");
+        g_assert_null(newest(scene)->title);
+        note(scene, "t", -10, N_CHECKS, NOTE_RESOLVED, "why")->title = g_strdup("Power");
+        g_assert_cmpstr(newest(scene)->title, ==, "Power");
+}
+
 static void test_false_alarm_and_an_open_note(Scene *scene, const void *unused) {
         (void) note(scene, "t", -60, A, NOTE_INVESTIGATING, "before");
         outage(scene, A, -50, -40);
@@ -961,6 +1071,13 @@ int main(int argc, char **argv) {
         ADD("/page/incidents/second-thread-is-monitoring", test_second_thread_is_monitoring);
         ADD("/page/incidents/impact-outlasts-a-later-outage", test_impact_outlasts_a_later_outage);
         ADD("/page/incidents/impact-and-a-relapse", test_impact_and_a_relapse);
+        ADD("/page/incidents/impact-beside-an-outage", test_impact_beside_an_outage);
+        ADD("/page/incidents/recovery-of-another-service", test_recovery_of_another_service);
+        ADD("/page/incidents/impact-after-a-joint-outage", test_impact_after_a_joint_outage);
+        ADD("/page/incidents/impact-on-all-after-an-outage", test_impact_on_all_after_an_outage);
+        ADD("/page/incidents/later-note-names-fewer-services", test_later_note_names_fewer_services);
+        ADD("/page/incidents/title-of-a-joint-incident", test_title_of_a_joint_incident);
+        ADD("/page/incidents/title-of-a-past-incident", test_title_of_a_past_incident);
         ADD("/page/incidents/false-alarm-and-an-open-note", test_false_alarm_and_an_open_note);
         ADD("/page/notes/open", test_open_notes);
         g_test_add_func("/page/notes/long-open-note", test_long_open_note);

@@ -266,6 +266,8 @@ static void test_where_links_are(void) {
         "'updates':[{'at':'2026-11-17T13:00:00Z','status':'investigating','impact':'" impact                \
         "','text':'Hello'}]}"
 #define OF_SEARCH "'services':['s'],"
+#define SLOW_SEARCH OF_SEARCH "'degraded':['s'],"
+#define BROKEN_SEARCH OF_SEARCH "'disrupted':['s'],"
 
 static void test_notice(void) {
         const char *json = TWO ",'incidents':[" THREAD("none", "") "]";
@@ -280,7 +282,7 @@ static void test_notice(void) {
 }
 
 static void test_degraded(void) {
-        const char *json = TWO ",'incidents':[" THREAD("none", "") "," THREAD("minor", OF_SEARCH) "]";
+        const char *json = TWO ",'incidents':[" THREAD("none", "") "," THREAD("minor", SLOW_SEARCH) "]";
 
         EXPECT(json, PAGE_INDEX, "<h1>Degraded performance of Search</h1>", "hero is-slow",
                         "1 of 2 services is operational, and 1 is degraded.");
@@ -290,13 +292,15 @@ static void test_degraded(void) {
         EXPECT(json, PAGE_BADGES "/search.svg", "Search: Degraded");
         EXPECT(json, PAGE_BADGE, "Co: Degraded");
         /* A note does not improve on what the checks say. */
-        EXPECT(NOW ",'services':[" PAY ",{'id':'b'}],'incidents':[" THREAD("minor", "") "]", PAGE_SUMMARY,
-                        "'description':'Checkout is down'", "'major_outage'", "!degraded_performance");
+        EXPECT(NOW ",'services':[" PAY
+                   ",{'id':'b'}],'incidents':[" THREAD("minor", "'degraded':['c','b'],") "]",
+                        PAGE_SUMMARY, "'description':'Checkout is down'", "'major_outage'",
+                        "!degraded_performance");
 }
 
 static void test_disruption(void) {
-        const char *json =
-                        TWO ",'incidents':[" THREAD("minor", OF_SEARCH) "," THREAD("major", OF_SEARCH) "]";
+        const char *json = TWO
+                        ",'incidents':[" THREAD("minor", SLOW_SEARCH) "," THREAD("major", BROKEN_SEARCH) "]";
 
         EXPECT(json, PAGE_INDEX, "<h1>Problems with Search</h1>", "hero is-down", "and 1 is disrupted.");
         EXPECT(json, PAGE_SUMMARY, "'indicator':'major'", "'status':'partial_outage','group':false");
@@ -305,25 +309,11 @@ static void test_disruption(void) {
                         "'impact':'minor'", "!partial_outage");
 }
 
-#define BESIDE_AN_OUTAGE(outage, update)                                                                    \
-        NOW ",'services':[" WEB "," PAY "],'incidents':[{'services':['w','c'],'outages':[" outage           \
-            "{'service':'c'}],'updates':[{'at':'2026-11-17T13:00:00Z'," update "}]}]"
-
-static void test_impact_beside_an_outage(void) {
-        const char *path = PAGE_BADGES "/website.svg";
-
-        EXPECT(BESIDE_AN_OUTAGE("", "'impact':'minor'"), path, "Degraded");
-        EXPECT(BESIDE_AN_OUTAGE("", "'impact':'none'"), path, "Operational");
-        EXPECT(BESIDE_AN_OUTAGE("", "'impact':'major','status':'resolved'"), path, "Operational");
-        EXPECT(BESIDE_AN_OUTAGE("{'service':'w','until':'2026-11-17T13:10:00Z'},", "'impact':'major'"), path,
-                        "Operational");
-}
-
 static void test_outage_after_an_impact(void) {
-        const char *json =
-                        NOW ",'services':[" WEB "],'incidents':[{'services':['w'],'outages':[{'service':'w',"
-                            "'since':'2026-11-17T13:10:00Z','until':'2026-11-17T13:10:03Z'}],'updates':["
-                            "{'at':'2026-11-17T13:00:00Z','status':'identified','impact':'major'}]}]";
+        const char *json = NOW ",'services':[" WEB "],'incidents':[{'services':['w'],'disrupted':['w'],"
+                               "'outages':[{'service':'w',"
+                               "'since':'2026-11-17T13:10:00Z','until':'2026-11-17T13:10:03Z'}],'updates':["
+                               "{'at':'2026-11-17T13:00:00Z','status':'identified','impact':'major'}]}]";
 
         EXPECT(json, PAGE_INDEX, "<h1>Problems with Website</h1>", "Open incident", "!Monitoring</p>");
         EXPECT(json, PAGE_SUMMARY, "'indicator':'major'", "!'status':'monitoring'");
@@ -423,7 +413,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/page/files/notice", test_notice);
         g_test_add_func("/page/files/degraded", test_degraded);
         g_test_add_func("/page/files/disruption", test_disruption);
-        g_test_add_func("/page/files/impact-beside-an-outage", test_impact_beside_an_outage);
         g_test_add_func("/page/files/statuspage", test_statuspage);
         g_test_add_func("/page/files/availability-badge", test_availability_badge);
         g_test_add_func("/page/files/page-badge", test_page_badge);
