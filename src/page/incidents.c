@@ -12,7 +12,8 @@
 #define TOGETHER_SEC 120
 #define LATE_NOTE_SEC 1800 /* a thread may begin this long after its outage has ended */
 #define PAST_INCIDENTS_MAX 50
-#define PAST_OUTAGES_MAX 2000
+#define DETAILED_OUTAGES_MAX 2000 /* the newest ones, which incidents list one by one */
+#define COMPARISONS_MAX 4000000U  /* of an outage with a note */
 
 /* The parts of one public incident. All elements are borrowed. */
 typedef struct Story {
@@ -21,6 +22,8 @@ typedef struct Story {
         usec_t resolved;    /* when a note resolved the thread; 0: none did */
         const char *id;     /* of an outage; NULL: the ID is that of the thread */
         struct Story *heir; /* of outages that began without notes: the story that has their ID now */
+        bool is_compared;   /* with the notes */
+        usec_t since;       /* only once it is complete */
 } Story;
 
 /* From the strongest claim of a thread to the weakest. */
@@ -87,6 +90,7 @@ static void add_threads(const PageBuilder *builder, GPtrArray *stories) {
 
                 g_ptr_array_extend(story->notes, thread->notes, /* func= */ NULL, /* user_data= */ NULL);
                 story->resolved = thread->resolved;
+                story->is_compared = true;
         }
 }
 
@@ -169,9 +173,11 @@ static int compare_outages(const void *a, const void *b) {
         return (x > y) - (x < y);
 }
 
+/* Every outage gets a story. If there are too many, the oldest ones remain without notes. */
 static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
         g_autoptr(GPtrArray) outages = g_ptr_array_new();
         const unsigned n_threads = stories->len;
+        const unsigned n_compared = COMPARISONS_MAX / MAX(list_length(builder->notes), 1U);
         const Outage *first = NULL;
         Story *together = NULL;
         int64_t end = 0; /* of its outages */
@@ -181,11 +187,10 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
         g_ptr_array_sort(outages, compare_outages);
         for (unsigned i = 0; i < outages->len; i++) {
                 Outage *outage = outages->pdata[i];
-                Story *story;
+                const bool is_compared = outages->len - i <= n_compared || outage->time.end == TIME_OPEN;
+                Story *story = is_compared ? find_thread(stories, n_threads, outage) : NULL;
 
-                if (outages->len - i > PAST_OUTAGES_MAX && outage->time.end != TIME_OPEN)
-                        continue;
-                story = find_thread(stories, n_threads, outage);
+                outage->n_newer = outages->len - i - 1;
                 if (story) {
                         g_ptr_array_add(story->outages, outage);
                         continue;
@@ -203,6 +208,7 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
                 /* A relapse must not join two incidents that are already published. */
                 end = MAX(end, outage->first_end ?: outage->time.end);
                 g_ptr_array_add(together->outages, outage);
+                together->is_compared |= is_compared;
         }
 }
 
@@ -306,8 +312,13 @@ static void join_earlier_thread(const GPtrArray *stories, unsigned index) {
         }
 }
 
-/* The threads come first in `stories`. Of two that claim an outage, the older one keeps it. */
-static void explain_outages(const GPtrArray *stories, unsigned n_threads) {
+/* The threads come first in `all`. Of two that claim an outage, the older one keeps it. */
+static void explain_outages(const GPtrArray *all, unsigned n_threads) {
+        g_autoptr(GPtrArray) stories = g_ptr_array_new();
+
+        FOREACH (Story, story, all)
+                if (story->is_compared)
+                        g_ptr_array_add(stories, story);
         apply_notes(stories, n_threads);
         FOREACH (Story, together, stories)
                 while (together->heir && together->heir != together && together->outages->len > 0)
@@ -333,20 +344,36 @@ static PageOutage public_outage(const Outage *outage) {
         };
 }
 
+/* One thread can have any number of outages. Of old ones, a page needs only the first one, and the last one
+ * of each service. */
+static GPtrArray *list_outages(const Story *story) {
+        g_autoptr(GHashTable) last = g_hash_table_new(NULL, NULL); /* Outage by Source */
+        GPtrArray *list = object_list_new(&page_outage_type);
+
+        FOREACH (Outage, outage, story->outages)
+                g_hash_table_insert(last, (void *) outage->source, outage);
+        FOREACH (const Outage, outage, story->outages) {
+                const PageOutage public = public_outage(outage);
+
+                if (outage->n_newer < DETAILED_OUTAGES_MAX || list->len == 0 ||
+                                g_hash_table_lookup(last, outage->source) == outage)
+                        g_ptr_array_add(list, page_outage_copy(&public));
+        }
+        return list;
+}
+
 static void publish_outages(const Story *story, PageIncident *incident) {
         g_autoptr(GHashTable) down = g_hash_table_new(NULL, NULL); /* seconds by Source */
 
-        incident->outages = object_list_new(&page_outage_type);
+        incident->outages = list_outages(story);
         FOREACH (const Outage, outage, story->outages) {
                 const Source *source = outage->source;
                 const size_t sum = GPOINTER_TO_SIZE(g_hash_table_lookup(down, source)) + outage->down;
                 const PageOutage public = public_outage(outage);
 
-                g_ptr_array_add(incident->outages, page_outage_copy(&public));
                 g_hash_table_insert(down, (void *) source, GSIZE_TO_POINTER(sum));
                 incident->down = MAX(incident->down, sum);
                 incident->at_least |= outage->at_least || outage->unobserved;
-                incident->since = MIN(incident->since, public.since);
                 incident->until = MAX(incident->until, public.until ?: USEC_INFINITY);
                 /* The weakest confirmation is true of all services. */
                 if (public.until == 0 && source->confirmed > 0 &&
@@ -384,7 +411,6 @@ static void publish_notes(const PageBuilder *builder, const Story *story, PageIn
 
                 update->id = public_id("%s %s", builder->data->id, info->note.id);
                 g_ptr_array_add(incident->updates, update);
-                incident->since = MIN(incident->since, info->at);
                 incident->all |= info->note.all;
                 if (incident->title || !text_is_set(info->note.title))
                         continue;
@@ -496,7 +522,7 @@ static PageIncident *publish(const PageBuilder *builder, const Story *story) {
                         g_strv_builder_add(services, source->service->id);
         incident->services = g_strv_builder_end(services);
 
-        incident->since = USEC_INFINITY;
+        incident->since = story->since;
         publish_outages(story, incident);
         publish_notes(builder, story, incident);
         if (incident->until == USEC_INFINITY)
@@ -508,8 +534,25 @@ static PageIncident *publish(const PageBuilder *builder, const Story *story) {
         return incident;
 }
 
-static int compare_incidents(const void *a, const void *b) {
-        const usec_t x = (*(PageIncident *const *) a)->since, y = (*(PageIncident *const *) b)->since;
+static usec_t since_of(const Story *story) {
+        usec_t since = USEC_INFINITY;
+
+        FOREACH (const Outage, outage, story->outages)
+                since = MIN(since, public_outage(outage).since);
+        FOREACH (const NoteInfo, info, story->notes)
+                since = MIN(since, info->at);
+        return since;
+}
+
+static bool is_open(const Story *story) {
+        FOREACH (const Outage, outage, story->outages)
+                if (outage->time.end == TIME_OPEN)
+                        return true;
+        return story->notes->len > 0 && story->resolved == 0;
+}
+
+static int compare_stories(const void *a, const void *b) {
+        const usec_t x = (*(Story *const *) a)->since, y = (*(Story *const *) b)->since;
 
         return (x < y) - (x > y);
 }
@@ -558,7 +601,7 @@ static void drop_withdrawn(const GPtrArray *stories) {
 }
 
 GPtrArray *incidents_assemble(const PageBuilder *builder) {
-        g_autoptr(GPtrArray) stories = g_ptr_array_new_with_free_func(story_free), all = g_ptr_array_new();
+        g_autoptr(GPtrArray) stories = g_ptr_array_new_with_free_func(story_free);
         GPtrArray *incidents = object_list_new(&page_incident_type);
         unsigned n_threads, n_past = 0;
 
@@ -567,14 +610,12 @@ GPtrArray *incidents_assemble(const PageBuilder *builder) {
         add_outages(builder, stories);
         explain_outages(stories, n_threads);
         drop_withdrawn(stories);
+        FOREACH (Story, story, stories)
+                story->since = since_of(story);
+        g_ptr_array_sort(stories, compare_stories);
         FOREACH (const Story, story, stories)
-                if (is_shown(builder, story) && !is_too_short(builder, story))
-                        g_ptr_array_add(all, publish(builder, story));
-        g_ptr_array_sort(all, compare_incidents);
-        FOREACH (PageIncident, incident, all)
-                if (incident->until == 0 || n_past++ < PAST_INCIDENTS_MAX)
-                        g_ptr_array_add(incidents, incident);
-                else
-                        (void) page_incident_free(incident);
+                if (is_shown(builder, story) && !is_too_short(builder, story) &&
+                                (is_open(story) || n_past++ < PAST_INCIDENTS_MAX))
+                        g_ptr_array_add(incidents, publish(builder, story));
         return incidents;
 }

@@ -20,6 +20,7 @@ typedef struct Outage {
         bool at_least;
         bool keeps_ids;    /* as in HistoryEvent */
         bool is_withdrawn; /* it is not shown, but its incident keeps the ID */
+        unsigned n_newer;  /* outages of the page */
 } Outage;
 
 typedef struct Source {

@@ -814,6 +814,46 @@ static void test_after(Scene *scene, const void *unused) {
         assert_incidents(scene, "");
 }
 
+/* Outages of a minute, every four minutes until now. */
+static void flap(Scene *scene, unsigned check, int n) {
+        for (int i = n; i > 0; i--)
+                outage(scene, check, -4 * i, -4 * i + 1);
+}
+
+static void test_short_outages_displace_nothing(Scene *scene, const void *unused) {
+        const char *id;
+
+        set_after(scene, "5m");
+        outage(scene, A, -9000, -8990);
+        (void) note(scene, "t", -8995, A, NOTE_RESOLVED, "sorry");
+        id = only_id(scene);
+        flap(scene, B, 2100);
+        assert_incidents(scene, "-9000..-8990 A sorry");
+        g_assert_cmpstr(only_id(scene), ==, id);
+}
+
+static void test_thread_with_many_outages(Scene *scene, const void *unused) {
+        const PageIncident *incident;
+
+        (void) note_on_both(scene, -9000, "unstable");
+        outage(scene, A, -8990, -8980);
+        outage(scene, A, -8970, -8960);
+        flap(scene, B, 2100);
+        incident = newest(scene);
+        g_assert_cmpuint(incident->down, ==, 2100 * UINT64_C(60));
+        g_assert_cmpuint(incident->outages->len, ==, 2 + 2000);
+}
+
+static void test_too_many_notes_and_outages(Scene *scene, const void *unused) {
+        set_after(scene, "5m");
+        for (unsigned i = 1; i < 2 * NOTES_MAX; i++)
+                (void) note(scene, "private", LONG_AGO, PRIVATE, NOTE_RESOLVED, "secret");
+        outage(scene, A, -9000, -8990);
+        (void) note(scene, "t", -8995, A, NOTE_RESOLVED, "sorry");
+        flap(scene, B, 2000);
+        assert_incidents(scene, "-8995..-8995 sorry; -9000..-8990 A");
+}
+
 /* It may have been long. */
 static void test_after_with_a_gap(Scene *scene, const void *unused) {
         set_after(scene, "5m");
@@ -1089,6 +1129,9 @@ int main(int argc, char **argv) {
         ADD("/page/incidents/note-about-everything", test_note_about_everything);
         ADD("/page/incidents/most", test_most_incidents);
         ADD("/page/incidents/after", test_after);
+        ADD("/page/incidents/short-outages-displace-nothing", test_short_outages_displace_nothing);
+        ADD("/page/incidents/thread-with-many-outages", test_thread_with_many_outages);
+        ADD("/page/incidents/too-many-notes-and-outages", test_too_many_notes_and_outages);
         ADD("/page/incidents/after-with-a-gap", test_after_with_a_gap);
         ADD("/page/incidents/after-with-notes", test_after_with_notes);
         ADD("/page/incidents/notice-takes-no-outage", test_notice_takes_no_outage);
