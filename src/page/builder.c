@@ -408,6 +408,8 @@ static void set_outages(
                         outage->at_least = i > 0 && segment[-1].kind == TIME_BLIND;
                         outage->unseen = outage->at_least ? (uint64_t) (segment->start - segment[-1].start)
                                                           : 0;
+                        outage->starts_in_gap = outage->at_least && !segment[-1].is_withdrawn &&
+                                                outage->start >= segment[-1].start;
                         if (segment->start > builder->outages_from)
                                 outage->time.start = segment->start;
                 }

@@ -18,9 +18,10 @@ typedef struct Outage {
         uint64_t down;
         uint64_t unseen; /* further seconds in which it may have been down */
         bool at_least;
-        bool keeps_ids;    /* as in HistoryEvent */
-        bool is_withdrawn; /* it is not shown, but its incident keeps the ID */
-        unsigned n_newer;  /* outages of the page */
+        bool starts_in_gap; /* no second is recorded from `start` until `time`, but visitors saw `start` */
+        bool keeps_ids;     /* as in HistoryEvent */
+        bool is_withdrawn;  /* it is not shown, but its incident keeps the ID */
+        unsigned n_newer;   /* outages of the page */
 } Outage;
 
 typedef struct Source {

@@ -288,6 +288,14 @@ static void test_outage_that_ends_in_a_gap(Scene *scene, const void *unused) {
         g_assert_true(newest_outage(scene)->unobserved && newest(scene)->at_least);
 }
 
+/* The master has crashed before it recorded a second of the outage. */
+static void test_outage_that_starts_in_a_gap(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -20);
+        timeline_cover(scene->pasts[A].timeline, TIME_BLIND, AT(-60), AT(-21));
+        assert_incidents(scene, "-60..-20 A");
+        g_assert_true(newest(scene)->down == 60 && newest(scene)->at_least);
+}
+
 static void test_down_again(Scene *scene, const void *unused) {
         outage(scene, A, -10, OPEN);
         timeline_set_state(scene->pasts[A].timeline, AT(-9), CHECK_UP, 0);
@@ -1086,6 +1094,7 @@ int main(int argc, char **argv) {
         ADD("/page/builder/window-is-no-recovery", test_window_is_no_recovery);
         ADD("/page/builder/end-of-an-outage", test_end_of_an_outage);
         ADD("/page/builder/ends-in-a-gap", test_outage_that_ends_in_a_gap);
+        ADD("/page/builder/starts-in-a-gap", test_outage_that_starts_in_a_gap);
         ADD("/page/builder/down-again", test_down_again);
         ADD("/page/builder/up-during-a-window", test_up_during_a_window);
         ADD("/page/builder/outage-of-many-months", test_outage_of_many_months);
