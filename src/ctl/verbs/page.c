@@ -5,6 +5,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "client/units.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
 #include "ctl/id-prefix.h"
@@ -171,6 +172,17 @@ static void print_services(Context *context, const char *id) {
                 context->changed_version = 0;
 }
 
+static void print_address(Context *context, const char *name) {
+        sd_bus *bus = client_message_bus(context->client);
+        g_auto(GStrv) addresses = bus ? unit_addresses(bus, PUBLIC_SOCKET_UNIT) : NULL;
+
+        if (addresses && *addresses)
+                inform(context, "this node serves it at /%s/ on %s", name, *addresses);
+        else
+                inform(context, "to serve it at /%s/, install the package quptime-http: see quptime-web(7)",
+                                name);
+}
+
 static ExitStatus run_add(Context *context, const Arguments *arguments) {
         g_autoptr(GString) json = g_string_new("{\"page\":{");
         _cleanup_(answer_freep) Answer *answer = NULL;
@@ -186,7 +198,7 @@ static ExitStatus run_add(Context *context, const Arguments *arguments) {
                 return status;
         inform(context, "added page %s — cluster version %" G_GUINT64_FORMAT, name, answer->version);
         print_services(context, answer->id);
-        inform(context, "to serve it at /%s/, install the package quptime-http: see quptime-web(7)", name);
+        print_address(context, name);
         return STATUS_DONE;
 }
 
