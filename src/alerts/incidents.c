@@ -158,12 +158,33 @@ static bool continues(const Value *value, const Incident *incident, const RuleTi
                usec_sub(down->when, incident_up_since(incident)) < timing->calm;
 }
 
+/* A user who has seen the recovery no longer looks after the check. The other alerts report the next outage
+ * anyway, but an acknowledgement would hold back a delayed one. */
+static bool hides_next_outage(const Value *value, const Incident *incident, const Check *check) {
+        size_t n;
+        Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
+
+        if (incident->ack_until == 0 || awaits_recovered(value, incident))
+                return false;
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = alerts[i]->object;
+                const IncidentAlert *sent = incident_find_alert(incident, alert->id);
+
+                if (alert_applies(alert, check) && wait_delay(check, alert) > 0 &&
+                                !(sent && (sent->knows || sent->again)))
+                        return true;
+        }
+        return false;
+}
+
 static void went_down(const Value *value, const RuleTiming *timing, const Check *check,
                 const Transition *transition, CheckStatus *status, Delta *delta) {
         const Incident *last = value_incident(value, check->id);
         Incident *incident = last && last->phase == INCIDENT_UP ? incident_copy(last) : NULL;
 
         if (incident && continues(value, incident, timing, transition)) {
+                if (hides_next_outage(value, incident, check))
+                        incident_end_acknowledgement(incident);
                 count_outage(incident, transition);
                 set_phase(incident, INCIDENT_OPEN, transition, check);
                 incident->reopened = true;

@@ -575,6 +575,8 @@ MUTANTS = {
         "alerts/notifier.c", "is_held == is_paused ||", "is_held == is_paused || is_paused ||"),
     "an acknowledgement does not stop a ladder": (
         "alerts/rules.c", "result.wait.is_acknowledged ||", ""),
+    "an acknowledgement hides the next outage": (
+        "alerts/incidents.c", "if (hides_next_outage(value, incident, check))", "if (false)"),
     "every DOWN of an incident waits": (
         "alerts/waits.c", "(sent->knows || sent->again)", "false"),
     "no round after a delay": (

@@ -358,6 +358,27 @@ static bool has_hours(const Value *value, const Pair *pair) {
         return alert && alert->hours_for_usec > 0;
 }
 
+/* Once no RECOVERED is left to make, an acknowledgement must not hold back the DOWN of the next outage. */
+static bool must_end_acknowledgement(const Value *value, const Outage *outage) {
+        const Check *check = value_object(value, RECORD_CHECK, outage->check_id);
+        bool is_delayed = false;
+
+        FOREACH (const Pair, pair, outage->pairs) {
+                const Alert *alert = value_object(value, RECORD_ALERT, pair->alert_id);
+
+                if ((pair->knows || pair->may_be_late) && !has_hours(value, pair))
+                        return false;
+                is_delayed |= alert && delay_for(pair, check, alert) > 0 && oracle_applies(alert, check);
+        }
+        return is_delayed;
+}
+
+static bool keeps_acknowledgement(const Value *before, const Outage *outage) {
+        const Incident *old = value_object(before, RECORD_INCIDENT, outage->id);
+
+        return old && old->ack_until > 0 && old->ack_until == outage->ack_until;
+}
+
 /* An incident continues within the calm time, and for as long as a RECOVERED has not been made for an alert
  * without hours. */
 static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status, const Value *after) {
@@ -378,6 +399,10 @@ static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status,
         if (outage->reopened ? !may_reopen : must_reopen)
                 sim_fail(sim, "%s %s", outage->id,
                                 outage->reopened ? "reopens too late" : "does not reopen");
+        if (outage->reopened && keeps_acknowledgement(sim->oracle->newest, outage) &&
+                        must_end_acknowledgement(sim->oracle->newest, outage) &&
+                        must_end_acknowledgement(after, outage))
+                sim_fail(sim, "the acknowledgement of %s outlives its recovery", outage->id);
 }
 
 /* An incident stays for the calm time after its last message. */

@@ -219,6 +219,45 @@ static void test_acknowledgement(void) {
         cluster_end();
 }
 
+static void test_acknowledged_before_any_down(void) {
+        begin(1);
+        edit("alert", "ops", "{'after':'5m'}");
+        set_failing(true);
+        assert_sent(MINUTE, "");
+        acknowledge(12 * HOUR);
+        set_failing(false);
+        assert_sent(MINUTE, "");
+        set_failing(true);
+        assert_sent(3 * MINUTE, "");
+        assert_sent(2 * MINUTE, "ops: DOWN web");
+        cluster_end();
+}
+
+/* The acknowledgement lasts until RECOVERED is sent. */
+static void test_acknowledged_ladder_relapses(void) {
+        begin_ladder(1);
+        set_failing(true);
+        assert_sent(MINUTE, "ops: DOWN web");
+        acknowledge(12 * HOUR);
+        set_failing(false);
+        assert_sent(MINUTE, "");
+        set_failing(true);
+        assert_sent(15 * MINUTE, "");
+        set_failing(false);
+        assert_sent(11 * MINUTE, "ops: RECOVERED web");
+
+        set_failing(true);
+        assert_sent(MINUTE, "ops: DOWN web");
+        acknowledge(12 * HOUR);
+        set_failing(false);
+        assert_sent(5 * MINUTE, "ops: RECOVERED web");
+        set_failing(true);
+        assert_sent(MINUTE, "ops: DOWN web");
+        g_assert_true(outage()->reopened);
+        assert_sent(10 * MINUTE, "sms: DOWN web");
+        cluster_end();
+}
+
 static void assert_undelivered(unsigned level, const char *expected) {
         _cleanup_(holds_freep) Holds *holds = holds_now();
         _cleanup_(explanation_freep) Explanation *e = explanation_new();
@@ -553,6 +592,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/delay/unconfirmed", test_unconfirmed_down);
         g_test_add_func("/waits/delay/ladder", test_ladder);
         g_test_add_func("/waits/delay/acknowledgement", test_acknowledgement);
+        g_test_add_func("/waits/delay/relapse", test_acknowledged_before_any_down);
+        g_test_add_func("/waits/delay/relapse-of-ladder", test_acknowledged_ladder_relapses);
         g_test_add_func("/waits/delay/undelivered", test_undelivered);
         g_test_add_func("/waits/delay/pause", test_another_hold_pauses);
         g_test_add_func("/waits/first-up", test_first_up);
