@@ -186,13 +186,28 @@ bool holds_is_off_duty(Holds *holds, const Alert *alert) {
         return holds_surely_before(holds, holds_hours_start(holds, alert, holds->now));
 }
 
-/* Whether the state of a dependency may explain an outage. */
-static bool explains(Holds *holds, const CheckStatus *status, bool *is_probing) {
+/* Whether one of the check's alerts was sent DOWN in the latest incident of the dependency. */
+static bool is_reported(const Holds *holds, const Check *dependency, const Check *check) {
+        const Incident *incident = value_incident(holds->value, dependency->id);
+
+        if (!incident)
+                return false;
+        FOREACH (const IncidentAlert, sent, incident->alerts) {
+                const Alert *alert = value_object(holds->value, RECORD_ALERT, sent->alert_id);
+
+                if ((sent->knows || sent->again) && alert && alert_applies(alert, check))
+                        return true;
+        }
+        return false;
+}
+
+/* Whether the state of a dependency may explain an outage. has_grace: also just after its recovery. */
+static bool explains(Holds *holds, const CheckStatus *status, bool has_grace, bool *is_probing) {
         if (!status || status->state == CHECK_UNKNOWN)
                 return false;
         if (status->state == CHECK_DOWN)
                 return holds_within(holds, status->since, holds->timing->behind);
-        if (status->down_end > 0 && holds_within(holds, status->down_end, holds->timing->grace))
+        if (has_grace && status->down_end > 0 && holds_within(holds, status->down_end, holds->timing->grace))
                 return true;
         holds->until_round = true;
         if (!holds->verdict || !verdict_is_deciding(holds->verdict, status->check_id))
@@ -203,6 +218,7 @@ static bool explains(Holds *holds, const CheckStatus *status, bool *is_probing) 
 
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
+        const bool has_delay = check->after_usec > 0 || alert->after_usec > 0;
         usec_t grace = holds->timing->grace;
         Hold hold = { .maintenance = holds_period(holds, check, grace) };
 
@@ -210,14 +226,19 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
                 const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
                 bool is_steady = status && status->state == CHECK_UP &&
                                  !holds_within(holds, status->since, grace);
+                /* An outage that was too short for the delay must not hide a longer one. */
+                bool counts = !has_delay || (!is_steady && is_reported(holds, other, check));
 
                 if (!hold.maintenance && !is_steady)
                         hold.maintenance = holds_period(holds, other, grace);
                 /* The farthest dependency is the most likely cause. */
                 if (alert_applies(alert, other) && holds_within(holds, since, holds->timing->behind) &&
-                                explains(holds, status, &hold.is_probing))
+                                explains(holds, status, counts, &hold.is_probing)) {
                         hold.behind = other;
+                        hold.pauses_delay |= counts;
+                }
         }
+        hold.pauses_delay |= hold.maintenance != NULL;
         return hold;
 }
 

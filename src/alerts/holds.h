@@ -86,6 +86,7 @@ typedef struct Hold {
         const Period *maintenance; /* of the check or of a dependency */
         const Check *behind;
         bool is_probing; /* a dependency is being probed, and has not failed so far */
+        bool pauses_delay; /* the cause is maintenance, or an outage that was reported */
 } Hold;
 /* What holds back a DOWN to this alert. since: when the incident began. */
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since);

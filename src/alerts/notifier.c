@@ -216,10 +216,10 @@ static void note_hold(Pass *pass, const Record *record, const Alert *alert, cons
                                 g_strdup(hold->behind->name ?: hold->behind->id);
 }
 
-/* If the delay ran on behind a window or a dependency, all levels would be notified at once. */
+/* If the delay ran on behind a window or a reported outage, all levels would be notified at once. */
 static void note_pause(Pass *pass, const Record *record, const Alert *alert, const IncidentAlert *sent,
                 const RuleResult *result) {
-        const bool is_held = result->hold.maintenance || result->hold.behind;
+        const bool is_held = result->hold.pauses_delay;
         const bool is_paused = sent && sent->held_from > 0;
         const usec_t now = pass->holds->now;
 

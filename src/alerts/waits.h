@@ -3,8 +3,8 @@
 
 /* The delay of a DOWN: `after` of a check and of an alert (docs/notifications.md).
  *
- * It counts the time down in an incident, without the time in which a window or a dependency held the DOWN
- * back. Only such a pause is committed. A plain wait follows from the incident alone. */
+ * It counts the time down in an incident, without the time in which the DOWN was held back with
+ * Hold.pauses_delay. Only such a pause is committed. A plain wait follows from the incident alone. */
 
 #include "alerts/holds.h"
 

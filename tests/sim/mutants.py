@@ -573,6 +573,10 @@ MUTANTS = {
         "alerts/waits.c", "sent ? sent->time_held : 0", "0"),
     "a paused delay never resumes": (
         "alerts/notifier.c", "is_held == is_paused ||", "is_held == is_paused || is_paused ||"),
+    "an unreported dependency pauses a delay": (
+        "alerts/holds.c", "hold.pauses_delay |= counts;", "hold.pauses_delay = true;"),
+    "an unreported dependency holds after its recovery": (
+        "alerts/holds.c", "has_grace && status->down_end", "status->down_end"),
     "an acknowledgement does not stop a ladder": (
         "alerts/rules.c", "result.wait.is_acknowledged ||", ""),
     "an acknowledgement hides the next outage": (

@@ -60,17 +60,37 @@ bool moment_in_window(const Moment *at, const Check *check, usec_t longer) {
         return false;
 }
 
-static bool is_in_the_way(const Moment *at, const CheckStatus *status) {
+/* To one of the alerts of the check that waits behind it. */
+static bool was_reported(const Moment *at, const CheckStatus *status, const Check *check) {
+        const Incident *incident = value_object(at->value, RECORD_INCIDENT, status->incident);
+        size_t n;
+        Record *const *alerts = value_slice(at->value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; incident && i < n; i++) {
+                const IncidentAlert *sent = incident_find_alert(incident, alerts[i]->id);
+
+                if (sent && (sent->knows || sent->again) && oracle_applies(alerts[i]->object, check))
+                        return true;
+        }
+        return false;
+}
+
+/* An outage that was not reported holds a delayed DOWN only while it lasts, and pauses no delay. */
+static bool is_in_the_way(const Moment *at, const CheckStatus *status, const Check *held, const Alert *alert) {
+        const bool counts = delay_of(held, alert) == 0 || was_reported(at, status, held);
+
+        if (at->pauses_only && !counts)
+                return false;
         if (status->state == CHECK_DOWN)
                 return moment_is_within(at, status->since, at->rules->behind);
         return status->state == CHECK_UP &&
-               (moment_is_within(at, status->down_end, at->rules->grace) ||
+               ((counts && moment_is_within(at, status->down_end, at->rules->grace)) ||
                                (at->verdict && verdict_is_deciding(at->verdict, status->check_id)));
 }
 
-/* Validation rejects cycles. */
+/* check: `held`, or one of its dependencies. Validation rejects cycles. */
 static const char *hold_of_dependencies(
-                const Moment *at, const Check *check, const Alert *alert, usec_t since) {
+                const Moment *at, const Check *held, const Check *check, const Alert *alert, usec_t since) {
         const char *hold = NULL;
 
         for (char **p = check->depends_on; p && *p && !hold; p++) {
@@ -84,9 +104,9 @@ static const char *hold_of_dependencies(
                                                 moment_is_within(at, status->since, at->rules->grace)))
                         return "a window covers a dependency";
                 if (status && oracle_applies(alert, other) &&
-                                moment_is_within(at, since, at->rules->behind) && is_in_the_way(at, status))
+                                moment_is_within(at, since, at->rules->behind) && is_in_the_way(at, status, held, alert))
                         return "a dependency holds it back";
-                hold = hold_of_dependencies(at, other, alert, since);
+                hold = hold_of_dependencies(at, held, other, alert, since);
         }
         return hold;
 }
@@ -98,5 +118,12 @@ const char *moment_hold(const Moment *at, const Check *check, const Alert *alert
                 return "a window covers the check";
         if (at->verdict && verdict_is_deciding(at->verdict, check->id))
                 return "a round may be confirming it";
-        return hold_of_dependencies(at, check, alert, since);
+        return hold_of_dependencies(at, check, check, alert, since);
+}
+
+bool moment_pauses(const Moment *at, const Check *check, const Alert *alert, usec_t since) {
+        Moment narrow = *at;
+
+        narrow.pauses_only = true;
+        return moment_hold(&narrow, check, alert, since);
 }

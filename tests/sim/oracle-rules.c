@@ -582,9 +582,9 @@ static DelayState delay_state(const Sim *sim, const Moment *at, const Moment *su
         if (outage->phase != OUTAGE_DOWN || delay_for(pair, check, alert) == 0 ||
                         !oracle_applies(alert, check))
                 return DELAY_UNSURE;
-        if (!moment_hold(at, check, alert, outage->since))
+        if (!moment_pauses(at, check, alert, outage->since))
                 return DELAY_COUNTS;
-        return sim->skew == 0 && moment_hold(surely, check, alert, outage->since) &&
+        return sim->skew == 0 && moment_pauses(surely, check, alert, outage->since) &&
                                                surely_waits(surely, outage, pair, check, alert)
                                ? DELAY_PAUSES
                                : DELAY_UNSURE;

@@ -35,6 +35,7 @@ typedef struct Moment {
         usec_t slack;           /* a span may end this much earlier, because clocks differ */
         const Verdict *verdict; /* NULL: rounds hold nothing back */
         usec_t behind, ahead;   /* as in ClusterClock */
+        bool pauses_only;       /* see moment_pauses() */
 } Moment;
 
 /* What a master surely does with a delay. */
@@ -151,6 +152,8 @@ bool moment_is_within(const Moment *at, usec_t since, usec_t span);
 bool moment_in_window(const Moment *at, const Check *check, usec_t longer);
 /* Why no DOWN may be sent about an incident that began at `since`, or NULL. */
 const char *moment_hold(const Moment *at, const Check *check, const Alert *alert, usec_t since);
+/* Whether such a hold also pauses a delay. */
+bool moment_pauses(const Moment *at, const Check *check, const Alert *alert, usec_t since);
 
 /* oracle-rules.c */
 void outage_free(void *outage);

@@ -286,17 +286,43 @@ static void test_undelivered(void) {
         cluster_end();
 }
 
-/* The dependency holds for 20 minutes, and for 2 more. */
-static void test_another_hold_pauses(void) {
-        begin_ladder(1);
-        add_check("router", ",'tags':['prod'],'after':'1h'");
+static void fail_behind_router(void) {
+        add_check("router", ",'tags':['prod']");
         edit("check", "web", "{'depends_on':['router']}");
         cluster_play(MINUTE);
         set_failing(true);
-        assert_sent(20 * MINUTE, "");
+}
+
+static void recover_router(void) {
         set_failing(false);
         cluster.hosts[0].failing = "web";
-        assert_sent(11 * MINUTE, "ops: DOWN web");
+}
+
+static void test_unreported_dependency(void) {
+        for (int has_other_alert = 0; has_other_alert <= 1; has_other_alert++) {
+                begin(1);
+                edit("alert", "ops", "{'after':'5m'}");
+                fail_behind_router();
+                if (has_other_alert) { /* its recipients are not those of web */
+                        add_alert("net", "");
+                        edit("check", "web", "{'suppress_alert_ids':['net']}");
+                }
+                assert_sent(4 * MINUTE, has_other_alert ? "net: DOWN router" : "");
+                recover_router();
+                assert_sent(50 * SEC, has_other_alert ? "net: RECOVERED router" : "");
+                assert_sent(40 * SEC, "ops: DOWN web");
+                cluster_end();
+        }
+}
+
+/* The dependency holds for 20 minutes, and for 2 more. */
+static void test_another_hold_pauses(void) {
+        begin_ladder(1);
+        fail_behind_router();
+        assert_sent(20 * MINUTE, "ops: DOWN router; sms: DOWN router");
+        recover_router();
+        assert_sent(MINUTE, "ops: RECOVERED router; sms: RECOVERED router");
+        assert_sent(10 * MINUTE, "ops: DOWN web");
         assert_sent(2 * MINUTE, "sms: DOWN web");
         assert_sent(18 * MINUTE, "");
         assert_sent(2 * MINUTE, "boss: DOWN web");
@@ -596,6 +622,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/delay/relapse-of-ladder", test_acknowledged_ladder_relapses);
         g_test_add_func("/waits/delay/undelivered", test_undelivered);
         g_test_add_func("/waits/delay/pause", test_another_hold_pauses);
+        g_test_add_func("/waits/delay/unreported-dependency", test_unreported_dependency);
         g_test_add_func("/waits/first-up", test_first_up);
         g_test_add_func("/waits/hours/still-true", test_hours);
         g_test_add_func("/waits/hours/next-incident", test_next_incident_off_duty);
