@@ -19,6 +19,8 @@
 /* With many incidents, a pause after each pass leaves most of the time to other work. */
 #define PAUSE_USEC_PER_RECORD 50
 #define PAUSE_MIN_USEC (20 * USEC_PER_MSEC)
+/* Without this limit, a dead mail server could make each of many alerts report each other one. */
+#define STAND_INS_MAX 10
 
 /* Its instants are CLOCK_BOOTTIME. */
 struct Notifier {
@@ -68,6 +70,7 @@ typedef struct Pass {
         Delta *delta;
         /* The same batches. Most alerts do not concern a given incident. */
         GPtrArray *defaults;
+        GPtrArray *stand_ins; /* they report a failing alert if no default alert can */
         GHashTable *by_id;
         GHashTable *by_name;
         GHashTable *by_tag; /* -> GPtrArray of them */
@@ -347,6 +350,9 @@ static void collect_incident(Pass *pass, const Record *record) {
                                         ((Incident *) draft_edit(pass->draft, record))->alerts, i));
         }
         collect_for_others(pass, record, check);
+        if (incident->kind == INCIDENT_ALERT)
+                FOREACH (Batch, batch, pass->stand_ins)
+                        collect_for_alert(pass, record, check, batch, /* sent= */ NULL);
 }
 
 static void collect(Pass *pass) {
@@ -415,6 +421,8 @@ static void add_batch(Pass *pass, const Alert *alert) {
         g_ptr_array_add(pass->batches, batch);
         if (alert->is_default)
                 g_ptr_array_add(pass->defaults, batch);
+        else if (!alert->disabled && pass->stand_ins->len < STAND_INS_MAX)
+                g_ptr_array_add(pass->stand_ins, batch);
         (void) g_hash_table_insert(pass->by_id, alert->id, batch);
         (void) g_hash_table_insert(pass->by_name, alert->name ?: alert->id, batch);
         for (char **p = alert->tags; p && *p; p++) {
@@ -491,11 +499,11 @@ static void run_pass(Pass *pass) {
 static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_usec) {
         g_autoptr(GPtrArray) batches = g_ptr_array_new_with_free_func(batch_free);
         _cleanup_(draft_freep) Draft *draft = draft_new();
-        g_autoptr(GPtrArray) defaults = g_ptr_array_new();
+        g_autoptr(GPtrArray) defaults = g_ptr_array_new(), stand_ins = g_ptr_array_new();
         g_autoptr(GHashTable) by_id = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GHashTable) by_name = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GHashTable) by_tag = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, tagged_free);
-        Pass pass = { notifier, holds, term, now_usec, batches, draft, delta_new(), defaults, by_id, by_name,
+        Pass pass = { notifier, holds, term, now_usec, batches, draft, delta_new(), defaults, stand_ins, by_id, by_name,
                 by_tag };
         size_t n;
         usec_t pause;

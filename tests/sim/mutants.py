@@ -253,6 +253,8 @@ MUTANTS = {
         "alerts/incidents.c", "incident->resumed = to;", ";"),
     "a new outage sends the waiting RECOVERED": (
         "alerts/incidents.c", "return awaits_recovered(value, incident) ||", "return false ||"),
+    "only a default alert reports a failing alert": (
+        "alerts/notifier.c", "g_ptr_array_add(pass->stand_ins, batch);", ";"),
     "alerts report each other": (
         "alerts/alerts.c", "!notice_is_only_about_alerts(notice)", "true"),
     "each late notification is reported": (

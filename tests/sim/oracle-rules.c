@@ -256,6 +256,27 @@ static const char *against_end(Sim *sim, const Moment *at, const Outage *outage,
         return wait > 0 ? recoveries_objection(sim, at, check, outage->up_at - WALL_USEC, wait) : NULL;
 }
 
+static bool has_other_default(const Value *value, const char *alert_id) {
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = records[i]->object;
+
+                if (alert->is_default && !alert->disabled && strcmp(alert->id, alert_id) != 0)
+                        return true;
+        }
+        return false;
+}
+
+static const char *against_alert_failing(const Moment *at, const Alert *alert, const NoticeItem *item) {
+        if (strcmp(alert->id, notice_item_check_id(item)) == 0)
+                return "it is about that alert";
+        if (!alert->is_default && has_other_default(at->value, notice_item_check_id(item)))
+                return "a default alert can report it";
+        return moment_is_within(at, item->since, at->rules->alert_failing) ? "it is too early" : NULL;
+}
+
 const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item) {
         const Check *check = value_object(at->value, RECORD_CHECK, notice_item_check_id(item));
         Outage *outage = find_outage(sim, item->incident);
@@ -276,10 +297,7 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
                                        ? "it is too early"
                                        : moment_hold(at, check, alert, item->since);
         if (item->event == NOTICE_ALERT_FAILING)
-                return !alert->is_default || strcmp(alert->id, notice_item_check_id(item)) == 0
-                                       ? "it is only for the other default alerts"
-                       : moment_is_within(at, item->since, at->rules->alert_failing) ? "it is too early"
-                                                                                     : NULL;
+                return against_alert_failing(at, alert, item);
         if (item->event == NOTICE_CANNOT_PROBE)
                 return moment_is_within(at, item->since, at->rules->cannot_probe)
                                        ? "it is too early"

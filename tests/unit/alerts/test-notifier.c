@@ -133,6 +133,21 @@ static void fail_oldest(const char *alert_id, AttemptResult result, usec_t when)
         fixture_notify_with(&value, &rule_timing_default, TERM, when);
 }
 
+static void test_failing_alert_without_default(void) {
+        static const char *const others[] = { "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k" };
+
+        start(1);
+        for (size_t i = 0; i < G_N_ELEMENTS(others); i++)
+                fixture_put(&value, RECORD_ALERT, fixture_discord(others[i], false));
+        fixture_flip(&value, CHECK_DOWN, WALL);
+        fail_oldest("oncall", ATTEMPT_RETRY, WALL);
+        fixture_notify_with(&value, &rule_timing_default, TERM, WALL + 10 * MINUTE);
+        g_assert_nonnull(fixture_find(value, "a", NOTICE_ALERT_FAILING));
+        g_assert_cmpuint(fixture_n(value, RECORD_NOTICE), ==, 1 + 10);
+        fail_oldest("oncall", ATTEMPT_DELIVERED, WALL + DAY);
+        g_assert_nonnull(fixture_find(value, "a", NOTICE_ALERT_WORKING));
+}
+
 static size_t count_pending(void) {
         return fixture_summary(value, NULL, NULL).n_owed;
 }
@@ -708,6 +723,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/certificate", test_certificate);
         g_test_add_func("/alerts/notifier/certificate-held", test_certificate_held);
         g_test_add_func("/alerts/notifier/failing-alert", test_failing_alert);
+        g_test_add_func("/alerts/notifier/failing-without-default", test_failing_alert_without_default);
         g_test_add_func("/alerts/notifier/confirming-round", test_confirming_round);
         g_test_add_func("/alerts/notifier/dependency-is-probed", test_dependency_is_probed);
         g_test_add_func("/alerts/notifier/wrong-clock", test_wrong_clock);
