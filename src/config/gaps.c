@@ -23,6 +23,7 @@
 typedef enum GapKind {
         GAP_NO_ALERT,
         GAP_NO_ALERT_AT_ALL,
+        GAP_NO_NODE_ALERT,
         GAP_UNUSED_ALERT,
         GAP_SUPPRESSED_ALERT,
         GAP_UNCOVERED_HOURS,
@@ -51,6 +52,9 @@ typedef enum GapKind {
 static const Gap kinds[_GAP_KIND_MAX] = {
         [GAP_NO_ALERT] = { .topic = "checks", .remedy = ATTACH_REMEDY },
         [GAP_NO_ALERT_AT_ALL] = { .topic = "checks", .remedy = "run \"quctl alert add\" with --default" },
+        [GAP_NO_NODE_ALERT] = { .topic = "node alerts",
+                        .remedy = "run \"quctl alert default ALERT on\" or \"quctl check edit NODE --alerts "
+                                  "ALERT\"" },
         [GAP_UNUSED_ALERT] = { .topic = "unused alert", .remedy = ATTACH_REMEDY },
         [GAP_SUPPRESSED_ALERT] = { .remedy = "remove the alert from --alerts or from --suppress-alerts" },
         [GAP_UNCOVERED_HOURS] = { .topic = "hours",
@@ -414,6 +418,47 @@ static void survey_nodes(Survey *survey, GapKind kind, const char *id, const cha
                                         *nodes);
 }
 
+static bool has_enabled_alert(const Document *document) {
+        FOREACH (const Alert, alert, document->alerts)
+                if (!alert->disabled)
+                        return true;
+        return false;
+}
+
+static bool lacks_alert(const Document *document, const Check *check) {
+        FOREACH (const Alert, alert, document->alerts)
+                if (alert_applies(alert, check))
+                        return false;
+        return !check->disabled;
+}
+
+/* In a cluster of two, a dead node causes NO QUORUM, which needs no default alert. Without any alert, the
+ * checks have their own gap. */
+static void survey_node_alerts(Survey *survey) {
+        const Document *document = survey->document;
+        g_autoptr(GHashTable) entries = g_hash_table_new(g_str_hash, g_str_equal);
+        const Check unedited = { .type = CHECK_NODE };
+        const char *example = NULL;
+        size_t n = 0;
+
+        if (list_length(document->peers) < 3 || !document->checks || !has_enabled_alert(document))
+                return;
+        FOREACH (Check, check, document->checks)
+                if (check->type == CHECK_NODE && check->id)
+                        (void) g_hash_table_insert(entries, check->id, check);
+        FOREACH (const Peer, peer, document->peers) {
+                const Check *entry = g_hash_table_lookup(entries, peer->node_id ?: "");
+
+                if (text_is_set(peer->name) && lacks_alert(document, entry ?: &unedited) &&
+                                is_new(survey, GAP_NO_NODE_ALERT, peer->node_id, NULL) && n++ == 0)
+                        example = peer->name;
+        }
+        if (n == 1)
+                report(survey, GAP_NO_NODE_ALERT, NULL, NULL, "no alert is notified if node %s fails", example);
+        else if (n > 1)
+                report(survey, GAP_NO_NODE_ALERT, NULL, NULL, "no alert is notified if one of %zu nodes fails", n);
+}
+
 /* ---- checks ---- */
 
 /* Calendars are slow, so a change examines only the checks whose times it changes. */
@@ -597,6 +642,7 @@ static void survey_document(Survey *survey, const Document *document) {
         survey->tags = tags;
         if (document->checks && document->alerts)
                 survey_coverage(survey);
+        survey_node_alerts(survey);
         survey_probes(survey, /* id= */ NULL, "cluster", "probes", document->probes);
         survey_checks(survey, checks);
         FOREACH (const Alert, alert, document->alerts)

@@ -393,11 +393,11 @@ HOLDS = [
 ]
 
 ALERTS = [
+    ok("alert add discord oncall --webhook {hook} --default", r"added alert oncall \(discord\) id=" + UUID + " — " + VERSION),
     ok("alert add smtp ops --host 127.0.0.1 --port {closed} --from a@example.com --to b@example.com,c@example.com"
        " --user u --password-file - --subject '{{.Check.Name}}'", r"added alert ops \(smtp\) id=" + UUID + " — " + VERSION,
        err="alert ops applies to no check",
        input="a password\n"),
-    ok("alert add discord oncall --webhook {hook} --default", r"added alert oncall \(discord\) id=" + UUID + " — " + VERSION),
     no(REFUSED, "alert add discord ops --webhook {hook}", 'already an alert named "ops"'),
     no(REFUSED, "alert add smtp oncall --host h --from a@b --to a@b", 'already an alert named "oncall"'),
     no(USAGE, "alert add smtp x", "--smtp-host"),

@@ -121,6 +121,19 @@ static void test_nodes(void) {
                         "check web names node bravo, which is not in the cluster");
 }
 
+#define TWO_PEERS "peers: [{node_id: n1, name: alpha}, {node_id: n2, name: bravo}"
+#define THREE_PEERS TWO_PEERS ", {node_id: n3, name: charlie}]\n"
+#define NODE(id, name, fields) "}, {id: " id ", name: " name ", type: node, " fields
+
+static void test_node_alerts(void) {
+        assert_gaps(THREE_PEERS TAGGED("", "[shop]"), "no alert is notified if one of 3 nodes fails");
+        assert_gaps(THREE_PEERS TAGGED(NODE("n1", "alpha", "tags: [shop]") NODE("n2", "bravo", "disabled: true"), "[shop]"),
+                        "no alert is notified if node charlie fails");
+        assert_gaps(THREE_PEERS "checks: []\nalerts: [" OPS "}]", "");
+        assert_gaps(THREE_PEERS "checks: []\nalerts: []", "");
+        assert_gaps(TWO_PEERS "]\n" TAGGED("", "[shop]"), "");
+}
+
 static void test_checks(void) {
         static const char never[] = "check job expects no beat within the next 5 years";
 
@@ -219,6 +232,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/gaps/ended-services", test_ended_services);
         g_test_add_func("/gaps/star-key", test_star_key);
         g_test_add_func("/gaps/nodes", test_nodes);
+        g_test_add_func("/gaps/node-alerts", test_node_alerts);
         g_test_add_func("/gaps/checks", test_checks);
         g_test_add_func("/gaps/only-a-new-schedule-is-refused", test_only_a_new_schedule_is_refused);
         g_test_add_func("/gaps/windows", test_windows);
