@@ -19,7 +19,7 @@ static const EndedService services[] = {
         { "smtp", "smtp.office365.com",
                         "logs in to Microsoft 365, which turns off passwords by default from the end of "
                         "December 2026",
-                        "use another mail server, or let the administrator allow SMTP AUTH" },
+                        "use --oauth-url, or let the administrator allow SMTP AUTH" },
         { "smtp", "smtp-mail.outlook.com", OUTLOOK },
         { "smtp", "smtp.outlook.com", OUTLOOK },
         { "smtp", "smtp.live.com", OUTLOOK },
@@ -31,12 +31,12 @@ static const EndedService services[] = {
                         "enter the new URL of the workflow" },
 };
 
-/* Of a mail server only if the alert logs in, because only that has ended. */
+/* Of a mail server only if the alert logs in with a password, because only that has ended. */
 static char *host_of(const Alert *alert) {
         g_autofree char *host = NULL;
         const char *problem;
 
-        if (alert_kind(alert) == ALERT_SMTP && text_is_set(alert->smtp_user))
+        if (alert_kind(alert) == ALERT_SMTP && text_is_set(alert->smtp_user) && !text_is_set(alert->oauth_url))
                 host = g_strdup(alert->smtp_host);
         else if (alert->preset_origin)
                 (void) text_split_url(alert->preset_origin, NULL, &host, &problem);

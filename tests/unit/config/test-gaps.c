@@ -103,6 +103,7 @@ static void test_ended_services(void) {
                         "alert a logs in to Outlook.com, which has accepted no password since 16 September "
                         "2024");
         assert_gaps(ALERT("smtp, smtp_host: smtp.office365.com"), "");
+        assert_gaps(ALERT("smtp, smtp_host: smtp.office365.com, smtp_user: u, oauth_url: 'https://h/'"), "");
 }
 
 static void test_star_key(void) {
