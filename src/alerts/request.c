@@ -326,6 +326,16 @@ static void add_secret(HttpRequest *request, const char *secret, size_t n) {
         g_ptr_array_add(request->secrets, g_uri_escape_bytes((const guint8 *) secret, n, ":"));
 }
 
+/* libcurl sends the login of a URL as basic authentication, with a colon even if there is no password. */
+static void add_login(HttpRequest *request, const char *login, size_t n) {
+        _cleanup_(secret_freep) char *decoded = g_uri_unescape_segment(login, login + n, /* illegal_characters= */ NULL);
+        _cleanup_(secret_freep) char *written = g_strndup(login, n);
+        _cleanup_(secret_freep) char *pair = g_strconcat(decoded ?: written, strchr(written, ':') ? "" : ":", NULL);
+
+        add_secret(request, login, n);
+        g_ptr_array_add(request->secrets, g_base64_encode((const guchar *) pair, strlen(pair)));
+}
+
 static void list_secrets(Builder *builder) {
         FOREACH (const PresetField, field, builder->preset->fields) {
                 const char *value = field->secret ? preset_value(field, builder->alert) : "";
@@ -338,7 +348,7 @@ static void list_secrets(Builder *builder) {
                         value = host + strcspn(host, "/?");
                         at = memrchr(host, '@', (size_t) (value - host));
                         if (at)
-                                add_secret(builder->request, host, (size_t) (at - host));
+                                add_login(builder->request, host, (size_t) (at - host));
                 }
                 if (*value && !g_str_equal(value, "/"))
                         add_secret(builder->request, value, strlen(value));

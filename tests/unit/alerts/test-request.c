@@ -89,6 +89,18 @@ static void test_event_layers(void) {
         g_assert_cmpstr(request->headers->pdata[1], ==, "x-a: b");
 }
 
+static void test_login_is_secret(void) {
+        g_autoptr(GPtrArray) settings = g_ptr_array_new();
+        const Alert alert = { .type_name = "webhook", .settings = settings };
+        Setting url = { .name = "url", .value = "https://ann:p%40ss@h/" };
+        _cleanup_(http_request_freep) HttpRequest *request = NULL;
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+
+        g_ptr_array_add(settings, &url);
+        g_assert_cmpint(http_request_new(&alert, "", /* message= */ NULL, &request, &fault), ==, 0);
+        g_assert_true(g_ptr_array_find_with_equal_func(request->secrets, "YW5uOnBAc3M=", g_str_equal, NULL));
+}
+
 static void test_cache(void) {
         const Alert alerts[] = {
                 { .type_name = "own", .preset = BODY "{a: '{{.Title}}'}" },
@@ -119,6 +131,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/request/mistakes", test_mistakes);
         g_test_add_func("/alerts/request/hostile", test_hostile);
         g_test_add_func("/alerts/request/event-layers", test_event_layers);
+        g_test_add_func("/alerts/request/login", test_login_is_secret);
         g_test_add_func("/alerts/request/cache", test_cache);
         return g_test_run();
 }
