@@ -265,5 +265,8 @@ HoldDescription holds_describe(Holds *holds, const Check *check) {
                 shown.hold.maintenance = hold.maintenance;
                 shown.hold.behind = shown.hold.behind ?: hold.behind;
         }
+        if (shown.no_alert) /* a desktop may be the only recipient */
+                shown.hold.maintenance =
+                                holds_find(holds, check, &(Alert){ .disabled = true }, incident->since).maintenance;
         return shown;
 }

@@ -329,6 +329,22 @@ static void test_another_hold_pauses(void) {
         cluster_end();
 }
 
+static void test_maintenance_without_alert(void) {
+        begin(1);
+        edit("alert", "ops", "{'disabled':true}");
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'5m'}"));
+        set_failing(true);
+        for (unsigned minutes = 1; minutes <= 3; minutes += 2) { /* after the window */
+                _cleanup_(holds_freep) Holds *holds = NULL;
+
+                cluster_play(minutes == 1 ? 6 * MINUTE : 2 * MINUTE);
+                holds = holds_now();
+                g_assert_true(holds_describe(holds, web()).no_alert);
+                g_assert_cmpint(holds_describe(holds, web()).hold.maintenance != NULL, ==, minutes == 1);
+        }
+        cluster_end();
+}
+
 static void test_first_up(void) {
         begin_ladder(1);
         add_alert("day", NINE_TO_TEN);
@@ -623,6 +639,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/delay/undelivered", test_undelivered);
         g_test_add_func("/waits/delay/pause", test_another_hold_pauses);
         g_test_add_func("/waits/delay/unreported-dependency", test_unreported_dependency);
+        g_test_add_func("/waits/no-alert", test_maintenance_without_alert);
         g_test_add_func("/waits/first-up", test_first_up);
         g_test_add_func("/waits/hours/still-true", test_hours);
         g_test_add_func("/waits/hours/next-incident", test_next_incident_off_duty);
