@@ -267,6 +267,7 @@ HoldDescription holds_describe(Holds *holds, const Check *check) {
         }
         if (shown.no_alert) /* a desktop may be the only recipient */
                 shown.hold.maintenance =
-                                holds_find(holds, check, &(Alert){ .disabled = true }, incident->since).maintenance;
+                                holds_find(holds, check, &(Alert){ .disabled = true }, incident->since)
+                                                .maintenance;
         return shown;
 }

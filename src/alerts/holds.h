@@ -85,7 +85,7 @@ bool holds_is_off_duty(Holds *holds, const Alert *alert);
 typedef struct Hold {
         const Period *maintenance; /* of the check or of a dependency */
         const Check *behind;
-        bool is_probing; /* a dependency is being probed, and has not failed so far */
+        bool is_probing;   /* a dependency is being probed, and has not failed so far */
         bool pauses_delay; /* the cause is maintenance, or an outage that was reported */
 } Hold;
 /* What holds back a DOWN to this alert. since: when the incident began. */

@@ -503,8 +503,8 @@ static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_u
         g_autoptr(GHashTable) by_id = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GHashTable) by_name = g_hash_table_new(g_str_hash, g_str_equal);
         g_autoptr(GHashTable) by_tag = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, tagged_free);
-        Pass pass = { notifier, holds, term, now_usec, batches, draft, delta_new(), defaults, stand_ins, by_id, by_name,
-                by_tag };
+        Pass pass = { notifier, holds, term, now_usec, batches, draft, delta_new(), defaults, stand_ins,
+                by_id, by_name, by_tag };
         size_t n;
         usec_t pause;
 

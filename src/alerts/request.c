@@ -328,9 +328,11 @@ static void add_secret(HttpRequest *request, const char *secret, size_t n) {
 
 /* libcurl sends the login of a URL as basic authentication, with a colon even if there is no password. */
 static void add_login(HttpRequest *request, const char *login, size_t n) {
-        _cleanup_(secret_freep) char *decoded = g_uri_unescape_segment(login, login + n, /* illegal_characters= */ NULL);
+        _cleanup_(secret_freep) char *decoded =
+                        g_uri_unescape_segment(login, login + n, /* illegal_characters= */ NULL);
         _cleanup_(secret_freep) char *written = g_strndup(login, n);
-        _cleanup_(secret_freep) char *pair = g_strconcat(decoded ?: written, strchr(written, ':') ? "" : ":", NULL);
+        _cleanup_(secret_freep) char *pair =
+                        g_strconcat(decoded ?: written, strchr(written, ':') ? "" : ":", NULL);
 
         add_secret(request, login, n);
         g_ptr_array_add(request->secrets, g_base64_encode((const guchar *) pair, strlen(pair)));

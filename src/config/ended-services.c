@@ -36,7 +36,8 @@ static char *host_of(const Alert *alert) {
         g_autofree char *host = NULL;
         const char *problem;
 
-        if (alert_kind(alert) == ALERT_SMTP && text_is_set(alert->smtp_user) && !text_is_set(alert->oauth_url))
+        if (alert_kind(alert) == ALERT_SMTP && text_is_set(alert->smtp_user) &&
+                        !text_is_set(alert->oauth_url))
                 host = g_strdup(alert->smtp_host);
         else if (alert->preset_origin)
                 (void) text_split_url(alert->preset_origin, NULL, &host, &problem);

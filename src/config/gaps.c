@@ -454,9 +454,11 @@ static void survey_node_alerts(Survey *survey) {
                         example = peer->name;
         }
         if (n == 1)
-                report(survey, GAP_NO_NODE_ALERT, NULL, NULL, "no alert is notified if node %s fails", example);
+                report(survey, GAP_NO_NODE_ALERT, NULL, NULL, "no alert is notified if node %s fails",
+                                example);
         else if (n > 1)
-                report(survey, GAP_NO_NODE_ALERT, NULL, NULL, "no alert is notified if one of %zu nodes fails", n);
+                report(survey, GAP_NO_NODE_ALERT, NULL, NULL,
+                                "no alert is notified if one of %zu nodes fails", n);
 }
 
 /* ---- checks ---- */

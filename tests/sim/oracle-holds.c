@@ -76,7 +76,8 @@ static bool was_reported(const Moment *at, const CheckStatus *status, const Chec
 }
 
 /* An outage that was not reported holds a delayed DOWN only while it lasts, and pauses no delay. */
-static bool is_in_the_way(const Moment *at, const CheckStatus *status, const Check *held, const Alert *alert) {
+static bool is_in_the_way(
+                const Moment *at, const CheckStatus *status, const Check *held, const Alert *alert) {
         const bool counts = delay_of(held, alert) == 0 || was_reported(at, status, held);
 
         if (at->pauses_only && !counts)
@@ -104,7 +105,8 @@ static const char *hold_of_dependencies(
                                                 moment_is_within(at, status->since, at->rules->grace)))
                         return "a window covers a dependency";
                 if (status && oracle_applies(alert, other) &&
-                                moment_is_within(at, since, at->rules->behind) && is_in_the_way(at, status, held, alert))
+                                moment_is_within(at, since, at->rules->behind) &&
+                                is_in_the_way(at, status, held, alert))
                         return "a dependency holds it back";
                 hold = hold_of_dependencies(at, held, other, alert, since);
         }

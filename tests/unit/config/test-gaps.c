@@ -128,7 +128,9 @@ static void test_nodes(void) {
 
 static void test_node_alerts(void) {
         assert_gaps(THREE_PEERS TAGGED("", "[shop]"), "no alert is notified if one of 3 nodes fails");
-        assert_gaps(THREE_PEERS TAGGED(NODE("n1", "alpha", "tags: [shop]") NODE("n2", "bravo", "disabled: true"), "[shop]"),
+        assert_gaps(THREE_PEERS TAGGED(NODE("n1", "alpha", "tags: [shop]")
+                                                       NODE("n2", "bravo", "disabled: true"),
+                                    "[shop]"),
                         "no alert is notified if node charlie fails");
         assert_gaps(THREE_PEERS "checks: []\nalerts: [" OPS "}]", "");
         assert_gaps(THREE_PEERS "checks: []\nalerts: []", "");
