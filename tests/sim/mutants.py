@@ -329,7 +329,7 @@ MUTANTS = {
         "core/requests.c", "|| alert->revision < params->revision", ""),
     # the core
     "a removed node keeps probing": (
-        "core/core.c", "core->removed ? nothing : value", "value"),
+        "core/core.c", "core->removed ? value_new_empty() :", ""),
     "a removed node probes for rounds": (
         "core/probing.c", "!core->removed && core->probes->len", "core->probes->len"),
     "probes outlive what they were made for": (
