@@ -13,7 +13,6 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          fetch-depth: 0 # for the changelog
           persist-credentials: false
       - name: Install the tools
         run: |
