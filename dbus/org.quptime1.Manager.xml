@@ -1017,7 +1017,7 @@
       <arg type="s" name="text"/>
     </signal>
 
-    <!-- Version: The version of the daemon, such as "0.1.0". -->
+    <!-- Version: The version of the daemon, such as "1.0.0". -->
     <property name="Version" type="s" access="read">
       <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="const"/>
     </property>
