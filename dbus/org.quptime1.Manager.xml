@@ -513,11 +513,14 @@
 
       The incidents come newest first. Each has:
       - id, title, since, until (s), services (as)
+      - all (b): one of its notes is about the whole page
+      - degraded, disrupted (as): the services for which the impact minor or major of a note still holds
       - down (t), at_least (b): the seconds down, and whether a part was not observed
       - confirmed, locations (t): how many nodes see the outage now, and how many vote
       - outages (aa{sv}): service, since, until (s); again and first_until (s) if it was up in between: when it last
-        went down, and when it first came up; unobserved (b) if until is the end of the monitoring, and no recovery
-      - recovered (s): if an open incident has no outages, when its services recovered in other incidents
+        went down, and when it first came up; unobserved (b) if until is the end of the monitoring, and no recovery.
+        Beyond the newest 2000 of the page, only the first outage and the last one of each service are listed.
+      - recovered (s): if the incident is open, a recovery of its services that its outages may lack
       - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s)
 
       Each row of maintenance has id, text, announced, changed, from, until (s) and services (as).
