@@ -75,17 +75,31 @@ bool outage_was_found_late(const NoticeItem *item) {
         return item->unwatched && item->unwatched->to <= item->since;
 }
 
-/* A gap within an outage counts as down, so the true time may be shorter, too. */
+/* How much of the incident was not observed, at most. */
+static usec_t time_unobserved(const NoticeItem *item) {
+        const Unwatched *unwatched = item->unwatched;
+
+        return unwatched ? MIN(unwatched->total, usec_sub(unwatched->to, item->since)) : 0;
+}
+
 static bool is_lower_bound(const NoticeItem *item, usec_t downtime) {
-        if (item->unwatched && item->unwatched->to > item->since)
-                return item->unwatched->total > downtime; /* so it was counted as up */
-        return outage_was_found_late(item);
+        if (time_unobserved(item) == 0)
+                return outage_was_found_late(item);
+        return item->wording > 1 || item->unwatched->total > downtime;
+}
+
+/* Like the history, it counts only observed time. A gap that is longer than the time down was counted as
+ * up. */
+static usec_t observed_part(const NoticeItem *item, usec_t downtime) {
+        if (item->wording <= 1 || item->is_uncounted || time_unobserved(item) > downtime)
+                return downtime;
+        return downtime - time_unobserved(item);
 }
 
 char *downtime_text(const NoticeItem *item) {
         usec_t downtime = usec_sub(time_until_event(item, item->since), item->time_up);
         const char *more = is_lower_bound(item, downtime) ? " or more" : "";
-        g_autofree char *span = span_text(downtime);
+        g_autofree char *span = span_text(observed_part(item, downtime));
 
         if (item->is_uncounted)
                 return g_strdup_printf("at most %s in several outages", span);

@@ -244,15 +244,21 @@ static void test_older_notices_keep_their_bytes(void) {
 static void test_time_without_a_master_keeps_its_words(void) {
         _cleanup_(notice_freep) Notice *notice = sample_event(CHECK_TCP, NOTICE_DOWN, "n", WALL);
         NoticeItem *item = notice->items->pdata[0];
-        g_autofree char *today = NULL, *released = NULL;
+        g_autofree char *today = NULL, *released = NULL, *observed = NULL, *whole = NULL;
 
+        item->since = WALL - 5 * USEC_PER_MINUTE;
         item->unwatched = unwatched_new();
         *item->unwatched = (Unwatched){ WALL - USEC_PER_MINUTE, WALL, USEC_PER_MINUTE };
         today = unwatched_text(item, NULL);
         g_assert_true(g_str_has_prefix(today, "not observed from "));
+        observed = downtime_text(item);
+        g_assert_cmpstr(observed, ==, "4 min or more");
+
         item->wording = 1;
         released = unwatched_text(item, NULL);
         g_assert_true(g_str_has_prefix(released, "not watched from "));
+        whole = downtime_text(item);
+        g_assert_cmpstr(whole, ==, "5 min");
 }
 
 static void test_unwatched_and_collapsed(void) {

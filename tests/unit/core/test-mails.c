@@ -135,7 +135,7 @@ static void test_gap_in_an_outage(void) {
                 play_gap(survivor, 4 * MINUTE);
                 play_targets(/* fail= */ false, MINUTE);
                 assert_gap(from, from + 4 * MINUTE);
-                assert_matches(mail_with("RECOVERED web")->body, "^was down for 5 min\n");
+                assert_matches(mail_with("RECOVERED web")->body, "^was down for \\d+ s or more\n");
                 assert_matches(mail_with("RECOVERED web")->body,
                                 "\nnot observed from " CLOCK " to " CLOCK " UTC\n");
                 cluster_end();
