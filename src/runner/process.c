@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/pidfd.h>
@@ -13,6 +14,8 @@
 #include <sys/wait.h>
 
 #include "net/clock.h"
+
+#define ORPHAN_POLL_USEC (20 * USEC_PER_MSEC)
 
 enum { FD_OUTPUT, FD_ERRORS, FD_EXIT, FD_CANCEL, _FD_MAX };
 
@@ -112,11 +115,24 @@ static void kill_orphans(void) {
         }
 }
 
+/* Returns false if a descendant still runs at the deadline. */
+static bool await_orphans(usec_t deadline) {
+        for (pid_t pid; (pid = waitpid(-1, NULL, WNOHANG)) >= 0;) {
+                if (now_boottime() >= deadline)
+                        return false;
+                if (pid == 0)
+                        g_usleep(ORPHAN_POLL_USEC);
+        }
+        return true;
+}
+
 void process_run(const ProcessSpec *spec, RunResult *result) {
         g_autoptr(GString) output = g_string_new(NULL), errors = g_string_new(NULL);
         g_autoptr(GError) error = NULL;
         Process process = { .texts = { output, errors } };
         const char *reason = NULL;
+        usec_t deadline;
+        bool lingers;
         int status = 0;
 
         (void) prctl(PR_SET_CHILD_SUBREAPER, 1);
@@ -130,9 +146,15 @@ void process_run(const ProcessSpec *spec, RunResult *result) {
         for (int i = 0; i < _FD_MAX; i++)
                 process.fds[i].events = POLLIN;
 
-        result->end = watch(&process, usec_add(now_boottime(), spec->timeout), &reason);
-        (void) kill(-process.pid, SIGKILL); /* before waitpid(), which frees the number */
+        deadline = usec_add(now_boottime(), spec->timeout);
+        result->end = watch(&process, deadline, &reason);
+        lingers = result->end == RUN_EXITED && spec->linger > 0;
+        if (!lingers)
+                (void) kill(-process.pid, SIGKILL); /* before waitpid(), which frees the number */
         (void) waitpid(process.pid, &status, 0);
+        if (lingers && !await_orphans(MIN(deadline, now_boottime() + spec->linger)))
+                (void) fprintf(stderr, "%s has exited, and its background processes were killed.\n",
+                                spec->path);
         kill_orphans();
         for (int i = 0; i < FD_CANCEL; i++)
                 (void) close_fd(process.fds[i].fd);

@@ -13,6 +13,7 @@ typedef struct ProcessSpec {
         int input_fd;
         int cancel_fd; /* if it becomes readable or is closed, the program is killed */
         usec_t timeout;
+        usec_t linger;         /* how long descendants may outlive the program, within the timeout */
         uint64_t memory_bytes; /* RLIMIT_DATA */
 } ProcessSpec;
 

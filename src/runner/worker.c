@@ -14,6 +14,8 @@
 #include "wire/codec.h"
 
 #define REQUEST_WAIT_SEC 10
+/* The program of an alert may send in the background, as sendmail does. Only alerts ask for a log. */
+#define ALERT_LINGER_USEC (20 * USEC_PER_SEC)
 
 static int receive_request(int fd, int *input_fd, RunRequest **ret) {
         g_autofree char *packet = g_malloc(RUN_PACKET_MAX_BYTES), *error = NULL;
@@ -83,6 +85,7 @@ static void run(const WorkerSettings *settings, const RunRequest *request, int f
                                     .input_fd = input_fd,
                                     .cancel_fd = fd,
                                     .timeout = MIN(request->timeout, INTERVAL_MAX_USEC),
+                                    .linger = request->log ? ALERT_LINGER_USEC : 0,
                                     .memory_bytes = settings->memory_bytes },
                         result);
 }

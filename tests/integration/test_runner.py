@@ -200,6 +200,10 @@ def test_outcomes_of_a_command_alert():
         assert "quptime-runner@alerts.socket" in report and "man quptime-runner" in report, report
         h.start_runner("alerts")
         h.node.quctl("alert", "test", "pager")
+        h.program("forks", "(sleep 0.5; echo sent >$BASE/forked) &")
+        h.node.quctl("alert", "edit", "pager", "--command", "forks")
+        h.node.quctl("alert", "test", "pager")
+        assert h.lines("forked") == ["sent"]
         cases = [("run 'exit 65'", "exit status 65"), ("run 'kill $$'", "SIGTERM"), ("other", "not a program")]
         if os.environ.get("QUPTIME_LONG"):
             cases.append(("run 'sleep 99'", "timed out"))
