@@ -2,6 +2,8 @@
 
 /* Has quptime-runner run a monitoring plug-in. The exit status is the result. */
 
+#include <string.h>
+
 #include "base/names.h"
 #include "model/command-login.h"
 #include "model/plugin-output.h"
@@ -12,7 +14,8 @@
 enum { PLUGIN_OK, PLUGIN_WARNING, PLUGIN_CRITICAL, PLUGIN_UNKNOWN };
 
 static void finish_exited(Probe *probe, const RunResult *result) {
-        g_autofree char *summary = plugin_output_summary(*result->output ? result->output : result->errors);
+        const bool has_output = result->output[strspn(result->output, " \n")] != '\0';
+        g_autofree char *summary = plugin_output_summary(has_output ? result->output : result->errors);
         g_autofree char *numbered = g_strdup_printf("exit status %" G_GUINT64_FORMAT "%s%s", result->status,
                         *summary ? ": " : "", summary);
 
