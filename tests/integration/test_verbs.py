@@ -306,7 +306,7 @@ KINDS = [
 
 PAGES = [
     ok("page add public --checks database", "added page public — " + VERSION + "it shows: database\n"
-       r"to serve it at /public/, install the package quptime-http: see quptime-web\(7\)\n"),
+       r"to serve it at /public/, install and enable quptime-http: see quptime-web\(7\)\n"),
     no(REFUSED, "page add public --checks database", "already a page"),
     ok("page edit public --title Status", "updated page public — " + VERSION + "it shows: database\n"),
     no(REFUSED, "page edit nope --title Status", 'no page "nope"'),

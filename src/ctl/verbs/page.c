@@ -179,7 +179,7 @@ static void print_address(Context *context, const char *name) {
         if (addresses && *addresses)
                 inform(context, "this node serves it at /%s/ on %s", name, *addresses);
         else
-                inform(context, "to serve it at /%s/, install the package quptime-http: see quptime-web(7)",
+                inform(context, "to serve it at /%s/, install and enable quptime-http: see quptime-web(7)",
                                 name);
 }
 
