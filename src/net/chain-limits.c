@@ -1,14 +1,22 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "net/chain-limits.h"
 
+#include <arpa/inet.h>
 #include <glib.h>
 #include <string.h>
 
-#define STANDARD_EXTENSIONS "2.5.29."
-#define ITEMS_MAX 256 /* names, constraints or extensions of a certificate; with more, the refusal counts */
+#include "net/anchor.h"
+
+#define ITEMS_MAX 256 /* names, constraints or extensions that are read of a certificate */
 #define NAME_BYTES 256
 
 /* ---- extensions ---- */
+
+/* Of X.509, of PKIX, and nsCertType. */
+static bool is_standard(const char *oid) {
+        return g_str_has_prefix(oid, "2.5.29.") || g_str_has_prefix(oid, "1.3.6.1.5.5.7.1.") ||
+               g_str_equal(oid, "2.16.840.1.113730.1.1");
+}
 
 static bool has_standard_extensions(gnutls_x509_crt_t certificate) {
         for (unsigned i = 0; i <= ITEMS_MAX; i++) {
@@ -19,7 +27,7 @@ static bool has_standard_extensions(gnutls_x509_crt_t certificate) {
 
                 if (r < 0)
                         return r == GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
-                if (is_critical && !g_str_has_prefix(oid, STANDARD_EXTENSIONS))
+                if (is_critical && !is_standard(oid))
                         return false;
         }
         return false;
@@ -34,89 +42,167 @@ bool chain_extensions_are_standard(const gnutls_x509_crt_t *path, unsigned n) {
 
 /* ---- names ---- */
 
-/* From the worst to the best. */
-typedef enum Match { MATCH_NONE, MATCH_IGNORING_CASE, MATCH_EXACT } Match;
+typedef struct Name {
+        int type; /* GNUTLS_SAN_*; negative: GnuTLS cannot read it */
+        size_t size;
+        char text[NAME_BYTES];
+} Name;
 
-/* The alternative names, or else the common name. NULL: too many. */
-static GPtrArray *dns_names(gnutls_x509_crt_t certificate) {
-        g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
+/* Returns whether the name exists. */
+static bool alternative_name(gnutls_x509_crt_t certificate, unsigned index, Name *name) {
+        *name = (Name){ .size = NAME_BYTES - 1 };
+        name->type = gnutls_x509_crt_get_subject_alt_name(certificate, index, name->text, &name->size, NULL);
+        return index < ITEMS_MAX && name->type != GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE;
+}
 
-        for (unsigned i = 0; i <= ITEMS_MAX; i++) {
-                char name[NAME_BYTES] = "";
-                size_t size = sizeof(name) - 1;
-                const int r = gnutls_x509_crt_get_subject_alt_name(certificate, i, name, &size, NULL);
+static bool common_name(gnutls_x509_crt_t certificate, unsigned index, Name *name) {
+        *name = (Name){ .type = GNUTLS_SAN_DNSNAME, .size = NAME_BYTES - 1 };
+        return index < ITEMS_MAX && gnutls_x509_crt_get_dn_by_oid(certificate, GNUTLS_OID_X520_COMMON_NAME,
+                                                    index, 0, name->text, &name->size) >= 0;
+}
 
-                if (r == GNUTLS_SAN_DNSNAME)
-                        g_ptr_array_add(names, g_strdup(name));
-                if (r != GNUTLS_E_REQUESTED_DATA_NOT_AVAILABLE)
-                        continue;
-                size = sizeof(name) - 1;
-                if (names->len == 0 && gnutls_x509_crt_get_dn_by_oid(certificate,
-                                                       GNUTLS_OID_X520_COMMON_NAME, 0, 0, name, &size) >= 0)
-                        g_ptr_array_add(names, g_strdup(name));
-                return g_steal_pointer(&names);
+static Name host_name(const char *host) {
+        Name name = { .type = GNUTLS_SAN_IPADDRESS };
+
+        if (inet_pton(AF_INET, host, name.text) == 1)
+                name.size = sizeof(struct in_addr);
+        else if (inet_pton(AF_INET6, host, name.text) == 1)
+                name.size = sizeof(struct in6_addr);
+        else {
+                name.type = GNUTLS_SAN_DNSNAME;
+                (void) g_strlcpy(name.text, host, NAME_BYTES);
+                name.size = strlen(name.text);
         }
-        return NULL;
+        return name;
 }
 
-static Match match_subtree(const char *name, const gnutls_datum_t *subtree) {
-        const char *domain = (const char *) subtree->data, *tail;
+/* RFC 9525 section 6.3. As in curl, a wildcard does not cover a top-level domain. */
+static bool name_covers(const Name *name, const Name *host) {
+        const char *domain = strchr(host->text, '.');
 
-        if (subtree->size == 0)
-                return MATCH_EXACT;
-        if (subtree->size > strlen(name))
-                return MATCH_NONE;
-        tail = name + strlen(name) - subtree->size;
-        if ((tail > name && tail[-1] != '.' && *domain != '.') ||
-                        g_ascii_strncasecmp(tail, domain, subtree->size) != 0)
-                return MATCH_NONE;
-        return memcmp(tail, domain, subtree->size) == 0 ? MATCH_EXACT : MATCH_IGNORING_CASE;
+        if (name->type != host->type)
+                return false;
+        if (name->type == GNUTLS_SAN_IPADDRESS)
+                return name->size == host->size && memcmp(name->text, host->text, name->size) == 0;
+        if (name->size != strlen(name->text))
+                return false;
+        if (name->text[0] == '*' && domain && strchr(domain + 1, '.'))
+                return g_ascii_strcasecmp(name->text + 1, domain) == 0;
+        return g_ascii_strcasecmp(name->text, host->text) == 0;
 }
 
-/* The best of the permitted domains. Without one, each name is permitted. */
-static Match match_constraints(const char *name, gnutls_x509_name_constraints_t constraints) {
-        Match best = MATCH_NONE;
-        bool has_domain = false;
-        gnutls_datum_t subtree;
-        unsigned type;
+bool chain_may_name_host(gnutls_x509_crt_t certificate, const char *host) {
+        const Name wanted = host_name(host);
+        bool has_host = false;
+        Name name;
 
-        for (unsigned i = 0; i < ITEMS_MAX && gnutls_x509_name_constraints_get_permitted(
-                                                              constraints, i, &type, &subtree) >= 0;
-                        i++)
-                if (type == GNUTLS_SAN_DNSNAME) {
-                        const Match match = match_subtree(name, &subtree);
-
-                        best = MAX(best, match);
-                        has_domain = true;
-                }
-        return has_domain ? best : MATCH_EXACT;
+        for (unsigned i = 0; alternative_name(certificate, i, &name); i++) {
+                if (name_covers(&name, &wanted))
+                        return true;
+                has_host |= name.type == GNUTLS_SAN_DNSNAME || name.type == GNUTLS_SAN_IPADDRESS;
+        }
+        for (unsigned i = 0; !has_host && common_name(certificate, i, &name); i++)
+                if (name_covers(&name, &wanted) ||
+                                (name.size == strlen(host) && g_str_equal(name.text, host)))
+                        return true;
+        return false;
 }
 
-/* The worst of the names. */
-static Match match_issuer(const GPtrArray *names, gnutls_x509_crt_t issuer) {
-        gnutls_x509_name_constraints_t constraints;
-        Match worst = MATCH_EXACT;
+/* ---- constraints ---- */
+
+/* The name in the form in which GnuTLS can compare it (RFC 5280 section 7.2). */
+static gnutls_datum_t fold(Name *name) {
+        for (size_t i = 0; name->type != GNUTLS_SAN_IPADDRESS && i < name->size; i++)
+                name->text[i] = g_ascii_tolower(name->text[i]);
+        return (gnutls_datum_t){ (unsigned char *) name->text, (unsigned) name->size };
+}
+
+static bool is_comparable(int type) {
+        return type == GNUTLS_SAN_DNSNAME || type == GNUTLS_SAN_RFC822NAME || type == GNUTLS_SAN_IPADDRESS;
+}
+
+/* Copies the permitted or the excluded subtrees. Returns whether each comparable one was copied. */
+static bool fold_subtrees(
+                gnutls_x509_name_constraints_t from, gnutls_x509_name_constraints_t to, bool permitted) {
+        for (unsigned i = 0; i < ITEMS_MAX; i++) {
+                gnutls_datum_t subtree;
+                unsigned type;
+                Name name;
+
+                if ((permitted ? gnutls_x509_name_constraints_get_permitted
+                               : gnutls_x509_name_constraints_get_excluded)(from, i, &type, &subtree) < 0)
+                        return true;
+                if (!is_comparable((int) type))
+                        continue;
+                if (subtree.size >= NAME_BYTES)
+                        return false;
+                name = (Name){ .type = (int) type, .size = subtree.size };
+                if (subtree.size > 0)
+                        memcpy(name.text, subtree.data, subtree.size);
+                subtree = fold(&name);
+                if ((permitted ? gnutls_x509_name_constraints_add_permitted
+                               : gnutls_x509_name_constraints_add_excluded)(to, type, &subtree) < 0)
+                        return false;
+        }
+        return false;
+}
+
+static bool is_forbidden(Name name, gnutls_x509_name_constraints_t folded) {
+        gnutls_datum_t datum;
+
+        if (!is_comparable(name.type))
+                return false;
+        datum = fold(&name);
+        return !gnutls_x509_name_constraints_check(folded, (unsigned) name.type, &datum);
+}
+
+/* A common name counts only if it names the host. GnuTLS takes any for a domain, even "Office Printer". */
+static bool forbids_names(gnutls_x509_crt_t issuer, gnutls_x509_crt_t certificate, const char *host) {
+        gnutls_x509_name_constraints_t constraints, folded;
+        bool forbids = false;
+        Name name;
 
         if (gnutls_x509_name_constraints_init(&constraints) < 0)
-                return MATCH_NONE;
-        if (gnutls_x509_crt_get_name_constraints(issuer, constraints, /* flags= */ 0, NULL) >= 0)
-                for (unsigned i = 0; i < names->len; i++) {
-                        const Match match = match_constraints(names->pdata[i], constraints);
-
-                        worst = MIN(worst, match);
+                return false;
+        if (gnutls_x509_crt_get_name_constraints(issuer, constraints, /* flags= */ 0, NULL) >= 0 &&
+                        gnutls_x509_name_constraints_init(&folded) >= 0) {
+                if (fold_subtrees(constraints, folded, /* permitted= */ true) &&
+                                fold_subtrees(constraints, folded, /* permitted= */ false)) {
+                        forbids = is_forbidden(host_name(host), folded);
+                        for (unsigned i = 0; !forbids && alternative_name(certificate, i, &name); i++)
+                                forbids = is_forbidden(name, folded);
                 }
+                gnutls_x509_name_constraints_deinit(folded);
+        }
         gnutls_x509_name_constraints_deinit(constraints);
-        return worst;
+        return forbids;
 }
 
-bool chain_names_differ_in_case(const gnutls_x509_crt_t *path, unsigned n) {
-        g_autoptr(GPtrArray) names = dns_names(path[0]);
-        Match worst = MATCH_EXACT;
+/* n_below: the intermediate certificates below the issuer */
+static bool forbids_issuing(gnutls_x509_crt_t issuer, int n_below) {
+        unsigned usage, is_ca;
+        int n_allowed;
 
-        for (unsigned i = 1; names && i < n; i++) {
-                const Match match = match_issuer(names, path[i]);
+        if (gnutls_x509_crt_get_key_usage(issuer, &usage, NULL) >= 0 && !(usage & GNUTLS_KEY_KEY_CERT_SIGN))
+                return true;
+        return gnutls_x509_crt_get_basic_constraints(issuer, NULL, &is_ca, &n_allowed) >= 0 &&
+               n_allowed >= 0 && n_below > n_allowed;
+}
 
-                worst = MIN(worst, match);
+static bool is_self_issued(gnutls_x509_crt_t certificate) {
+        g_autofree char *subject = distinguished_name(certificate, /* of_issuer= */ false);
+        g_autofree char *issuer = distinguished_name(certificate, /* of_issuer= */ true);
+
+        return g_str_equal(subject, issuer);
+}
+
+bool chain_violates_constraints(const gnutls_x509_crt_t *path, unsigned n, const char *host) {
+        int n_below = 0;
+
+        for (unsigned i = 1; i < n; i++) {
+                if (forbids_issuing(path[i], n_below) || forbids_names(path[i], path[0], host))
+                        return true;
+                n_below += !is_self_issued(path[i]); /* RFC 5280 section 4.2.1.9 */
         }
-        return worst == MATCH_IGNORING_CASE;
+        return false;
 }

@@ -8,8 +8,13 @@
 #include <gnutls/x509.h>
 #include <stdbool.h>
 
-/* Whether X.509 defines each critical extension, as it does policyConstraints. */
+/* Whether a standard defines each critical extension, as X.509 does policyConstraints. */
 bool chain_extensions_are_standard(const gnutls_x509_crt_t *path, unsigned n);
 
-/* Whether the server's names obey the name constraints only if case is ignored (RFC 5280 section 7.2). */
-bool chain_names_differ_in_case(const gnutls_x509_crt_t *path, unsigned n);
+/* Whether other clients find the host in the server's certificate. GnuTLS gives up at a second common name,
+ * or at a long alternative name. */
+bool chain_may_name_host(gnutls_x509_crt_t certificate, const char *host);
+
+/* Whether the path provably violates a CA's key usage, path length or name constraints. GnuTLS has the same
+ * status for that and for constraints that it cannot apply. */
+bool chain_violates_constraints(const gnutls_x509_crt_t *path, unsigned n, const char *host);

@@ -33,6 +33,8 @@ typedef struct Search {
         gnutls_x509_crt_t sent[CHAIN_CERTIFICATES_MAX];
         unsigned n_sent;
         GPtrArray *anchors;
+        const char *host;
+        bool is_named; /* GnuTLS finds the host in the server's certificate; else no path is valid */
         time_t now;
         unsigned n_steps;
         unsigned n_paths;
@@ -150,20 +152,36 @@ static unsigned path_verify(Path *path, gnutls_x509_crt_t anchor, unsigned flags
 
 /* Whether a limit of GnuTLS alone explains the status of path_verify(). If the limit has hidden another
  * fault, that replaces the status. */
-static bool path_is_unsupported(Path path, gnutls_x509_crt_t anchor, unsigned *status) {
+static bool path_is_unsupported(Path path, gnutls_x509_crt_t anchor, const char *host, unsigned *status) {
         const unsigned constraints = GNUTLS_CERT_INVALID | GNUTLS_CERT_SIGNER_CONSTRAINTS_FAILURE;
+        unsigned flags = 0;
 
+        if (*status == 0 || *status & GNUTLS_CERT_SIGNATURE_FAILURE)
+                return false;
         path.certificates[path.n] = anchor;
-        if (*status & GNUTLS_CERT_UNKNOWN_CRIT_EXTENSIONS && !(*status & GNUTLS_CERT_SIGNATURE_FAILURE) &&
-                        chain_extensions_are_standard(path.certificates, path.n + 1)) {
-                const unsigned other =
-                                path_verify(&path, anchor, GNUTLS_VERIFY_IGNORE_UNKNOWN_CRIT_EXTENSIONS);
+        if (chain_extensions_are_standard(path.certificates, path.n + 1))
+                flags = GNUTLS_VERIFY_IGNORE_UNKNOWN_CRIT_EXTENSIONS;
+        if (*status & GNUTLS_CERT_UNKNOWN_CRIT_EXTENSIONS && flags != 0) {
+                const unsigned other = path_verify(&path, anchor, flags);
 
                 if (other == 0)
                         return true;
                 *status = other;
         }
-        return *status == constraints && chain_names_differ_in_case(path.certificates, path.n + 1);
+        if (*status != constraints || chain_violates_constraints(path.certificates, path.n + 1, host))
+                return false;
+
+        /* GnuTLS begins at the anchor, and has not looked below the first fault. */
+        for (unsigned i = 0; i < path.n; i++) {
+                const unsigned other = path_verify(
+                                &(Path){ { path.certificates[i] }, 1 }, path.certificates[i + 1], flags);
+
+                if (other & ~constraints) {
+                        *status = other & ~(unsigned) GNUTLS_CERT_SIGNER_CONSTRAINTS_FAILURE;
+                        return false;
+                }
+        }
+        return true;
 }
 
 /* ---- the search ---- */
@@ -207,13 +225,13 @@ static void try_anchor(Search *search, Path path, gnutls_x509_crt_t anchor) {
                 return;
         }
         status = path_verify(&path, anchor, /* flags= */ 0);
-        is_unsupported = path_is_unsupported(path, anchor, &status);
+        is_unsupported = path_is_unsupported(path, anchor, search->host, &status);
         if (!is_pinned)
                 path.certificates[path.n++] = anchor;
         rank = status != 0 && !is_unsupported                 ? PATH_INVALID
                : path_end(&path) < search->now                ? PATH_EXPIRED
                : first_too_early(&path, search->now) < path.n ? PATH_EARLY
-               : is_unsupported                               ? PATH_UNSUPPORTED
+               : is_unsupported || !search->is_named          ? PATH_UNSUPPORTED
                                                               : PATH_VALID;
         if (rank < search->rank || (rank == search->rank && path_end(&path) <= path_end(&search->best)))
                 return;
@@ -334,10 +352,14 @@ static char *unsupported(const Search *search) {
         g_autofree char *anchor =
                         name_of(search->best.certificates[search->best.n - 1], /* of_issuer= */ false);
 
+        if (search->status == 0)
+                return g_strdup_printf("TLS: quptime cannot verify that the certificate is for %s: GnuTLS "
+                                       "does not support the form of its names",
+                                search->host);
         return g_strdup_printf("TLS: quptime cannot verify the chain to \"%s\": %s", anchor,
                         search->status & GNUTLS_CERT_UNKNOWN_CRIT_EXTENSIONS
                                         ? "GnuTLS does not support one of its critical extensions"
-                                        : "a name and a name constraint differ in upper and lower case");
+                                        : "GnuTLS cannot apply a CA's constraints to this certificate");
 }
 
 static Trust over_limit(void) {
@@ -380,7 +402,7 @@ static bool is_repeated(const gnutls_datum_t *sent, unsigned index) {
 }
 
 Trust chain_verify(const ServerChain *chain, GPtrArray *anchors, time_t now) {
-        _cleanup_(search_clear) Search search = { .anchors = anchors, .now = now };
+        _cleanup_(search_clear) Search search = { .anchors = anchors, .host = chain->host, .now = now };
         const gnutls_datum_t *sent = chain->sent;
         const unsigned n_sent = chain->n_sent;
 
@@ -389,7 +411,8 @@ Trust chain_verify(const ServerChain *chain, GPtrArray *anchors, time_t now) {
                                        ? over_limit()
                                        : (Trust){ TRUST_BAD,
                                                  g_strdup("TLS: the server sent no readable certificate") };
-        if (!is_valid_for(search.sent[0], chain->host))
+        search.is_named = is_valid_for(search.sent[0], chain->host);
+        if (!search.is_named && !chain_may_name_host(search.sent[0], chain->host))
                 return (Trust){ TRUST_BAD, wrong_name(search.sent[0], chain->host) };
 
         search.is_incomplete = n_sent > CHAIN_CERTIFICATES_MAX;

@@ -2,6 +2,7 @@
 
 /* A chain is verified once, and each change that concerns it is still noticed by the next probe. */
 
+#include <arpa/inet.h>
 #include <dlfcn.h>
 #include <glib/gstdio.h>
 #include <string.h>
@@ -179,6 +180,7 @@ static void test_own_ca(Fixture *f, const void *unused) {
 static void trust_changed_ca(Fixture *f) {
         must(gnutls_x509_crt_sign2(f->ca.certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
         authority_save(&f->ca, f->file);
+        authorities_reload(f->authorities);
 }
 
 static TrustResult result_after(Fixture *f, time_t seconds) {
@@ -209,6 +211,11 @@ static void test_critical_extensions(Fixture *f, const void *unused) {
         g_assert_cmpint(result_after(f, 0), ==, TRUST_BAD);
 
         serve(f, &middle, f->now + 100);
+        must(gnutls_x509_crt_set_extension_by_oid(
+                        f->ca.certificate, "2.16.840.1.113730.1.1", "\3\2\2\4", 4, 1));
+        trust_changed_ca(f);
+        g_assert_cmpint(result_after(f, 0), ==, TRUST_UNABLE);
+
         must(gnutls_x509_crt_set_extension_by_oid(f->ca.certificate, "1.2.3.4", "\5\0", 2, 1));
         trust_changed_ca(f);
         g_assert_cmpint(result_after(f, 0), ==, TRUST_BAD);
@@ -216,25 +223,47 @@ static void test_critical_extensions(Fixture *f, const void *unused) {
         authority_done(&forger);
 }
 
-static TrustResult result_of_names(Fixture *f, const char *permitted, const char *const *names) {
-        const gnutls_datum_t subtree = { (unsigned char *) permitted, (unsigned) strlen(permitted) };
-        gnutls_x509_crt_t certificate = make_certificate(f->other_ca.key, HOST, f->now + 100);
-        gnutls_x509_name_constraints_t constraints;
+/* names: domains, IPv4 addresses or URIs */
+static TrustResult result_of(Fixture *f, const char *subject, const char *const *names) {
+        gnutls_x509_crt_t certificate = make_certificate(f->other_ca.key, "x", f->now + 100);
 
-        must(gnutls_x509_name_constraints_init(&constraints));
-        must(gnutls_x509_name_constraints_add_permitted(constraints, GNUTLS_SAN_DNSNAME, &subtree));
-        must(gnutls_x509_crt_set_name_constraints(f->ca.certificate, constraints, 1));
-        gnutls_x509_name_constraints_deinit(constraints);
-        trust_changed_ca(f);
-        authorities_reload(f->authorities);
+        must(gnutls_x509_crt_set_dn(certificate, subject, NULL));
+        for (; *names; names++) {
+                struct in_addr address;
 
-        for (; *names; names++)
-                must(gnutls_x509_crt_set_subject_alt_name(certificate, GNUTLS_SAN_DNSNAME, *names,
-                                (unsigned) strlen(*names), GNUTLS_FSAN_APPEND));
+                if (inet_pton(AF_INET, *names, &address) == 1)
+                        must(gnutls_x509_crt_set_subject_alt_name(certificate, GNUTLS_SAN_IPADDRESS,
+                                        &address, sizeof(address), GNUTLS_FSAN_APPEND));
+                else
+                        must(gnutls_x509_crt_set_subject_alt_name(certificate,
+                                        strchr(*names, ':') ? GNUTLS_SAN_URI : GNUTLS_SAN_DNSNAME, *names,
+                                        (unsigned) strlen(*names), GNUTLS_FSAN_APPEND));
+        }
         must(gnutls_x509_crt_sign2(certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
         put_der(f->sent, certificate);
         gnutls_x509_crt_deinit(certificate);
         return result_after(f, 0);
+}
+
+/* The CA may issue for the domain, but not below old.test, and for 127.0.0.0/8. */
+static void permit(Fixture *f, const char *domain) {
+        const gnutls_datum_t subtree = { (unsigned char *) domain, (unsigned) strlen(domain) };
+        const gnutls_datum_t old = { (unsigned char *) "old.test", 8 };
+        const gnutls_datum_t range = { (unsigned char[]){ 127, 0, 0, 0, 255, 0, 0, 0 }, 8 };
+        gnutls_x509_name_constraints_t constraints;
+
+        must(gnutls_x509_name_constraints_init(&constraints));
+        must(gnutls_x509_name_constraints_add_permitted(constraints, GNUTLS_SAN_DNSNAME, &subtree));
+        must(gnutls_x509_name_constraints_add_permitted(constraints, GNUTLS_SAN_IPADDRESS, &range));
+        must(gnutls_x509_name_constraints_add_excluded(constraints, GNUTLS_SAN_DNSNAME, &old));
+        must(gnutls_x509_crt_set_name_constraints(f->ca.certificate, constraints, 1));
+        gnutls_x509_name_constraints_deinit(constraints);
+        trust_changed_ca(f);
+}
+
+static TrustResult result_of_names(Fixture *f, const char *permitted, const char *const *names) {
+        permit(f, permitted);
+        return result_of(f, "CN=" HOST, names);
 }
 
 /* A version of GnuTLS that ignores case accepts these chains. */
@@ -246,6 +275,59 @@ static void test_name_constraints(Fixture *f, const void *unused) {
         g_assert_cmpint(result_of_names(f, "Hop.Test", (const char *[]){ HOST, NULL }), ==, TRUST_BAD);
         g_assert_cmpint(result_of_names(f, "Test", (const char *[]){ HOST, "a.example", NULL }), ==,
                         TRUST_BAD);
+}
+
+static void test_constrained_address(Fixture *f, const void *unused) {
+        permit(f, "test");
+        g_assert_cmpint(result_of(f, "CN=x", (const char *[]){ HOST, "a.old.test", NULL }), ==, TRUST_BAD);
+        f->host = "127.0.0.1";
+        g_assert_cmpint(result_of(f, "CN=nas", (const char *[]){ f->host, NULL }), !=, TRUST_BAD);
+        g_assert_cmpint(result_of(f, "CN=nas", (const char *[]){ f->host, "192.0.2.1", NULL }), ==,
+                        TRUST_BAD);
+        f->host = "bank.example";
+        g_assert_cmpint(result_of(f, "CN=bank.example", (const char *[]){ NULL }), ==, TRUST_BAD);
+}
+
+static void test_unreadable_constraint(Fixture *f, const void *unused) {
+        /* Permits the SRVName "test". */
+        static const uint8_t constraints[] = { 0x30, 24, 0xa0, 22, 0x30, 20, 0xa0, 18, 6, 8, 0x2b, 6, 1, 5,
+                5, 7, 8, 7, 0xa0, 6, 0x16, 4, 't', 'e', 's', 't' };
+        Authority middle = authority_new("Middle"), forger = authority_new("Middle");
+
+        must(gnutls_x509_crt_set_extension_by_oid(
+                        f->ca.certificate, "2.5.29.30", constraints, sizeof(constraints), 1));
+        trust_changed_ca(f);
+        must(gnutls_x509_crt_sign2(middle.certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
+        put_der(f->sent + 1, middle.certificate);
+        serve(f, &middle, f->now + 100);
+        g_assert_cmpint(result_after(f, 0), !=, TRUST_BAD);
+
+        /* The constraint hides no fault. */
+        serve(f, &forger, f->now + 100);
+        expect_after(f, 0, "a signature is wrong");
+        serve(f, &middle, f->now + 100);
+        must(gnutls_x509_crt_set_basic_constraints(f->ca.certificate, 1, 0));
+        trust_changed_ca(f);
+        g_assert_cmpint(result_after(f, 0), ==, TRUST_BAD);
+        must(gnutls_x509_crt_set_basic_constraints(f->ca.certificate, 1, 1));
+        trust_changed_ca(f);
+        g_assert_cmpint(result_after(f, 0), !=, TRUST_BAD);
+        must(gnutls_x509_crt_set_key_usage(f->ca.certificate, GNUTLS_KEY_DIGITAL_SIGNATURE));
+        trust_changed_ca(f);
+        g_assert_cmpint(result_after(f, 0), ==, TRUST_BAD);
+        authority_done(&middle);
+        authority_done(&forger);
+}
+
+static void test_odd_names(Fixture *f, const void *unused) {
+        g_autofree char *uri = g_strdup_printf("urn:%0300d", 0);
+
+        g_assert_cmpint(result_of(f, "CN=" HOST ",CN=Users", (const char *[]){ NULL }), ==, TRUST_UNABLE);
+        g_assert_cmpint(result_after(f, 101), ==, TRUST_EXPIRED);
+        g_assert_cmpint(result_of(f, "CN=bank.test,CN=Users", (const char *[]){ NULL }), ==, TRUST_BAD);
+        g_assert_cmpint(result_of(f, "CN=" HOST, (const char *[]){ "bank.test", NULL }), ==, TRUST_BAD);
+        g_assert_cmpint(result_of(f, "CN=x", (const char *[]){ "*.test", NULL }), ==, TRUST_BAD);
+        g_assert_cmpint(result_of(f, "CN=x", (const char *[]){ uri, HOST, NULL }), !=, TRUST_BAD);
 }
 
 static void test_count(Fixture *f, const void *unused) {
@@ -271,6 +353,11 @@ int main(int argc, char *argv[]) {
                         tear_down);
         g_test_add("/net/authorities/name-constraints", Fixture, NULL, set_up, test_name_constraints,
                         tear_down);
+        g_test_add("/net/authorities/constrained-address", Fixture, NULL, set_up, test_constrained_address,
+                        tear_down);
+        g_test_add("/net/authorities/unreadable-constraint", Fixture, NULL, set_up,
+                        test_unreadable_constraint, tear_down);
+        g_test_add("/net/authorities/odd-names", Fixture, NULL, set_up, test_odd_names, tear_down);
         g_test_add("/net/authorities/count", Fixture, NULL, set_up, test_count, tear_down);
         return g_test_run();
 }
