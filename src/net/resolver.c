@@ -170,6 +170,10 @@ static const char *local_cause(const Resolve *resolve) {
 static const char *failure_detail(const Resolve *resolve) {
         if (resolve->unknown && resolve->refused)
                 return "resolve: no such host";
+        /* The host may be deleted, or be meant to get the search domain. */
+        if (resolve->unknown && resolve->n_asked > 1 && g_str_equal(resolve->names[0], resolve->host))
+                return resolve->failing ? "resolve: no such host, and a server failure for a search domain"
+                                        : "resolve: no such host, and no answer for a search domain";
         return resolve->failing ? "resolve: server failure" : "no answer from any resolver";
 }
 

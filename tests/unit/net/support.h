@@ -175,6 +175,8 @@ static inline size_t fake_dns_answer(FakeDns *dns, uint8_t *packet, size_t n) {
                 label = "four";
         if (memmem(packet, at, "\10refusing", 9)) /* a search domain */
                 label = "refused";
+        if (memmem(packet, at, "\7failing", 8)) /* likewise */
+                label = "broken";
         (void) n;
 
 #define RECORD(the_type, data)                                                                              \

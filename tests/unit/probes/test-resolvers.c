@@ -131,6 +131,18 @@ static void test_refused_search_domain(void) {
         g_unsetenv("LOCALDOMAIN");
 }
 
+static void test_failing_search_domain(void) {
+        Check check = make_check(CHECK_TCP, "nowhere.test:1");
+        Fixture f;
+
+        g_assert_true(g_setenv("LOCALDOMAIN", "failing", TRUE));
+        fixture_open(&f, NULL);
+        expect(&f, &check, OBSERVATION_FAILED,
+                        "resolve: no such host, and a server failure for a search domain");
+        fixture_close(&f);
+        g_unsetenv("LOCALDOMAIN");
+}
+
 static void test_several(void) {
         FakeDns first;
         Fixture f;
@@ -284,6 +296,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/probes/resolvers/own-zone-proves-nothing", test_own_zone_proves_nothing);
         g_test_add_func("/probes/resolvers/closed", test_closed_resolver);
         g_test_add_func("/probes/resolvers/refused-search-domain", test_refused_search_domain);
+        g_test_add_func("/probes/resolvers/failing-search-domain", test_failing_search_domain);
         g_test_add_func("/probes/resolvers/several", test_several);
         g_test_add_func("/probes/resolvers/slow", test_slow);
         g_test_add_func("/probes/resolvers/resolver-is-the-target", test_resolver_is_the_target);
