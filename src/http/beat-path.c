@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "model/beat.h"
 #include "wire/codec.h"
+#include "wire/json-path.h"
 
 void beat_path_done(BeatPath *path) {
         g_free(path->check);
@@ -43,6 +44,7 @@ static int parse_signal(const char *word, BeatPath *path) {
                 path->fail = status != 0;
         } else
                 return -EINVAL;
+        path->is_stated = true;
         return 0;
 }
 
@@ -68,33 +70,113 @@ int beat_path_parse(const char *text, BeatPath *ret) {
         return 0;
 }
 
+/* ---- the query ---- */
+
+/* From the best to the worst. */
+typedef enum Report { REPORT_NONE, REPORT_SUCCESS, REPORT_START, REPORT_FAILURE } Report;
+
 static bool is_word(const char *value, const char *word) {
-        return value && g_ascii_strcasecmp(value, word) == 0;
+        return g_ascii_strcasecmp(value, word) == 0;
 }
 
 /* An unknown value is no success. */
-static bool reports_failure(const BeatQuery *query) {
-        bool success = true;
+static Report report_of(const char *name, const char *value) {
+        bool success;
 
-        if (text_is_set(query->success) && bool_from_text(query->success, &success) < 0)
-                return true;
-        return (text_is_set(query->status) && !is_word(query->status, "up")) || !success ||
-               is_word(query->state, "fail");
+        if (g_str_equal(name, "status")) /* Uptime Kuma */
+                return is_word(value, "up") ? REPORT_SUCCESS : REPORT_FAILURE;
+        if (g_str_equal(name, "success")) /* Gatus */
+                return bool_from_text(value, &success) >= 0 && success ? REPORT_SUCCESS : REPORT_FAILURE;
+        if (g_str_equal(name, "status_code")) /* Cronitor, as is the next */
+                return g_str_equal(value, "0") ? REPORT_SUCCESS : REPORT_FAILURE;
+        if (!g_str_equal(name, "state"))
+                return REPORT_NONE;
+        if (is_word(value, "run"))
+                return REPORT_START;
+        return is_word(value, "complete") || is_word(value, "ok") ? REPORT_SUCCESS : REPORT_FAILURE;
+}
+
+static Report worst_report(const char *query) {
+        g_auto(GStrv) pairs = g_strsplit(query, "&", /* max_tokens= */ -1);
+        Report worst = REPORT_NONE;
+
+        for (char **pair = pairs; *pair; pair++) {
+                g_autofree char *decoded = g_uri_unescape_string(*pair, /* illegal_characters= */ NULL);
+                char *name = decoded ?: *pair, *value = strchr(name, '=');
+                Report report;
+
+                if (!value || !value[1])
+                        continue;
+                *value++ = '\0';
+                if (g_str_has_prefix(name, "amp;")) /* the URL was copied from HTML */
+                        name += strlen("amp;");
+                report = report_of(name, value);
+                worst = MAX(worst, report);
+        }
+        return worst;
 }
 
 void beat_path_take_query(BeatPath *path, const BeatQuery *query) {
         static const char run_characters[] = G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "-_.:";
+        const Report report = worst_report(query->text);
         const char *run = query->run;
 
-        if (reports_failure(query) && !path->start && !path->log)
+        if (report == REPORT_FAILURE && !path->start && !path->log)
                 path->fail = true;
-        if (is_word(query->state, "run") && !path->fail && !path->log)
+        if (report == REPORT_START && !path->fail && !path->log)
                 path->start = true;
+        path->is_stated |= report != REPORT_NONE;
         path->message = query->message;
         /* An odd ID must not cost the job its beat. */
         if (text_is_set(run) && strlen(run) <= BEAT_RUN_MAX_BYTES && !run[strspn(run, run_characters)])
                 path->run = run;
 }
+
+/* ---- the body ---- */
+
+/* curl labels a log as a form, so the text decides. A form ends at the first piece that is no field, or that
+ * has several lines. */
+static bool form_has(const char *text, const char *field) {
+        g_auto(GStrv) pieces = g_strsplit(text, "&", /* max_tokens= */ -1);
+
+        for (char **piece = pieces; *piece; piece++) {
+                if (g_str_equal(*piece, field))
+                        return true;
+                if ((*piece)[strspn(*piece, G_CSET_a_2_z G_CSET_DIGITS "_-")] != '=' || strchr(*piece, '\n'))
+                        break;
+        }
+        return false;
+}
+
+static bool multipart_has(const char *text, const char *field) {
+        const int n = (int) strcspn(field, "=");
+        g_autofree char *part = g_strdup_printf("; name=\"%.*s\"\r\n\r\n%s\r\n--", n, field, field + n + 1);
+
+        return strstr(text, part);
+}
+
+static bool json_has(const char *text, const char *field) {
+        g_autofree char *mismatch = json_mismatch(
+                        (char *[]){ (char *) field, NULL }, text, strlen(text), /* may_quote= */ false);
+
+        return !mismatch;
+}
+
+/* Unlike a query, a body may be the job's own output, such as {"status":"done"}. So only these count. */
+void beat_path_take_body(BeatPath *path, const char *body, size_t body_size) {
+        static const char *const failures[] = { "status=down", "status=fail", "status=failed",
+                "status=failure", "status=error", "state=fail", "state=failed", "success=false" };
+        g_autofree char *valid = g_utf8_make_valid(body, (gssize) body_size);
+        g_autofree char *text = g_ascii_strdown(g_strstrip(valid), -1);
+        bool (*has)(const char *, const char *) = *text == '{'   ? json_has
+                                                  : *text == '-' ? multipart_has
+                                                                 : form_has;
+
+        for (size_t i = 0; i < G_N_ELEMENTS(failures) && !path->is_stated; i++)
+                path->fail |= has(text, failures[i]);
+}
+
+/* ---- the call ---- */
 
 static char *message_of(const BeatPath *path, const char *body, size_t body_size) {
         /* This also replaces NUL bytes. */

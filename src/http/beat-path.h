@@ -15,6 +15,7 @@ typedef struct BeatPath {
         bool start;
         bool fail;
         bool log;            /* only a message, which changes nothing */
+        bool is_stated;      /* the URL says what happened, so the body does not */
         int64_t exit_status; /* 0: none, or success */
         const char *message; /* of the query; borrowed, and may be NULL */
         const char *run;     /* likewise */
@@ -25,15 +26,15 @@ void beat_path_done(BeatPath *path);
  * -EINVAL: it has another form. -ENOENT: no check can have this name and token. */
 int beat_path_parse(const char *text, BeatPath *ret);
 
-/* The parameters that jobs send to other monitors. Each is borrowed, and may be NULL. */
+/* The parameters that jobs send to other monitors. Each text is borrowed. */
 typedef struct BeatQuery {
-        const char *status;  /* of Uptime Kuma */
-        const char *success; /* of Gatus */
-        const char *state;   /* of Cronitor */
-        const char *message;
-        const char *run; /* rid of Healthchecks */
+        const char *text;    /* the whole query, percent-encoded */
+        const char *message; /* may be NULL */
+        const char *run;     /* rid of Healthchecks; may be NULL */
 } BeatQuery;
 void beat_path_take_query(BeatPath *path, const BeatQuery *query);
+/* After the query: takes a failure that a form or a JSON object reports. body: any bytes. */
+void beat_path_take_body(BeatPath *path, const char *body, size_t body_size);
 
 /* The arguments of BeatWithToken() as JSON. body: any bytes. Free the result with secret_free(). */
 char *beat_path_arguments(const BeatPath *path, const char *body, size_t body_size);

@@ -116,9 +116,7 @@ static void start_call(HttpBeats *beats, Request *request) {
         _cleanup_(secret_freep) char *arguments = NULL;
         const char *text = after_prefix(request), *body;
         const BeatQuery query = {
-                .status = request_parameter(request, "status"),
-                .success = request_parameter(request, "success"),
-                .state = request_parameter(request, "state"),
+                .text = request_query(request),
                 .message = message_parameter(request),
                 .run = request_parameter(request, "rid"),
         };
@@ -128,6 +126,7 @@ static void start_call(HttpBeats *beats, Request *request) {
         (void) beat_path_parse(text, &path); /* it was valid when the request arrived */
         beat_path_take_query(&path, &query);
         body = request_body(request, &size);
+        beat_path_take_body(&path, body, size);
         arguments = beat_path_arguments(&path, body, size);
 
         call->beats = beats;

@@ -39,9 +39,10 @@ struct Request {
         bool paused;
 
         size_t n_read;
-        Place place;       /* of the next byte */
-        GString *head;     /* NULL once it is complete */
-        GHashTable *query; /* NULL: none */
+        Place place;            /* of the next byte */
+        GString *head;          /* NULL once it is complete */
+        char *query;            /* NULL: none */
+        GHashTable *parameters; /* likewise */
         char body[2 * REQUEST_BODY_KEPT_BYTES];
         size_t body_size;
         GBytes *response;
@@ -233,7 +234,7 @@ static bool has_dot_segment(const char *target) {
 }
 
 /* Jobs send "?msg=95%" without encoding it. NULL: the target has no query. */
-static GHashTable *parse_query(const char *target) {
+static char *query_of(const char *target) {
         const char *p = target + strcspn(target, "?#");
         g_autoptr(GString) query = g_string_new(NULL);
 
@@ -244,7 +245,7 @@ static GHashTable *parse_query(const char *target) {
                 if (*p == '%' && !(g_ascii_isxdigit(p[1]) && g_ascii_isxdigit(p[2])))
                         g_string_append(query, "25");
         }
-        return soup_form_decode(query->str);
+        return g_strdup(query->str);
 }
 
 /* libsoup would reject such a query, so it gets none of its percent signs. */
@@ -271,7 +272,8 @@ static const char *take_head(Request *request, const char *head, size_t size) {
                         soup_message_headers_get_encoding(headers) == SOUP_ENCODING_UNRECOGNIZED ||
                         strpbrk(target, "\t\r")) /* which libsoup would delete from a segment */
                 return "This is not a valid HTTP/1 request.\n";
-        request->query = parse_query(target);
+        request->query = query_of(target);
+        request->parameters = request->query ? soup_form_decode(request->query) : NULL;
         return has_dot_segment(target) ? "The path has a segment \".\" or \"..\".\n" : NULL;
 }
 
@@ -384,7 +386,8 @@ static void on_gone(void *userdata, GObject *stream) {
         g_object_unref(request->connection);
         if (request->head)
                 (void) g_string_free(request->head, /* free_segment= */ TRUE);
-        g_clear_pointer(&request->query, g_hash_table_unref);
+        g_free(request->query);
+        g_clear_pointer(&request->parameters, g_hash_table_unref);
         g_clear_pointer(&request->response, g_bytes_unref);
         g_free(request);
 }
@@ -522,7 +525,11 @@ const char *request_header(const Request *request, const char *name) {
 }
 
 const char *request_parameter(const Request *request, const char *name) {
-        return request->query ? g_hash_table_lookup(request->query, name) : NULL;
+        return request->parameters ? g_hash_table_lookup(request->parameters, name) : NULL;
+}
+
+const char *request_query(const Request *request) {
+        return request->query ?: "";
 }
 
 bool request_has_body(const Request *request) {

@@ -39,6 +39,7 @@ int request_pool_listen(RequestPool *pool, int fd); /* a listening socket; consu
 
 const char *request_method(const Request *request);
 const char *request_path(const Request *request);                        /* percent-encoded */
+const char *request_query(const Request *request);                       /* likewise; may be empty */
 const char *request_header(const Request *request, const char *name);    /* NULL: absent */
 const char *request_parameter(const Request *request, const char *name); /* decoded; NULL: absent */
 bool request_has_body(const Request *request);

@@ -46,6 +46,8 @@ static void try_beat(const char *text, Input body) {
 
         if (beat_path_parse(text, &path) < 0)
                 return;
+        beat_path_take_query(&path, &(BeatQuery){ .text = text });
+        beat_path_take_body(&path, body.n > 0 ? body.p : "", body.n);
         json = beat_path_arguments(&path, body.n > 0 ? body.p : "", body.n);
         PROMISE(codec_decode(&call_type, json, strlen(json), (void **) &call, NULL) >= 0);
         PROMISE(g_str_equal(call->id_or_name, path.check) && g_str_equal(call->token, path.token));

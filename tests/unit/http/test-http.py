@@ -342,6 +342,22 @@ class Beats(Case):
             for text in wanted:
                 self.assertIn(text, self.calls("BeatWithToken")[-1])
 
+    def test_reports_of_failure(self):
+        self.daemon()
+        failures = [(query, "--data", "") for query in ("?status=down&status=up", "?msg=x&amp;status=down",
+                                                        "?state=failed", "?state=complete&status_code=1")]
+        failures += [("", "--data", "msg=disk full&status=down\n"), ("", "--data", "status=down&msg=a\nb"),
+                     ("", "--form", "status=down"), ("", "--data", '{"success": false}'),
+                     ("", "--data", '{"msg": "' + "x" * 5000 + '", "status": "DOWN"}')]
+        successes = [("?state=ok&status_code=0&status=", "--data", ""), ("/0", "--data", "status=down"),
+                     ("?status=up", "--data", "status=down"), ("/start", "--data", "status=down")]
+        successes += [("", "--data", log) for log in (
+            "status=down\nrestarted\nstatus=up", "GET /?a=1&status=down", "status=done",
+            '{"status": "ok", "old": {"status": "down"}}', '{"status": "error"}\n{"status": "ok"}')]
+        for case in failures + successes:
+            self.assertEqual(self.beat(f"job/{TOKEN}{case[0]}", *case[1:])[0], 200)
+            self.assertEqual('"fail":{"b":true}' in self.calls("BeatWithToken")[-1], case in failures, case)
+
     def test_bad_requests(self):
         self.daemon()
         for path in ("", "job", f"job/{TOKEN}/4294967296", f"job/{TOKEN}/stop"):
