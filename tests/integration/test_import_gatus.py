@@ -44,7 +44,7 @@ GATUS = [
      {"secret_data": '{"query": "{a}"}', "headers": ["Content-Type: application/json"]}, None),
     (TCP, ["[CONNECTED] != true"], {"invert": True}, None),
     ({**TCP, "client": {"dns-resolver": "tcp://192.0.2.1:53"}}, ["[STATUS] == 0"], {"resolvers": None}, None),
-    ({"url": "udp://a.test:1", "body": "hi\n"}, ["[BODY] == pat(*ho*)"], {"send": r"hi\x0a", "match": "ho"}, None),
+    ({"url": "udp://a.test:1", "body": "hi\n"}, ["[BODY] == pat(*ho*)"], {"send": r"hi\x0a", "match": "ho"}, "in send"),
     ({"url": "icmp://a.test"}, ["[RESPONSE_TIME] < 50"], {"conditions": ["rtt < 50ms"]}, None),
     ({"url": "wss://a.test"}, ["[CONNECTED] == true"], {"target": "https://a.test", "expect_status": "101"}, "only"),
     ({"url": "ns1.a.test", "dns": {"query-name": "a.test.", "query-type": "MX"}}, ["[BODY] == mail.a.test."],
@@ -98,7 +98,7 @@ GATUS = [
     (DNS, ["[DNS_RCODE] == pat(NX*)"], {"dns_rcode": "NXDOMAIN"}, None),
     (DNS, ["[DNS_RCODE] != NOERROR"], None, "--rcode"),
     (DNS, ["[DNS_RCODE] == any(NXDOMAIN, REFUSED)"], None, "--rcode"),
-    ({"url": "udp://a.test:1", "body": "hi"}, ["len([BODY]) == 0"], {"invert": True}, None),
+    ({"url": "udp://a.test:1", "body": "hi"}, ["len([BODY]) == 0"], {"invert": True}, "in send"),
     # more conditions
     (HTTP, ["[STATUS] >= 300 && [STATUS] <= 399"], {"expect_status": "300-399", "follow": "off"}, "no longer follows"),
     (HTTP, ["[IP] == 192.0.2.1"], {}, "[IP] is not carried over"),
@@ -130,6 +130,22 @@ def test_gatus_endpoints():
                  for i, (settings, conditions, _, _) in enumerate(GATUS)]
     with folder({"config.yaml": yaml.safe_dump({"endpoints": endpoints})}) as place:
         expect(run("gatus", place / "config.yaml"), numbered(GATUS))
+
+
+def test_secrets_in_public_settings():
+    own = {"send": {**TCP, "body": "AUTH hunter"}, "query": {"url": "https://a.test/?a=1&apiKey=hunter"},
+           "path": {"url": "https://u:p@a.test/${KEY}"}, "whole": {"url": "$SOCKET"},
+           "regex": {**HTTP, "conditions": ["[BODY] == any(${KEY:-a}, b)"]},
+           "hidden": {**POST, "url": "https://u:${KEY}@a.test/?keyword=${N}", "body": "${KEY}"}}
+    done = convert("gatus", {"alerting": {"slack": {"webhook-url": "https://a.test/${KEY}"},
+                                          "mattermost": {"webhook-url": "https://a.test/", "channel": "${KEY}"}},
+                             "endpoints": [{"name": name, **settings} for name, settings in own.items()]},
+                   KEY="hunter.1", SOCKET="wss://b.test/hunter2", N="1")
+    expect(done, {"send": ({}, "the text in send"), "query": ({}, "the key in the query"),
+                  "path": ({}, "$KEY in target"), "whole": ({}, "$SOCKET in target"),
+                  "regex": ({}, "$KEY in body_regex"), "hidden": ({}, None)})
+    expect(done, {"slack": ({}, None), "mattermost": ({}, "$KEY in channel")}, "alerts")
+    assert done.stderr.startswith('"send": all local users can read'), done.stderr
 
 
 def test_gatus_directory():
@@ -329,8 +345,8 @@ items:
 
 
 def test_kubernetes():
-    done = convert("gatus", KUBERNETES, HOST="a.test")
-    expect(done, {"flux": ({"target": "a.test:1"}, None), "more": ({"target": "a.test:2"}, None)})
+    done = convert("gatus", KUBERNETES, HOST="b.test")
+    expect(done, {"flux": ({"target": "b.test:1"}, "$HOST"), "more": ({"target": "a.test:2"}, None)})
     assert "after Flux" in about_the_file(done) and "not the name" not in done.stderr, done.stderr
     release = {"kind": "HelmRelease", "spec": {"values": {"config": {"endpoints": [{**TCP, "name": "a"}]}}}}
     expect(convert("gatus", release), {"a": ({"type": "tcp"}, None)})

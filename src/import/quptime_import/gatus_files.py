@@ -18,6 +18,11 @@ def variable(result: Result, found: re.Match[str], is_comment: bool) -> str:
         if not is_comment:
             result.note(text)
 
+    def value_of(key: str, fallback: str) -> str:
+        if key in os.environ and not is_comment:
+            result.variables[key] = os.environ[key]
+        return os.environ.get(key, fallback)
+
     name = found["name"]
     if found[0] == "$$":
         return "$"
@@ -25,16 +30,16 @@ def variable(result: Result, found: re.Match[str], is_comment: bool) -> str:
         if found["flux"] and found["bare"] not in os.environ:
             note("$$NAME is now the text $NAME, as in Gatus; if Flux fills in this file, set the variable")
             return found[0][1:]
-        return os.environ.get(found[0].lstrip("$"), UNSET.format(""))
+        return value_of(found[0].lstrip("$"), UNSET.format(""))
     if found["flux"]:
         note("$${NAME} was read as a variable, as after Flux; Gatus alone reads it as the text ${NAME}")
     if default := re.fullmatch(r"(\w+):[-=](.*)", name):
         note(f"Gatus knows no default for the variable {default[1]}; it now applies as in a shell")
-        return os.environ.get(default[1]) or default[2]
+        return value_of(default[1], "") or default[2]
     if not re.fullmatch(r"\w+", name):
         note("a ${…} that is not the name of a variable is empty, as in Gatus")
         return ""
-    return os.environ.get(name, UNSET.format(name))
+    return value_of(name, UNSET.format(name))
 
 
 def expand(result: Result, text: str) -> str:

@@ -35,6 +35,7 @@ class Result(Notices):
         self.directory = directory  # of the input
         self.lists: dict[str, list[Entry]] = {kind: [] for kind in ENTRIES_MAX}
         self.resolvers: list[str] = []
+        self.variables: dict[str, str] = {}  # of the environment, which the input uses
         self.names: dict[str, dict[str, int]] = {kind: {} for kind in ENTRIES_MAX}  # name -> its last suffix
         self.alerts: dict[str, Entry] = {}  # by name
         self.variants: dict[tuple[str, str], str] = {}  # an alert and other values for its fields -> name

@@ -3,7 +3,7 @@
 
 import re
 
-from . import hosts
+from . import exposure, hosts
 from .fields import Entry
 from .notices import Rank, listed
 from .result import SECRETS, Result
@@ -38,8 +38,9 @@ def review_check(result: Result, check: Entry) -> None:
                     "appended for a failure", Rank.LOST)
     elif check["type"] == "http" and not check.get("follow") and (
             any(field in check for field in SECRETS["checks"]) or re.match("[^/]*//[^/]*@", check["target"])):
-        result.note("after a redirect to another scheme, host or port, the check sends no login or uncommon header, "
-                    "and abstains rather than send a request body; if the URL redirects, enter the final one")
+        result.note("after a redirect to another scheme, host or port, the check sends no login or uncommon header; "
+                    "it abstains rather than send a request body, or if the redirect leads to the same page, as from "
+                    "http to https; if the URL redirects, enter the final one", Rank.LOST)
 
 
 def review_alert(result: Result, alert: Entry) -> None:
@@ -50,6 +51,7 @@ def review_alert(result: Result, alert: Entry) -> None:
 
 def review(result: Result, is_from_cluster: bool) -> None:
     """is_from_cluster: qu also probed from several hosts, and in the same way."""
+    exposure.review(result)
     for alert in result.lists["alerts"]:
         if has_password_of_google(alert):
             with result.about_entry(alert):

@@ -30,7 +30,7 @@ def expand(result: Result, text: str, is_public: bool = True) -> str:
             raise Skip(f"the environment variable {found[1]} is not set")
         if is_public:
             result.note("a secret of the repository is now in a setting that all local users can read, and that "
-                        "notifications may show")
+                        "notifications may show", Rank.EXPOSED)
         return os.environ[found[1]]
 
     return re.sub(r"\$([A-Z_][A-Z0-9_]+)(?![a-z])", variable, text)
