@@ -20,6 +20,7 @@
 
 #define CAUSE_MAX_BYTES 380 /* so that a detail has room for the origin */
 #define WITHHELD "the check's secrets do not follow a redirect to another server"
+#define CODE_TOO_LARGE 100       /* CURLE_TOO_LARGE; before libcurl 8.6 it is CURLE_OUT_OF_MEMORY */
 #define STREAM_USEC USEC_PER_SEC /* a body without a length that lasts longer counts as a stream */
 
 /* What a probe has measured up to a moment. */
@@ -215,6 +216,10 @@ static bool is_cut_off(CURLcode code) {
                code != CURLE_BAD_CONTENT_ENCODING;
 }
 
+static bool is_garbled(const Http *http, CURLcode code) {
+        return code == CURLE_BAD_CONTENT_ENCODING && http_response_is_compressed(http->response);
+}
+
 /* Says in terms of HTTP why a transfer broke off. NULL: libcurl's error says it better. */
 static char *incompleteness(const Http *http, const TlsFault *fault, CURLcode code) {
         const bool is_closed = code == CURLE_OK || code == CURLE_PARTIAL_FILE ||
@@ -236,7 +241,8 @@ static void fail_transfer(Http *http, const Transfer *transfer, CURLcode code) {
                 return blame_proxy(http, code == CURLE_GOT_NOTHING ? "the proxy or the target closed the "
                                                                      "connection without a response"
                                                                    : text);
-        if (tls_fault_is_own_limit(fault, http->probe->check->insecure))
+        if (tls_fault_is_own_limit(fault, http->probe->check->insecure) || code == CURLE_OUT_OF_MEMORY ||
+                        (int) code == CODE_TOO_LARGE)
                 return http_finish(http, OBSERVATION_ABSTAINED, text);
 
         detail = fault->cause == TLS_NOT_TLS ? g_strconcat(text, "; the URL may need http://", NULL)
@@ -310,7 +316,7 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
 
         switch (http_response_judge(http->response, is_whole(http, transfer, code), &detail)) {
         case RESPONSE_OK:
-                if (is_cut_off(code) && http_response_is_short(http->response))
+                if ((is_cut_off(code) || is_garbled(http, code)) && http_response_is_short(http->response))
                         break;
                 return pass_response(http);
         case RESPONSE_FAILED:

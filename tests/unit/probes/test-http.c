@@ -189,7 +189,7 @@ static void test_broken(void) {
         expect_path(&f, "close", OBSERVATION_FAILED, "connection closed without a response");
         expect_path(&f, "noise", OBSERVATION_FAILED, NOT_HTTP);
         expect_path(&f, "headers", OBSERVATION_FAILED, "headers are too large; the limit is 300 KiB");
-        expect_path(&f, "line", OBSERVATION_FAILED,
+        expect_path(&f, "line", OBSERVATION_ABSTAINED,
                         "a line of the request or the response is too long; the limit is 100 KiB");
         expect_url(&f, "ftp://127.0.0.1/", OBSERVATION_ABSTAINED, "target is not an HTTP URL");
         expect_url(&f, "", OBSERVATION_ABSTAINED, "target is not an HTTP URL");
@@ -241,6 +241,8 @@ static void test_framing(void) {
         expect_bytes(&f, &check, "open", "HTTP/1.1 101\r\n\r\n", OBSERVATION_FAILED,
                         "status 101 Switching Protocols");
         expect_bytes(&f, &check, "raw", OK_HEAD, OBSERVATION_FAILED, "incomplete response: * headers");
+        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Encoding: gzip\r\nContent-Length: 5\r\n\r\nhello",
+                        OBSERVATION_FAILED, "cannot decompress the body*");
         expect_path(&f, "cut-chunk/65536", OBSERVATION_FAILED, CUT_SHORT);
         expect_path(&f, "cut-chunk/65537", OBSERVATION_OK, "");
         check.method = (char *) "HEAD";
