@@ -86,17 +86,20 @@ static int match(const pcre2_code *code, const char *text, size_t size, uint32_t
         return r >= 0 ? 1 : r == PCRE2_ERROR_NOMATCH || r == PCRE2_ERROR_PARTIAL ? 0 : -ETIME;
 }
 
-static int search(const char *pattern, const char *text, size_t size, uint32_t options, Limit limit) {
+static int search(const char *pattern, const char *text, size_t size, uint32_t options, bool is_decoded,
+                Limit limit) {
         g_autoptr(pcre2_code) on_bytes = compile(pattern, ON_BYTES, NULL);
         g_autoptr(pcre2_code) on_characters = NULL;
         g_autoptr(GString) repaired = NULL;
+        int r;
 
         if (!on_bytes)
                 return -EINVAL;
-        if (!pattern_names_bytes(pattern))
+        if (is_decoded || !pattern_names_bytes(pattern) || strstr(pattern, "\\x{"))
                 on_characters = compile(pattern, ON_CHARACTERS, NULL);
-        if (!on_characters)
-                return match(on_bytes, text, size, options, limit);
+        r = !on_characters || pattern_names_bytes(pattern) ? match(on_bytes, text, size, options, limit) : 0;
+        if (r != 0 || !on_characters)
+                return r;
         if (g_utf8_validate_len(text, size, NULL))
                 return match(on_characters, text, size, options | PCRE2_NO_UTF_CHECK, limit);
 
@@ -109,10 +112,16 @@ static int search(const char *pattern, const char *text, size_t size, uint32_t o
 
 int pattern_search(const char *pattern, const char *text, size_t size, bool (*is_late)(void *userdata),
                 void *userdata) {
-        return search(pattern, text, size, 0, (Limit){ is_late, userdata });
+        return search(pattern, text, size, 0, /* is_decoded= */ false, (Limit){ is_late, userdata });
+}
+
+int pattern_search_decoded(const char *pattern, const char *text, size_t size,
+                bool (*is_late)(void *userdata), void *userdata) {
+        return search(pattern, text, size, 0, /* is_decoded= */ true, (Limit){ is_late, userdata });
 }
 
 int pattern_search_beginning(const char *pattern, const char *text, size_t size,
                 bool (*is_late)(void *userdata), void *userdata) {
-        return search(pattern, text, size, PCRE2_PARTIAL_HARD, (Limit){ is_late, userdata });
+        return search(pattern, text, size, PCRE2_PARTIAL_HARD, /* is_decoded= */ false,
+                        (Limit){ is_late, userdata });
 }

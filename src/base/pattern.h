@@ -8,7 +8,8 @@
 #include <stddef.h>
 
 int pattern_validate(const char *pattern, char **reterr_text); /* -EINVAL */
-/* Whether it has an escape from \x80 to \xff. Such a pattern matches bytes instead of characters. */
+/* Whether it has an escape from \x80 to \xff. Such a pattern matches bytes instead of characters.
+ * With \x{…} in it, it matches either. */
 bool pattern_names_bytes(const char *pattern);
 
 /* Returns 1 for a match, 0 for none, -EINVAL for an invalid pattern. is_late is called before each step, and
@@ -16,6 +17,9 @@ bool pattern_names_bytes(const char *pattern);
  * REGEX_HEAP_MAX_BYTES. */
 int pattern_search(const char *pattern, const char *text, size_t size, bool (*is_late)(void *userdata),
                 void *userdata);
+/* The same for a text whose original bytes are gone: an escape such as \xf6 also matches the character. */
+int pattern_search_decoded(const char *pattern, const char *text, size_t size,
+                bool (*is_late)(void *userdata), void *userdata);
 /* The same for the beginning of a text: 1 only if the pattern matches whatever follows. */
 int pattern_search_beginning(const char *pattern, const char *text, size_t size,
                 bool (*is_late)(void *userdata), void *userdata);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/pattern.h"
 #include "config/condition.h"
 #include "wire/json-path.h"
 
@@ -78,6 +79,19 @@ bool expectations_only_search(const Check *check) {
         return !has_comparisons(check);
 }
 
+static bool names_bytes(const Comparison *comparison) {
+        return comparison->op == OPERATOR_MATCHES && pattern_names_bytes(comparison->value);
+}
+
+bool expectations_name_bytes(const Check *check) {
+        g_autoptr(GArray) conditions = conditions_about(check, SUBJECT_BODY);
+
+        for (unsigned i = 0; i < conditions->len; i++)
+                if (names_bytes(&g_array_index(conditions, Condition, i).comparison))
+                        return true;
+        return pattern_names_bytes(check->body_regex ?: "");
+}
+
 /* Whether the result for the beginning of a body is also the result for the whole. */
 static bool is_final(const Comparison *comparison, size_t size, bool holds) {
         if (comparison->of_length)
@@ -88,9 +102,14 @@ static bool is_final(const Comparison *comparison, size_t size, bool holds) {
 }
 
 static ObservationResult judge_body(const Check *check, const Comparison *comparison, const GString *body,
-                const SearchLimit *limit, char **ret_detail) {
+                const GString *bytes, const SearchLimit *limit, char **ret_detail) {
         g_autofree char *trimmed = NULL;
 
+        /* A match in either form counts, so the text decides only if the bytes have none. */
+        if (bytes && names_bytes(comparison) &&
+                        pattern_search(comparison->value, bytes->str, bytes->len, limit->is_late,
+                                        limit->userdata) != 0)
+                body = bytes;
         if (comparison->of_length || comparison->op > OPERATOR_AT_LEAST || strlen(body->str) != body->len)
                 return judge_text(comparison, body->str, body->len, /* is_quotable= */ false, limit,
                                 ret_detail);
@@ -99,8 +118,8 @@ static ObservationResult judge_body(const Check *check, const Comparison *compar
                         ret_detail);
 }
 
-ObservationResult expectations_judge_body(const Check *check, const GString *body, bool is_cut,
-                const SearchLimit *limit, char **ret_detail) {
+ObservationResult expectations_judge_body(const Check *check, const GString *body, const GString *bytes,
+                bool is_cut, const SearchLimit *limit, char **ret_detail) {
         g_autoptr(GArray) conditions = conditions_about(check, SUBJECT_BODY);
         bool is_open = is_cut && has_comparisons(check), is_costly = false;
         int r;
@@ -109,7 +128,7 @@ ObservationResult expectations_judge_body(const Check *check, const GString *bod
         for (unsigned i = 0; i < conditions->len; i++) {
                 const Comparison *comparison = &g_array_index(conditions, Condition, i).comparison;
                 g_autofree char *detail = NULL;
-                const ObservationResult result = judge_body(check, comparison, body, limit, &detail);
+                const ObservationResult result = judge_body(check, comparison, body, bytes, limit, &detail);
 
                 if (result == OBSERVATION_ABSTAINED)
                         is_costly = true;

@@ -19,7 +19,7 @@ struct HttpCharset {
         GString *input;  /* not yet converted */
         size_t n_passed; /* until the decision: so much of the input was ASCII, and is passed on already */
         bool is_decided;
-        char *source; /* the converter's character set; NULL: there is no converter */
+        bool has_converter;
         GIConv converter;
         bool may_be_utf8;
         bool repairs;
@@ -132,7 +132,7 @@ static void decide(HttpCharset *charset) {
         if (!name)
                 return;
         charset->converter = g_iconv_open("UTF-8", name);
-        charset->source = (intptr_t) charset->converter != -1 ? g_strdup(name) : NULL;
+        charset->has_converter = (intptr_t) charset->converter != -1;
         /* Many servers declare it by default, whatever they send. */
         charset->may_be_utf8 = g_str_equal(name, WESTERN);
 }
@@ -213,18 +213,12 @@ void http_charset_convert(HttpCharset *charset, const char *piece, size_t n, boo
         if (!charset->is_decided)
                 decide(charset);
 
-        if (!charset->source)
+        if (!charset->has_converter)
                 return pass_on(charset, is_last, text);
         if (charset->may_be_utf8)
                 pass_utf8(charset, is_last, text);
         if (!charset->may_be_utf8)
                 convert(charset, is_last, text);
-}
-
-char *http_charset_restore(const HttpCharset *charset, const GString *text, size_t *ret_size) {
-        if (!charset->source || charset->may_be_utf8)
-                return NULL;
-        return g_convert(text->str, (gssize) text->len, charset->source, "UTF-8", NULL, ret_size, NULL);
 }
 
 /* ---- lifecycle ---- */
@@ -246,11 +240,10 @@ void http_charset_repair(HttpCharset *charset) {
 HttpCharset *http_charset_free(HttpCharset *charset) {
         if (!charset)
                 return NULL;
-        if (charset->source)
+        if (charset->has_converter)
                 (void) g_iconv_close(charset->converter);
         (void) g_string_free(charset->input, /* free_segment= */ TRUE);
         g_free(charset->label);
-        g_free(charset->source);
         g_free(charset);
         return NULL;
 }

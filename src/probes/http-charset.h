@@ -16,5 +16,3 @@ void http_charset_repair(HttpCharset *charset);
 
 /* Appends to `text` what can be converted so far. is_last: nothing follows the piece, which may be empty. */
 void http_charset_convert(HttpCharset *charset, const char *piece, size_t n, bool is_last, GString *text);
-/* The text in the character set of the body again. NULL: it was not converted. The caller frees. */
-char *http_charset_restore(const HttpCharset *charset, const GString *text, size_t *ret_size);

@@ -29,7 +29,8 @@ struct HttpResponse {
         size_t body_bytes;    /* before that conversion */
         StreamSearch *match;
         bool found;
-        GString *body; /* only for body_regex, json and conditions */
+        GString *body;  /* only for body_regex, json and conditions */
+        GString *bytes; /* the body before the conversion; only if an expression names bytes */
         unsigned n_pieces;
         size_t searched_bytes; /* by the last early search; SIZE_MAX: it took too long */
         bool has_matched;
@@ -54,7 +55,15 @@ HttpResponse *http_response_new(const Check *check, size_t *kept_bytes) {
                                                          expectations_need_body(check)
                                          ? g_string_new(NULL)
                                          : NULL;
+        response->bytes = expectations_name_bytes(check) ? g_string_new(NULL) : NULL;
         return response;
+}
+
+static void release(HttpResponse *response, GString *kept) {
+        if (!kept)
+                return;
+        *response->kept_bytes -= kept->len;
+        (void) g_string_free(kept, /* free_segment= */ TRUE);
 }
 
 HttpResponse *http_response_free(HttpResponse *response) {
@@ -64,10 +73,8 @@ HttpResponse *http_response_free(HttpResponse *response) {
         (void) http_charset_free(response->charset);
         (void) stream_search_free(response->match);
         (void) stream_search_free(response->refusal);
-        if (response->body) {
-                *response->kept_bytes -= response->body->len;
-                (void) g_string_free(response->body, /* free_segment= */ TRUE);
-        }
+        release(response, response->body);
+        release(response, response->bytes);
         g_free(response);
         return NULL;
 }
@@ -179,9 +186,9 @@ static bool has_wide_text(char *const *entries) {
 }
 
 /* For other checks the body may be binary, and keeps its bytes and its length. */
-static bool expects_wide_text(const Check *check) {
+static bool expects_unicode(const Check *check) {
         return !g_str_is_ascii(check->body_match ?: "") || has_wide_text(check->conditions) ||
-               has_wide_text(check->json) || has_wide_text(check->json_comparisons);
+               expects_json(check) || (check->json_comparisons && *check->json_comparisons);
 }
 
 static void prepare_body(HttpResponse *response) {
@@ -196,7 +203,7 @@ static void prepare_body(HttpResponse *response) {
                         1;
         if (response->match || response->body)
                 response->charset = http_charset_new(http_head_value(head, "content-type"));
-        if (response->charset && expects_wide_text(response->check))
+        if (response->charset && expects_unicode(response->check))
                 http_charset_repair(response->charset);
 }
 
@@ -244,21 +251,24 @@ static bool is_spent(void *userdata) {
         return read_clock(CLOCK_THREAD_CPUTIME_ID) > budget->cpu_end;
 }
 
-static int search(const HttpResponse *response, const char *text, size_t size, bool may_continue) {
-        return (may_continue ? pattern_search_beginning : pattern_search)(response->check->body_regex, text,
-                        size, is_spent, &(Budget){ read_clock(CLOCK_THREAD_CPUTIME_ID) + REGEX_MAX_USEC });
+static int search_in(const HttpResponse *response, const GString *text, bool may_continue) {
+        return (may_continue ? pattern_search_beginning : pattern_search)(response->check->body_regex,
+                        text->str, text->len, is_spent,
+                        &(Budget){ read_clock(CLOCK_THREAD_CPUTIME_ID) + REGEX_MAX_USEC });
+}
+
+/* NULL: no expression needs them, or the conversion has changed nothing. */
+static const GString *original_bytes(const HttpResponse *response) {
+        return response->bytes && !g_string_equal(response->bytes, response->body) ? response->bytes : NULL;
 }
 
 /* The expression may also be written for the bytes that the server sent. */
-static int search_whole(const HttpResponse *response) {
-        const int r = search(response, response->body->str, response->body->len, /* may_continue= */ false);
-        size_t size;
-        g_autofree char *bytes =
-                        r == 0 && pattern_names_bytes(response->check->body_regex)
-                                        ? http_charset_restore(response->charset, response->body, &size)
-                                        : NULL;
+static int search(const HttpResponse *response, bool may_continue) {
+        const GString *bytes =
+                        pattern_names_bytes(response->check->body_regex) ? original_bytes(response) : NULL;
+        const int r = search_in(response, response->body, may_continue);
 
-        return bytes ? search(response, bytes, size, /* may_continue= */ false) : r;
+        return r == 0 && bytes ? search_in(response, bytes, may_continue) : r;
 }
 
 static ResponseVerdict verdict_of(ObservationResult result) {
@@ -278,8 +288,8 @@ static ResponseVerdict judge_conditions(const HttpResponse *response, bool may_c
         const SearchLimit limit = { is_spent,
                 &(Budget){ read_clock(CLOCK_THREAD_CPUTIME_ID) + REGEX_MAX_USEC } };
 
-        return verdict_of(expectations_judge_body(
-                        response->check, response->body, may_continue, &limit, ret_detail));
+        return verdict_of(expectations_judge_body(response->check, response->body, original_bytes(response),
+                        may_continue, &limit, ret_detail));
 }
 
 /* A body without a length may be a stream that never ends. Its beginning can settle a search for texts. */
@@ -289,10 +299,8 @@ static bool may_match_early(const HttpResponse *response) {
 }
 
 static void search_early(HttpResponse *response) {
-        const int r = text_is_set(response->check->body_regex)
-                                      ? search(response, response->body->str, response->body->len,
-                                                        /* may_continue= */ true)
-                                      : 1;
+        const int r = text_is_set(response->check->body_regex) ? search(response, /* may_continue= */ true)
+                                                               : 1;
         g_autofree char *detail = NULL;
 
         response->has_matched = r > 0 &&
@@ -315,18 +323,23 @@ static bool read_error_page(HttpResponse *response, const char *piece, size_t n)
         return !response->is_refused && response->body_bytes < ERROR_PAGE_MAX_BYTES;
 }
 
+static void keep(HttpResponse *response, GString *kept, const char *piece, size_t n) {
+        if (!kept || response->lacks_memory)
+                return;
+        response->lacks_memory = *response->kept_bytes + n > BODIES_KEPT_MAX_BYTES;
+        if (response->lacks_memory)
+                return;
+        g_string_append_len(kept, piece, (gssize) n);
+        *response->kept_bytes += n;
+}
+
 static void read_text(HttpResponse *response, const char *piece, size_t n, bool is_last) {
         g_autoptr(GString) text = g_string_new(NULL);
 
         http_charset_convert(response->charset, piece, n, is_last, text);
         response->found = response->match && stream_search_feed(response->match, text->str, text->len);
-        if (!response->body || response->lacks_memory)
-                return;
-        response->lacks_memory = *response->kept_bytes + text->len > BODIES_KEPT_MAX_BYTES;
-        if (response->lacks_memory)
-                return;
-        g_string_append_len(response->body, text->str, (gssize) text->len);
-        *response->kept_bytes += text->len;
+        keep(response, response->body, text->str, text->len);
+        keep(response, response->bytes, piece, n);
 }
 
 bool http_response_body(HttpResponse *response, const char *piece, size_t n) {
@@ -382,7 +395,7 @@ static ResponseVerdict judge_body(const HttpResponse *response, char **ret_detai
         if (!text_is_set(check->body_regex))
                 return RESPONSE_OK;
 
-        r = search_whole(response);
+        r = search(response, /* may_continue= */ false);
         if (r < 0)
                 return because(RESPONSE_UNABLE,
                                 "regular expression needs too much time or memory; simplify it", ret_detail);

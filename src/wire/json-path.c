@@ -7,6 +7,7 @@
 
 #include "base/cleanup.h"
 #include "base/limits.h"
+#include "base/pattern.h"
 #include "base/text.h"
 #include "wire/scan.h"
 
@@ -272,6 +273,12 @@ static int value_passes(const Comparison *comparison, const char *json, const Se
         if (comparison->op == OPERATOR_EQUAL && !string)
                 return (!comparison->is_quoted && is_equal(json, comparison->value)) !=
                        comparison->is_negated;
+        if (comparison->op == OPERATOR_MATCHES) {
+                const int r = pattern_search_decoded(
+                                comparison->value, text, strlen(text), limit->is_late, limit->userdata);
+
+                return r < 0 ? r : (r > 0) != comparison->is_negated;
+        }
         return comparison_holds(comparison, text, strlen(text), limit);
 }
 

@@ -44,6 +44,7 @@ static void test_json(void) {
         assert_json(".[10]=null", "[0,1,2,3,4,5,6,7,8,9,null]", "");
         assert_json(".=ok", "\xef\xbb\xbf\"ok\"\n", "");
         assert_json("a=", "{\"a\":\"\"}", "");
+        assert_json("a=1", "{\"a\":1,\"b\":\"\xf6\"}", "");
         assert_json("a=[]", "{\"a\": [] }", "");
         assert_json("a=1", "{\"a\":1.0}", "");
         assert_json("a=1", "{\"a\":\"1\"}", "");
@@ -97,6 +98,7 @@ static void test_memory_of_all(void) {
         kept_bytes = BODIES_KEPT_MAX_BYTES - 2;
         assert_regex("ok", "ok", RESPONSE_OK);
         assert_regex("ok", "ok!", RESPONSE_UNABLE);
+        assert_regex("\\xff", "ok", RESPONSE_UNABLE); /* the body is kept twice */
         kept_bytes = 0;
 }
 
@@ -173,7 +175,10 @@ static void test_regex_of_characters(void) {
                 { "(?i)(?:о|О)(?:ш|Ш)", "ОШИБКА", RESPONSE_OK },
                 { "^.[\\x80-\\xbf]*+»$", "ö»", RESPONSE_OK },
                 { "ö\\w", "öö", RESPONSE_FAILED },
+                { "St\\x{F6}rung", "Störung", RESPONSE_OK },
+                { "St\\x{E4}rung", "Störung", RESPONSE_FAILED },
                 /* on bytes */
+                { "St\\xF6rung", "Störung", RESPONSE_FAILED },
                 { "^\\xc3.$", "ö", RESPONSE_OK },
                 { "^\\x{c3}.$", "ö", RESPONSE_OK },
                 { "^\\303.$", "ö", RESPONSE_OK },
@@ -190,6 +195,32 @@ static void test_regex_of_characters(void) {
 static void assert_condition(const char *condition, const char *body, ResponseVerdict verdict) {
         assert_body(&(Check){ .type = CHECK_HTTP, .conditions = (char *[]){ (char *) condition, NULL } },
                         body, verdict, "*");
+}
+
+static void test_conditions_of_bytes(void) {
+        static const char *const cases[][2] = {
+                { "St\\xF6rung", "<meta charset=latin1>St\xf6rung" },
+                { "St\\xC3\\xB6rung", "<meta charset=latin1>St\xf6rung" },
+                { "\\xCE\\xF8", "<meta charset=windows-1251>\xce\xf8" },
+                { "\\xBB\\xB6", "<meta charset=gbk>\xbb\xb6\xff" },
+                { "^\\xEF\\xBB\\xBF", "\xef\xbb\xbfok" },
+        };
+        static const char json[] = "{\"a\":\"St\xf6rung\"}";
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *present = g_strconcat("body matches ", cases[i][0], NULL);
+                g_autofree char *absent = g_strconcat("body !matches ", cases[i][0], NULL);
+
+                assert_regex(cases[i][0], cases[i][1], RESPONSE_OK);
+                assert_condition(present, cases[i][1], RESPONSE_OK);
+                assert_condition(absent, cases[i][1], RESPONSE_FAILED);
+                assert_condition(present, "<meta charset=latin1>\xe4", RESPONSE_FAILED);
+                assert_condition(absent, "<meta charset=latin1>\xe4", RESPONSE_OK);
+        }
+        assert_body(&(Check){ .body_regex = (char *) "\\xF6", .body_match = (char *) "ö" }, json,
+                        RESPONSE_OK, "");
+        assert_body(&(Check){ .json_comparisons = (char *[]){ (char *) "a !matches St\\xF6rung", NULL } },
+                        json, RESPONSE_FAILED, "JSON a matches *");
 }
 
 static void test_undeclared_charset(void) {
@@ -293,6 +324,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/probes/http-response/charsets", test_charsets);
         g_test_add_func("/probes/http-response/regex-of-bytes", test_regex_of_bytes);
         g_test_add_func("/probes/http-response/regex-of-characters", test_regex_of_characters);
+        g_test_add_func("/probes/http-response/conditions-of-bytes", test_conditions_of_bytes);
         g_test_add_func("/probes/http-response/undeclared-charset", test_undeclared_charset);
         g_test_add_func("/probes/http-response/locations", test_locations);
         g_test_add_func("/probes/http-response/digest", test_digest);
