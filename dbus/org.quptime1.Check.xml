@@ -228,6 +228,7 @@
       - name (s): the window, the user, the dependency or the next alert, or empty
       - until (s): when the hold ends, or empty. For "recovering", RECOVERED is sent then if the check stays up.
       - reason (s): the text that a user gave, or empty
+      - only_hours (b): the delay of an alert is over, and its DOWN waits only for its hours
     -->
     <property name="Holds" type="aa{sv}" access="read"/>
 

@@ -125,7 +125,15 @@ static bool waits_without_alert(Holds *holds, const Incident *incident, const Ch
         return holds_before(holds, wait.due);
 }
 
-/* A DOWN is shown until it is sent, also after its time. So no timer is needed for each check. */
+/* The hours of an alert do not apply to a desktop. Its delay does. step: of a DOWN that is not held. */
+static bool waits_only_for_hours(Holds *holds, const Incident *incident, const Check *check,
+                const Alert *alert, const LadderStep *step) {
+        const Wait wait = wait_find(holds, incident, check, alert, incident_find_alert(incident, alert->id));
+
+        return step->next_at != MAX(wait.due, incident->transition->when) && !holds_before(holds, wait.due);
+}
+
+/* A DOWN is shown until it is sent, also after its time. So a delay alone needs no timer for each check. */
 bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
         const Incident *incident = value_incident(holds->value, check->id);
         HoldInfo next = { .kind = HOLD_WAITING };
@@ -140,10 +148,14 @@ bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
                         continue;
                 has_alert = true;
                 step = may_wait(check, alert) ? find_step(holds, check, alert) : (LadderStep){};
-                if (!step.next || (step.next_at > 0 && step.next_at <= incident->transition->when))
+                if (!step.next || (step.next_at > 0 && step.next_at <= incident->transition->when)) {
                         next.kind = HOLD_ESCALATING; /* this alert has its DOWN, or gets it at once */
-                else if (!step.held && (!next.name || (step.next_at ?: USEC_INFINITY) <
-                                                                       (next.until ?: USEC_INFINITY))) {
+                        continue;
+                }
+                if (step.held)
+                        continue;
+                next.only_hours |= waits_only_for_hours(holds, incident, check, alert, &step);
+                if (!next.name || (step.next_at ?: USEC_INFINITY) < (next.until ?: USEC_INFINITY)) {
                         next.name = step.alert;
                         next.until = step.next_at;
                 }

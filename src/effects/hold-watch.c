@@ -35,10 +35,14 @@ static Holds *holds_close(Holds *holds) {
         return NULL;
 }
 
-static void add(GPtrArray **list, HoldKind kind, const char *name, usec_t until, char *reason) {
+static void add_copy(GPtrArray **list, const HoldInfo *hold) {
         if (!*list)
                 *list = object_list_new(&hold_info_type);
-        g_ptr_array_add(*list, hold_info_copy(&(HoldInfo){ kind, (char *) name, until, reason }));
+        g_ptr_array_add(*list, hold_info_copy(hold));
+}
+
+static void add(GPtrArray **list, HoldKind kind, const char *name, usec_t until, char *reason) {
+        add_copy(list, &(HoldInfo){ kind, (char *) name, until, reason });
 }
 
 static GPtrArray *describe(Holds *holds, const Check *check) {
@@ -62,7 +66,7 @@ static GPtrArray *describe(Holds *holds, const Check *check) {
         if (found.no_alert)
                 add(&list, HOLD_NO_ALERT, /* name= */ NULL, /* until= */ 0, /* reason= */ NULL);
         if (ladder_next(holds, check, &next))
-                add(&list, next.kind, next.name, next.until, /* reason= */ NULL);
+                add_copy(&list, &next);
         if (recovery > 0)
                 add(&list, HOLD_RECOVERING, /* name= */ NULL, recovery, /* reason= */ NULL);
         return list;

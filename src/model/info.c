@@ -17,6 +17,7 @@ static const Field hold_info_fields[] = {
         FIELD(HoldInfo, name, FIELD_STRING),
         FIELD(HoldInfo, until, FIELD_TIME),
         FIELD(HoldInfo, reason, FIELD_STRING),
+        FIELD(HoldInfo, only_hours, FIELD_BOOL),
 };
 const ObjectType hold_info_type = OBJECT_TYPE(HoldInfo, "hold", hold_info_fields);
 
