@@ -58,25 +58,7 @@ static void remove_gone(Board *board) {
         }
 }
 
-/* The hours of an alert do not apply to this desktop. Its delay does. */
-static bool waits_only_for_hours(const CheckInfo *check, const DaemonView *view) {
-        const usec_t time_down = usec_sub(view->now_realtime, check->since);
-
-        FOREACH (const AlertInfo, info, view->alerts) {
-                const Alert *alert = &info->alert;
-
-                if (alert->disabled || !text_is_set(alert->hours) ||
-                                time_down < MAX(check->check.after_usec, alert->after_usec))
-                        continue;
-                FOREACH (const NotifiedAlert, notified, check->alerts)
-                        if (g_strcmp0(notified->name, alert->name) == 0)
-                                return true;
-        }
-        return false;
-}
-
-static void set_checks(Board *board, const DaemonView *view) {
-        const GPtrArray *checks = view->checks;
+static void set_checks(Board *board, const GPtrArray *checks) {
         g_autoptr(GPtrArray) added = g_ptr_array_new_with_free_func(g_object_unref);
 
         board->pass++;
@@ -93,7 +75,6 @@ static void set_checks(Board *board, const DaemonView *view) {
                         g_ptr_array_add(added, row);
                 }
                 board->change |= row_update(row, check, board->now_realtime);
-                row->is_due = row_has_hold(row, HOLD_WAITING) && waits_only_for_hours(check, view);
                 row->pass = board->pass;
         }
         remove_gone(board);
@@ -156,7 +137,7 @@ void board_update(Board *board, const DaemonView *view) {
         board->is_current = !view->problem && !view->is_connecting;
         board->now_realtime = view->now_realtime;
         if (view->checks) {
-                set_checks(board, view);
+                set_checks(board, view->checks);
                 mark_behind(board, view->checks);
         }
         counts = count_and_list_down(board);

@@ -71,7 +71,7 @@ struct Notifications {
         usec_t down_loud_usec;  /* when ID_DOWN may show a banner again */
         usec_t down_quiet_usec; /* when it may be corrected again */
         bool down_has_grown;    /* since its last banner */
-        bool shows_up;          /* ID_UP exists */
+        GPtrArray *up_ids;      /* of the checks that ID_UP counts; empty: it is not shown */
         unsigned n_up;          /* that ID_UP counts in this burst */
         GString *up_names;      /* of the first few of them */
 
@@ -289,21 +289,34 @@ static void append_name(GString *names, unsigned n, const char *name) {
 }
 
 static void forget_up(Notifications *notifications) {
-        if (notifications->shows_up)
+        if (notifications->up_ids->len > 0)
                 withdraw(notifications, ID_UP);
-        notifications->shows_up = false;
+        g_ptr_array_set_size(notifications->up_ids, 0);
         notifications->n_up = 0;
+}
+
+static bool are_still_up(const Notifications *notifications) {
+        FOREACH (const char, id, notifications->up_ids) {
+                const Row *row = board_find(notifications->board, id);
+
+                if (!row || row->state != ROW_UP)
+                        return false;
+        }
+        return true;
 }
 
 static void show_up(Notifications *notifications, const GPtrArray *rows) {
         const bool is_update = notifications->n_up > 0;
         g_autofree char *title = NULL;
 
-        if (!is_update)
+        if (!is_update) {
                 g_string_truncate(notifications->up_names, 0);
-        FOREACH (const Row, row, rows)
+                g_ptr_array_set_size(notifications->up_ids, 0);
+        }
+        FOREACH (const Row, row, rows) {
                 append_name(notifications->up_names, notifications->n_up++, row->name);
-        notifications->shows_up = true;
+                g_ptr_array_add(notifications->up_ids, g_strdup(row->id));
+        }
         title = checks_are(notifications->n_up, "up again");
         show(notifications, (Notification){ .id = ID_UP,
                                             .title = title,
@@ -502,16 +515,19 @@ usec_t notifications_update(Notifications *notifications, const Board *board, us
         notifications->now_usec = now_usec;
         notifications->next_usec = USEC_INFINITY;
         update_troubles(notifications);
-        if (!board->is_current)
+        /* Old rows say nothing new. But a node that was reset has no checks, and that is known. */
+        if (!board->is_current && g_hash_table_size(board->by_id) > 0)
                 return notifications->next_usec;
 
+        if (!are_still_up(notifications))
+                forget_up(notifications);
         due = find_due(notifications);
         if (due->len > 0)
                 announce(notifications, due);
         update_down(notifications);
         if (!notifications->has_started)
                 notifications->n_in_window = 0;
-        notifications->has_started = true;
+        notifications->has_started |= board->is_current;
         return notifications->next_usec;
 }
 
@@ -535,6 +551,7 @@ Notifications *notifications_new(const NotificationSink *sink, void *userdata) {
         notifications->sink = sink;
         notifications->userdata = userdata;
         notifications->entries = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, entry_free);
+        notifications->up_ids = g_ptr_array_new_with_free_func(g_free);
         notifications->up_names = g_string_new(NULL);
         withdraw_all(notifications);
         return notifications;
@@ -550,6 +567,7 @@ Notifications *notifications_free(Notifications *notifications) {
                 g_free(notifications->troubles[kind].shown);
                 g_clear_pointer(&notifications->troubles[kind].subjects, g_hash_table_unref);
         }
+        g_ptr_array_unref(notifications->up_ids);
         g_string_free(notifications->up_names, /* free_segment= */ TRUE);
         g_free(notifications->down_text);
         g_free(notifications);

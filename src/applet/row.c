@@ -84,6 +84,7 @@ static bool update_holds(Row *row, const GPtrArray *holds, usec_t now_realtime) 
 
         row->hold_kinds = 0;
         row->recovery_usec = 0;
+        row->is_due = false;
         FOREACH (const HoldInfo, hold, holds) {
                 g_autofree char *text = hold_text(hold, now_realtime);
 
@@ -92,6 +93,7 @@ static bool update_holds(Row *row, const GPtrArray *holds, usec_t now_realtime) 
                         row->hold_kinds |= 1U << hold->kind;
                 if (hold->kind == HOLD_RECOVERING)
                         row->recovery_usec = hold->until;
+                row->is_due |= hold->only_hours;
         }
         return update_text(&row->holds, all->str);
 }

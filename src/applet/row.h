@@ -36,7 +36,7 @@ struct _Row {
         unsigned hold_kinds;     /* a bit for each HoldKind */
         bool has_dependencies;
         bool is_behind; /* the board sets it, for a check that has no alert and so no HOLD_BEHIND */
-        bool is_due;    /* the board sets it: HOLD_WAITING remains only for the hours of an alert */
+        bool is_due;    /* HoldInfo.only_hours; the hours of an alert do not apply to this desktop */
         bool is_hidden; /* node_check_is_hidden() */
 
         char *sort_key;

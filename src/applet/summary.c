@@ -11,10 +11,9 @@ char *checks_are(unsigned n, const char *what) {
 }
 
 static Trouble connection_trouble(const Summary *summary, const char *problem) {
-        char *title = summary->is_alone && !summary->host
-                                      ? g_strdup("Monitoring has stopped")
-                                      : g_strconcat("No monitoring through ",
-                                                        summary->host ?: "this machine", NULL);
+        char *title = summary->is_alone ? g_strdup("Monitoring has stopped")
+                                        : g_strconcat("No monitoring through ",
+                                                          summary->host ?: "this machine", NULL);
 
         return (Trouble){ title, shown_text(problem) };
 }
@@ -106,7 +105,7 @@ void summary_init(Summary *summary, const DaemonView *view, const Counts *counts
                 .figures = is_current ? figures_of(view, counts) : g_strdup(""),
                 .host = view->host ? shown_text(view->host) : NULL,
                 .hint = shown_text(is_current && view->node->quorum ? view->node->hint : NULL),
-                .is_alone = list_length(view->peers) == 1,
+                .is_alone = list_length(view->peers) == 1 && !view->host,
         };
         if (view->problem)
                 summary->troubles[TROUBLE_CONNECTION] = connection_trouble(summary, view->problem);

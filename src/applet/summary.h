@@ -44,7 +44,7 @@ typedef struct Summary {
         char *figures;  /* "12 up · 1 disabled · 2 of 3 nodes live" */
         char *host;     /* NULL: this computer */
         char *hint;     /* of the daemon; empty if there is none, or a trouble contains it */
-        bool is_alone;  /* the cluster had one node when it was last read */
+        bool is_alone;  /* this machine was the only node at the last reading */
         Trouble troubles[_TROUBLE_KIND_MAX];
 } Summary;
 

@@ -106,11 +106,11 @@ def test_follows_a_host_and_remembers_it(d):
         wait_until("the loss", lambda: "No monitoring through ops@alpha:2222" in d.notifications())
         wait_until("the reason", lambda: "No route to host" in d.line("troubles"))
         cut.unlink()
-        wait_until("the return", lambda: "Monitoring has resumed" in d.notifications() or d.keys("F5"))
+        wait_until("the return", lambda: "The connection is restored" in d.notifications() or d.keys("F5"))
 
         assert d.run("-H", "bravo").returncode == 0
         wait_until("the running one switches", lambda: "-- bravo " in started.read_text())
-        wait_until("nothing of the other host remains", lambda: "Monitoring has resumed" not in d.notifications())
+        wait_until("nothing of the other host remains", lambda: "The connection is restored" not in d.notifications())
 
 
 @on_a_desktop

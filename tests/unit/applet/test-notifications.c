@@ -14,6 +14,7 @@ typedef struct World {
         GPtrArray *peers;
         GPtrArray *alerts;
         const char *problem;
+        const char *host;
         Board *board;
         Notifications *notifications;
         usec_t now_usec;
@@ -109,6 +110,7 @@ static void run(World *w, usec_t span) {
         const usec_t end = w->now_usec + span;
 
         board_update(w->board, &(DaemonView){ .problem = w->problem,
+                                               .host = w->host,
                                                .node = &w->node,
                                                .peers = w->peers,
                                                .alerts = w->alerts,
@@ -224,24 +226,15 @@ static void test_holds(void) {
 
 static void test_hours_do_not_hold(void) {
         _world_ w;
-        AlertInfo *office;
 
         world_up(&w);
-        add_alert(&w, "other")->alert.hours = g_strdup("Mon 09:00");
-        office = add_alert(&w, "office");
-        office->alert.hours = g_strdup("Mon 09:00");
-        office->alert.after_usec = USEC_PER_MINUTE;
-        check(&w, 0)->alerts = object_list_new(&notified_alert_type);
-        g_ptr_array_add(check(&w, 0)->alerts,
-                        notified_alert_copy(&(NotifiedAlert){ .name = office->alert.name }));
         check(&w, 0)->state = CHECK_DOWN;
+        check(&w, 0)->check.after_usec = USEC_PER_HOUR;
         hold(&w, 0, HOLD_WAITING);
         AFTER(&w, SETTLE, "");
 
-        w.now_realtime = USEC_PER_MINUTE;
-        check(&w, 0)->check.after_usec = USEC_PER_HOUR;
-        AFTER(&w, SETTLE, "");
-        w.now_realtime = USEC_PER_HOUR;
+        /* This outage has just begun. Only the daemon knows that earlier ones have used up the delay. */
+        ((HoldInfo *) check(&w, 0)->holds->pdata[0])->only_hours = true;
         AFTER(&w, SETTLE, "c0 is down");
         hold(&w, 0, -1); /* Monday */
         AFTER(&w, SETTLE, "c0 is down");
@@ -301,6 +294,53 @@ static void test_many(void) {
         g_assert_cmpstr(w.body, ==, "c0, c1, c2, c3, c4, c5, c6, c7, c8, c9, …");
         check(&w, 7)->state = CHECK_DOWN;
         AFTER(&w, SETTLE, "c7 is down");
+}
+
+static void test_many_are_no_longer_up(void) {
+        for (int is_removed = 0; is_removed <= 1; is_removed++) {
+                _world_ w;
+
+                world_up(&w);
+                for (unsigned i = 0; i < 7; i++)
+                        check(&w, i)->state = CHECK_DOWN;
+                run(&w, USEC_PER_MINUTE);
+                for (unsigned i = 0; i < 7; i++)
+                        check(&w, i)->state = CHECK_UP;
+                AFTER(&w, USEC_PER_MINUTE, "7 checks are up again");
+                g_ptr_array_remove_index(w.checks, 7); /* it is not among them */
+                AFTER(&w, USEC_PER_MINUTE, "7 checks are up again");
+
+                check(&w, 3)->state = CHECK_DOWN;
+                hold(&w, 3, HOLD_MAINTENANCE);
+                if (is_removed)
+                        g_ptr_array_remove_index(w.checks, 3);
+                AFTER(&w, 0, "");
+        }
+}
+
+static void test_node_is_reset(void) {
+        _world_ w;
+
+        world_up(&w);
+        check(&w, 0)->state = check(&w, 1)->state = CHECK_DOWN;
+        run(&w, USEC_PER_MINUTE);
+        check(&w, 2)->state = CHECK_DOWN;
+        AFTER(&w, USEC_PER_MINUTE, "2 checks are also down; c2 is down");
+        w.problem = "not initialized";
+        g_ptr_array_set_size(w.checks, 0);
+        AFTER(&w, USEC_PER_MINUTE, "Monitoring has stopped");
+}
+
+/* Only the link may have failed. */
+static void test_link_to_the_only_node(void) {
+        _world_ w;
+
+        world_up(&w);
+        w.host = "alpha";
+        w.problem = "gone";
+        AFTER(&w, USEC_PER_MINUTE, "No monitoring through alpha");
+        w.problem = NULL;
+        AFTER(&w, 0, "The connection is restored");
 }
 
 static void test_no_outage_lacks_a_notification(void) {
@@ -568,6 +608,9 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/notifications/dependency-without-alerts", test_dependency_without_alerts);
         g_test_add_func("/notifications/flapping", test_flapping);
         g_test_add_func("/notifications/many", test_many);
+        g_test_add_func("/notifications/many-are-no-longer-up", test_many_are_no_longer_up);
+        g_test_add_func("/notifications/node-is-reset", test_node_is_reset);
+        g_test_add_func("/notifications/link-to-the-only-node", test_link_to_the_only_node);
         g_test_add_func("/notifications/no-outage-lacks-a-notification",
                         test_no_outage_lacks_a_notification);
         g_test_add_func("/notifications/connection", test_connection);
