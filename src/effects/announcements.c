@@ -88,10 +88,23 @@ static void log_member(const char *id, const Peer *old, const Peer *new, const c
                         by ? ", by node " : "", by ?: "");
 }
 
-/* Returns "interval: 30s -> 15s, …" with secrets masked, or NULL for an added or removed object. */
+/* Returns "interval: 30s -> 15s, …" with secrets masked. */
+static char *differences_text(const Document *from, const Document *to) {
+        g_autoptr(GPtrArray) found = document_diff(from, to);
+        GString *text = g_string_new(NULL);
+
+        for (unsigned i = 0; i < found->len; i++) {
+                const Difference *d = g_ptr_array_index(found, i);
+
+                g_string_append_printf(text, "%s%s: %s -> %s", i > 0 ? ", " : "", difference_field(d),
+                                d->from, d->to);
+        }
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* Returns NULL for an added or removed object. */
 static char *differences(const DocumentList *list, const void *before, const void *after) {
-        g_autoptr(GString) text = g_string_new(NULL);
-        g_autoptr(GPtrArray) old = g_ptr_array_new(), new = g_ptr_array_new(), found = NULL;
+        g_autoptr(GPtrArray) old = g_ptr_array_new(), new = g_ptr_array_new();
         Document from = {}, to = {};
 
         if (!before || !after)
@@ -100,14 +113,31 @@ static char *differences(const DocumentList *list, const void *before, const voi
         g_ptr_array_add(new, (void *) after);
         *document_list_at(list, &from) = old;
         *document_list_at(list, &to) = new;
-        found = document_diff(&from, &to);
-        for (unsigned i = 0; i < found->len; i++) {
-                const Difference *d = g_ptr_array_index(found, i);
+        return differences_text(&from, &to);
+}
 
-                g_string_append_printf(text, "%s%s: %s -> %s", i > 0 ? ", " : "", difference_field(d),
-                                d->from, d->to);
-        }
-        return g_string_free(g_steal_pointer(&text), /* free_segment= */ FALSE);
+static void log_settings(const Value *before, const Value *after) {
+        const ClusterMeta *old = value_meta(before), *new = value_meta(after);
+        _cleanup_(document_freep) Document *from = NULL, *to = NULL;
+        g_autofree char *detail = NULL, *version = NULL, *by = NULL;
+        const char *origin;
+
+        if (!old || !new || old->version == new->version)
+                return;
+        from = value_settings(before);
+        to = value_settings(after);
+        detail = differences_text(from, to);
+        if (!*detail)
+                return;
+
+        version = g_strdup_printf("%" G_GUINT64_FORMAT, new->version);
+        origin = find_origin(before, after, &(ClusterEvent){ .record_kind = RECORD_META });
+        by = value_name_nodes(after, origin);
+        journal_event(EVENT_CHANGE,
+                        JOURNAL_FIELDS({ JOURNAL_CHANGE, "changed" }, { JOURNAL_DETAIL, detail },
+                                        { JOURNAL_VERSION, version }, { JOURNAL_ORIGIN, origin }),
+                        "Cluster settings were changed: %s (version %s%s%s)", detail, version,
+                        by ? ", by node " : "", by ?: "");
 }
 
 static const struct {
@@ -183,8 +213,9 @@ static void log_transition(const Value *after, const CheckStatus *old, const Che
                         /* missed= */ -1);
 }
 
-static void log_acknowledgement(const Incident *incident) {
-        const Check *check = incident->transition->check;
+static void log_acknowledgement(const Value *after, const Incident *incident) {
+        const Check *then = incident->transition->check; /* it may have been renamed since */
+        const Check *check = value_object(after, RECORD_CHECK, then->id) ?: then;
         const char *reason = incident->ack_until > 0 ? incident->ack_reason : NULL;
         g_autofree char *until = NULL, *text = NULL;
 
@@ -341,7 +372,7 @@ static void log_event(LocalNode *local, const ClusterEvent *event, const Value *
                 log_transition(after, event->old, event->new);
                 break;
         case CLUSTER_ACKNOWLEDGED:
-                log_acknowledgement(event->new);
+                log_acknowledgement(after, event->new);
                 break;
         case CLUSTER_INVITED:
                 log_invitation(event->new);
@@ -374,6 +405,7 @@ static bool log_some(Announcements *announcements, unsigned n) {
                                         commit->before, commit->after);
                 if (commit->next < commit->events->len)
                         return true;
+                log_settings(commit->before, commit->after);
                 unlogged_free(g_queue_pop_head(&announcements->unlogged));
         }
         return false;

@@ -54,6 +54,10 @@ static usec_t log_periods(WindowTimer *timer, usec_t now) {
         while (g_hash_table_iter_next(&iter, (void **) &id, (void **) &label)) {
                 const Period *period = value_object(value, RECORD_PERIOD, id);
 
+                if (period && *period_label(value, period)) { /* the window may have been renamed */
+                        label = g_strdup(period_label(value, period));
+                        g_hash_table_iter_replace(&iter, label);
+                }
                 if (period && period_is_active(period, now))
                         continue;
                 journal_event(EVENT_MAINTENANCE,

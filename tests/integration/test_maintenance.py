@@ -161,6 +161,28 @@ def test_an_acknowledgement_survives_a_failover():
         assert not site.node.check_state("web")["holds"]
 
 
+def test_the_journal_has_present_names_and_settings():
+    with running(1) as site:
+        site.add("gw")
+        site.targets["gw"].stop()
+        site.shows("gw", "down")
+        site.quctl("check", "edit", "gw", "--name=gate")
+        site.quctl("ack", "gate")
+        site.logged("Check gate is acknowledged by ")
+
+        site.quctl("maintenance", "start", "gate", "--name=work")
+        site.logged("Maintenance work is active until ")
+        site.quctl("maintenance", "edit", "work", "--name=repair")
+        site.quctl("maintenance", "end", "repair")
+        site.logged("Maintenance repair has ended")
+
+        assert "Cluster settings" not in site.node.text()
+        site.quctl("cluster", "edit", "--beat-url=https://beats.example.com", "--heartbeat-url-file=-",
+                   input=f"http://127.0.0.1:{harness.free_port()}/hush")
+        site.logged('Cluster settings were changed: heartbeat_url: (none) -> ***, beat_url: (none) -> "https://beats.')
+        assert "hush" not in site.node.text()
+
+
 def test_a_ladder_is_shown_and_climbed():
     with running(1) as site:
         site.quctl("alert", "add", "smtp", "boss", "--host=127.0.0.1", f"--port={site.smtp.port}", "--starttls=false",
