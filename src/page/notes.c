@@ -22,15 +22,16 @@ static GPtrArray *select_notes(const GPtrArray *versions) {
         return notes;
 }
 
-/* Also from a withdrawn note, or the rest of a notice would become a disruption. */
+/* A withdrawn note counts only if it began its thread, or the rest of a notice would become a disruption. */
 static void inherit_impacts(const GPtrArray *versions) {
         g_autoptr(GHashTable) by_thread = g_hash_table_new(g_str_hash, g_str_equal);
 
-        FOREACH (StatusNote, note, versions)
-                if (text_is_set(note->impact))
-                        g_hash_table_insert(by_thread, note->thread, note->impact);
-                else
+        FOREACH (StatusNote, note, versions) {
+                if (!text_is_set(note->impact))
                         note->impact = g_hash_table_lookup(by_thread, note->thread);
+                if (text_is_set(note->text) || !g_hash_table_contains(by_thread, note->thread))
+                        g_hash_table_insert(by_thread, note->thread, note->impact);
+        }
 }
 
 GPtrArray *notes_current(const GArray *events) {
