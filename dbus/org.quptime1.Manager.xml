@@ -521,7 +521,7 @@
         went down, and when it first came up; unobserved (b) if until is the end of the monitoring, and no recovery.
         Beyond the newest 2000 of the page, only the first outage and the last one of each service are listed.
       - recovered (s): if the incident is open, a recovery of its services that its outages may lack
-      - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s)
+      - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s), and keeps_state (b)
 
       Each row of maintenance has id, text, announced, changed, from, until (s) and services (as).
     -->
@@ -578,6 +578,7 @@
       - impact (s): none, minor or major; by default, the note or its thread keeps its impact
       - title (s): of the incident; by default, the thread keeps its title
       - thread (s): of an earlier note; by default, the note begins a thread
+      - keeps_state (b): the note only adds its text, so services that have recovered stay operational
       - incidents (aa{sv}): past outages, each with id (s), and its start as since (s)
       - id (s): replaces all fields of that note, which keeps its time. An empty text then withdraws the note.
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "model/page-data.h"
 
+#include "base/list.h"
 #include "model/page.h"
 
 DEFINE_STRTAB(service_state, ServiceState, "unknown", "up", "down", "maintenance", "paused");
@@ -49,12 +50,6 @@ static const Field outage_fields[] = {
 };
 const ObjectType page_outage_type = OBJECT_TYPE(PageOutage, "outage", outage_fields);
 
-usec_t page_outage_recovery(const PageOutage *outage, usec_t at) {
-        if (outage->since > at)
-                return 0;
-        return outage->again > at ? outage->first_until : outage->until;
-}
-
 static const Field update_fields[] = {
         FIELD(PageUpdate, id, FIELD_STRING),
         FIELD(PageUpdate, at, FIELD_TIME),
@@ -62,6 +57,7 @@ static const Field update_fields[] = {
         FIELD(PageUpdate, status, FIELD_STRING),
         FIELD(PageUpdate, impact, FIELD_STRING),
         FIELD(PageUpdate, text, FIELD_STRING, .flags = FIELD_TEXT),
+        FIELD(PageUpdate, keeps_state, FIELD_BOOL),
 };
 const ObjectType page_update_type = OBJECT_TYPE(PageUpdate, "update", update_fields);
 
@@ -83,6 +79,17 @@ static const Field incident_fields[] = {
         FIELD(PageIncident, updates, FIELD_LIST, .object = &page_update_type),
 };
 const ObjectType page_incident_type = OBJECT_TYPE(PageIncident, "incident", incident_fields);
+
+const PageUpdate *page_incident_report(const PageIncident *incident) {
+        const PageUpdate *report = NULL;
+
+        FOREACH (const PageUpdate, update, incident->updates) {
+                report = update;
+                if (!update->keeps_state)
+                        break;
+        }
+        return report;
+}
 
 static const Field maintenance_fields[] = {
         FIELD(PageMaintenance, id, FIELD_STRING),

@@ -9,7 +9,8 @@
 #include "model/field.h"
 
 #define PAGE_DAYS 90
-#define PAGE_HOURS 48 /* of response times */
+#define PAGE_HOURS 48         /* of response times */
+#define PAGE_TOGETHER_SEC 120 /* outages that begin within this time can be one event */
 
 typedef enum ServiceState {
         SERVICE_UNKNOWN, /* not observed */
@@ -73,9 +74,6 @@ typedef struct PageOutage {
 } PageOutage;
 DECLARE_OBJECT(PageOutage, page_outage);
 
-/* The recovery from the trouble that had begun by the instant `at`. 0: there is none. */
-usec_t page_outage_recovery(const PageOutage *outage, usec_t at);
-
 /* A note of the operators. */
 typedef struct PageUpdate {
         char *id;
@@ -84,6 +82,7 @@ typedef struct PageUpdate {
         char *status;  /* a name of NoteStatus */
         char *impact;  /* a name of NoteImpact; empty: the thread has stated none */
         char *text;
+        bool keeps_state; /* as in StatusNote */
 } PageUpdate;
 DECLARE_OBJECT(PageUpdate, page_update);
 
@@ -106,6 +105,10 @@ typedef struct PageIncident {
         GPtrArray *updates; /* of PageUpdate, newest first */
 } PageIncident;
 DECLARE_OBJECT(PageIncident, page_incident);
+
+/* The note that says how the incident stands: the newest that does not keep the state, or else the first.
+ * NULL: it has no notes. */
+const PageUpdate *page_incident_report(const PageIncident *incident);
 
 /* The current or next occurrence of a window that has a public text. */
 typedef struct PageMaintenance {

@@ -29,6 +29,7 @@ static const Field fields[] = {
                         .newer = offsetof(StatusNote, newer_status)),
         FIELD(StatusNote, impact, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(StatusNote, text, FIELD_STRING, .max = NOTE_MAX_BYTES, .flags = FIELD_TEXT),
+        FIELD(StatusNote, keeps_state, FIELD_BOOL),
         FIELD(StatusNote, keeps_ids, FIELD_BOOL, .flags = FIELD_INTERNAL),
         FIELD(StatusNote, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 #define N_INFO_FIELDS 2

@@ -33,6 +33,7 @@ typedef struct StatusNote {
         NoteStatus status;
         char *impact; /* a name of NoteImpact; empty: the thread keeps its impact */
         char *text;
+        bool keeps_state; /* it only adds its text: a service that has recovered stays so */
         /* Set by the master, except by releases in which a thread replaced the IDs of its outages. Their
          * threads keep the IDs that readers have seen. */
         bool keeps_ids;

@@ -29,6 +29,7 @@ static void outage_free(void *p) {
 
         g_free(outage->id);
         g_free(outage->incident_id);
+        g_array_unref(outage->pauses);
         g_free(outage);
 }
 
@@ -336,6 +337,7 @@ static Outage *add_outage(Source *source, const HistoryIncident *key, int64_t st
         outage->keeps_ids = true;
         outage->start = start;
         outage->time = (Interval){ start, TIME_OPEN };
+        outage->pauses = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Interval));
         g_ptr_array_add(source->outages, outage);
         return outage;
 }
@@ -343,7 +345,9 @@ static Outage *add_outage(Source *source, const HistoryIncident *key, int64_t st
 /* Until the timeline shows its check up, an outage lasts as long as its incident. */
 static void add_down_time(Outage *outage, const PastIncident *incident, const Segment *segment) {
         if (outage->time.end < segment->start) {
-                outage->first_end = outage->first_end ?: outage->time.end;
+                const Interval pause = { outage->time.end, segment->start };
+
+                g_array_append_val(outage->pauses, pause);
                 outage->again = segment->start;
         }
         outage->down += (uint64_t) (segment->end - segment->start);

@@ -9,7 +9,6 @@
 #include "page/notes.h"
 #include "page/sources.h"
 
-#define TOGETHER_SEC 120
 #define LATE_NOTE_SEC 1800 /* a thread may begin this long after its outage has ended */
 #define PAST_INCIDENTS_MAX 50
 #define DETAILED_OUTAGES_MAX 2000 /* the newest ones, which incidents list one by one */
@@ -18,6 +17,7 @@
 /* The parts of one public incident. All elements are borrowed. */
 typedef struct Story {
         GPtrArray *notes;   /* of NoteInfo, oldest first; may be empty */
+        GPtrArray *earlier; /* of NoteInfo: those of a shared thread that precede `notes` */
         GPtrArray *outages; /* of Outage */
         usec_t resolved;    /* when a note resolved the thread; 0: none did */
         const char *id;     /* of an outage; NULL: the ID is that of the thread */
@@ -33,6 +33,7 @@ static void story_free(void *p) {
         Story *story = p;
 
         g_ptr_array_unref(story->notes);
+        g_ptr_array_unref(story->earlier);
         g_ptr_array_unref(story->outages);
         g_free(story);
 }
@@ -40,7 +41,9 @@ static void story_free(void *p) {
 static Story *add_story(GPtrArray *stories) {
         Story *story = g_new(Story, 1);
 
-        *story = (Story){ .notes = g_ptr_array_new(), .outages = g_ptr_array_new() };
+        *story = (Story){
+                .notes = g_ptr_array_new(), .earlier = g_ptr_array_new(), .outages = g_ptr_array_new()
+        };
         g_ptr_array_add(stories, story);
         return story;
 }
@@ -167,6 +170,11 @@ static Story *find_thread(const GPtrArray *stories, unsigned n_threads, const Ou
 
 /* ---- outages ---- */
 
+/* 0: the check was not up in between. */
+static int64_t first_end(const Outage *outage) {
+        return outage->pauses->len > 0 ? g_array_index(outage->pauses, Interval, 0).start : 0;
+}
+
 static int compare_outages(const void *a, const void *b) {
         const int64_t x = (*(Outage *const *) a)->time.start, y = (*(Outage *const *) b)->time.start;
 
@@ -195,7 +203,7 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
                         g_ptr_array_add(story->outages, outage);
                         continue;
                 }
-                if (!first || outage->time.start > MIN(end, first->time.start + TOGETHER_SEC)) {
+                if (!first || outage->time.start > MIN(end, first->time.start + PAGE_TOGETHER_SEC)) {
                         first = outage;
                         together = add_story(stories);
                         together->id = outage->id;
@@ -206,7 +214,7 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
                                 g_strcmp0(outage->id, together->id) < 0)
                         together->id = outage->id;
                 /* A relapse must not join two incidents that are already published. */
-                end = MAX(end, outage->first_end ?: outage->time.end);
+                end = MAX(end, first_end(outage) ?: outage->time.end);
                 g_ptr_array_add(together->outages, outage);
                 together->is_compared |= is_compared;
         }
@@ -215,8 +223,8 @@ static void add_outages(const PageBuilder *builder, GPtrArray *stories) {
 /* ---- threads that begin after their outage ---- */
 
 static void share_notes(const Story *thread, unsigned first, Story *together) {
-        for (unsigned i = first; i < thread->notes->len; i++)
-                g_ptr_array_add(together->notes, thread->notes->pdata[i]);
+        for (unsigned i = 0; i < thread->notes->len; i++)
+                g_ptr_array_add(i < first ? together->earlier : together->notes, thread->notes->pdata[i]);
         together->resolved = thread->resolved;
         together->heir = together;
 }
@@ -340,7 +348,7 @@ static PageOutage public_outage(const Outage *outage) {
                 .until = usec_of(outage->time.end),
                 .again = (usec_t) outage->again * USEC_PER_SEC,
                 .unobserved = outage->unobserved,
-                .first_until = (usec_t) outage->first_end * USEC_PER_SEC,
+                .first_until = (usec_t) first_end(outage) * USEC_PER_SEC,
         };
 }
 
@@ -407,6 +415,7 @@ static void publish_notes(const PageBuilder *builder, const Story *story, PageIn
                                 .status = (char *) object_enum_name(status, &info->note),
                                 .impact = info->note.impact,
                                 .text = info->note.text,
+                                .keeps_state = info->note.keeps_state,
                 });
 
                 update->id = public_id("%s %s", builder->data->id, info->note.id);
@@ -427,28 +436,48 @@ static bool impairs(const StatusNote *note) {
         return text_is_set(note->impact) && !note_is_notice(note);
 }
 
-/* The newest note that gives the service an impact. NULL: there is none, or a later note has ended it. */
+/* The note that gave the service its impact: the newest that names it, but no repetition that keeps the
+ * state. NULL: there is none, or a later note has ended the impact. */
 static const NoteInfo *impairing_note(const Story *story, const Source *source) {
-        for (unsigned i = story->notes->len; i > 0; i--) {
-                const NoteInfo *info = story->notes->pdata[i - 1];
+        const unsigned n_earlier = story->earlier->len;
+        const NoteInfo *found = NULL;
+
+        for (unsigned i = n_earlier + story->notes->len; i-- > (found ? 0 : n_earlier);) {
+                const NoteInfo *info = i < n_earlier ? story->earlier->pdata[i]
+                                                     : story->notes->pdata[i - n_earlier];
 
                 if (!impairs(&info->note) || info->note.status == NOTE_RESOLVED)
                         break;
-                if (note_names(&info->note, source))
+                if (!note_names(&info->note, source))
+                        continue;
+                if (!info->note.keeps_state)
                         return info;
+                found = info;
         }
-        return NULL;
+        return found;
+}
+
+/* The recovery from the trouble that had begun by the instant `at`. 0: there is none. */
+static usec_t recovery_from(const Outage *outage, usec_t at) {
+        if (public_outage(outage).since > at)
+                return 0;
+        for (unsigned i = 0; i < outage->pauses->len; i++) {
+                const Interval *pause = &g_array_index(outage->pauses, Interval, i);
+
+                if (usec_of(pause->end) > at)
+                        return usec_of(pause->start);
+        }
+        return outage->unobserved ? 0 : usec_of(outage->time.end);
 }
 
 /* From the outage that the service had at that instant, in whichever incident. 0: there is none. */
 static usec_t recovery_since(const Source *source, usec_t at) {
         for (unsigned i = source->outages->len; i > 0; i--) {
                 const Outage *outage = source->outages->pdata[i - 1];
-                const PageOutage times = public_outage(outage);
-                const usec_t recovered = page_outage_recovery(&times, at);
+                const usec_t recovered = recovery_from(outage, at);
 
-                if (times.since <= at)
-                        return recovered >= at && !outage->unobserved ? recovered : 0;
+                if (public_outage(outage).since <= at)
+                        return recovered >= at ? recovered : 0;
         }
         return 0;
 }
@@ -488,23 +517,20 @@ static bool affects(const Story *story, const Source *source) {
 }
 
 /* For an open thread whose outages belong to other incidents, or were withdrawn. An outage after the last
- * note does not count if that note has an impact, or if the outage was a false alarm. */
-static usec_t recovery_of(const PageBuilder *builder, const Story *thread) {
-        const NoteInfo *last = thread->notes->pdata[thread->notes->len - 1];
+ * report does not count if the thread has an impact, or if the outage was a false alarm. */
+static usec_t recovery_of(const PageBuilder *builder, const Story *thread, const PageUpdate *report) {
         usec_t recovered = 0;
 
         FOREACH (const Source, source, builder->sources)
                 FOREACH (const Outage, outage, source->outages) {
-                        const PageOutage times = public_outage(outage);
-
                         if (!claims(thread, outage, CLAIM_OVERLAPS))
                                 continue;
                         if (outage->time.end == TIME_OPEN || outage->unobserved)
                                 return 0;
-                        if (text_is_set(last->note.impact) || outage->is_withdrawn)
-                                recovered = MAX(recovered, page_outage_recovery(&times, last->at));
+                        if (text_is_set(report->impact) || outage->is_withdrawn)
+                                recovered = MAX(recovered, recovery_from(outage, report->at));
                         else
-                                recovered = MAX(recovered, times.until);
+                                recovered = MAX(recovered, usec_of(outage->time.end));
                 }
         return recovered;
 }
@@ -528,7 +554,7 @@ static PageIncident *publish(const PageBuilder *builder, const Story *story) {
         if (incident->until == USEC_INFINITY)
                 incident->until = 0;
         if (incident->until == 0 && story->outages->len == 0)
-                incident->recovered = recovery_of(builder, story);
+                incident->recovered = recovery_of(builder, story, page_incident_report(incident));
         if (story->notes->len > 0 && story->resolved == 0)
                 publish_impacts(builder, story, incident);
         return incident;

@@ -11,9 +11,9 @@ typedef struct Outage {
         char *id;          /* public */
         char *incident_id; /* with `start`: as in NoteIncident */
         int64_t start;
-        Interval time;     /* without maintenance at its start */
-        int64_t first_end; /* only with `again`: when the check was first up in between */
-        int64_t again;     /* this and the next: as in PageOutage */
+        Interval time;  /* without maintenance at its start */
+        GArray *pauses; /* of Interval: when the check was up in between */
+        int64_t again;  /* this and the next: as in PageOutage */
         bool unobserved;
         uint64_t down;
         uint64_t unseen; /* further seconds in which it may have been down */

@@ -33,12 +33,6 @@ static char *const *most_impaired(const PageIncident *incident) {
         return count(incident->degraded) > 0 ? incident->degraded : NULL;
 }
 
-/* A note with an impact may be about trouble that no check sees. A later outage says nothing about that. */
-static usec_t recovery_for_note(const PageIncident *incident, const PageOutage *outage) {
-        return incident_has_impact(incident) ? page_outage_recovery(outage, last_update(incident)->at)
-                                             : outage->until;
-}
-
 static void add_open(View *view, const PageIncident *incident) {
         const NoteImpact impact = incident_impact(incident);
 
@@ -165,18 +159,21 @@ bool incident_is_down(const PageIncident *incident) {
 }
 
 bool incident_is_monitoring(const PageIncident *incident) {
-        const PageUpdate *last = last_update(incident);
+        const PageUpdate *last = last_update(incident), *report = page_incident_report(incident);
         usec_t recovered = incident->recovered;
 
+        if (incident->until > 0 || !last || note_impact_of(last->impact) == IMPACT_NONE)
+                return false;
         FOREACH (const PageOutage, outage, incident->outages) {
                 if (outage->until == 0 || outage->unobserved)
                         return false;
-                recovered = MAX(recovered, recovery_for_note(incident, outage));
+                /* An impact may be about trouble that no check sees. A later outage says nothing about
+                 * that. */
+                if (!incident_has_impact(incident) || outage->since <= report->at)
+                        recovered = MAX(recovered, outage->until);
         }
-        return incident->until == 0 && last && note_impact_of(last->impact) != IMPACT_NONE &&
-               recovered > 0 &&
-               ((recovered >= last->at && !most_impaired(incident)) ||
-                               note_status_from_string(last->status) == NOTE_MONITORING);
+        return recovered > 0 && ((recovered >= report->at && !most_impaired(incident)) ||
+                                                note_status_from_string(last->status) == NOTE_MONITORING);
 }
 
 NoteImpact incident_impact(const PageIncident *incident) {
@@ -226,18 +223,29 @@ usec_t incident_updated(const PageIncident *incident) {
 
 typedef enum Outages {
         OUTAGES_ALL,
+        OUTAGES_FIRST, /* of each service */
         OUTAGES_OPEN,
         OUTAGES_AGAIN,
         OUTAGES_RECOVERED,
         OUTAGES_UNOBSERVED
 } Outages;
 
+static bool is_first(const PageIncident *incident, const PageOutage *outage) {
+        FOREACH (const PageOutage, other, incident->outages)
+                if (other->since < outage->since && g_strcmp0(other->service, outage->service) == 0)
+                        return false;
+        return true;
+}
+
 /* The last outage of a service says how the incident stands for it. */
 static bool is_selected(const PageIncident *incident, const PageOutage *outage, Outages which) {
         if (which == OUTAGES_ALL)
                 return true;
+        if (which == OUTAGES_FIRST)
+                return is_first(incident, outage);
         if (outage->until == 0)
-                return which == OUTAGES_OPEN || (which == OUTAGES_AGAIN && outage->again > 0);
+                return which == OUTAGES_OPEN ||
+                       (which == OUTAGES_AGAIN && (outage->again > 0 || !is_first(incident, outage)));
         if (which != (outage->unobserved ? OUTAGES_UNOBSERVED : OUTAGES_RECOVERED))
                 return false;
         FOREACH (const PageOutage, other, incident->outages)
@@ -247,36 +255,64 @@ static bool is_selected(const PageIncident *incident, const PageOutage *outage, 
         return true;
 }
 
-/* When the latest of them began again or ended. 0: there is none. */
-static usec_t time_of(const PageIncident *incident, Outages which) {
-        usec_t at = 0;
-
+static bool ends_unobserved(const PageIncident *incident) {
         FOREACH (const PageOutage, outage, incident->outages)
-                if (is_selected(incident, outage, which))
-                        at = MAX(at, outage->until ?: outage->again);
-        return at;
+                if (is_selected(incident, outage, OUTAGES_UNOBSERVED))
+                        return true;
+        return false;
 }
 
 bool incident_is_resolved(const PageIncident *incident) {
-        return incident->until > 0 && (last_update(incident) || time_of(incident, OUTAGES_UNOBSERVED) == 0);
+        return incident->until > 0 && (last_update(incident) || !ends_unobserved(incident));
 }
 
-/* "Website and API are down". A note may also name services that never were. */
-static const char *describe_outages(
-                View *view, const PageIncident *incident, Outages which, bool past, const char *state) {
+/* What happened to a service, and when. */
+typedef struct Sighting {
+        const PageOutage *outage;
+        usec_t at;
+} Sighting;
+
+/* Of Sighting, in the order of the outages. The caller frees the array. */
+static GArray *sightings_of(const PageIncident *incident, Outages which) {
+        GArray *sightings = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Sighting));
+
+        FOREACH (const PageOutage, outage, incident->outages) {
+                Sighting sighting = { outage, outage->since };
+
+                if (which != OUTAGES_FIRST)
+                        sighting.at = outage->until ?: outage->again ?: outage->since;
+                if (is_selected(incident, outage, which))
+                        g_array_append_val(sightings, sighting);
+        }
+        return sightings;
+}
+
+/* "Website and API are down" */
+static const char *describe(
+                View *view, const Sighting *sightings, unsigned n, bool past, const char *state) {
         g_autoptr(GPtrArray) ids = g_ptr_array_new();
         const char *verb;
 
-        FOREACH (const PageOutage, outage, incident->outages)
-                if (outage->service && is_selected(incident, outage, which) &&
-                                !g_ptr_array_find_with_equal_func(ids, outage->service, g_str_equal, NULL))
-                        g_ptr_array_add(ids, outage->service);
+        for (unsigned i = 0; i < n; i++) {
+                char *id = sightings[i].outage->service;
+
+                if (id && !g_ptr_array_find_with_equal_func(ids, id, g_str_equal, NULL))
+                        g_ptr_array_add(ids, id);
+        }
         if (past)
                 verb = ids->len == 1 ? "was" : "were";
         else
                 verb = ids->len == 1 ? "is" : "are";
         g_ptr_array_add(ids, NULL);
         return view_text(view, "%s %s %s", view_names(view, (char **) ids->pdata), verb, state);
+}
+
+/* A note may also name services that never were down. */
+static const char *describe_outages(
+                View *view, const PageIncident *incident, Outages which, bool past, const char *state) {
+        g_autoptr(GArray) sightings = sightings_of(incident, which);
+
+        return describe(view, (const Sighting *) sightings->data, sightings->len, past, state);
 }
 
 const char *view_incident_title(View *view, const PageIncident *incident) {
@@ -291,7 +327,7 @@ const char *view_incident_title(View *view, const PageIncident *incident) {
 
         if (text_is_set(incident->title))
                 return incident->title;
-        if (!is_down && !most_impaired(incident) && time_of(incident, OUTAGES_UNOBSERVED) > 0)
+        if (!is_down && !most_impaired(incident) && ends_unobserved(incident))
                 return describe_outages(
                                 view, incident, OUTAGES_UNOBSERVED, /* past= */ true, "last seen down");
         if (list_length(incident->outages) > 0 && (is_down || !is_impaired(incident)) &&
@@ -309,44 +345,69 @@ static int compare_steps(const void *a, const void *b) {
         return (x < y) - (x > y);
 }
 
-static void add_observations(View *view, const PageIncident *incident, GArray *steps) {
-        static const struct {
-                Outages which;
-                const char *suffix, *heading, *words;
-        } later[] = {
-                { OUTAGES_RECOVERED, "up", "Ended", "no longer down." },
-                { OUTAGES_UNOBSERVED, "unobserved", "Not observed",
-                                "still down when the monitoring stopped." },
-                { OUTAGES_AGAIN, "again", "Detected", "down again." },
-        };
-        Step detected = {
-                .id = view_text(view, "%s-down", incident->id ?: ""),
-                .at = USEC_INFINITY,
-                .status = note_status_to_string(NOTE_INVESTIGATING),
-                .heading = "Detected",
-                .text = describe_outages(view, incident, OUTAGES_ALL, /* past= */ false, "down."),
-        };
-        const char *status = note_status_to_string(incident->until > 0 ? NOTE_RESOLVED : NOTE_MONITORING);
+static int compare_sightings(const void *a, const void *b) {
+        const usec_t x = ((const Sighting *) a)->at, y = ((const Sighting *) b)->at;
 
-        /* Until all services have recovered, the incident keeps the status of its last note. */
-        if (incident_is_down(incident) || is_impaired(incident) || time_of(incident, OUTAGES_UNOBSERVED) > 0)
-                status = steps->len > 0 ? g_array_index(steps, Step, 0).status : detected.status;
-        for (size_t i = 0; i < G_N_ELEMENTS(later); i++) {
-                const Step step = {
-                        .id = view_text(view, "%s-%s", incident->id ?: "", later[i].suffix),
-                        .at = time_of(incident, later[i].which),
-                        .status = status,
-                        .heading = later[i].heading,
-                        .text = describe_outages(view, incident, later[i].which,
-                                        /* past= */ later[i].which == OUTAGES_UNOBSERVED, later[i].words),
-                };
+        return (x > y) - (x < y);
+}
 
-                if (step.at > 0)
-                        g_array_append_val(steps, step);
+/* How many of the sorted sightings form the next step. Outages begin together only if they overlap. */
+static unsigned count_together(const Sighting *sightings, unsigned n, Outages which) {
+        usec_t end = 0;
+
+        for (unsigned i = 0; i < n; i++) {
+                const PageOutage *outage = sightings[i].outage;
+
+                if (sightings[i].at - sightings[0].at > PAGE_TOGETHER_SEC * USEC_PER_SEC ||
+                                (i > 0 && which == OUTAGES_FIRST && sightings[i].at > end))
+                        return i;
+                end = MAX(end, outage->first_until ?: outage->until ?: USEC_INFINITY);
         }
-        FOREACH (const PageOutage, outage, incident->outages)
-                detected.at = MIN(detected.at, outage->since);
-        g_array_append_val(steps, detected);
+        return n;
+}
+
+/* Until all services have recovered, the incident keeps the status of its last note. */
+static const char *status_at(const PageIncident *incident, usec_t at) {
+        FOREACH (const PageUpdate, update, incident->updates)
+                if (update->at <= at && text_is_set(update->status))
+                        return update->status;
+        return note_status_to_string(NOTE_INVESTIGATING);
+}
+
+typedef struct StepKind {
+        Outages which;
+        const char *suffix, *heading, *words;
+} StepKind;
+
+/* A start has the time of its first service, and all else that of its last one. */
+static void add_observations(View *view, const PageIncident *incident, const StepKind *kind, GArray *steps) {
+        g_autoptr(GArray) sightings = sightings_of(incident, kind->which);
+        const bool is_start = kind->which == OUTAGES_FIRST;
+        const bool is_over =
+                        !incident_is_down(incident) && !is_impaired(incident) && !ends_unobserved(incident);
+
+        g_array_sort(sightings, compare_sightings); /* stable */
+        for (unsigned i = 0, n; i < sightings->len; i += n) {
+                const Sighting *first = &g_array_index(sightings, Sighting, i);
+                Step step = { .id = view_text(view, "%s-%s", incident->id ?: "", kind->suffix),
+                        .heading = kind->heading };
+
+                n = count_together(first, sightings->len - i, kind->which);
+                step.at = first[is_start ? 0 : n - 1].at;
+                step.text = describe(
+                                view, first, n, /* past= */ kind->which == OUTAGES_UNOBSERVED, kind->words);
+                if (i > 0)
+                        step.id = view_text(
+                                        view, "%s-%" G_GUINT64_FORMAT, step.id, first->at / USEC_PER_SEC);
+                if (is_start)
+                        step.status = note_status_to_string(NOTE_INVESTIGATING);
+                else if (is_over && i + n == sightings->len)
+                        step.status = note_status_to_string(
+                                        incident->until > 0 ? NOTE_RESOLVED : NOTE_MONITORING);
+                else
+                        step.status = status_at(incident, step.at);
+                g_array_append_val(steps, step);
+        }
 }
 
 /* A notice investigates nothing. */
@@ -357,7 +418,28 @@ static const char *heading_of(View *view, const PageUpdate *update, const char *
         return view_text(view, "%c%s", g_ascii_toupper(*status), status + 1);
 }
 
+/* A note that keeps the state also keeps the status that a recovery has brought. steps: newest first */
+static void continue_monitoring(GArray *steps) {
+        for (unsigned i = steps->len; i > 1; i--) {
+                const Step *before = &g_array_index(steps, Step, i - 1);
+                Step *step = &g_array_index(steps, Step, i - 2);
+
+                if (step->keeps_state && note_status_from_string(before->status) >= NOTE_MONITORING &&
+                                note_status_from_string(step->status) < NOTE_MONITORING) {
+                        step->status = note_status_to_string(NOTE_MONITORING);
+                        step->heading = "Monitoring";
+                }
+        }
+}
+
 GArray *view_steps(View *view, const PageIncident *incident) {
+        static const StepKind kinds[] = {
+                { OUTAGES_RECOVERED, "up", "Ended", "no longer down." },
+                { OUTAGES_UNOBSERVED, "unobserved", "Not observed",
+                                "still down when the monitoring stopped." },
+                { OUTAGES_AGAIN, "again", "Detected", "down again." },
+                { OUTAGES_FIRST, "down", "Detected", "down." },
+        };
         GArray *steps = g_array_new(/* zero_terminated= */ FALSE, /* clear_= */ FALSE, sizeof(Step));
 
         FOREACH (const PageUpdate, update, incident->updates) {
@@ -370,13 +452,15 @@ GArray *view_steps(View *view, const PageIncident *incident) {
                         .text = update->text,
                         .edited = update->edited,
                         .is_note = true,
+                        .keeps_state = update->keeps_state && note_impact_of(update->impact) != IMPACT_NONE,
                 };
 
                 g_array_append_val(steps, step);
         }
-        if (list_length(incident->outages) > 0)
-                add_observations(view, incident, steps);
+        for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++)
+                add_observations(view, incident, &kinds[i], steps);
         g_array_sort(steps, compare_steps); /* stable */
+        continue_monitoring(steps);
         return steps;
 }
 

@@ -62,7 +62,8 @@ typedef struct Step {
         const char *heading; /* "Identified", "Detected" */
         const char *text;
         usec_t edited;
-        bool is_note; /* so its text may be in any language */
+        bool is_note;     /* so its text may be in any language */
+        bool keeps_state; /* as in StatusNote */
 } Step;
 
 const char *view_incident_title(View *view, const PageIncident *incident);

@@ -97,6 +97,8 @@ def check_notices(node, www):
     wait_for("doctor", lambda: re.search(r'ok +notice +the note "Tuesday', node.quctl("doctor", check=False).stdout))
     assert impacts(note("It is slow.", "web", "--impact=minor")) == ("minor", ["minor", "none"])
     assert impacts(note("Still slow.", "web")) == ("minor", ["minor", "none"])
+    notes = json.loads(node.quctl("note", "list", "--json").stdout)
+    assert [bool(each.get("keeps_state")) for each in notes[-2:]] == [False, True], notes
     shown = node.quctl("page", "show", "public").stdout
     for text in ("web: Degraded", "https://status.example.org/badge/web.svg", "Tuesday too.", "shorter than 2 min"):
         assert text in shown, shown

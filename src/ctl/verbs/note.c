@@ -33,6 +33,8 @@ static void apply_options(StatusNote *note, const Arguments *arguments) {
                 note->status = (NoteStatus) note_status_from_string(arguments_text(arguments, "status"));
                 g_clear_pointer(&note->newer_status, g_free);
         }
+        if (arguments_given(arguments, "status") || arguments_given(arguments, "impact"))
+                note->keeps_state = false;
 }
 
 /* "identified, impact minor". A notice investigates nothing. */
@@ -63,6 +65,10 @@ static ExitStatus send_note(Context *context, const StatusNote *note, const char
                         pages ? " on page " : "", pages ?: "");
         if (!note->id && note->thread)
                 inform(context, "it continues the thread %.8s; --new begins another one", note->thread);
+        if (!note->id && note->keeps_state && note->status < NOTE_MONITORING &&
+                        note_impact_of(impact) != IMPACT_NONE)
+                inform(context, "services that have recovered stay operational, unless you give --status or "
+                                "--impact");
         if (!pages && text_is_set(note->text))
                 warn("No page shows this note. Run \"quctl page list\" to see which checks are public.");
         return STATUS_DONE;
@@ -260,6 +266,7 @@ static ExitStatus choose_thread(
         earlier = last_of_thread(notes, earlier->thread);
         note->thread = g_strdup(earlier->thread);
         note->status = earlier->status;
+        note->keeps_state = true;
         *ret_last = status_note_copy(earlier);
         if (!note->all && !note->checks) {
                 note->all = earlier->all;

@@ -252,6 +252,21 @@ static void test_levels_outlast_a_restart(void) {
         cluster_end();
 }
 
+/* Adds a note that keeps the state, and returns whether it was stored so. */
+static bool note_keeps_state(void) {
+        const StatusNote *stored = NULL;
+        Record *const *entries;
+        size_t n;
+
+        assert_done(cluster_change(CHANGE_NOTE, NULL, NULL, "{'text':'a','all':true,'keeps_state':true}"));
+        entries = value_slice(cluster_value(), RECORD_ENTRY, &n);
+        for (size_t i = 0; i < n; i++)
+                FOREACH (const HistoryEvent, event, ((const HistoryEntry *) entries[i]->object)->events)
+                        stored = event->note ?: stored;
+        g_assert_nonnull(stored);
+        return stored->keeps_state;
+}
+
 static void test_pages_need_a_level(void) {
         static const char *const fields[] = { "{'after':'2m'}", "{'description':'a'}",
                 "{'links':[{'text':'a','url':'http://a'}]}" };
@@ -260,6 +275,7 @@ static void test_pages_need_a_level(void) {
         cluster_begin(3);
         assert_done(cluster_change(CHANGE_ADD_PAGE, "page", NULL, "{'name':'p','after':'1m'}"));
         assert_done(cluster_change(CHANGE_NOTE, NULL, NULL, notice));
+        g_assert_true(note_keeps_state());
         host_stop(2);
         cluster.hosts[2].poses_as = LEVEL_THIRD_RELEASE;
         host_start(2);
@@ -269,6 +285,7 @@ static void test_pages_need_a_level(void) {
                                 "Node c runs an older");
         assert_refused(cluster_change(CHANGE_NOTE, NULL, NULL, notice), "Node c runs an older");
         assert_done(cluster_change(CHANGE_NOTE, NULL, NULL, "{'text':'no impact','all':true}"));
+        g_assert_false(note_keeps_state());
         assert_done(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'title':'after'}"));
         assert_done(cluster_change(CHANGE_EDIT_PAGE, "page", "p", "{'after':'0'}"));
         cluster_end();

@@ -1059,16 +1059,109 @@ static void test_false_alarm_and_an_open_note(Scene *scene, const void *unused) 
         g_assert_true(incident_is_monitoring(newest(scene)));
 }
 
-static void test_impact_of_a_thread(Scene *scene, const void *unused) {
-        static const char *const versions[][3] = { { "1", "minor", "a" }, { "2", NULL, "b" },
-                { "3", "major", "c" }, { "1", "none", "corrected" }, { "3", NULL, "edited" },
-                { "1", NULL, "" } };
-        g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(DatedEvent));
-        g_autoptr(GPtrArray) notes = NULL;
-        HistoryEvent stored[G_N_ELEMENTS(versions)];
-        StatusNote each[G_N_ELEMENTS(versions)];
+/* Extends the last outage of the check, which has ended. */
+static void relapse(Scene *scene, unsigned check, int start, int end) {
+        CheckPast *past = &scene->pasts[check];
+        const unsigned last = past->incidents->len - 1;
 
-        for (size_t i = 0; i < G_N_ELEMENTS(versions); i++) {
+        timeline_set_state(past->timeline, AT(start), CHECK_DOWN, last);
+        timeline_set_state(past->timeline, AT(end), CHECK_UP, 0);
+        ((PastIncident *) past->incidents->pdata[last])->time.end = AT(end);
+}
+
+static void test_impact_and_many_relapses(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -58);
+        relapse(scene, A, -56, -52);
+        relapse(scene, A, -50, -48);
+        relapse(scene, A, -46, -44);
+        set_impact(note(scene, "t", -54, A, NOTE_INVESTIGATING, "down"), "major");
+        assert_states(scene, "All services are operational: Operational, Operational");
+        set_impact(note(scene, "t", -51, A, NOTE_INVESTIGATING, "payments fail"), "major");
+        assert_states(scene, "Problems with A: Disrupted, Operational");
+}
+
+/* As "quctl note add" writes a note without --status and --impact. */
+static void follow_up(StatusNote *about, const char *impact) {
+        about->keeps_state = true;
+        set_impact(about, impact);
+}
+
+/* "MINUTE STATUS TEXT" of each step of the newest incident, oldest first. */
+static const char *steps_of(Scene *scene) {
+        g_autoptr(GString) text = g_string_new(NULL);
+        g_autoptr(GHashTable) seen = g_hash_table_new(g_str_hash, g_str_equal);
+        g_autoptr(GArray) steps = NULL;
+        View view;
+
+        view_init(&view, build(scene));
+        steps = view_steps(&view, scene->data->incidents->pdata[0]);
+        for (unsigned i = steps->len; i-- > 0;) {
+                const Step *step = &g_array_index(steps, Step, i);
+
+                g_assert_true(g_hash_table_add(seen, (char *) step->id));
+                g_string_append_printf(text, "%d %s %s%s", minute_of(step->at), step->status, step->text,
+                                i > 0 ? " | " : "");
+        }
+        view_done(&view);
+        return g_intern_string(text->str);
+}
+
+static void test_follow_up(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -50);
+        (void) note(scene, "t", -55, A, NOTE_INVESTIGATING, "on-it");
+        follow_up(note(scene, "t", -45, A, NOTE_INVESTIGATING, "back"), NULL);
+        assert_states(scene, "All services are operational: Operational, Operational");
+        g_assert_cmpstr(steps_of(scene), ==,
+                        "-60 investigating A is down. | -55 investigating on-it | "
+                        "-50 monitoring A is no longer down. | -45 monitoring back");
+        (void) note(scene, "t", -40, A, NOTE_INVESTIGATING, "not quite");
+        g_assert_false(incident_is_monitoring(newest(scene)));
+        follow_up(note(scene, "t", -35, A, NOTE_INVESTIGATING, "still"), NULL);
+        g_assert_false(incident_is_monitoring(newest(scene)));
+}
+
+static void test_follow_up_with_an_impact(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -50);
+        set_impact(note(scene, "t", -55, A, NOTE_INVESTIGATING, "on-it"), "major");
+        follow_up(note(scene, "t", -45, A, NOTE_INVESTIGATING, "back"), "major");
+        assert_states(scene, "All services are operational: Operational, Operational");
+        follow_up(note_on_both(scene, -40, "now B"), "major");
+        assert_states(scene, "Problems with B: Operational, Disrupted");
+        set_impact(note_on_both(scene, -35, "both"), "major");
+        assert_states(scene, "Problems with A and B: Disrupted, Disrupted");
+}
+
+static void test_follow_up_in_another_incident(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -50);
+        set_impact(note(scene, "t", -55, A, NOTE_INVESTIGATING, "on-it"), "major");
+        outage(scene, B, -40, -20);
+        follow_up(note_on_both(scene, -30, "too"), "major");
+        assert_incidents(scene, "-40.. B too; -60.. A too on-it");
+        assert_states(scene, "All services are operational: Operational, Operational");
+}
+
+static void test_steps_keep_their_times(Scene *scene, const void *unused) {
+        outage(scene, A, -60, -59);
+        (void) note_on_both(scene, -60, "on-it");
+        outage(scene, B, -58, -30);
+        g_assert_cmpstr(steps_of(scene), ==,
+                        "-60 investigating A is down. | -60 investigating on-it | "
+                        "-59 investigating A is no longer down. | -58 investigating B is down. | "
+                        "-30 monitoring B is no longer down.");
+        outage(scene, B, -10, OPEN);
+        g_assert_true(g_str_has_suffix(steps_of(scene),
+                        "-58 investigating B is down. | -10 investigating B is down again."));
+}
+
+/* versions: the ID, impact and text of each event of one thread. Returns the impact of each listed note. */
+static const char *impacts_of(const char *const (*versions)[3], size_t n) {
+        g_autoptr(GArray) events = g_array_new(FALSE, FALSE, sizeof(DatedEvent));
+        g_autofree HistoryEvent *stored = g_new(HistoryEvent, n);
+        g_autofree StatusNote *each = g_new(StatusNote, n);
+        g_autoptr(GString) text = g_string_new(NULL);
+        g_autoptr(GPtrArray) notes = NULL;
+
+        for (size_t i = 0; i < n; i++) {
                 each[i] = (StatusNote){ .id = (char *) versions[i][0],
                         .thread = (char *) "1",
                         .impact = (char *) versions[i][1],
@@ -1077,9 +1170,27 @@ static void test_impact_of_a_thread(Scene *scene, const void *unused) {
                 g_array_append_val(events, ((DatedEvent){ .at = NOW, .event = &stored[i] }));
         }
         notes = notes_current(events);
-        g_assert_cmpuint(notes->len, ==, 2);
-        g_assert_cmpstr(((const StatusNote *) notes->pdata[0])->impact, ==, "none");
-        g_assert_cmpstr(((const StatusNote *) notes->pdata[1])->impact, ==, "major");
+        FOREACH (const StatusNote, listed, notes)
+                g_string_append_printf(text, "%s;", listed->impact ?: "");
+        return g_intern_string(text->str);
+}
+
+static void test_impact_of_a_withdrawn_note(void) {
+        static const char *const minor[][3] = { { "1", "minor", "a" }, { "2", "major", "b" },
+                { "3", NULL, "c" }, { "2", NULL, "" }, { "4", NULL, "d" } };
+        static const char *const unstated[][3] = { { "1", NULL, "a" }, { "2", "major", "b" },
+                { "2", NULL, "" }, { "3", NULL, "c" } };
+
+        g_assert_cmpstr(impacts_of(minor, G_N_ELEMENTS(minor)), ==, "minor;minor;minor;");
+        g_assert_cmpstr(impacts_of(unstated, G_N_ELEMENTS(unstated)), ==, ";;");
+}
+
+static void test_impact_of_a_thread(Scene *scene, const void *unused) {
+        static const char *const versions[][3] = { { "1", "minor", "a" }, { "2", NULL, "b" },
+                { "3", "major", "c" }, { "1", "none", "corrected" }, { "3", NULL, "edited" },
+                { "1", NULL, "" } };
+
+        g_assert_cmpstr(impacts_of(versions, G_N_ELEMENTS(versions)), ==, "none;major;");
 }
 
 #define ADD(path, test) g_test_add(path, Scene, NULL, scene_init, test, scene_done)
@@ -1146,5 +1257,11 @@ int main(int argc, char **argv) {
         ADD("/page/incidents/notice-takes-no-outage", test_notice_takes_no_outage);
         ADD("/page/incidents/incident-becomes-a-notice", test_incident_becomes_a_notice);
         ADD("/page/incidents/impact-of-a-thread", test_impact_of_a_thread);
+        ADD("/page/incidents/impact-and-many-relapses", test_impact_and_many_relapses);
+        ADD("/page/incidents/follow-up", test_follow_up);
+        ADD("/page/incidents/follow-up-with-an-impact", test_follow_up_with_an_impact);
+        ADD("/page/incidents/follow-up-in-another-incident", test_follow_up_in_another_incident);
+        ADD("/page/incidents/steps-keep-their-times", test_steps_keep_their_times);
+        g_test_add_func("/page/notes/impact-of-a-withdrawn-note", test_impact_of_a_withdrawn_note);
         return g_test_run();
 }
