@@ -216,9 +216,18 @@ static bool explains(Holds *holds, const CheckStatus *status, bool has_grace, bo
         return verdict_is_contradicted(holds->verdict, status->check_id);
 }
 
+/* Whether an outage can be too short to be reported. The delay of a dependency also keeps back the DOWN of
+ * each check between the two. */
+static bool has_any_delay(const Check *check, const Alert *alert, const GPtrArray *dependencies) {
+        FOREACH (const Check, other, dependencies)
+                if (other->after_usec > 0)
+                        return true;
+        return check->after_usec > 0 || alert->after_usec > 0;
+}
+
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
-        const bool has_delay = check->after_usec > 0 || alert->after_usec > 0;
+        const bool has_delay = has_any_delay(check, alert, dependencies);
         usec_t grace = holds->timing->grace;
         Hold hold = { .maintenance = holds_period(holds, check, grace) };
 

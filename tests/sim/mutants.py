@@ -579,6 +579,8 @@ MUTANTS = {
         "alerts/holds.c", "hold.pauses_delay |= counts;", "hold.pauses_delay = true;"),
     "an unreported dependency holds after its recovery": (
         "alerts/holds.c", "has_grace && status->down_end", "status->down_end"),
+    "the delay of a dependency hides its dependents": (
+        "alerts/holds.c", "other->after_usec > 0", "false"),
     "an acknowledgement does not stop a ladder": (
         "alerts/rules.c", "result.wait.is_acknowledged ||", ""),
     "an acknowledgement hides the next outage": (

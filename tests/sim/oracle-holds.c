@@ -75,10 +75,21 @@ static bool was_reported(const Moment *at, const CheckStatus *status, const Chec
         return false;
 }
 
-/* An outage that was not reported holds a delayed DOWN only while it lasts, and pauses no delay. */
+static bool chain_has_delay(const Moment *at, const Check *check, const Alert *alert) {
+        for (char **p = check->depends_on; p && *p; p++) {
+                const Check *other = value_check(at->value, *p);
+
+                if (other && chain_has_delay(at, other, alert))
+                        return true;
+        }
+        return delay_of(check, alert) > 0;
+}
+
+/* With a delay anywhere in the chain, an outage that was not reported holds only while it lasts, and pauses
+ * no delay. */
 static bool is_in_the_way(
                 const Moment *at, const CheckStatus *status, const Check *held, const Alert *alert) {
-        const bool counts = delay_of(held, alert) == 0 || was_reported(at, status, held);
+        const bool counts = !chain_has_delay(at, held, alert) || was_reported(at, status, held);
 
         if (at->pauses_only && !counts)
                 return false;

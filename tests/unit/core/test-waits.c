@@ -315,6 +315,23 @@ static void test_unreported_dependency(void) {
         }
 }
 
+/* Only the farthest dependency has a delay. */
+static void test_delayed_dependency(void) {
+        for (int is_chain = 0; is_chain <= 1; is_chain++) {
+                begin(1);
+                add_check("gateway", ",'after':'5m'");
+                if (is_chain)
+                        add_check("switch", ",'depends_on':['gateway']");
+                edit("check", "web", is_chain ? "{'depends_on':['switch']}" : "{'depends_on':['gateway']}");
+                cluster_play(MINUTE);
+                set_failing(true);
+                assert_sent(MINUTE, "");
+                recover_router();
+                assert_sent(MINUTE, "ops: DOWN web");
+                cluster_end();
+        }
+}
+
 /* The dependency holds for 20 minutes, and for 2 more. */
 static void test_another_hold_pauses(void) {
         begin_ladder(1);
@@ -640,6 +657,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/delay/pause", test_another_hold_pauses);
         g_test_add_func("/waits/delay/unreported-dependency", test_unreported_dependency);
         g_test_add_func("/waits/no-alert", test_maintenance_without_alert);
+        g_test_add_func("/waits/delay/delayed-dependency", test_delayed_dependency);
         g_test_add_func("/waits/first-up", test_first_up);
         g_test_add_func("/waits/hours/still-true", test_hours);
         g_test_add_func("/waits/hours/next-incident", test_next_incident_off_duty);
