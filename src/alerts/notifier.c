@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "alerts/alerts.h"
 #include "alerts/causes.h"
 #include "alerts/gather.h"
 #include "alerts/incidents.h"
@@ -57,6 +58,7 @@ typedef struct Batch {
         GArray *due;        /* of Due */
         bool is_incomplete; /* an event waits for its confirming round */
         const Record *seen; /* the last incident that was collected */
+        AlertFailure failure;
 } Batch;
 
 /* One pass over the value. */
@@ -244,6 +246,15 @@ static void collect_late_down(const Record *record, const Check *check, Batch *b
                 g_array_append_val(batch->due, end);
 }
 
+/* The other default alerts are notified of a failing alert. If none of them works, a stand-in is too. */
+static bool needs_stand_in(const Pass *pass, const Incident *failing) {
+        FOREACH (const Batch, batch, pass->defaults)
+                if (!batch->alert->disabled && batch->failure.since == 0 &&
+                                g_strcmp0(batch->alert->id, failing->transition->check->id) != 0)
+                        return false;
+        return true;
+}
+
 /* Only the first call for an incident and a batch counts. batch may be NULL. */
 static void collect_for_alert(Pass *pass, const Record *record, const Check *check, Batch *batch,
                 const IncidentAlert *sent) {
@@ -269,6 +280,9 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
                 note_pause(pass, record, batch->alert, sent, &result);
         }
         if (result.action != RULE_SEND)
+                return;
+        if (result.event == NOTICE_ALERT_FAILING && !batch->alert->is_default &&
+                        !needs_stand_in(pass, incident))
                 return;
         if (result.event == NOTICE_CANNOT_PROBE &&
                         (!holds_lacks_verdict(pass->holds, check) ||
@@ -418,11 +432,10 @@ static void add_batch(Pass *pass, const Alert *alert) {
         Batch *batch = g_new(Batch, 1);
 
         *batch = (Batch){ .alert = alert, .due = g_array_new(FALSE, FALSE, sizeof(Due)) };
+        (void) alert_failure(pass->holds->value, alert, &batch->failure);
         g_ptr_array_add(pass->batches, batch);
         if (alert->is_default)
                 g_ptr_array_add(pass->defaults, batch);
-        else if (!alert->disabled && pass->stand_ins->len < STAND_INS_MAX)
-                g_ptr_array_add(pass->stand_ins, batch);
         (void) g_hash_table_insert(pass->by_id, alert->id, batch);
         (void) g_hash_table_insert(pass->by_name, alert->name ?: alert->id, batch);
         for (char **p = alert->tags; p && *p; p++) {
@@ -430,6 +443,15 @@ static void add_batch(Pass *pass, const Alert *alert) {
                         (void) g_hash_table_insert(pass->by_tag, *p, g_ptr_array_new());
                 g_ptr_array_add(g_hash_table_lookup(pass->by_tag, *p), batch);
         }
+}
+
+/* A stand-in that fails only to report another alert keeps its place, or STAND_INS_MAX would be no limit. */
+static void add_stand_ins(Pass *pass, bool failing) {
+        FOREACH (Batch, batch, pass->batches)
+                if (!batch->alert->is_default && !batch->alert->disabled &&
+                                (batch->failure.checks_since > 0) == failing &&
+                                pass->stand_ins->len < STAND_INS_MAX)
+                        g_ptr_array_add(pass->stand_ins, batch);
 }
 
 static size_t gather_batch(Pass *pass, Batch *batch) {
@@ -488,6 +510,8 @@ static void run_pass(Pass *pass) {
 
         FOREACH (const Alert, alert, pass->holds->alerts)
                 add_batch(pass, alert);
+        add_stand_ins(pass, /* failing= */ false);
+        add_stand_ins(pass, /* failing= */ true); /* some of their recipients may work */
         collect(pass);
         gather_batches(pass);
         FOREACH (const Batch, batch, pass->batches)

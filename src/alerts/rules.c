@@ -55,25 +55,13 @@ static usec_t waited_until(Holds *holds, const Incident *incident, const Alert *
         return wait->delay > 0 && incident->ack_by ? down : 0; /* an acknowledgement has ended */
 }
 
-/* The other default alerts are notified of a failing alert. If there is none, any other alert will do. */
-static bool reports_failure(const Holds *holds, const Alert *alert, const char *failing_id) {
-        if (g_strcmp0(alert->id, failing_id) == 0)
-                return false;
-        if (alert->is_default)
-                return true;
-        FOREACH (const Alert, other, holds->alerts)
-                if (other->is_default && !other->disabled && g_strcmp0(other->id, failing_id) != 0)
-                        return false;
-        return true;
-}
-
 static RuleResult apply_open(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         bool knows = sent && sent->knows && !sent->repeat;
         RuleResult result = { .action = RULE_SEND, .event = events[incident->kind].begins };
 
         if (incident->kind == INCIDENT_ALERT)
-                return send_if(!knows && reports_failure(holds, alert, incident->transition->check->id),
+                return send_if(!knows && g_strcmp0(alert->id, incident->transition->check->id) != 0,
                                 result.event);
         /* In stored format 0, a check that is disabled keeps its outage. */
         if (!check || check->disabled || !alert_applies(alert, check) ||

@@ -255,6 +255,10 @@ MUTANTS = {
         "alerts/incidents.c", "return awaits_recovered(value, incident) ||", "return false ||"),
     "only a default alert reports a failing alert": (
         "alerts/notifier.c", "g_ptr_array_add(pass->stand_ins, batch);", ";"),
+    "a failing default alert rules out the stand-ins": (
+        "alerts/notifier.c", "batch->failure.since == 0", "true"),
+    "failing alerts take the places of the stand-ins": (
+        "alerts/notifier.c", "(batch->failure.checks_since > 0) == failing", "failing"),
     "alerts report each other": (
         "alerts/alerts.c", "!notice_is_only_about_alerts(notice)", "true"),
     "each late notification is reported": (

@@ -44,3 +44,48 @@ void failures_expect(Sim *sim, const Value *value, const Made *down) {
                         !alert_failure(value, alert, &(AlertFailure){}))
                 sim_fail(sim, "a DOWN of an open incident was refused, and %s counts as working", alert->id);
 }
+
+/* An alert that works and could report the failure, if no such alert has been notified. Otherwise NULL. */
+static const Alert *find_silent_witness(const Value *value, const Incident *failing) {
+        const Alert *found = NULL;
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *alert = records[i]->object;
+                const IncidentAlert *sent = incident_find_alert(failing, alert->id);
+
+                if (alert->disabled || strcmp(alert->id, failing->transition->check->id) == 0 ||
+                                alert_failure(value, alert, &(AlertFailure){}))
+                        continue;
+                if (sent && sent->knows)
+                        return NULL;
+                found = alert;
+        }
+        return found;
+}
+
+void failures_watch(Sim *sim, usec_t passed) {
+        Oracle *oracle = sim->oracle;
+        size_t n;
+        Record *const *records = value_slice(oracle->newest, RECORD_INCIDENT, &n);
+
+        if (sim->rules.untried_max < BACKLOG_UNTRIED_MAX) /* a long queue postpones the message */
+                return;
+        for (size_t i = 0; i < n && passed > 0; i++) {
+                const Incident *incident = records[i]->object;
+                const Alert *witness = NULL;
+
+                if (incident->kind == INCIDENT_ALERT && incident->phase == INCIDENT_OPEN)
+                        witness = find_silent_witness(oracle->newest, incident);
+                if (!witness)
+                        continue;
+                oracle->failure_unreported_for += passed;
+                /* It may be the turn of another alert, which has pauses and may fail first. */
+                if (oracle->failure_unreported_for >
+                                2 * oracle_patience(sim, witness) + 3 * sim->rules.gather)
+                        sim_fail(sim, "ALERT FAILING of %s is overdue for %s", incident->id, witness->id);
+                return;
+        }
+        oracle->failure_unreported_for = 0;
+}

@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "alerts/alerts.h"
 #include "oracle.h"
 
 /* A timer of a minute on a slow clock, and the wait for other events of the same message. */
@@ -256,14 +257,15 @@ static const char *against_end(Sim *sim, const Moment *at, const Outage *outage,
         return wait > 0 ? recoveries_objection(sim, at, check, outage->up_at - WALL_USEC, wait) : NULL;
 }
 
-static bool has_other_default(const Value *value, const char *alert_id) {
+static bool has_working_default(const Value *value, const char *alert_id) {
         size_t n;
         Record *const *records = value_slice(value, RECORD_ALERT, &n);
 
         for (size_t i = 0; i < n; i++) {
                 const Alert *alert = records[i]->object;
 
-                if (alert->is_default && !alert->disabled && strcmp(alert->id, alert_id) != 0)
+                if (alert->is_default && !alert->disabled && strcmp(alert->id, alert_id) != 0 &&
+                                !alert_failure(value, alert, &(AlertFailure){}))
                         return true;
         }
         return false;
@@ -272,7 +274,7 @@ static bool has_other_default(const Value *value, const char *alert_id) {
 static const char *against_alert_failing(const Moment *at, const Alert *alert, const NoticeItem *item) {
         if (strcmp(alert->id, notice_item_check_id(item)) == 0)
                 return "it is about that alert";
-        if (!alert->is_default && has_other_default(at->value, notice_item_check_id(item)))
+        if (!alert->is_default && has_working_default(at->value, notice_item_check_id(item)))
                 return "a default alert can report it";
         return moment_is_within(at, item->since, at->rules->alert_failing) ? "it is too early" : NULL;
 }
@@ -673,6 +675,7 @@ void outages_watch(Sim *sim, const SimNode *master) {
                                 oracle->watched_term == oracle->newest_term ? MIN(passed, USEC_PER_SEC / 2)
                                                                             : 0);
         silences_watch(sim, master, oracle->watched_term == oracle->newest_term ? passed : 0);
+        failures_watch(sim, oracle->watched_term == oracle->newest_term ? MIN(passed, USEC_PER_SEC / 2) : 0);
         oracle->watched_at = sim->now;
         oracle->watched_term = oracle->newest_term;
 }

@@ -97,6 +97,8 @@ struct Oracle {
         usec_t watched_at;
         uint64_t watched_term;
 
+        usec_t failure_unreported_for; /* oracle-failures.c */
+
         /* oracle-silence.c */
         GHashTable *silences; /* check id -> Silence */
 
@@ -177,6 +179,7 @@ void silences_follow(Sim *sim, const Incident *opened);
 /* oracle-failures.c */
 void failures_follow(Sim *sim, const Value *before, const Incident *opened);
 void failures_expect(Sim *sim, const Value *value, const Made *down); /* of an outage that lasts */
+void failures_watch(Sim *sim, usec_t passed);                         /* passed: 0 for a new master */
 
 /* oracle-recoveries.c */
 void recoveries_probed(Sim *sim, const SimNode *node, const Observation *observation);

@@ -148,6 +148,42 @@ static void test_failing_alert_without_default(void) {
         g_assert_nonnull(fixture_find(value, "a", NOTICE_ALERT_WORKING));
 }
 
+/* The second default alert fails with the DOWN, or only with ALERT FAILING. */
+static void test_failing_defaults(void) {
+        for (int gets_down = 0; gets_down <= 1; gets_down++) {
+                start(1);
+                fixture_put(&value, RECORD_ALERT, fixture_discord("pager", true));
+                fixture_put(&value, RECORD_ALERT, fixture_discord("chat", false));
+                fixture_flip(&value, CHECK_DOWN, WALL);
+                fail_oldest("oncall", ATTEMPT_RETRY, WALL);
+                fail_oldest("pager", gets_down ? ATTEMPT_DELIVERED : ATTEMPT_RETRY, WALL);
+                fixture_notify_with(&value, &rule_timing_default, TERM, WALL + 10 * MINUTE);
+                if (gets_down) {
+                        g_assert_null(fixture_find(value, "chat", NOTICE_ALERT_FAILING));
+                        fail_oldest("pager", ATTEMPT_RETRY, WALL + 11 * MINUTE);
+                }
+                g_assert_nonnull(fixture_find(value, "chat", NOTICE_ALERT_FAILING));
+        }
+}
+
+/* More alerts fail than there are places for stand-ins. */
+static void test_failing_stand_ins(void) {
+        static const char *const dead[] = { "a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k" };
+
+        start(1);
+        for (size_t i = 0; i < G_N_ELEMENTS(dead); i++)
+                fixture_put(&value, RECORD_ALERT, fixture_discord(dead[i], true));
+        fixture_flip(&value, CHECK_DOWN, WALL);
+        fail_oldest("oncall", ATTEMPT_RETRY, WALL);
+        for (size_t i = 0; i < G_N_ELEMENTS(dead); i++) {
+                fixture_put(&value, RECORD_ALERT, fixture_discord(dead[i], false));
+                fail_oldest(dead[i], ATTEMPT_RETRY, WALL);
+        }
+        fixture_put(&value, RECORD_ALERT, fixture_discord("working", false));
+        fixture_notify_with(&value, &rule_timing_default, TERM, WALL + 10 * MINUTE);
+        g_assert_nonnull(fixture_find(value, "working", NOTICE_ALERT_FAILING));
+}
+
 static size_t count_pending(void) {
         return fixture_summary(value, NULL, NULL).n_owed;
 }
@@ -724,6 +760,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/notifier/certificate-held", test_certificate_held);
         g_test_add_func("/alerts/notifier/failing-alert", test_failing_alert);
         g_test_add_func("/alerts/notifier/failing-without-default", test_failing_alert_without_default);
+        g_test_add_func("/alerts/notifier/failing-defaults", test_failing_defaults);
+        g_test_add_func("/alerts/notifier/failing-stand-ins", test_failing_stand_ins);
         g_test_add_func("/alerts/notifier/confirming-round", test_confirming_round);
         g_test_add_func("/alerts/notifier/dependency-is-probed", test_dependency_is_probed);
         g_test_add_func("/alerts/notifier/wrong-clock", test_wrong_clock);
