@@ -394,6 +394,40 @@ static void test_hours(void) {
         cluster_end();
 }
 
+static bool waits_only_for_hours(void) {
+        _cleanup_(holds_freep) Holds *holds = holds_now();
+        HoldInfo next = {};
+
+        return ladder_next(holds, web(), &next) && next.only_hours;
+}
+
+/* A desktop is notified then. Outages add up, and maintenance pauses the delay. */
+static void test_delay_ends_off_duty(void) {
+        for (int has_window = 0; has_window <= 1; has_window++) {
+                _cleanup_(holds_freep) Holds *holds = NULL;
+
+                begin(1);
+                edit("alert", "ops", "{'after':'5m'" NINE_TO_TEN "}");
+                set_failing(true);
+                assert_sent(3 * MINUTE, "");
+                holds = holds_now();
+                g_assert_true(ladder_next(holds, web(), &(HoldInfo){}));
+                g_assert_cmpuint(holds->until, ==, outage()->since + 5 * MINUTE);
+
+                if (has_window)
+                        assert_done(cluster_change(
+                                        CHANGE_ADD, "window", NULL, "{'all':true,'duration':'3m'}"));
+                set_failing(has_window);
+                assert_sent(5 * MINUTE, "");
+                set_failing(true);
+                assert_sent(MINUTE, "");
+                g_assert_false(waits_only_for_hours());
+                assert_sent(2 * MINUTE, "");
+                g_assert_true(waits_only_for_hours());
+                cluster_end();
+        }
+}
+
 /* Its RECOVERED neither prolongs the incident for the others, nor leaves while the check is down. */
 static void test_next_incident_off_duty(void) {
         begin(1);
@@ -660,6 +694,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/delay/delayed-dependency", test_delayed_dependency);
         g_test_add_func("/waits/first-up", test_first_up);
         g_test_add_func("/waits/hours/still-true", test_hours);
+        g_test_add_func("/waits/hours/delay-ends", test_delay_ends_off_duty);
         g_test_add_func("/waits/hours/next-incident", test_next_incident_off_duty);
         g_test_add_func("/waits/hours/slow-round", test_next_incident_with_slow_round);
         g_test_add_func("/waits/hours/outdated-recovery", test_outdated_recovery);
