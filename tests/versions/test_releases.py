@@ -123,7 +123,8 @@ def opens_whole(release, paused, status=204):
     smtp, hook = SmtpReceiver(port=port_of("mail")).start(), Webhook(port=port_of("chat")).start()
     for name in "steady", "flapped":
         TcpTarget(port=port_of(name)).start()
-    with Cluster(1) as cluster:
+    # The alert "late" has failed since the recording. ALERT FAILING would mix with the stored notifications.
+    with Cluster(1, timing="alert-failing=876000h") as cluster:
         node = cluster.nodes[0]
         install(release, node)
         path = node.dir / "cluster.yaml"

@@ -136,13 +136,16 @@ static void start(Node *node, unsigned i, Value *value) {
                 .committed_seq = 1,
                 .committed = value,
         };
+        RuleTiming timing = rule_timing_default;
 
+        timing.alert_failing = USEC_PER_DAY; /* the tests count the deliveries of the failing alert alone */
         node->id = g_strdup_printf("node-%u", i);
         node->holds = node->holds ?: g_new0(char *, 1);
         node->effects = g_ptr_array_new_with_free_func(core_effect_free_item);
         node->core = core_new(&(CoreSetup){ .node_id = node->id,
                                               .seed = i + 1,
                                               .incarnation = i + 1,
+                                              .rule_timing = &timing,
                                               .durable = &durable },
                         instant());
 }
