@@ -288,12 +288,21 @@ static void test_constrained_address(Fixture *f, const void *unused) {
         g_assert_cmpint(result_of(f, "CN=bank.example", (const char *[]){ NULL }), ==, TRUST_BAD);
 }
 
+/* GnuTLS 3.7 leaks the name of a constraint that it cannot read, also in its own verification. */
+static void ignore_leaks(bool ignore) {
+        void (*toggle)(void) = dlsym(RTLD_DEFAULT, ignore ? "__lsan_disable" : "__lsan_enable");
+
+        if (toggle)
+                toggle();
+}
+
 static void test_unreadable_constraint(Fixture *f, const void *unused) {
         /* Permits the SRVName "test". */
         static const uint8_t constraints[] = { 0x30, 24, 0xa0, 22, 0x30, 20, 0xa0, 18, 6, 8, 0x2b, 6, 1, 5,
                 5, 7, 8, 7, 0xa0, 6, 0x16, 4, 't', 'e', 's', 't' };
         Authority middle = authority_new("Middle"), forger = authority_new("Middle");
 
+        ignore_leaks(true);
         must(gnutls_x509_crt_set_extension_by_oid(
                         f->ca.certificate, "2.5.29.30", constraints, sizeof(constraints), 1));
         trust_changed_ca(f);
@@ -317,6 +326,7 @@ static void test_unreadable_constraint(Fixture *f, const void *unused) {
         g_assert_cmpint(result_after(f, 0), ==, TRUST_BAD);
         authority_done(&middle);
         authority_done(&forger);
+        ignore_leaks(false);
 }
 
 static void test_odd_names(Fixture *f, const void *unused) {
