@@ -326,8 +326,6 @@ Transfer *transfer_free(Transfer *transfer) {
 
 /* ---- errors ---- */
 
-#define CODE_TOO_LARGE 100 /* since libcurl 8.6; earlier versions report it as a lack of memory */
-
 const TlsFault *transfer_tls_fault(const Transfer *transfer) {
         return &transfer->tls_fault;
 }

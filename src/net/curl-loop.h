@@ -13,6 +13,8 @@
 #include "net/http-url.h"
 #include "net/poller.h"
 
+#define CODE_TOO_LARGE 100 /* CURLE_TOO_LARGE; before libcurl 8.6 it is CURLE_OUT_OF_MEMORY */
+
 typedef struct CurlLoop CurlLoop;
 typedef struct Transfer Transfer;
 

@@ -20,7 +20,6 @@
 
 #define CAUSE_MAX_BYTES 380 /* so that a detail has room for the origin */
 #define WITHHELD "the check's secrets do not follow a redirect to another server"
-#define CODE_TOO_LARGE 100       /* CURLE_TOO_LARGE; before libcurl 8.6 it is CURLE_OUT_OF_MEMORY */
 #define STREAM_USEC USEC_PER_SEC /* a body without a length that lasts longer counts as a stream */
 
 /* What a probe has measured up to a moment. */
