@@ -380,7 +380,9 @@ MUTANTS = {
     "the earliest clock counts": (
         "consensus/clock.c", "readings->clocks[(readings->n - 1) / 2]", "readings->clocks[0]"),
     "a dispute moves the time": (
-        "consensus/clock.c", "if (state == CLOCK_AGREED || !history)", "if (true)"),
+        "consensus/clock.c", "if (state == CLOCK_AGREED)", "if (true)"),
+    "a dispute moves the time before the first commit": (
+        "consensus/clock.c", "if (state == CLOCK_AGREED)", "if (state == CLOCK_AGREED || !history)"),
     "clocks always agree": (
         "consensus/clock.c", "readings->clocks[first] > CLOCK_AGREE_USEC", "readings->clocks[first] > USEC_PER_DAY"),
     "a late heartbeat sets the time back": (

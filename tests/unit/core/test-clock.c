@@ -6,6 +6,7 @@
 
 #include "cluster.h"
 #include "consensus/messages.h"
+#include "consensus/state.h"
 #include "wire/codec.h"
 
 #define HOUR USEC_PER_HOUR
@@ -152,6 +153,26 @@ static void test_dispute_keeps_the_time(void) {
                 g_assert_cmpint(state_of(1), ==, CLOCK_DISPUTED);
                 g_assert_nonnull(clock_problem(core_clock(cluster.hosts[1].core)));
                 assert_time(2, 0);
+        }
+        cluster_end();
+}
+
+static void test_dispute_without_a_history(void) {
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        _cleanup_(value_unrefp) Value *value = NULL;
+        const Host *host = &cluster.hosts[0];
+
+        begin(2);
+        delta_delete(delta, RECORD_HISTORY, "");
+        value = value_apply(cluster_value(), delta);
+        g_assert_null(value_history(value));
+        for (int ahead = -2; ahead <= 2; ahead += 4) {
+                ClusterClock clock = *core_clock(host->core);
+
+                clock_update(&clock, &core_consensus(host->core)->liveness, value, host->id, cluster.now,
+                                (usec_t) ((int64_t) cluster_now().realtime + (ahead * (int64_t) HOUR)));
+                g_assert_cmpint(clock.state, ==, CLOCK_DISPUTED);
+                g_assert_cmpuint(clock_of_cluster(&clock, cluster.now), ==, cluster_now().realtime);
         }
         cluster_end();
 }
@@ -332,6 +353,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/clock/without-quorum", test_without_quorum);
         g_test_add_func("/core/clock/late-heartbeat", test_late_heartbeat);
         g_test_add_func("/core/clock/dispute-keeps-the-time", test_dispute_keeps_the_time);
+        g_test_add_func("/core/clock/dispute-without-a-history", test_dispute_without_a_history);
         g_test_add_func("/core/clock/older-member", test_older_member);
         g_test_add_func("/core/clock/master-is-ahead", test_master_is_ahead);
         g_test_add_func("/core/clock/master-is-behind", test_master_is_behind);
