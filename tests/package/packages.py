@@ -18,6 +18,7 @@ from bed import WORLD, harness, wait_for  # noqa: E402,F401
 WORK = pathlib.Path(os.environ["QUPTIME_WORK"])
 DEBIAN_ROOT = ROOT / "tools" / "debian-root"
 OLD, NEW = "9.0.1", "9.0.2"
+LAST_RELEASE = "560bc772"
 NEW_FIELD = "server_name"
 MAIL = ("--smtp-host", WORLD, "--smtp-port", "25", "--starttls=false", "--smtp-from", "quptime@example.com",
         "--smtp-to", "ops@example.com")
@@ -48,14 +49,17 @@ def remove_field(source):
 
 
 def build(suite, version):
-    """The folder with the packages. OLD lacks NEW_FIELD."""
+    """The folder with the packages. OLD lacks NEW_FIELD, and LAST_RELEASE is that commit with its own version."""
     folder = WORK / suite / version
     if not folder.exists():
         with checkout() as source:
+            options = ("--version", version)
             if version == OLD:
                 remove_field(source)
-            run(source / "tools" / "package", "--suite", suite, "--version", version, "--ccache",
-                "--output", source / "build")
+            elif version == LAST_RELEASE:
+                run("git", "checkout", "--quiet", version, cwd=source)
+                options = ()
+            run(source / "tools" / "package", "--suite", suite, *options, "--ccache", "--output", source / "build")
             shutil.copytree(source / "build", folder)
     return folder
 
@@ -73,8 +77,9 @@ def booted(suite, n, *folders):
     """Bare nodes with these folders in /srv. They reach no mirror, so the dependencies are in the cache of apt."""
     with bare_system(suite) as root:
         run("cp", "-r", *folders, root / "srv")
-        run(DEBIAN_ROOT, root, folders[-1], "sh", "-ec",
-            "apt-get -qq update; apt-get -qq install --download-only ./*_$(dpkg --print-architecture).deb")
+        for folder in folders:
+            run(DEBIAN_ROOT, root, folder, "sh", "-ec",
+                "apt-get -qq update; apt-get -qq install --download-only ./*_$(dpkg --print-architecture).deb")
         (root / "etc/apt/apt.conf.d/offline").write_text('Acquire::Retries "0";\n')
         with bed.Bed(n, TESTBED_LAYER="", TESTBED_BASE=str(root), TESTBED_DISK="2G") as nodes:
             yield nodes
@@ -82,6 +87,20 @@ def booted(suite, n, *folders):
 
 def apt(node, arguments):
     return node.sh(f"DEBIAN_FRONTEND=noninteractive apt-get -qy {arguments}", timeout=600)
+
+
+def install(node, version, packages=("quptime",)):
+    apt(node, "install --reinstall " + " ".join(f"/srv/{version}/{name}_*.deb" for name in packages))
+
+
+def form_cluster(bed):
+    """One command on each node."""
+    first, *others = bed.nodes
+    first.quctl("init", "--advertise", f"{first.address}:9901")
+    for node in others:
+        node.sh(re.search(r"quctl join \S+", first.quctl("node", "invite").stdout)[0], timeout=120)
+    for node in bed.nodes:
+        node.node_id = node.status()["node_id"]
 
 
 def ports(node):

@@ -5,13 +5,9 @@ import concurrent.futures
 import re
 
 from packages import (DEBIAN_ROOT, MAIL, NEW, NEW_FIELD, OLD, WORLD, apt, bare_system, booted, build,
-                      for_each_suite, harness, output, ports, run, wait_for)
+                      for_each_suite, form_cluster, harness, install, output, ports, run, wait_for)
 import postfix
 from tls_servers import Servers
-
-
-def install(node, version, packages=("quptime",)):
-    apt(node, "install --reinstall " + " ".join(f"/srv/{version}/{name}_*.deb" for name in packages))
 
 
 def lifecycle(suite):
@@ -62,16 +58,6 @@ def lifecycle(suite):
         assert not left and not ports(node), left
         node.reboot()
         assert node.sh("systemctl is-system-running") == "running"
-
-
-def form_cluster(bed):
-    """One command on each node."""
-    first, *others = bed.nodes
-    first.quctl("init", "--advertise", f"{first.address}:9901")
-    for node in others:
-        node.sh(re.search(r"quctl join \S+", first.quctl("node", "invite").stdout)[0], timeout=120)
-    for node in bed.nodes:
-        node.node_id = node.status()["node_id"]
 
 
 def rolling_upgrade(suite):

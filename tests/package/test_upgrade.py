@@ -1,0 +1,180 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Three booted nodes with the packages of the last release are upgraded in turn, while their cluster is in use."""
+
+import concurrent.futures
+import contextlib
+import datetime
+import json
+import re
+import threading
+import time
+import urllib.request
+
+from packages import LAST_RELEASE, MAIL, NEW, WORLD, booted, build, form_cluster, harness, install, wait_for
+
+PACKAGES = ("quptime", "quptime-http")
+NOTE = "We are working on it."
+BROWSER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+def get(node, path):
+    with harness.in_namespace(node.bed.world), BROWSER.open(f"http://{node.address}:9902/{path}", timeout=30) as reply:
+        return reply.read().decode()
+
+
+def send_beat(nodes, path):
+    """Tries one node after the other, as the manual advises."""
+    for node in nodes[:-1]:
+        with contextlib.suppress(OSError):
+            return get(node, path)
+    return get(nodes[-1], path)
+
+
+@contextlib.contextmanager
+def job(nodes, path):
+    """Sends a beat every second. Some node must take each of them."""
+    stop = threading.Event()
+
+    def work():
+        while not stop.wait(1):
+            assert send_beat(nodes, path) == "OK"
+
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        done = pool.submit(work)
+        try:
+            yield
+        finally:
+            stop.set()
+            done.result()
+
+
+def feed_ids(node):
+    return set(re.findall(r"<id>(.*?)</id>", get(node, "public/feed.atom")))
+
+
+def report(node, since, until):
+    """The rows by name, once the history of the node covers that time."""
+    def text(instant):
+        return datetime.datetime.fromtimestamp(instant, datetime.timezone.utc).strftime("%Y-%m-%d %H:%M:%S UTC")
+
+    def ask():
+        done = node.quctl("report", "--json", "--tags", "shop", "--since", text(since), "--until", text(until))
+        rows = {row["name"]: row for row in json.loads(done.stdout)}
+        if done.stderr or any(row["up"] + row["down"] + row["blind"] != until - since for row in rows.values()):
+            raise harness.Failure(f"{done.stderr} {rows}")
+        return rows
+
+    return wait_for(f"a whole report on {node.name}", ask, 150, every=1)
+
+
+def events(smtp):
+    """The start of each subject. A relay that is busy for minutes also causes messages about its alert."""
+    return [" ".join(subject.split()[:2]) for subject in smtp.subjects() if not subject.startswith("ALERT ")]
+
+
+class Shop:
+    """A cluster of the last release with five web servers, two jobs, a page and two alerts."""
+
+    def __init__(self, bed):
+        self.bed = bed
+        self.smtp = harness.SmtpReceiver(WORLD, 25, bed.world).start()
+        self.busy_smtp = harness.SmtpReceiver(WORLD, 26, bed.world).start()
+        self.busy_smtp.mode = "busy"
+        self.targets = {f"web{i}": harness.HttpTarget(WORLD, 8080 + i, bed.world).start() for i in range(5)}
+        self.beats = {}
+        self.expected = []
+        for node in bed.nodes:
+            install(node, LAST_RELEASE, PACKAGES)
+            node.systemctl("enable", "--now", "quptime-http-public.socket")
+        form_cluster(bed)
+        self.master = bed.settled()
+        for name, target in self.targets.items():
+            self.master.quctl("check", "add", "http", name, target.url, "--interval", "3s", "--tags", "shop")
+        for name, every in (("sync", "20s"), ("backup", "1d")):
+            added = self.master.quctl("--quiet", "check", "add", "beat", name, "--every", every, "--grace", "10s",
+                                      "--tags", "shop", "--new-token")
+            self.beats[name] = f"beat/{name}/{added.stdout.strip()}"
+        self.master.quctl("page", "add", "public", "--tags", "shop")
+
+    def add_alerts(self):
+        """After the first results, which would cause UP."""
+        send_beat(self.bed.nodes, self.beats["backup"])
+        for name in (*self.targets, *self.beats):
+            self.bed.all_see(name, "up")
+        self.master.quctl("alert", "add", "smtp", "ops", *MAIL, "--default")
+        self.master.quctl("alert", "add", "smtp", "busy", *("26" if word == "25" else word for word in MAIL))
+        self.master.quctl("check", "edit", "web0", "--alerts", "busy")
+
+    def turn(self, name, word):
+        if name in self.beats:
+            send_beat(self.bed.nodes, self.beats[name] + ("/fail" if word == "DOWN" else ""))
+        else:
+            self.targets[name].status = 500 if word == "DOWN" else 200
+        self.expected.append(f"{word} {name}")
+        wait_for(f"{word} {name}", lambda: f"{word} {name}" in events(self.smtp), 180)
+
+    def upgrade(self, node, failing):
+        """The target fails at the moment at which the daemon restarts."""
+        before = node.pid()
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            done = pool.submit(install, node, NEW, PACKAGES)
+            wait_for("the restart", lambda: done.done() or node.pid() != before, 300, every=0.2)
+            self.turn(failing, "DOWN")
+            done.result()
+        for service in ("quptime.service", "quptime-http-public.service"):
+            get(node, "public/")
+            assert NEW in node.sh(f"/proc/{node.show('MainPID', service)}/exe --version"), service
+        wait_for("all nodes", lambda: node.quctl("status", "--check=quorum,nodes"), 60)
+
+    def all_pages_have(self, ids):
+        for node in self.bed.nodes:
+            wait_for(f"the page on {node.name}", lambda: NOTE in get(node, "public/") and ids <= feed_ids(node), 60)
+
+
+def test_upgrade_during_an_outage():
+    with booted("bookworm", 3, build("bookworm", LAST_RELEASE), build("bookworm", NEW)) as bed:
+        shop = Shop(bed)
+        master = shop.master
+        first, last = (node for node in bed.nodes if node is not master)
+        with job([master, first, last], shop.beats["sync"]):
+            shop.add_alerts()
+            begin = int(time.time()) + 1
+            shop.turn("web0", "DOWN")
+            shop.turn("backup", "DOWN")
+            wait_for("the pending DOWN", lambda: shop.busy_smtp.attempts, 60)
+            middle = int(time.time())
+            master.quctl("note", "add", NOTE, "web0", "--title", "The shop fails")
+            old_report = report(master, begin, middle)
+            shop.all_pages_have(set())
+            old_ids = feed_ids(master)
+            assert len(old_ids) > 1, old_ids
+
+            for node, failing in ((first, "web1"), (master, "web2"), (last, "web3")):
+                shop.upgrade(node, failing)
+                shop.all_pages_have(old_ids)
+
+            shop.busy_smtp.mode = "accept"
+            wait_for("the DOWN from before the upgrade", lambda: shop.busy_smtp.mails, 300)
+            failed = ("web0", "web1", "web2", "web3", "backup")
+            for name in failed:
+                shop.turn(name, "RECOVERED")
+            end = int(time.time())
+            rows = report(master, begin, end)
+            for node in bed.nodes:
+                assert report(node, begin, end) == rows
+                for name, row in report(node, begin, middle).items():
+                    assert row | old_report[name] == row, (row, old_report[name])
+            shop.all_pages_have(old_ids)
+            wait_for("nothing is pending", lambda: not any(alert["pending"] for alert in master.status()["alerts"]), 60)
+
+        print(f"# {shop.smtp.subjects()}\n# {shop.busy_smtp.subjects()}\n# {master.quctl('history').stdout!r}")
+        print("#", {name: (row["up"], row["down"], row["blind"]) for name, row in rows.items()})
+        assert events(shop.smtp) == shop.expected
+        assert events(shop.busy_smtp) == ["DOWN web0", "RECOVERED web0"]
+        assert rows.keys() == {*shop.targets, *shop.beats}
+        for name, row in rows.items():
+            assert (row["incidents"], row["down"] > 0, row["blind"]) == (name in failed, name in failed, 0), row
+
+
+if __name__ == "__main__":
+    harness.main(globals())
