@@ -100,19 +100,13 @@ static void disagree(Sim *sim, SimNode *voter) {
 
 /* ---- no quorum ---- */
 
-static bool is_up(Sim *sim) {
-        const CheckStatus *status = value_object(sim->oracle->newest, RECORD_STATUS, SCENE_CHECK);
-
-        return status && status->state == CHECK_UP;
-}
-
 static bool is_not_up(Sim *sim) {
-        return !is_up(sim);
+        return !scene_is_up(sim);
 }
 
 static void change_target(Sim *sim, SimTargetState state) {
         targets_all(sim, state);
-        play_until(sim, sim->now + decide_time(sim), state == TARGET_UP ? is_up : is_not_up);
+        play_until(sim, sim->now + decide_time(sim), state == TARGET_UP ? scene_is_up : is_not_up);
 }
 
 /* After two outages, RECOVERED waits for the calm time. Returns whether it does. */

@@ -95,6 +95,12 @@ void scene_accepts(Sim *sim, const SimAttempt *attempt) {
         }
 }
 
+bool scene_is_up(Sim *sim) {
+        const CheckStatus *status = value_object(sim->oracle->newest, RECORD_STATUS, SCENE_CHECK);
+
+        return status && status->state == CHECK_UP;
+}
+
 void scene_expect(Sim *sim, NoticeEvent event, unsigned n, const char *when) {
         if (sim->scene->n_events[event] != n)
                 sim_fail(sim, "%s: %u times %s instead of %u", when, sim->scene->n_events[event],

@@ -100,6 +100,16 @@ static void stay(Sim *sim, SimTargetState state, usec_t usec) {
         scene_pass(sim, usec);
 }
 
+/* Too briefly to end the incident. The verdict can take more than half of the calm time. */
+static void recover_briefly(Sim *sim) {
+        const usec_t latest = sim->now + sim->rules.calm;
+
+        stay(sim, TARGET_UP, sim->rules.calm / 2);
+        play_until(sim, latest, scene_is_up);
+        if (!scene_is_up(sim))
+                sim_fail(sim, "a brief recovery is not noticed");
+}
+
 static void crash_master(Sim *sim) {
         if (faults_leader(sim))
                 node_crash(sim, faults_leader(sim));
@@ -120,7 +130,7 @@ static void restart_and_flap(Sim *sim) {
                 if (i < 2)
                         scene_expect(sim, NOTICE_DOWN, 0, "short outages");
                 if (sim->scene->n_events[NOTICE_DOWN] == 0)
-                        stay(sim, TARGET_UP, sim->rules.calm / 2);
+                        recover_briefly(sim);
         }
         scene_expect(sim, NOTICE_DOWN, 1, "short outages add up");
 }
@@ -132,7 +142,7 @@ static void fail_over(Sim *sim) {
 
         scene_change(sim, CHANGE_EDIT, "alert", sim->witness, "{\"after\":\"1h\"}");
         scene_pass(sim, sim->rules.gather);
-        stay(sim, TARGET_UP, sim->rules.calm / 2);
+        recover_briefly(sim);
         stay(sim, TARGET_REFUSES, SCENE_DECIDE_USEC);
         scene_expect(sim, NOTICE_DOWN, 2, "only the first DOWN of an incident waits");
         stay(sim, TARGET_UP, sim->rules.calm);
