@@ -308,13 +308,15 @@ static void note_currency(Consensus *c) {
         const Stamp newest = leads || stamp_compare(accepted, told) > 0 ? accepted : told;
         const bool has_all = stamp_compare(c->shown.at, newest) >= 0;
         const bool is_news = leads || c->told_at > c->backlog_at;
+        /* A follower keeps a silent leader for several election timeouts. */
+        const usec_t heard_at = leads ? c->now : c->told_at;
 
         currency->has_master = leads ? c->view_acts : *c->view_leader && told.term >= c->view_term;
         if (currency->has_master && is_news && (has_all || stamp_compare(c->shown.at, awaited) >= 0)) {
-                currency->at = has_all || leads ? c->now : currency->awaited_at;
+                currency->at = has_all || leads ? heard_at : currency->awaited_at;
                 currency->awaited_term = newest.term;
                 currency->awaited_seq = newest.seq;
-                currency->awaited_at = c->now;
+                currency->awaited_at = heard_at;
         }
         if (!leads && source_is_stalled(c))
                 currency->at = MIN(currency->at, usec_sub(c->now, HISTORY_BLIND_MIN_USEC));

@@ -517,6 +517,8 @@ MUTANTS = {
         "view->stale || (false && is_overdue(now->verdict, votes, view))"),
     "a badge follows its position": (
         "cluster/change.c", "plan_keep_badges(plan);", ""),
+    "a silent master keeps a copy current": (
+        "consensus/view.c", "leads ? c->now : c->told_at", "c->now"),
     "a master hides that it cannot commit": (
         "consensus/view.c", "return usec_sub(c->now, consensus_currency(c, c->now).at)", "return 0"),
     "a peer that has just started vouches for its old copy": (

@@ -48,8 +48,11 @@ static void assert_stays_current(unsigned host, usec_t lasts) {
                 assert_doubt(host, "none");
 }
 
+/* With the timeout that the test cluster has otherwise, a failover is long enough to be a gap. */
 static void test_rounds_and_failover(void) {
         begin(3);
+        assert_done(cluster_edit("peers:", "election_timeout: 1s\npeers:"));
+        cluster_play(MINUTE);
         host_stop(0);
         assert_stays_current(2, MINUTE);
         cluster.hosts[1].probes_fail = cluster.hosts[2].probes_fail = true;
@@ -60,6 +63,19 @@ static void test_rounds_and_failover(void) {
         assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
         assert_doubt(2, "disabled");
         g_assert_cmpuint(known_on(2).stale_since, ==, 0);
+        cluster_end();
+}
+
+/* The node keeps its leader for longer than its copy is current. */
+static void test_silent_master(void) {
+        begin(3);
+        assert_done(cluster_edit("peers:", "election_timeout: 10s\npeers:"));
+        assert_stays_current(2, MINUTE);
+        cluster.hosts[2].is_cut_off = true;
+        assert_stays_current(2, 3 * SEC);
+        cluster_play(3 * SEC);
+        g_assert_cmpint(cluster_doubt_on(2), !=, DOUBT_NONE);
+        g_assert_cmpuint(known_on(2).stale_since, <=, cluster_now().realtime - (6 * SEC));
         cluster_end();
 }
 
@@ -270,6 +286,7 @@ static void test_first_result(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/knowledge/rounds-and-failover", test_rounds_and_failover);
+        g_test_add_func("/knowledge/silent-master", test_silent_master);
         g_test_add_func("/knowledge/hanging-disk", test_hanging_disk);
         g_test_add_func("/knowledge/hanging-disk-of-the-master", test_hanging_disk_of_the_master);
         g_test_add_func("/knowledge/old-copy-of-a-peer", test_old_copy_of_a_peer);
