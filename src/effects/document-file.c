@@ -40,9 +40,10 @@ struct DocumentFile {
         char *last_text;  /* the daemon's last output */
         Writing *writing; /* in progress, or NULL */
         bool write_again;
-        bool read_again; /* read the file when the write has finished */
-        int write_error; /* of the last write, so that it is logged once */
-        bool is_due;     /* the timer runs, for a delayed write or a retry */
+        uint64_t hastened; /* the last version that was stored without a write */
+        bool read_again;   /* read the file when the write has finished */
+        int write_error;   /* of the last write, so that it is logged once */
+        bool is_due;       /* the timer runs, for a delayed write or a retry */
         sd_event_source *timer;
         uint64_t edit; /* number of the edit in progress, or 0 */
         /* the last edit, so that it is not submitted again when the exchange returns it */
@@ -352,9 +353,24 @@ void document_file_committed(DocumentFile *file, bool at_once) {
                 write_later(file, n_checks * DELAY_USEC_PER_CHECK);
 }
 
+static void store_text(void *userdata, char *text, uint64_t version) {
+        LocalNode *local = userdata;
+
+        if (local->core)
+                store_put_document(local->store, version, text, NULL, NULL);
+        g_free(text);
+}
+
 void document_file_hasten(DocumentFile *file) {
+        const ClusterMeta *meta = value_meta(file->local->value);
+
         if (file->is_due)
                 write_file(file);
+        /* When the write in progress has ended, the next one may have a later version. */
+        if (file->write_again && meta && meta->version != file->hastened) {
+                file->hastened = meta->version;
+                document_text_make(file->local, /* masked= */ false, store_text, file->local);
+        }
 }
 
 /* ---- stop ---- */

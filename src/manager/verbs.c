@@ -93,9 +93,9 @@ void manager_history(Manager *m, const HistoryRequest *request, manager_answer_t
 /* ---- the whole configuration ---- */
 
 static void read_document(Manager *m, Call *call) {
-        document_texts_read(m->texts, call);
-        if (m->file)
+        if (m->file) /* first, so that the version is stored before it is shown */
                 document_file_hasten(m->file);
+        document_texts_read(m->texts, call);
 }
 
 /* for call_wait_for() */
