@@ -23,7 +23,10 @@ def save(node, text, in_place=False):
 
 
 def text_of(node):
-    return (node.dir / "cluster.yaml").read_text()
+    """The daemon writes the file a moment after it has answered quctl init."""
+    path = node.dir / "cluster.yaml"
+    wait_for("cluster.yaml", path.exists)
+    return path.read_text()
 
 
 def interval(node, name):
