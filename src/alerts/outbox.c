@@ -444,13 +444,27 @@ void outbox_record(Outbox *outbox, const char *notice_id, const char *recipient,
         g_ptr_array_add(outbox->finished, finished);
 }
 
+/* Whether an outcome after the first n says that this message has arrived after all. */
+static bool is_delivered_later(const Outbox *outbox, unsigned n, const FinishedAttempt *finished) {
+        for (unsigned i = n; i < outbox->finished->len; i++) {
+                const FinishedAttempt *later = g_ptr_array_index(outbox->finished, i);
+
+                if (later->outcome.result == ATTEMPT_DELIVERED &&
+                                strcmp(later->notice_id, finished->notice_id) == 0 &&
+                                strcmp(later->recipient, finished->recipient) == 0)
+                        return true;
+        }
+        return false;
+}
+
 /* The first n outcomes are committed, or change nothing. */
 static void drop_finished(Outbox *outbox, unsigned n, usec_t now_usec) {
         for (unsigned i = 0; i < n; i++) {
                 const FinishedAttempt *finished = g_ptr_array_index(outbox->finished, i);
 
                 /* The outbox does not wait for a cancelled attempt, but may be waiting for a later one. */
-                if (finished->outcome.result != ATTEMPT_BROKEN_OFF)
+                if (finished->outcome.result != ATTEMPT_BROKEN_OFF &&
+                                !is_delivered_later(outbox, n, finished))
                         outbox_settled(outbox, finished->notice_id, finished->recipient, now_usec);
         }
         g_ptr_array_remove_range(outbox->finished, 0, n);

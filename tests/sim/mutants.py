@@ -293,6 +293,8 @@ MUTANTS = {
         "alerts/outbox.c", "if (outcome == CHANGE_DONE)", "if (true)"),
     "a recipient is tried again before its outcome is committed": (
         "alerts/outbox.c", "item_set_phase(item, ITEM_SETTLING);", "item_set_phase(item, ITEM_WAITING);"),
+    "a late delivery does not stop the next attempt": (
+        "alerts/outbox.c", "later->outcome.result == ATTEMPT_DELIVERED &&", "false &&"),
     "later notices do not wait for earlier ones": (
         "alerts/lane.c", " && item->n_blockers == 0)", ")"),
     "the outbox starts what it likes, master or not": (

@@ -643,6 +643,31 @@ static void test_a_stream(void) {
         finish();
 }
 
+/* The master has given up waiting for the sending node. Its answer comes while that is being committed. */
+static void test_a_late_delivery_is_not_repeated(void) {
+        g_autofree char *id = NULL;
+
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
+        flip(CHECK, CHECK_DOWN);
+        EXPECT("START oncall DOWN webhook 1");
+        id = g_strdup(fixture_notice(value, 0)->id);
+        outbox_record(outbox, id, "webhook", &(AttemptOutcome){ .result = ATTEMPT_UNKNOWN, .attempt = 1 });
+        outbox_finished(outbox, id, "webhook", BOOT);
+        g_assert_true(plans_change());
+
+        outbox_record(outbox, id, "webhook", &(AttemptOutcome){ .result = ATTEMPT_DELIVERED, .attempt = 1 });
+        outbox_finished(outbox, id, "webhook", BOOT);
+        (void) fixture_outcome(&value, fixture_notice(value, 0), "webhook", ATTEMPT_UNKNOWN, WALL);
+        committed();
+        outbox_answered(outbox, CHANGE_DONE, BOOT);
+        now = USEC_PER_MINUTE;
+        outbox_tick(outbox, BOOT + now);
+        EXPECT();
+        g_assert_true(plans_change());
+        finish();
+}
+
 static void free_attempt(void *attempt) {
         g_free(((FinishedAttempt *) attempt)->notice_id);
         g_free(attempt);
@@ -707,6 +732,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/outbox/owed-no-longer", test_what_is_owed_no_longer_is_cancelled);
         g_test_add_func("/alerts/outbox/relay-of-moods", test_a_relay_of_moods);
         g_test_add_func("/alerts/outbox/stream", test_a_stream);
+        g_test_add_func("/alerts/outbox/late-delivery", test_a_late_delivery_is_not_repeated);
         g_test_add_func("/alerts/outbox/outcomes-together", test_outcomes_together_equal_single_ones);
         return g_test_run();
 }
