@@ -62,12 +62,13 @@ static ClockState state_of(const Readings *readings) {
 }
 
 /* In a dispute, each node takes the clock that is nearest to the time of the last commit, or to its own
- * course before the first commit. So the time keeps its course while one live clock is still right. */
+ * course before the first commit. So the time keeps its course while one live clock is still right.
+ * course: 0 if the node has never compared its clock. */
 static usec_t choose(const Readings *readings, ClockState state, const History *history, usec_t course) {
         usec_t chosen = readings->clocks[(readings->n - 1) / 2];
         usec_t last = history ? history->until * USEC_PER_SEC : course;
 
-        if (state == CLOCK_AGREED)
+        if (state == CLOCK_AGREED || last == 0)
                 return chosen;
         for (size_t i = 0; i < readings->n; i++)
                 if (usec_distance(readings->clocks[i], last) < usec_distance(chosen, last))
@@ -126,7 +127,10 @@ void clock_update(ClusterClock *clock, const Liveness *liveness, const Value *va
         if (state == CLOCK_UNHEARD)
                 clock->late_since = 0;
         else {
-                course = follow(clock, course, choose(&readings, state, value_history(value), course));
+                usec_t chosen = choose(
+                                &readings, state, value_history(value), clock->was_heard ? course : 0);
+
+                course = follow(clock, course, chosen);
                 clock->was_heard = true;
         }
         set(clock, state, course, &readings);

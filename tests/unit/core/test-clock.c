@@ -161,6 +161,7 @@ static void test_dispute_without_a_history(void) {
         _cleanup_(delta_freep) Delta *delta = delta_new();
         _cleanup_(value_unrefp) Value *value = NULL;
         const Host *host = &cluster.hosts[0];
+        ClusterClock started = {};
 
         begin(2);
         delta_delete(delta, RECORD_HISTORY, "");
@@ -174,6 +175,11 @@ static void test_dispute_without_a_history(void) {
                 g_assert_cmpint(clock.state, ==, CLOCK_DISPUTED);
                 g_assert_cmpuint(clock_of_cluster(&clock, cluster.now), ==, cluster_now().realtime);
         }
+
+        /* A node that has just started has no course. The earlier clock dates nothing in the future. */
+        clock_update(&started, &core_consensus(host->core)->liveness, value, host->id, cluster.now,
+                        cluster_now().realtime + (2 * HOUR));
+        g_assert_cmpuint(clock_of_cluster(&started, cluster.now), ==, cluster_now().realtime);
         cluster_end();
 }
 
