@@ -364,6 +364,14 @@ void outbox_finished(Outbox *outbox, const char *notice_id, const char *recipien
         start_what_may(outbox, now_usec);
 }
 
+void outbox_delivered_late(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec) {
+        Item *item = find_item(outbox, notice_id, recipient);
+
+        if (item)
+                stop(outbox, item, now_usec);
+        outbox_finished(outbox, notice_id, recipient, now_usec);
+}
+
 void outbox_settled(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec) {
         Item *item = find_item(outbox, notice_id, recipient);
 

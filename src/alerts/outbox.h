@@ -50,6 +50,8 @@ void outbox_missed_values(Outbox *outbox, usec_t now_usec);
 void outbox_new_term(Outbox *outbox, usec_t now_usec);
 void outbox_set_master(Outbox *outbox, bool is_master, usec_t now_usec);
 void outbox_finished(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec);
+/* As outbox_finished(), for an attempt that was abandoned. Cancels the attempt that has replaced it. */
+void outbox_delivered_late(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec);
 /* Pauses the alert of this running notification, for example because the server asked for it. */
 void outbox_hold(Outbox *outbox, const char *notice_id, usec_t until_usec);
 /* Makes the alert's pending notifications due at once. A pause from outbox_hold() still applies. */

@@ -295,6 +295,8 @@ MUTANTS = {
         "alerts/outbox.c", "item_set_phase(item, ITEM_SETTLING);", "item_set_phase(item, ITEM_WAITING);"),
     "a late delivery does not stop the next attempt": (
         "alerts/outbox.c", "later->outcome.result == ATTEMPT_DELIVERED &&", "false &&"),
+    "a late delivery does not cancel a running attempt": (
+        "alerts/outbox.c", "        if (item)\n                stop(outbox, item, now_usec);\n", ""),
     "later notices do not wait for earlier ones": (
         "alerts/lane.c", " && item->n_blockers == 0)", ")"),
     "the outbox starts what it likes, master or not": (
@@ -382,9 +384,9 @@ MUTANTS = {
     "the earliest clock counts": (
         "consensus/clock.c", "readings->clocks[(readings->n - 1) / 2]", "readings->clocks[0]"),
     "a dispute moves the time": (
-        "consensus/clock.c", "if (state == CLOCK_AGREED)", "if (true)"),
+        "consensus/clock.c", "if (state == CLOCK_AGREED || last == 0)", "if (true)"),
     "a dispute moves the time before the first commit": (
-        "consensus/clock.c", "if (state == CLOCK_AGREED)", "if (state == CLOCK_AGREED || !history)"),
+        "consensus/clock.c", "if (state == CLOCK_AGREED || last == 0)", "if (state == CLOCK_AGREED || !history)"),
     "clocks always agree": (
         "consensus/clock.c", "readings->clocks[first] > CLOCK_AGREE_USEC", "readings->clocks[first] > USEC_PER_DAY"),
     "a late heartbeat sets the time back": (

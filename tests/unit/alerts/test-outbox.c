@@ -657,7 +657,7 @@ static void test_a_late_delivery_is_not_repeated(void) {
         g_assert_true(plans_change());
 
         outbox_record(outbox, id, "webhook", &(AttemptOutcome){ .result = ATTEMPT_DELIVERED, .attempt = 1 });
-        outbox_finished(outbox, id, "webhook", BOOT);
+        outbox_delivered_late(outbox, id, "webhook", BOOT);
         (void) fixture_outcome(&value, fixture_notice(value, 0), "webhook", ATTEMPT_UNKNOWN, WALL);
         committed();
         outbox_answered(outbox, CHANGE_DONE, BOOT);
@@ -665,6 +665,27 @@ static void test_a_late_delivery_is_not_repeated(void) {
         outbox_tick(outbox, BOOT + now);
         EXPECT();
         g_assert_true(plans_change());
+        finish();
+}
+
+static void test_a_late_delivery_cancels_the_next_attempt(void) {
+        g_autofree char *id = NULL;
+
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
+        flip(CHECK, CHECK_DOWN);
+        EXPECT("START oncall DOWN webhook 1");
+        id = g_strdup(fixture_notice(value, 0)->id);
+        outbox_finished(outbox, id, "webhook", BOOT);
+        (void) fixture_outcome(&value, fixture_notice(value, 0), "webhook", ATTEMPT_UNKNOWN, WALL);
+        committed();
+        outbox_settled(outbox, id, "webhook", BOOT);
+        now = USEC_PER_MINUTE;
+        outbox_tick(outbox, BOOT + now);
+        EXPECT("START oncall DOWN webhook 2");
+
+        outbox_delivered_late(outbox, id, "webhook", BOOT + now);
+        EXPECT("CANCEL oncall DOWN webhook 2");
         finish();
 }
 
@@ -733,6 +754,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/outbox/relay-of-moods", test_a_relay_of_moods);
         g_test_add_func("/alerts/outbox/stream", test_a_stream);
         g_test_add_func("/alerts/outbox/late-delivery", test_a_late_delivery_is_not_repeated);
+        g_test_add_func("/alerts/outbox/late-delivery-cancels",
+                        test_a_late_delivery_cancels_the_next_attempt);
         g_test_add_func("/alerts/outbox/outcomes-together", test_outcomes_together_equal_single_ones);
         return g_test_run();
 }
