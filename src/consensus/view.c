@@ -328,6 +328,8 @@ Currency consensus_currency(const Consensus *c, usec_t now) {
 
         if (c->view_acts)
                 currency.has_master = consensus_acts(c, now);
+        else if (now >= c->told_at + HISTORY_BLIND_MIN_USEC) /* the leader that it keeps is silent */
+                currency.has_master = false;
         if (c->view_acts && currency.has_master && stamp_compare(c->shown.at, c->memory.accepted.at) >= 0)
                 currency.at = now;
         if (!is_current(&currency, now))

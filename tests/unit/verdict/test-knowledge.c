@@ -74,7 +74,7 @@ static void test_silent_master(void) {
         cluster.hosts[2].is_cut_off = true;
         assert_stays_current(2, 3 * SEC);
         cluster_play(3 * SEC);
-        g_assert_cmpint(cluster_doubt_on(2), !=, DOUBT_NONE);
+        g_assert_cmpint(cluster_doubt_on(2), ==, DOUBT_NO_MASTER);
         g_assert_cmpuint(known_on(2).stale_since, <=, cluster_now().realtime - (6 * SEC));
         cluster_end();
 }
