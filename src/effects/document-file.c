@@ -366,8 +366,8 @@ void document_file_hasten(DocumentFile *file) {
 
         if (file->is_due)
                 write_file(file);
-        /* When the write in progress has ended, the next one may have a later version. */
-        if (file->write_again && meta && meta->version != file->hastened) {
+        /* When the write or the edit in progress has ended, the next write may have a later version. */
+        if ((file->write_again || file->edit) && meta && meta->version != file->hastened) {
                 file->hastened = meta->version;
                 document_text_make(file->local, /* masked= */ false, store_text, file->local);
         }
