@@ -125,7 +125,7 @@ static void put_check(Plan *plan, const Check *old, Check *check_consumed) {
 
         if (old && !plan_differs(&check_type, old, check))
                 return;
-        if (!old)
+        if (!old && !check->disabled)
                 delta_put_object(plan->delta, RECORD_STATUS, check_status_copy(&status));
         check->revision = plan->meta->version;
         delta_put_object(plan->delta, RECORD_CHECK, TAKE_PTR(check));

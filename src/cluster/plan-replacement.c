@@ -223,6 +223,8 @@ static void restore_checks(
                 check->revision = plan->meta->version;
                 delta_put_object(plan->delta, RECORD_CHECK, check);
         }
+        if (own->disabled) /* the node's new check began as up */
+                delta_delete(plan->delta, RECORD_STATUS, own->id);
         own->revision = plan->meta->version;
         delta_put_object(plan->delta, RECORD_CHECK, own);
 }

@@ -135,6 +135,26 @@ static const Check *node_check(const char *node_id) {
         return value_object(cluster_value(), RECORD_CHECK, node_id);
 }
 
+static void test_a_check_that_begins_disabled_has_no_state(void) {
+        cluster_begin(1);
+        assert_done(cluster_edit("checks: []", "checks: [{name: a, type: node, disabled: true}]"));
+        g_assert_true(node_check("id-0")->disabled);
+        g_assert_null(value_find(cluster_value(), RECORD_STATUS, "id-0"));
+        cluster_end();
+
+        cluster_begin(3);
+        assert_done(cluster_change(CHANGE_EDIT, "check", "c", "{'disabled':true}"));
+        assert_done(cluster_change(CHANGE_REMOVE, "peer", "c", NULL));
+        cluster_add(3, "c");
+        g_assert_true(node_check("id-3")->disabled);
+        g_assert_null(value_find(cluster_value(), RECORD_STATUS, "id-3"));
+
+        assert_done(cluster_change(CHANGE_EDIT, "check", "c", "{'disabled':false}"));
+        cluster_play(MINUTE);
+        g_assert_cmpint(cluster_state("c"), ==, CHECK_UP);
+        cluster_end();
+}
+
 static void test_checks_follow_their_nodes(void) {
         cluster_begin(1);
         g_assert_null(node_check("id-0"));
@@ -224,6 +244,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/nodes/a-replacement-takes-over", test_a_replacement_takes_over);
         g_test_add_func("/core/nodes/a-replacement-keeps-its-place-on-pages",
                         test_a_replacement_keeps_its_place_on_pages);
+        g_test_add_func("/core/nodes/begins-disabled", test_a_check_that_begins_disabled_has_no_state);
         g_test_add_func("/core/nodes/checks-follow-their-nodes", test_checks_follow_their_nodes);
         g_test_add_func("/core/nodes/other-checks-keep-their-names", test_other_checks_keep_their_names);
         g_test_add_func("/core/nodes/the-file-lists-only-edits", test_the_file_lists_only_edits);
