@@ -432,7 +432,13 @@ static bool has_made_end(const Incident *incident, const Alert *alert) {
         return !incident || (incident->phase != INCIDENT_OPEN && sent && !sent->knows);
 }
 
-/* One commit can have both the notification of an end, and the edit that drops it with its recipients. */
+static bool has_made_acknowledged(const Incident *incident, const Alert *alert) {
+        const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
+
+        return sent && incident->ack_until > 0 && !sent->ack_begun;
+}
+
+/* One commit can have both a notification, and the edit that drops it with its recipients. */
 static bool has_lost_all_recipients(const Value *before, const Alert *alert) {
         const Alert *old = value_object(before, RECORD_ALERT, alert->id);
         g_auto(GStrv) addresses = old ? alert_recipients(old) : NULL;
@@ -519,6 +525,9 @@ static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
                 if (pair->knows && alert && has_made_end(incident, alert) &&
                                 has_lost_all_recipients(sim->oracle->newest, alert))
                         pair->may_forget = true;
+                if (pair->knows && alert && has_made_acknowledged(incident, alert) &&
+                                has_lost_all_recipients(sim->oracle->newest, alert))
+                        pair->ack_told = outage->ack_until;
                 if (pair->knows && !pair->may_forget && outage->phase == OUTAGE_DOWN)
                         failures_expect(sim, after, pair->down);
         }
