@@ -263,6 +263,9 @@ def test_a_journal_has_no_old_events_as_new_ones():
         cluster.all_see("homepage", "up")
         cluster.all_see("shop", "up")
         wait_for("the node has logged both changes", lambda: away.text().count("unknown -> up") >= 2)
+        # A commit is marked on disk with the next write. Without one, the node could count the last change as missed.
+        first.quctl("check", "edit", "homepage", "--description", "the start page")
+        wait_for("the node has written once more", lambda: "Check homepage was changed" in away.text())
         away.stop()
         http.status = 500
         cluster.all_see("homepage", "down")

@@ -207,6 +207,7 @@ def test_monitor():
         version = first.status()["version"]
         wait_for("the change", all_of_it.saw(event="config", version=version))
         cluster.all_see("db", "up")
+        cluster.all_see("cache", "up")
         one = Monitor(third, "db")
         wait_for("it listens", one.saw(event="connected"))
         tcp.stop()
