@@ -7,6 +7,7 @@ and are written straight into history.db. A second node gets a tenth of the mont
 
 import argparse
 import contextlib
+import csv
 import json
 import sqlite3
 import struct
@@ -122,7 +123,9 @@ def measure_past(count, months):
         opened = (time.monotonic() - began) * 1000
         stalls = Stalls(node)
         every, text = best(node, "report", "--csv", *month)
-        assert sum(line.endswith(",99.997,100.000,1,60") for line in text.splitlines()) == count, text[:500]
+        figures = [(row["availability"], row["coverage"], row["incidents"], row["longest"])
+                   for row in csv.DictReader(text.splitlines())]
+        assert figures.count(("99.997", "100.000", "1", "60")) == count, text[:500]
         one, _ = best(node, "report", "check-1", *month)
         assert count_response_days(node, "check-1") == DAYS_KEPT * months // 24
         with_days, _ = best(node, "report", "--json", *month)
