@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <errno.h>
 #include <glib.h>
+#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
@@ -106,18 +107,19 @@ int usec_from_duration(const char *text, usec_t *ret) {
         return 0;
 }
 
-/* value in units of 10^-digits, without trailing zeros */
-static void append_decimal(GString *s, uint64_t whole, uint64_t fraction, int digits) {
-        g_string_append_printf(s, "%" G_GUINT64_FORMAT, whole);
+/* The fraction is in units of 10^-digits, and has no trailing zeros. Returns the end of the text. */
+static char *put_decimal(char *end, uint64_t whole, uint64_t fraction, int digits) {
+        end += sprintf(end, "%" G_GUINT64_FORMAT, whole);
         if (fraction == 0)
-                return;
-        g_string_append_printf(s, ".%0*" G_GUINT64_FORMAT, digits, fraction);
-        while (s->str[s->len - 1] == '0')
-                g_string_truncate(s, s->len - 1);
+                return end;
+        end += sprintf(end, ".%0*" G_GUINT64_FORMAT, digits, fraction);
+        while (end[-1] == '0')
+                end--;
+        return end;
 }
 
 char *usec_to_duration(usec_t usec) {
-        g_autoptr(GString) s = g_string_new(NULL);
+        char text[sizeof "5124095576h59m59.999999s"], *end = text;
         uint64_t minutes = usec / USEC_PER_MINUTE, rest = usec % USEC_PER_MINUTE;
 
         if (usec == 0)
@@ -125,18 +127,16 @@ char *usec_to_duration(usec_t usec) {
         if (usec < USEC_PER_MSEC)
                 return g_strdup_printf("%" G_GUINT64_FORMAT "µs", usec);
         if (usec < USEC_PER_SEC) {
-                append_decimal(s, usec / USEC_PER_MSEC, usec % USEC_PER_MSEC, 3);
-                g_string_append(s, "ms");
-                return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
+                (void) strcpy(put_decimal(text, usec / USEC_PER_MSEC, usec % USEC_PER_MSEC, 3), "ms");
+                return g_strdup(text);
         }
 
         if (minutes >= 60)
-                g_string_append_printf(s, "%" G_GUINT64_FORMAT "h", minutes / 60);
+                end += sprintf(end, "%" G_GUINT64_FORMAT "h", minutes / 60);
         if (minutes > 0)
-                g_string_append_printf(s, "%" G_GUINT64_FORMAT "m", minutes % 60);
-        append_decimal(s, rest / USEC_PER_SEC, rest % USEC_PER_SEC, 6);
-        g_string_append_c(s, 's');
-        return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
+                end += sprintf(end, "%" G_GUINT64_FORMAT "m", minutes % 60);
+        (void) strcpy(put_decimal(end, rest / USEC_PER_SEC, rest % USEC_PER_SEC, 6), "s");
+        return g_strdup(text);
 }
 
 usec_t usec_distance(usec_t a, usec_t b) {

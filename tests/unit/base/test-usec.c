@@ -36,6 +36,12 @@ static const struct {
         { "100h0m1s", 100 * USEC_PER_HOUR + USEC_PER_SEC },
 };
 
+static void test_longest_duration(void) {
+        g_autofree char *text = usec_to_duration(UINT64_C(5124095575) * USEC_PER_HOUR - 1);
+
+        g_assert_cmpstr(text, ==, "5124095574h59m59.999999s");
+}
+
 static void test_durations(void) {
         for (size_t i = 0; i < G_N_ELEMENTS(durations); i++) {
                 g_autofree char *text = usec_to_duration(durations[i].usec);
@@ -178,6 +184,7 @@ int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/usec/arithmetic", test_arithmetic);
         g_test_add_func("/usec/durations", test_durations);
+        g_test_add_func("/usec/longest-duration", test_longest_duration);
         g_test_add_func("/usec/durations/forms", test_duration_forms);
         g_test_add_func("/usec/times", test_times);
         g_test_add_func("/usec/times/round-trip", test_times_round_trip);
