@@ -18,6 +18,27 @@ static inline unsigned list_length(const GPtrArray *list) {
                         (element = *element##_at);                                                          \
                         element##_at++)
 
+/* The position of the first element from `from` on that does not sort before the key. The cost depends only
+ * on the distance, so sorted keys are found in one pass. */
+static inline size_t sorted_seek(
+                void *const *elements, size_t n, size_t from, GCompareFunc compare, const void *key) {
+        size_t low = from, high = from;
+
+        for (size_t step = 1; high < n && compare(elements[high], key) < 0; step *= 2) {
+                low = high + 1;
+                high = MIN(high + step, n);
+        }
+        while (low < high) {
+                size_t middle = low + (high - low) / 2;
+
+                if (compare(elements[middle], key) < 0)
+                        low = middle + 1;
+                else
+                        high = middle;
+        }
+        return low;
+}
+
 static inline bool strv_has(char *const *list, const char *text) {
         return list && text && g_strv_contains((const char *const *) list, text);
 }

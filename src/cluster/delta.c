@@ -11,7 +11,6 @@ static void op_free(void *data) {
         DeltaOp *op = data;
 
         (void) record_unref(op->record);
-        g_free(op->id);
         g_free(op);
 }
 
@@ -30,9 +29,10 @@ Delta *delta_free(Delta *delta) {
 }
 
 static void add_op(Delta *delta, RecordKind kind, const char *id, Record *record) {
-        DeltaOp *op = g_new(DeltaOp, 1);
+        DeltaOp *op = g_malloc(sizeof *op + (record ? 0 : strlen(id) + 1)); /* a copy of the ID follows */
 
-        *op = (DeltaOp){ .kind = kind, .id = g_strdup(id), .record = record };
+        *op = (DeltaOp){ .kind = kind, .record = record };
+        op->id = record ? record->id : strcpy((char *) (op + 1), id);
         g_ptr_array_add(delta->ops, op);
 }
 

@@ -71,7 +71,8 @@ static void number_list(Plan *plan, const DocumentList *list, const GPtrArray *o
                 *document_list_order(list, g_ptr_array_index(objects, i)) = plan->meta->next_order++;
 }
 
-static void put_list(Plan *plan, const DocumentList *list, const GPtrArray *objects) {
+/* Takes the new and the changed objects out of the list. */
+static void put_list(Plan *plan, const DocumentList *list, GPtrArray *objects) {
         for (unsigned i = 0; objects && i < objects->len; i++) {
                 void *object = g_ptr_array_index(objects, i);
                 const void *old = value_object(
@@ -81,7 +82,7 @@ static void put_list(Plan *plan, const DocumentList *list, const GPtrArray *obje
                         continue;
                 if (!old || plan_differs(list->type, old, object))
                         *document_list_revision(list, object) = plan->meta->version;
-                delta_put_object(plan->delta, record_kind_of(list->type), object_copy(list->type, object));
+                delta_put_object(plan->delta, record_kind_of(list->type), TAKE_PTR(objects->pdata[i]));
         }
 }
 
@@ -136,7 +137,7 @@ static bool remove_missing_peer(Plan *plan, const GPtrArray *objects) {
         return plan_remove_peer(plan, ((const Record *) g_ptr_array_index(missing, 0))->object);
 }
 
-static void plan_pages(Plan *plan, const GPtrArray *pages) {
+static void plan_pages(Plan *plan, GPtrArray *pages) {
         const DocumentList *list = &document_lists[DOCUMENT_PAGES];
 
         if (plan->change->kind == CHANGE_DOCUMENT_WITH_PAGES) {

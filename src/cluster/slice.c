@@ -15,16 +15,20 @@
 /* ---- lists ---- */
 
 typedef struct ListRule {
-        GCompareFunc compare;                  /* of two pointers to pointers to records */
+        GCompareFunc compare;                  /* of two records */
         size_t (*weigh)(const Record *record); /* 0: the record is not in the list */
 } ListRule;
 
 static int compare_ids(const void *a, const void *b) {
-        return strcmp((*(Record *const *) a)->id, (*(Record *const *) b)->id);
+        return strcmp(((const Record *) a)->id, ((const Record *) b)->id);
 }
 
 static int compare_names(const void *a, const void *b) {
-        return strcmp((*(Record *const *) a)->name, (*(Record *const *) b)->name) ?: compare_ids(a, b);
+        return strcmp(((const Record *) a)->name, ((const Record *) b)->name) ?: compare_ids(a, b);
+}
+
+static int compare_names_at(const void *a, const void *b) {
+        return compare_names(*(Record *const *) a, *(Record *const *) b);
 }
 
 static const Check *check_of(const Record *record) {
@@ -75,19 +79,8 @@ static const ListRule index_rules[_VALUE_INDEX_MAX] = {
         [VALUE_DOWN] = { compare_ids, is_down },
 };
 
-/* The position of the first record that does not sort before the key. */
-static size_t list_position(const SliceList *list, GCompareFunc compare, const Record *key) {
-        size_t low = 0, high = list->n;
-
-        while (low < high) {
-                size_t middle = low + (high - low) / 2;
-
-                if (compare(&list->records[middle], &key) < 0)
-                        low = middle + 1;
-                else
-                        high = middle;
-        }
-        return low;
+static size_t list_position(const SliceList *list, size_t from, GCompareFunc compare, const Record *key) {
+        return sorted_seek((void *const *) list->records, list->n, from, compare, key);
 }
 
 static void list_append(SliceList *list, const SliceList *from, size_t begin, size_t end) {
@@ -110,8 +103,8 @@ static SliceList list_select(const ListRule *rule, const SliceList *from) {
                 list.records[list.n++] = from->records[i];
                 list.weight += weight;
         }
-        if (list.n > 1 && rule->compare != compare_ids)
-                qsort(list.records, list.n, sizeof(Record *), rule->compare);
+        if (list.n > 1 && rule == &name_rule)
+                qsort(list.records, list.n, sizeof(Record *), compare_names_at);
         return list;
 }
 
@@ -124,10 +117,9 @@ static SliceList list_apply(const SliceList *old, const ListRule *rule, const Sl
         size_t copied = 0, i = 0, j = 0;
 
         while (i < out.n || j < in.n) {
-                bool removes = j == in.n ||
-                               (i < out.n && rule->compare(&out.records[i], &in.records[j]) < 0);
+                bool removes = j == in.n || (i < out.n && rule->compare(out.records[i], in.records[j]) < 0);
                 Record *record = removes ? out.records[i++] : in.records[j++];
-                size_t position = list_position(old, rule->compare, record);
+                size_t position = list_position(old, copied, rule->compare, record);
 
                 list_append(&list, old, copied, position);
                 copied = position + removes;
@@ -171,14 +163,26 @@ static void add_chunks(Slice *slice, size_t begin, size_t end) {
         }
 }
 
-/* The position in the old list at which the op takes effect. */
-static size_t op_position(const Slice *old, const DeltaOp *op) {
-        return list_position(&old->all, compare_ids, &(Record){ .id = op->id });
+/* Where an op takes effect in the old list. One that replaces a record removes and adds. */
+typedef struct Place {
+        size_t position;
+        bool removes;
+        bool adds;
+} Place;
+
+static Place place_of(const Slice *old, size_t from, const DeltaOp *op) {
+        const size_t position = list_position(&old->all, from, compare_ids, &(Record){ .id = op->id });
+
+        return (Place){
+                .position = position,
+                .removes = position < old->all.n && strcmp(old->all.records[position]->id, op->id) == 0,
+                .adds = op->record != NULL,
+        };
 }
 
-static void make_chunks(Slice *slice, const Slice *old, DeltaOp *const *ops, size_t n_ops) {
+static void make_chunks(Slice *slice, const Slice *old, const Place *places, size_t n_ops) {
         size_t owned = 0, position = 0, old_position = 0; /* the first two are in the new list */
-        size_t i = 0, next_op = n_ops > 0 ? op_position(old, ops[0]) : SIZE_MAX;
+        size_t i = 0, next_op = n_ops > 0 ? places[0].position : SIZE_MAX;
 
         FOREACH (Chunk, chunk, old->chunks) {
                 /* A few records without a chunk join the next one, so that chunks do not get ever
@@ -189,9 +193,9 @@ static void make_chunks(Slice *slice, const Slice *old, DeltaOp *const *ops, siz
                 position += chunk->n;
                 old_position += chunk->n;
                 while (next_op < old_position || (next_op == old->all.n && next_op == old_position)) {
-                        position += ops[i]->record != NULL;
-                        position -= slice_find(old, ops[i]->id) != NULL;
-                        next_op = ++i < n_ops ? op_position(old, ops[i]) : SIZE_MAX;
+                        position += places[i].adds;
+                        position -= places[i].removes;
+                        next_op = ++i < n_ops ? places[i].position : SIZE_MAX;
                         is_shared = false;
                 }
                 if (!is_shared)
@@ -219,15 +223,15 @@ static void update_hash(RecordDigest *hash, const SliceList *removed, const Slic
 Slice *slice_apply(const Slice *old, DeltaOp *const *ops, size_t n_ops) {
         static const Slice empty = {};
         g_autofree Record **records = g_new(Record *, 2 * n_ops);
+        g_autofree Place *places = g_new(Place, n_ops);
         SliceList removed = { .records = records }, added = { .records = records + n_ops };
         Slice *slice;
 
         old = old ?: &empty;
         for (size_t i = 0; i < n_ops; i++) {
-                Record *replaced = slice_find(old, ops[i]->id);
-
-                if (replaced)
-                        removed.records[removed.n++] = replaced;
+                places[i] = place_of(old, i > 0 ? places[i - 1].position : 0, ops[i]);
+                if (places[i].removes)
+                        removed.records[removed.n++] = old->all.records[places[i].position];
                 if (ops[i]->record)
                         added.records[added.n++] = ops[i]->record;
         }
@@ -245,7 +249,7 @@ Slice *slice_apply(const Slice *old, DeltaOp *const *ops, size_t n_ops) {
         for (ValueIndex i = 0; i < _VALUE_INDEX_MAX; i++)
                 slice->indexes[i] = list_apply(&old->indexes[i], &index_rules[i], &removed, &added);
         update_hash(&slice->hash, &removed, &added);
-        make_chunks(slice, old, ops, n_ops);
+        make_chunks(slice, old, places, n_ops);
         return slice;
 }
 
@@ -288,8 +292,8 @@ Record *slice_find(const Slice *slice, const char *id) {
 Record *const *slice_named(const Slice *slice, const char *name, size_t *ret_n) {
         static const SliceList none = {};
         const SliceList *list = slice ? &slice->by_name : &none;
-        size_t first = list_position(list, compare_names, &(Record){ .id = (char *) "", .name = name }),
-               n = 0;
+        size_t first = list_position(list, 0, compare_names, &(Record){ .id = (char *) "", .name = name });
+        size_t n = 0;
 
         while (first + n < list->n && strcmp(list->records[first + n]->name, name) == 0)
                 n++;

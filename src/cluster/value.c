@@ -357,26 +357,32 @@ static uint64_t order_of(const Record *record) {
         }
 }
 
-static int compare_order(const void *a, const void *b) {
-        const Record *x = *(Record *const *) a, *y = *(Record *const *) b;
-        uint64_t order_x = order_of(x), order_y = order_of(y);
+/* Sorting these reads no record, and so stays in the processor's cache. */
+typedef struct Ordered {
+        uint64_t order;
+        size_t position; /* by ID */
+} Ordered;
 
-        if (order_x != order_y)
-                return order_x < order_y ? -1 : 1;
-        return strcmp(x->id, y->id);
+static int compare_order(const void *a, const void *b) {
+        const Ordered *x = a, *y = b;
+
+        if (x->order != y->order)
+                return x->order < y->order ? -1 : 1;
+        return x->position < y->position ? -1 : 1;
 }
 
 GPtrArray *value_in_order(const Value *value, RecordKind kind) {
         size_t n;
         Record *const *records = value_slice(value, kind, &n);
+        g_autofree Ordered *ordered = g_new(Ordered, n);
         GPtrArray *list = g_ptr_array_sized_new((guint) n);
 
         for (size_t i = 0; i < n; i++)
-                g_ptr_array_add(list, records[i]);
+                ordered[i] = (Ordered){ order_of(records[i]), i };
         if (n > 1)
-                qsort(list->pdata, n, sizeof(*list->pdata), compare_order);
+                qsort(ordered, n, sizeof(*ordered), compare_order);
         for (size_t i = 0; i < n; i++)
-                list->pdata[i] = ((Record *) list->pdata[i])->object;
+                g_ptr_array_add(list, records[ordered[i].position]->object);
         return list;
 }
 

@@ -172,36 +172,31 @@ static bool entry_update(Entry *entry, Record *record) {
         return changed;
 }
 
-/* ret_position: where the check is or belongs in Schedule.entries */
-static Entry *find_entry(const Schedule *schedule, const char *check_id, guint *ret_position) {
-        guint low = 0, high = schedule->entries->len;
-        Entry *entry;
+static int compare_id(const void *entry, const void *check_id) {
+        return strcmp(((const Entry *) entry)->record->id, check_id);
+}
 
-        while (low < high) {
-                guint middle = low + (high - low) / 2;
+/* Moves *position on to where the check is or belongs in Schedule.entries. */
+static Entry *find_entry(const Schedule *schedule, const char *check_id, guint *position) {
+        const GPtrArray *entries = schedule->entries;
 
-                entry = g_ptr_array_index(schedule->entries, middle);
-                if (strcmp(entry->record->id, check_id) < 0)
-                        low = middle + 1;
-                else
-                        high = middle;
-        }
-        *ret_position = low;
-        entry = low < schedule->entries->len ? g_ptr_array_index(schedule->entries, low) : NULL;
-        return entry && strcmp(entry->record->id, check_id) == 0 ? entry : NULL;
+        *position = (guint) sorted_seek(entries->pdata, entries->len, *position, compare_id, check_id);
+        if (*position == entries->len || compare_id(entries->pdata[*position], check_id) != 0)
+                return NULL;
+        return entries->pdata[*position];
 }
 
 static void merge_checks(Schedule *schedule, const Value *value, const char *node_id, usec_t now_usec) {
         g_autoptr(GPtrArray) ids = changed_checks(schedule->value, value, RECORD_BIT(RECORD_CHECK));
         int rank_among_all = value_voter_rank(value, node_id);
         usec_t start = now_usec;
+        guint position = 0;
 
         FOREACH (const char, id, ids) {
                 Record *record = (Record *) value_find(value, RECORD_CHECK, id);
                 const Check *check = record ? record->object : NULL;
                 Voters voters = check && !check->disabled ? check_voters(value, check) : (Voters){};
                 int rank = voters_rank(voters, rank_among_all);
-                guint position;
                 Entry *entry = find_entry(schedule, id, &position);
                 bool is_new, has_moved;
 
@@ -257,7 +252,7 @@ bool schedule_set_clock(Schedule *schedule, usec_t now_usec, usec_t realtime_use
 }
 
 void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec) {
-        guint position;
+        guint position = 0;
         Entry *entry = find_entry(schedule, check_id, &position);
         usec_t when = entry ? MAX(now_usec, entry->last + INTERVAL_MIN_USEC) : 0;
 
@@ -266,7 +261,7 @@ void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec) 
 }
 
 void schedule_retry(Schedule *schedule, const char *check_id, usec_t now_usec) {
-        guint position;
+        guint position = 0;
         Entry *entry = find_entry(schedule, check_id, &position);
 
         if (entry)

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
         ['base-calendar', files('test-calendar.c'), pure_dep],
+        ['base-list', files('test-list.c'), pure_dep],
         ['base-strtab', files('test-strtab.c'), pure_dep],
         ['base-timestamp', files('test-timestamp.c'), pure_dep],
         ['base-usec', files('test-usec.c'), pure_dep],
