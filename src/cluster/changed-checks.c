@@ -31,12 +31,12 @@ static void add_changed(GPtrArray *ids, const Value *before, const Value *after,
         }
 }
 
-GPtrArray *changed_checks(const Value *before, const Value *after, RecordKinds kinds) {
+static GPtrArray *list_checks(const Value *before, const Value *after, RecordKinds kinds, bool lists_all) {
         GPtrArray *ids = g_ptr_array_new();
         size_t n;
         Record *const *checks = value_slice(after, RECORD_CHECK, &n);
 
-        if (before && !voters_may_differ(before, after))
+        if (!lists_all)
                 n = 0;
         for (size_t i = 0; i < n; i++)
                 g_ptr_array_add(ids, checks[i]->id);
@@ -45,4 +45,12 @@ GPtrArray *changed_checks(const Value *before, const Value *after, RecordKinds k
         if (ids->len > n) /* a slice is sorted already */
                 ids_sort(ids);
         return ids;
+}
+
+GPtrArray *changed_checks(const Value *before, const Value *after, RecordKinds kinds) {
+        return list_checks(before, after, kinds, !before || voters_may_differ(before, after));
+}
+
+GPtrArray *checks_with_changed_records(const Value *before, const Value *after, RecordKinds kinds) {
+        return list_checks(before, after, kinds, !before);
 }

@@ -117,7 +117,7 @@ static void review_checks(Targets *t) {
 /* Returns whether Targets.wanted has changed. All removals come first, because checks can swap names. */
 static bool want_changed_checks(Targets *t, const Value *before) {
         g_autoptr(GPtrArray) added = g_ptr_array_new();
-        g_autoptr(GPtrArray) ids = changed_checks(
+        g_autoptr(GPtrArray) ids = checks_with_changed_records(
                         before, t->value, RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS));
         bool has_changed = false;
 

@@ -194,11 +194,14 @@ void verdict_configure(Verdict *verdict, const Value *value, usec_t now_usec) {
                 verdict->no_master_since = now_usec;
         if (!same_voters(verdict, value))
                 change_voters(verdict, value, now_usec);
-        ids = changed_checks(before, value,
+        ids = checks_with_changed_records(before, value,
                         RECORD_BIT(RECORD_CHECK) | RECORD_BIT(RECORD_STATUS) |
                                         RECORD_BIT(RECORD_CERTIFICATE));
         FOREACH (const char, id, ids)
                 follow_check(verdict, value, id, now_usec);
+        if (before && voters_may_differ(before, value))
+                FOREACH (CheckVotes, votes, verdict->checks)
+                        choose_voters(verdict, votes, value, now_usec);
 }
 
 /* master or follower */
