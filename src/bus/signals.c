@@ -57,14 +57,15 @@ static bool names_alert(char *const *strv, const char *id, const char *name) {
 }
 
 static void note_checks_of(Bus *bus, const char *id, const char *summary) {
-        const GPtrArray *checks = snapshot_list(bus->snapshot, RECORD_CHECK);
+        size_t n;
+        Record *const *checks = value_slice(snapshot_value(bus->snapshot), RECORD_CHECK, &n);
         const char *name = strchr(summary, ' ') + 1; /* a tag has no space */
         g_autofree char *joined = g_strndup(summary + 2, (size_t) (name - 1 - (summary + 2)));
         g_auto(GStrv) tags = g_strsplit(joined, ",", -1);
         bool is_default = summary[0] == '1';
 
-        for (unsigned i = 0; i < checks->len; i++) {
-                const Check *check = g_ptr_array_index(checks, i);
+        for (size_t i = 0; i < n; i++) {
+                const Check *check = checks[i]->object;
 
                 if (is_default || names_alert(check->alert_ids, id, name) || strv_overlap(tags, check->tags))
                         g_tree_insert(bus->backlog, g_strdup(check->id), NULL);

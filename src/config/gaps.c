@@ -92,6 +92,7 @@ typedef struct Survey {
         GHashTable *known;     /* the keys of is_new() */
         GHashTable *calendars; /* by schedule; NULL if this node cannot read it */
         GHashTable *tags;      /* of the enabled checks */
+        GHashTable *checks;    /* find_check() */
         size_t n_pairs_before;
         GPtrArray *gaps;
         unsigned n[_GAP_KIND_MAX];
@@ -149,6 +150,13 @@ static GHashTable *index_of(const Document *document, size_t list_index) {
         FOREACH (void, object, objects)
                 (void) g_hash_table_insert(index, (char *) document_list_label(list, object), object);
         return index;
+}
+
+/* Most configurations refer to no check, and need no index of them. */
+static const Check *find_check(Survey *survey, const char *id_or_name) {
+        if (!survey->checks)
+                survey->checks = index_of(survey->document, DOCUMENT_CHECKS);
+        return g_hash_table_lookup(survey->checks, id_or_name);
 }
 
 /* NULL: there is none, or this node lacks its time zone */
@@ -518,7 +526,7 @@ static void survey_dependency(Survey *survey, const Check *check, const Check *o
                                 check->name, other->name);
 }
 
-static void survey_checks(Survey *survey, GHashTable *checks) {
+static void survey_checks(Survey *survey) {
         FOREACH (const Check, check, survey->document->checks) {
                 if (check->disabled)
                         continue;
@@ -528,7 +536,7 @@ static void survey_checks(Survey *survey, GHashTable *checks) {
                 if (check->type == CHECK_BEAT)
                         survey_beat(survey, check);
                 for (char **p = check->depends_on; p && *p; p++)
-                        survey_dependency(survey, check, g_hash_table_lookup(checks, *p));
+                        survey_dependency(survey, check, find_check(survey, *p));
         }
 }
 
@@ -578,11 +586,11 @@ static void survey_alert(Survey *survey, const Alert *alert) {
 
 /* ---- windows ---- */
 
-static bool lists_only_disabled(const Maintenance *window, GHashTable *checks) {
+static bool lists_only_disabled(Survey *survey, const Maintenance *window) {
         if (window->all || (window->tags && *window->tags))
                 return false;
         for (char **p = window->checks; p && *p; p++) {
-                const Check *check = g_hash_table_lookup(checks, *p);
+                const Check *check = find_check(survey, *p);
 
                 if (!check || !check->disabled) /* a Document omits the checks of nodes */
                         return false;
@@ -598,10 +606,10 @@ static bool is_past(Survey *survey, const Maintenance *window) {
                         : window->start > 0 && window->start <= earliest;
 }
 
-static void survey_windows(Survey *survey, GHashTable *checks) {
+static void survey_windows(Survey *survey) {
         FOREACH (const Maintenance, window, survey->document->maintenance) {
                 survey_tags(survey, "window", window->id, window->name, window->tags);
-                if (lists_only_disabled(window, checks) && is_new(survey, GAP_IDLE_WINDOW, window->id, NULL))
+                if (lists_only_disabled(survey, window) && is_new(survey, GAP_IDLE_WINDOW, window->id, NULL))
                         report(survey, GAP_IDLE_WINDOW, "window", window->name,
                                         "window %s selects only disabled checks", window->name);
                 if (is_past(survey, window) && is_new(survey, GAP_PAST_WINDOW, window->id, NULL))
@@ -637,8 +645,7 @@ static void survey_endless_windows(Survey *survey) {
 /* ---- all ---- */
 
 static void survey_document(Survey *survey, const Document *document) {
-        g_autoptr(GHashTable) checks = index_of(document, DOCUMENT_CHECKS),
-                              tags = tags_in_use(document->checks);
+        g_autoptr(GHashTable) tags = tags_in_use(document->checks);
 
         survey->document = document;
         survey->tags = tags;
@@ -646,12 +653,13 @@ static void survey_document(Survey *survey, const Document *document) {
                 survey_coverage(survey);
         survey_node_alerts(survey);
         survey_probes(survey, /* id= */ NULL, "cluster", "probes", document->probes);
-        survey_checks(survey, checks);
+        survey_checks(survey);
         FOREACH (const Alert, alert, document->alerts)
                 if (!alert->disabled)
                         survey_alert(survey, alert);
-        survey_windows(survey, checks);
+        survey_windows(survey);
         survey_endless_windows(survey);
+        g_clear_pointer(&survey->checks, g_hash_table_unref);
 }
 
 GPtrArray *gaps_find(const Document *document, const Document *before, usec_t now) {
