@@ -22,7 +22,7 @@ static const char *const statement_texts[_STATEMENT_MAX] = {
         [PUT] = "INSERT OR REPLACE INTO accepted (kind, id, body, digest) VALUES (?1, ?2, ?3, ?4);",
         [DELETE] = "DELETE FROM accepted WHERE kind = ?1 AND id = ?2;",
         [DELETE_COMMITTED] = "DELETE FROM committed WHERE kind = ?1 AND id = ?2;",
-        [COPY_COMMITTED] = "INSERT INTO committed SELECT * FROM accepted WHERE kind = ?1 AND id = ?2;",
+        [COPY_COMMITTED] = "REPLACE INTO committed SELECT * FROM accepted WHERE kind = ?1 AND id = ?2;",
 };
 
 struct Database {
@@ -35,8 +35,8 @@ struct Database {
         Meta next;         /* after the current transaction */
         bool meta_changed; /* by the current transaction */
 
-        GHashTable *touched; /* keys in which accepted may differ from committed … */
-        bool all_touched;    /* … or any may */
+        GTree *touched;   /* keys in which accepted may differ from committed … */
+        bool all_touched; /* … or any may */
 
         bool lost; /* the file was replaced */
 };
@@ -224,6 +224,10 @@ static int convert_format0(Database *database, Durable *durable) {
         return database_commit(database);
 }
 
+static int compare_keys(const void *a, const void *b, void *userdata) {
+        return strcmp(a, b);
+}
+
 int database_open(const char *path, const char *state_id, Database **ret, Durable **ret_durable,
                 char **reterr_text) {
         _cleanup_(database_freep) Database *database = NULL;
@@ -237,7 +241,7 @@ int database_open(const char *path, const char *state_id, Database **ret, Durabl
         database = g_new0(Database, 1);
         database->path = g_strdup(path);
         database->lock_fd = -1;
-        database->touched = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        database->touched = g_tree_new_full(compare_keys, NULL, g_free, NULL);
         database->all_touched = true;
 
         r = take_file(database, state_id, reterr_text);
@@ -267,7 +271,7 @@ Database *database_free(Database *database) {
         (void) close_fd(database->lock_fd);
         meta_done(&database->durable);
         meta_done(&database->next);
-        g_hash_table_unref(database->touched);
+        g_tree_unref(database->touched);
         g_free(database->path);
         g_free(database);
         return NULL;
@@ -382,7 +386,7 @@ void database_rollback(Database *database) {
 
 static void touch(Database *database, RecordKind kind, const char *id) {
         if (!database->all_touched)
-                (void) g_hash_table_add(database->touched, g_strdup_printf("%c%s", 'A' + (int) kind, id));
+                g_tree_insert(database->touched, g_strdup_printf("%c%s", 'A' + (int) kind, id), NULL);
 }
 
 /* Subtracts the digest of the existing record from the hash. */
@@ -470,19 +474,16 @@ static int copy_all(Database *database) {
                         "ON c.kind = a.kind AND c.id = a.id WHERE c.digest IS NOT a.digest;");
 }
 
+/* In the order of the IDs, because SQLite's cache holds only a few pages. */
 static int copy_touched(Database *database) {
-        GHashTableIter iter;
-        void *key;
-        int r;
+        for (GTreeNode *node = g_tree_node_first(database->touched); node; node = g_tree_node_next(node)) {
+                const char *key = g_tree_node_key(node), *id = key + 1;
+                const RecordKind kind = (RecordKind) (*key - 'A');
+                int r;
 
-        g_hash_table_iter_init(&iter, database->touched);
-        while (g_hash_table_iter_next(&iter, &key, NULL)) {
-                RecordKind kind = (RecordKind) (*(const char *) key - 'A');
-                const char *id = (const char *) key + 1;
-
-                r = run_for_key(database, DELETE_COMMITTED, kind, id);
-                if (r >= 0)
-                        r = run_for_key(database, COPY_COMMITTED, kind, id);
+                r = run_for_key(database, COPY_COMMITTED, kind, id);
+                if (r >= 0 && sqlite3_changes(database->db) == 0)
+                        r = run_for_key(database, DELETE_COMMITTED, kind, id);
                 if (r < 0)
                         return r;
         }
@@ -498,7 +499,7 @@ static int write_committed(Database *database) {
         if (r < 0)
                 return r;
 
-        g_hash_table_remove_all(database->touched);
+        g_tree_remove_all(database->touched);
         database->all_touched = false;
         next->committed_term = next->accepted_term;
         next->committed_seq = next->accepted_seq;
