@@ -8,6 +8,8 @@
 #include "senders/context.h"
 #include "senders/redact.h"
 
+#define PRESETS_KEPT 4 /* parsed ones, while nothing is sent; a burst has many such pauses */
+
 const SenderVTable *const sender_vtables[_ALERT_KIND_MAX] = {
         [ALERT_SMTP] = &smtp_sender,
         [ALERT_COMMAND] = &command_sender,
@@ -125,7 +127,7 @@ static int on_deliver(sd_event_source *source, void *userdata) {
         }
         if (context->finished.head)
                 (void) sd_event_source_set_enabled(context->deliver, SD_EVENT_ONESHOT);
-        else if (!context->running.head)
+        else if (!context->running.head && g_hash_table_size(context->presets) > PRESETS_KEPT)
                 g_hash_table_remove_all(context->presets);
         return 0;
 }
