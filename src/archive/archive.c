@@ -17,6 +17,7 @@
 #define REOPEN_USEC USEC_PER_MINUTE
 #define LOOK_USEC (30 * USEC_PER_SEC) /* less than the time between the commits of an idle node */
 #define SAVE_DELAY_MAX_USEC (2 * USEC_PER_MINUTE)
+#define YIELD_USEC (250 * USEC_PER_MSEC) /* between two steps of verification, while clients ask */
 #define RECENT_MAX_BYTES ((size_t) 8 * 1024 * 1024)
 
 typedef struct Watcher {
@@ -31,11 +32,12 @@ struct Archive {
         Upload upload; /* likewise */
         bool stops;
         int error;
-        sd_event_source *reopen_timer;
+        sd_event_source *tidy_timer;
         uint64_t first;   /* History.first, as last seen */
         uint64_t expired; /* the entries before it have expired */
         bool is_tidying;
-        usec_t save_at; /* CLOCK_BOOTTIME from which the response times are due */
+        usec_t yields_until; /* CLOCK_BOOTTIME; shortly after the last query */
+        usec_t save_at;      /* CLOCK_BOOTTIME from which the response times are due */
         sd_event_source *save_timer;
         usec_t look_at;      /* CLOCK_BOOTTIME from which a commit makes the thread look at the file */
         GPtrArray *recent;   /* of Record, ascending: committed entries that may not be stored yet */
@@ -135,7 +137,7 @@ static void set_error(Archive *archive, int error) {
 
 static void tidy(Archive *archive);
 
-static int on_reopen(sd_event_source *source, uint64_t usec, void *userdata) {
+static int on_tidy_timer(sd_event_source *source, uint64_t usec, void *userdata) {
         tidy(userdata);
         return 0;
 }
@@ -176,8 +178,8 @@ static void report_file(Archive *archive, const Job *job) {
         archive->has_opened = archive->has_opened || job->held;
         if (job->repair.open_error < 0) {
                 set_error(archive, job->repair.open_error);
-                (void) timer_arm(local->event, &archive->reopen_timer, now_boottime() + REOPEN_USEC,
-                                TIMER_RELAXED, on_reopen, archive);
+                (void) timer_arm(local->event, &archive->tidy_timer, now_boottime() + REOPEN_USEC,
+                                TIMER_RELAXED, on_tidy_timer, archive);
         }
         if (job->held) {
                 if (archive->error != -ENOSPC)
@@ -274,6 +276,7 @@ int archive_query(Archive *archive, WorkerQueue queue, archive_run_t run, archiv
         Job *job = job_new(archive, run, done, userdata);
         int r;
 
+        archive->yields_until = now_boottime() + 2 * YIELD_USEC;
         keep_recent(archive);
         job->recent = records_ref((Record *const *) archive->recent->pdata, archive->recent->len);
         job->offered = archive_offered(archive);
@@ -367,13 +370,15 @@ typedef struct Tidying {
         Archive *archive;
         uint64_t first;
         uint64_t expired;
+        bool only_verifies; /* from the thread */
 } Tidying;
 
 static int run_tidy(HistoryDb *db, const History *history, void *userdata) {
-        const Tidying *tidying = userdata;
+        Tidying *tidying = userdata;
         int r;
 
         r = import_continue(db, history) ?: entry_table_expire(db, MIN(tidying->expired, history->first));
+        tidying->only_verifies = r == 0;
         return r != 0 ? r : entry_table_verify(db);
 }
 
@@ -386,9 +391,12 @@ static void on_tidied(void *userdata, int r) {
         archive->is_tidying = false;
         if (r < 0) {
                 set_error(archive, r);
-                (void) timer_arm(archive->local->event, &archive->reopen_timer, now_boottime() + REOPEN_USEC,
-                                TIMER_RELAXED, on_reopen, archive);
-        } else if (r > 0 || tidying->first != archive->first || tidying->expired != archive->expired)
+                (void) timer_arm(archive->local->event, &archive->tidy_timer, now_boottime() + REOPEN_USEC,
+                                TIMER_RELAXED, on_tidy_timer, archive);
+        } else if (r > 0 && tidying->only_verifies && now_boottime() < archive->yields_until)
+                (void) timer_arm(archive->local->event, &archive->tidy_timer, now_boottime() + YIELD_USEC,
+                                TIMER_RELAXED, on_tidy_timer, archive);
+        else if (r > 0 || tidying->first != archive->first || tidying->expired != archive->expired)
                 tidy(archive);
 }
 
@@ -543,7 +551,7 @@ Archive *archive_free(Archive *archive) {
         upload_done(&archive->upload);
         g_ptr_array_unref(archive->recent);
         g_ptr_array_unref(archive->listings);
-        (void) sd_event_source_disable_unref(archive->reopen_timer);
+        (void) sd_event_source_disable_unref(archive->tidy_timer);
         (void) sd_event_source_disable_unref(archive->save_timer);
         g_free(archive);
         return NULL;

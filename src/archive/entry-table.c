@@ -15,7 +15,8 @@
  * would rewrite pages all over the file. */
 #define BLOCK_OF(number) ((uint64_t) (number) / 8192)
 #define EXPIRED_AT_ONCE 256
-#define VERIFIED_AT_ONCE_BYTES ((size_t) 1024 * 1024)
+#define VERIFIED_AT_START_BYTES ((size_t) 1024 * 1024)
+#define VERIFIED_AT_ONCE_BYTES ((size_t) 128 * 1024) /* each part of a query waits for one such step */
 
 /* FNV-1a */
 int64_t entry_table_checksum(uint64_t number, int64_t at, const char *bytes, size_t size) {
@@ -374,7 +375,7 @@ static int audit_event(HistoryDb *db, const HistoryEvent *event, EventRow row, v
 }
 
 /* The newest first. Sets the first number of the audit, which stays 0 if no entry remains. */
-static int audit_entries(HistoryDb *db, Audit *audit) {
+static int audit_entries(HistoryDb *db, size_t enough_bytes, Audit *audit) {
         _cleanup_(history_rows_releasep) HistoryRows *rows = NULL;
         size_t size = 0;
         int r;
@@ -393,7 +394,7 @@ static int audit_entries(HistoryDb *db, Audit *audit) {
                 if (g_hash_table_size(audit->misnamed) > 0)
                         return -EBADMSG;
                 size += strlen(body);
-                if (size >= VERIFIED_AT_ONCE_BYTES)
+                if (size >= enough_bytes)
                         audit->numbers.first = entry->number;
         }
         return r;
@@ -417,14 +418,14 @@ static int audit_index(HistoryDb *db, Audit *audit) {
         return r;
 }
 
-int entry_table_verify(HistoryDb *db) {
+static int verify(HistoryDb *db, size_t enough_bytes) {
         g_autoptr(GHashTable) misnamed = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         Audit audit = { .misnamed = misnamed, .numbers.last = db->unverified };
         int r;
 
         if (db->unverified == 0)
                 return 0;
-        r = audit_entries(db, &audit);
+        r = audit_entries(db, enough_bytes, &audit);
         if (r >= 0)
                 r = audit_index(db, &audit);
         if (r < 0)
@@ -433,6 +434,10 @@ int entry_table_verify(HistoryDb *db) {
                 return -EBADMSG;
         db->unverified = MAX(audit.numbers.first, 1) - 1;
         return db->unverified > 0;
+}
+
+int entry_table_verify(HistoryDb *db) {
+        return verify(db, VERIFIED_AT_ONCE_BYTES);
 }
 
 static int read_numbers(HistoryDb *db) {
@@ -456,7 +461,7 @@ int entry_table_load(HistoryDb *db) {
         withdrawals_load(db->withdrawals);
         r = read_numbers(db);
         if (r >= 0)
-                r = entry_table_verify(db);
+                r = verify(db, VERIFIED_AT_START_BYTES);
         return MIN(r, 0);
 }
 
