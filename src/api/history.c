@@ -2,10 +2,10 @@
 #include "api/history.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 
 static const Field filter_fields[] = {
         FIELD(HistoryFilter, checks, FIELD_STRV, .max = CHECKS_MAX),
@@ -65,11 +65,11 @@ static const Field report_fields[] = {
 const ObjectType report_row_type = OBJECT_TYPE(ReportRow, "row", report_fields);
 
 char *report_slot_format(const char *label, const Seconds *seconds) {
-        const uint64_t *of = seconds->of;
+        GString *text = g_string_new(label);
 
-        return g_strdup_printf("%s %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64,
-                        label, of[TIME_UP], of[TIME_DOWN], of[TIME_MAINTENANCE], of[TIME_BLIND],
-                        of[TIME_DISABLED], of[TIME_ABSENT]);
+        for (TimeClass i = 0; i < _TIME_CLASS_MAX; i++)
+                text_append_number(g_string_append_c(text, ' '), seconds->of[i]);
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
 /* Ignores what a later version appends. */

@@ -103,3 +103,14 @@ char *text_unescape(const char *text, size_t *ret_size) {
         *ret_size = n;
         return g_steal_pointer(&bytes);
 }
+
+void text_append_number(GString *text, uint64_t number) {
+        char digits[sizeof "18446744073709551615"], *first = digits + sizeof digits;
+
+        do {
+                *--first = (char) ('0' + number % 10);
+                number /= 10;
+        } while (number > 0);
+        while (first < digits + sizeof digits)
+                g_string_append_c(text, *first++);
+}

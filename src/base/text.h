@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include <glib.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -35,3 +36,6 @@ static inline bool is_noncharacter(uint32_t c) {
 
 /* the first in valid UTF-8, or NULL */
 const char *noncharacter_find(const char *text, size_t size);
+
+/* In decimal. A report has millions of numbers, and printf() would take most of its time. */
+void text_append_number(GString *text, uint64_t number);

@@ -19,17 +19,15 @@ static void append_days(GString *json, char *const *days) {
         for (; days && *days; days++) {
                 g_autofree char *availability = NULL;
                 ReportSlot slot;
-                const uint64_t *of = slot.seconds.of;
 
                 if (report_slot_parse(*days, &slot) < 0)
                         continue;
                 availability = seconds_availability(&slot.seconds);
-                g_string_append_printf(json,
-                                "%s[\"%s\",%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%" PRIu64 ",%" PRIu64
-                                ",%" PRIu64 ",",
-                                json->str[json->len - 1] == '[' ? "" : ",", slot.label, of[TIME_UP],
-                                of[TIME_DOWN], of[TIME_MAINTENANCE], of[TIME_BLIND], of[TIME_DISABLED],
-                                of[TIME_ABSENT]);
+                g_string_append(json, json->str[json->len - 1] == '[' ? "[" : ",[");
+                codec_append_text(json, slot.label);
+                for (TimeClass i = 0; i < _TIME_CLASS_MAX; i++)
+                        text_append_number(g_string_append_c(json, ','), slot.seconds.of[i]);
+                g_string_append_c(json, ',');
                 append_figure(json, availability);
                 g_string_append_c(json, ']');
         }

@@ -101,7 +101,9 @@ char *text_escape_json(const char *json) {
                 gunichar c = g_utf8_get_char(p);
 
                 /* the line ends of a pretty document are the only control characters outside of strings */
-                if (c < 0x7f || !is_harmful(c))
+                if (c < 0x7f)
+                        g_string_append_c(s, (char) c);
+                else if (!is_harmful(c))
                         g_string_append_unichar(s, c);
                 else if (c <= 0xffff)
                         g_string_append_printf(s, "\\u%04x", c);
