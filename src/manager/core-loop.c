@@ -24,7 +24,8 @@
 #include "transport/transport.h"
 
 #define TURN_USEC (10 * USEC_PER_MSEC)
-#define PAUSE_USEC (1 * USEC_PER_MSEC)
+#define PAUSE_MIN_USEC (1 * USEC_PER_MSEC)
+#define PAUSE_MAX_USEC (20 * USEC_PER_MSEC)
 
 /* ---- writing ---- */
 
@@ -191,6 +192,11 @@ static CoreEffect *next_effect(Manager *m, Instant now, usec_t pause) {
         return effect;
 }
 
+/* Events pile up during a long turn. They must not wait for the next one too, whose timer has priority. */
+static usec_t pause_after(usec_t overrun) {
+        return CLAMP(overrun / 2, PAUSE_MIN_USEC, PAUSE_MAX_USEC);
+}
+
 /* Pauses after TURN_USEC, so that slow effects such as rendering do not starve other events. */
 static void run_effects(Manager *m, usec_t busy_since) {
         Instant now = instant_now();
@@ -207,7 +213,8 @@ static void run_effects(Manager *m, usec_t busy_since) {
 
         now = instant_now();
         (void) timer_arm(m->local.event, &m->tick_timer,
-                        now.boottime < pause ? core_deadline(m->local.core) : now.boottime + PAUSE_USEC,
+                        now.boottime < pause ? core_deadline(m->local.core)
+                                             : now.boottime + pause_after(now.boottime - pause),
                         TIMER_EXACT, on_timer, m);
         /* A late ping can cost the lease. */
         if (m->tick_timer)
