@@ -29,7 +29,7 @@ typedef enum ValueIndex {
 
 typedef struct DeltaOp {
         RecordKind kind;
-        char *id;
+        char *id;       /* the record's own, or a copy in the op's allocation */
         Record *record; /* NULL: delete */
 } DeltaOp;
 

@@ -17,7 +17,7 @@ struct SenderContext {
         usec_t webhook_deadline_usec;
         SmtpSlots *mail_slots;
         Tokens *tokens;
-        GHashTable *presets; /* see preset_cache_new(); emptied when nothing runs */
+        GHashTable *presets; /* see preset_cache_new(); only a few stay while nothing runs */
 
         GQueue running;
         GQueue finished; /* waiting for their done function */
