@@ -4,10 +4,10 @@
 #include <assert.h>
 #include <errno.h>
 #include <glib.h>
-#include <stdio.h>
 #include <string.h>
 #include <time.h>
 
+#include "base/text.h"
 #include "base/zone.h"
 
 usec_t usec_add(usec_t a, usec_t b) {
@@ -107,19 +107,18 @@ int usec_from_duration(const char *text, usec_t *ret) {
         return 0;
 }
 
-/* The fraction is in units of 10^-digits, and has no trailing zeros. Returns the end of the text. */
-static char *put_decimal(char *end, uint64_t whole, uint64_t fraction, int digits) {
-        end += sprintf(end, "%" G_GUINT64_FORMAT, whole);
+/* value in units of 10^-digits, without trailing zeros */
+static void append_decimal(GString *s, uint64_t whole, uint64_t fraction, int digits) {
+        text_append_number(s, whole);
         if (fraction == 0)
-                return end;
-        end += sprintf(end, ".%0*" G_GUINT64_FORMAT, digits, fraction);
-        while (end[-1] == '0')
-                end--;
-        return end;
+                return;
+        g_string_append_printf(s, ".%0*" G_GUINT64_FORMAT, digits, fraction);
+        while (s->str[s->len - 1] == '0')
+                g_string_truncate(s, s->len - 1);
 }
 
 char *usec_to_duration(usec_t usec) {
-        char text[sizeof "5124095576h59m59.999999s"], *end = text;
+        g_autoptr(GString) s = g_string_new(NULL);
         uint64_t minutes = usec / USEC_PER_MINUTE, rest = usec % USEC_PER_MINUTE;
 
         if (usec == 0)
@@ -127,16 +126,22 @@ char *usec_to_duration(usec_t usec) {
         if (usec < USEC_PER_MSEC)
                 return g_strdup_printf("%" G_GUINT64_FORMAT "µs", usec);
         if (usec < USEC_PER_SEC) {
-                (void) strcpy(put_decimal(text, usec / USEC_PER_MSEC, usec % USEC_PER_MSEC, 3), "ms");
-                return g_strdup(text);
+                append_decimal(s, usec / USEC_PER_MSEC, usec % USEC_PER_MSEC, 3);
+                g_string_append(s, "ms");
+                return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
         }
 
-        if (minutes >= 60)
-                end += sprintf(end, "%" G_GUINT64_FORMAT "h", minutes / 60);
-        if (minutes > 0)
-                end += sprintf(end, "%" G_GUINT64_FORMAT "m", minutes % 60);
-        (void) strcpy(put_decimal(end, rest / USEC_PER_SEC, rest % USEC_PER_SEC, 6), "s");
-        return g_strdup(text);
+        if (minutes >= 60) {
+                text_append_number(s, minutes / 60);
+                g_string_append_c(s, 'h');
+        }
+        if (minutes > 0) {
+                text_append_number(s, minutes % 60);
+                g_string_append_c(s, 'm');
+        }
+        append_decimal(s, rest / USEC_PER_SEC, rest % USEC_PER_SEC, 6);
+        g_string_append_c(s, 's');
+        return g_string_free(g_steal_pointer(&s), /* free_segment= */ FALSE);
 }
 
 usec_t usec_distance(usec_t a, usec_t b) {
