@@ -84,7 +84,7 @@ static size_t list_position(const SliceList *list, size_t from, GCompareFunc com
 }
 
 static void list_append(SliceList *list, const SliceList *from, size_t begin, size_t end) {
-        if (begin == end)
+        if (begin == end || !from->records)
                 return;
         memcpy(list->records + list->n, from->records + begin, (end - begin) * sizeof(Record *));
         list->n += end - begin;
