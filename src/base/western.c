@@ -22,11 +22,17 @@ static bool is_unfinished(const char *bytes, size_t size) {
 size_t western_repair(const char *bytes, size_t size, bool is_last, GString *text) {
         const char *p = bytes, *end = bytes + size, *stop;
 
-        for (;; p = stop + 1) {
+        while (p < end) {
                 (void) g_utf8_validate_len(p, (size_t) (end - p), &stop);
-                g_string_append_len(text, p, stop - p);
-                if (stop == end || (!is_last && is_unfinished(stop, (size_t) (end - stop))))
-                        return (size_t) (stop - bytes);
-                g_string_append_unichar(text, character_of((unsigned char) *stop));
+                while (stop < end && *stop == '\0') /* GLib stops at each, and a binary file has many */
+                        stop++;
+                if (stop > p) {
+                        g_string_append_len(text, p, stop - p);
+                        p = stop;
+                } else if (!is_last && is_unfinished(p, (size_t) (end - p)))
+                        break;
+                else
+                        g_string_append_unichar(text, character_of((unsigned char) *p++));
         }
+        return (size_t) (p - bytes);
 }
