@@ -111,6 +111,5 @@ void text_append_number(GString *text, uint64_t number) {
                 *--first = (char) ('0' + number % 10);
                 number /= 10;
         } while (number > 0);
-        while (first < digits + sizeof digits)
-                g_string_append_c(text, *first++);
+        g_string_append_len(text, first, digits + sizeof digits - first);
 }

@@ -10,6 +10,7 @@
 
 #include "base/cron.h"
 #include "base/list.h"
+#include "base/text.h"
 #include "model/credential.h"
 #include "model/setting.h"
 
@@ -86,19 +87,10 @@ static void append_credential(GString *s, const char *name) {
         g_string_append_c(s, '}');
 }
 
-static void append_unsigned(GString *s, uint64_t value) {
-        char digits[20], *p = digits + sizeof digits;
-
-        do
-                *--p = (char) ('0' + value % 10);
-        while ((value /= 10) > 0);
-        g_string_append_len(s, p, digits + sizeof digits - p);
-}
-
 static void append_integer(GString *s, int64_t value) {
         if (value < 0)
                 g_string_append_c(s, '-');
-        append_unsigned(s, value < 0 ? 0 - (uint64_t) value : (uint64_t) value);
+        text_append_number(s, value < 0 ? 0 - (uint64_t) value : (uint64_t) value);
 }
 
 static void append_strv(GString *s, char *const *strv) {
@@ -144,7 +136,7 @@ void codec_encode_field(const Field *field, const void *object, unsigned flags, 
                 break;
         case FIELD_UINT:
         case FIELD_USEC:
-                append_unsigned(s, MIN(*FIELD_AT(const uint64_t, field, object), (uint64_t) INT64_MAX));
+                text_append_number(s, MIN(*FIELD_AT(const uint64_t, field, object), (uint64_t) INT64_MAX));
                 break;
         case FIELD_INT:
                 append_integer(s, *FIELD_AT(const int64_t, field, object));
