@@ -533,23 +533,39 @@ def read_the_bus(run, node):
 
 
 def holds_secrets(path):
-    return path.name in ("node.yaml", "cluster.yaml", "cluster.yaml.rejected", "private.pem") or \
-        path.name.startswith("register.db")
+    name = path.name[1:-len(".new")] if path.match(".*.new") else path.name
+    return name in ("node.yaml", "cluster.yaml", "cluster.yaml.rejected", "private.pem") or \
+        name.startswith("register.db")
+
+
+def look_for_leftovers(nodes):
+    """Call it while the nodes run, because a kill can interrupt a write."""
+    def are_gone():
+        leftovers = [path for node in nodes for path in node.dir.rglob("*") if path.name.endswith((".new", ".old"))
+                     and path.name != "history.db.old"]  # from before the node joined
+        if leftovers:
+            raise harness.Failure(f"left over: {leftovers}")
+        return True
+
+    wait_for("all temporary files are gone", are_gone)
+
+
+def look_at_file(run, path):
+    mode = path.lstat().st_mode & 0o777
+    if path.is_dir():
+        assert mode == 0o700, (path, oct(mode))
+    elif path.is_file() and holds_secrets(path):
+        assert mode == 0o600, (path, oct(mode))
+    elif path.is_file():
+        run.needles.must_not_be_in(str(path), path.read_bytes())
 
 
 def look_at_files(run):
     for node in [*run.nodes, run.stranger]:
         assert node.dir.stat().st_mode & 0o777 == 0o700
         for path in node.dir.rglob("*"):
-            mode = path.lstat().st_mode & 0o777
-            if path.is_dir():
-                assert mode == 0o700, (path, oct(mode))
-            elif path.is_file() and holds_secrets(path):
-                assert mode == 0o600, (path, oct(mode))
-            elif path.is_file():
-                run.needles.must_not_be_in(str(path), path.read_bytes())
-                is_kept = path.name == "history.db.old"  # from before the node joined
-                assert is_kept or not path.name.endswith((".new", ".old")), path
+            with contextlib.suppress(FileNotFoundError):  # a running node has renamed it
+                look_at_file(run, path)
     for name in set(os.listdir(tempfile.gettempdir())) - run.temporary:
         path = pathlib.Path(tempfile.gettempdir()) / name
         with contextlib.suppress(OSError):
@@ -612,8 +628,10 @@ def test_secrets_stay_put():
         edit_badly(run)
         for node in run.nodes:
             read_the_bus(run, node)
+        look_for_leftovers([*run.nodes, run.stranger])
         without_quorum(run)
         read_the_bus(run, run.nodes[2])
+        look_for_leftovers([run.nodes[2]])
         abort(run, run.nodes[2])
         look_at_files(run)
         look_at_all(run)
