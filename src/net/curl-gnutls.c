@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* With GnuTLS, libcurl gives no access to a session before its handshake, has no option for the priorities,
- * and reports a failure only in a sentence. So this file replaces two functions that libcurl calls; see
+ * and reports a failure only in a sentence. So this file replaces three functions that libcurl calls; see
  * net/guards.h. */
 
 #include <string.h>
@@ -26,6 +26,10 @@ static void note_fault(gnutls_session_t session, const TlsFault *fault) {
                 return;
         last_session = session;
         last_fault = *fault;
+}
+
+int gnutls_init(gnutls_session_t *session, unsigned flags) {
+        return REPLACED(gnutls_init)(session, is_in_libcurl ? flags | TLS_SESSION_FLAGS : flags);
 }
 
 int gnutls_handshake(gnutls_session_t session) {

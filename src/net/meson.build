@@ -33,7 +33,9 @@ room_sources = files(
 )
 
 # The functions of libraries that this folder replaces; see guards.h.
-replaced_functions = ['__gmpz_powm']
+guard_functions = ['__gmpz_powm']
+replaced_functions = guard_functions
 if curl_tls == 'gnutls'
-        replaced_functions += ['gnutls_handshake', 'gnutls_record_recv']
+        guard_functions += ['gnutls_handshake', 'gnutls_record_recv']
+        replaced_functions = guard_functions + ['gnutls_init']
 endif

@@ -76,6 +76,42 @@ static int on_message(gnutls_session_t session, unsigned type, unsigned when, un
         return has_refused_key(session) ? GNUTLS_E_PK_INVALID_PUBKEY : 0;
 }
 
+/* The host's groups, with X25519 first if it is among them. Servers follow this order, and P-256 costs
+ * half as much again. */
+static void append_groups(GString *text, gnutls_priority_t defaults) {
+        const unsigned *groups;
+        const int n = gnutls_priority_group_list(defaults, &groups);
+
+        g_string_append(text, ":-GROUP-ALL");
+        for (int i = 0; i < n; i++)
+                if (groups[i] == GNUTLS_GROUP_X25519)
+                        g_string_append(text, ":+GROUP-X25519");
+        for (int i = 0; i < n; i++)
+                if (groups[i] != GNUTLS_GROUP_X25519)
+                        g_string_append_printf(text, ":+GROUP-%s", gnutls_group_get_name(groups[i]));
+}
+
+static void *make_priorities(void *userdata) {
+        g_autoptr(GString) text = g_string_new(PRIORITIES);
+        gnutls_priority_t defaults, priorities;
+
+        if (gnutls_priority_init(&defaults, NULL, NULL) < 0)
+                return NULL;
+        append_groups(text, defaults);
+        gnutls_priority_deinit(defaults);
+
+        if (gnutls_priority_init2(&priorities, text->str, NULL, GNUTLS_PRIORITY_INIT_DEF_APPEND) < 0)
+                return NULL;
+        return priorities;
+}
+
+static int set_priorities(gnutls_session_t session) {
+        static GOnce once = G_ONCE_INIT;
+        gnutls_priority_t priorities = g_once(&once, make_priorities, NULL);
+
+        return priorities ? gnutls_priority_set(session, priorities) : GNUTLS_E_NO_PRIORITIES_WERE_SET;
+}
+
 int tls_session_shake(gnutls_session_t session, int (*handshake)(gnutls_session_t), TlsFault *reterr_fault) {
         int r = 0;
 
@@ -83,7 +119,7 @@ int tls_session_shake(gnutls_session_t session, int (*handshake)(gnutls_session_
         if (gnutls_handshake_get_last_out(session) == NO_MESSAGE) {
                 gnutls_handshake_set_hook_function(
                                 session, GNUTLS_HANDSHAKE_ANY, GNUTLS_HOOK_PRE, on_message);
-                r = gnutls_set_default_priority_append(session, PRIORITIES, NULL, 0);
+                r = set_priorities(session);
         }
         if (r >= 0)
                 r = handshake(session);

@@ -9,6 +9,10 @@
 
 #define TLS_GROUP_MAX_BITS 4096 /* of Diffie-Hellman; what POWER_COST_MAX allows with any exponent */
 
+/* For gnutls_init(). As with OpenSSL, the hello has a key for the first group only. A server that needs
+ * another group asks for it, which takes one more round trip. */
+#define TLS_SESSION_FLAGS GNUTLS_KEY_SHARE_TOP
+
 /* What the server has shown in its handshake. */
 typedef struct TlsPeer {
         const gnutls_datum_t *sent; /* its certificates as DER, borrowed from the session */

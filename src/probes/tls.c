@@ -117,7 +117,8 @@ static int make_session(TlsProbe *tls) {
         int r;
 
         r = gnutls_init(&tls->session, GNUTLS_CLIENT | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL |
-                                                       GNUTLS_NO_TICKETS | GNUTLS_FORCE_CLIENT_CERT);
+                                                       GNUTLS_NO_TICKETS | GNUTLS_FORCE_CLIENT_CERT |
+                                                       TLS_SESSION_FLAGS);
         if (r >= 0)
                 r = gnutls_credentials_set(tls->session, GNUTLS_CRD_CERTIFICATE, tls->credentials);
         if (r >= 0 && !g_hostname_is_ip_address(tls->name)) /* RFC 6066 section 3 */

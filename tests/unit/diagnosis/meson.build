@@ -2,7 +2,7 @@
 
 bypassed_guards_dep = declare_dependency(
         dependencies: shell_dep,
-        compile_args: '-DBYPASSED=@0@'.format(replaced_functions.length()),
+        compile_args: '-DBYPASSED=@0@'.format(guard_functions.length()),
         link_args: '-Wl,--version-script=' + meson.current_source_dir() / 'hide-guards.map',
 )
 unit_tests += [

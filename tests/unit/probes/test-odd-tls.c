@@ -44,6 +44,9 @@ static const Case cases[] = {
         { "no-secure-renegotiation", TLS12 ":%DISABLE_SAFE_RENEGOTIATION:%NO_SESSION_HASH", ODD_NOTHING, OK,
                         OBSERVATION_OK, "" },
         { "cbc", TLS12 ":-CIPHER-ALL:+AES-128-CBC:-MAC-ALL:+SHA256", ODD_NOTHING, OK, OBSERVATION_OK, "" },
+        { "only-p256-12", TLS12 ":-GROUP-ALL:+GROUP-SECP256R1:-KX-ALL:+ECDHE-ECDSA", ODD_NOTHING, OK,
+                        OBSERVATION_OK, "" },
+        { "only-p256-13", TLS13 ":-GROUP-ALL:+GROUP-SECP256R1", ODD_NOTHING, OK, OBSERVATION_OK, "" },
         { "no-goodbye", TLS13, ODD_NOTHING, "HTTP/1.1 200 OK\r\n\r\nall", OBSERVATION_OK, "" },
         { "cut-body", TLS13, ODD_NOTHING, "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\npart",
                         OBSERVATION_FAILED,
@@ -220,6 +223,15 @@ static void test_case(const void *data) {
                 g_assert_cmpint(observation->result, ==, differs ? how->openssl_result : how->result);
 }
 
+/* The server must ask for a second hello. */
+static void test_other_group(void) {
+        static const Case how = { "other-group", TLS13 ":-GROUP-ALL:+GROUP-SECP256R1", ODD_NOTHING, OK };
+        _cleanup_(observation_freep) Observation *observation =
+                        observe_server(&how, make_credentials(ODD_NOTHING), CHECK_TLS, /* ca= */ NULL);
+
+        g_assert_cmpint(observation->result, ==, OBSERVATION_OK);
+}
+
 /* One byte of the certificate is changed, after the library has loaded it. */
 static const struct {
         const char *before; /* the bytes that precede it */
@@ -268,6 +280,7 @@ static void test_malformed(void) {
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/probes/odd-tls/malformed", test_malformed);
+        g_test_add_func("/probes/odd-tls/other-group", test_other_group);
         for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
                 g_autofree char *path = g_strconcat("/probes/odd-tls/", cases[i].name, NULL);
 
