@@ -29,7 +29,7 @@ static void note_fault(gnutls_session_t session, const TlsFault *fault) {
 }
 
 int gnutls_init(gnutls_session_t *session, unsigned flags) {
-        return REPLACED(gnutls_init)(session, is_in_libcurl ? flags | TLS_SESSION_FLAGS : flags);
+        return REPLACED(gnutls_init)(session, is_in_libcurl ? flags | tls_session_flags() : flags);
 }
 
 int gnutls_handshake(gnutls_session_t session) {

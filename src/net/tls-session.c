@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "net/tls-session.h"
 
+#include <string.h>
+
 #include "net/guards.h"
 
 /* Added to the host's defaults. OpenSSL accepts these hashes for CBC ciphers, and GnuTLS by default does
@@ -91,7 +93,7 @@ static void append_groups(GString *text, gnutls_priority_t defaults) {
                         g_string_append_printf(text, ":+GROUP-%s", gnutls_group_get_name(groups[i]));
 }
 
-static void *make_priorities(void *userdata) {
+static gnutls_priority_t make_priorities(void) {
         g_autoptr(GString) text = g_string_new(PRIORITIES);
         gnutls_priority_t defaults, priorities;
 
@@ -100,14 +102,40 @@ static void *make_priorities(void *userdata) {
         append_groups(text, defaults);
         gnutls_priority_deinit(defaults);
 
+        /* Up to 3.8.9, a second hello is shuffled anew. RFC 8446 forbids that, and LibreSSL refuses it. */
+        if (gnutls_check_version("3.8.1"))
+                g_string_append(text, ":%NO_SHUFFLE_EXTENSIONS");
+
         if (gnutls_priority_init2(&priorities, text->str, NULL, GNUTLS_PRIORITY_INIT_DEF_APPEND) < 0)
                 return NULL;
         return priorities;
 }
 
+/* All sessions share them. NULL if the host's defaults are invalid. */
+static gnutls_priority_t get_priorities(void) {
+        static GMutex mutex;
+        static gnutls_priority_t priorities;
+        g_autoptr(GMutexLocker) locker = g_mutex_locker_new(&mutex);
+
+        if (!priorities)
+                priorities = make_priorities();
+        return priorities;
+}
+
+unsigned tls_session_flags(void) {
+        gnutls_priority_t priorities = get_priorities();
+        const unsigned *groups;
+        const int n = priorities ? gnutls_priority_group_list(priorities, &groups) : 0;
+
+        /* GnuTLS puts such a group first in any case, and many servers do not have it. */
+        for (int i = 0; i < n; i++)
+                if (strstr(gnutls_group_get_name(groups[i]), "MLKEM"))
+                        return 0;
+        return GNUTLS_KEY_SHARE_TOP;
+}
+
 static int set_priorities(gnutls_session_t session) {
-        static GOnce once = G_ONCE_INIT;
-        gnutls_priority_t priorities = g_once(&once, make_priorities, NULL);
+        gnutls_priority_t priorities = get_priorities();
 
         return priorities ? gnutls_priority_set(session, priorities) : GNUTLS_E_NO_PRIORITIES_WERE_SET;
 }

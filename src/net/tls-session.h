@@ -9,10 +9,6 @@
 
 #define TLS_GROUP_MAX_BITS 4096 /* of Diffie-Hellman; what POWER_COST_MAX allows with any exponent */
 
-/* For gnutls_init(). As with OpenSSL, the hello has a key for the first group only. A server that needs
- * another group asks for it, which takes one more round trip. */
-#define TLS_SESSION_FLAGS GNUTLS_KEY_SHARE_TOP
-
 /* What the server has shown in its handshake. */
 typedef struct TlsPeer {
         const gnutls_datum_t *sent; /* its certificates as DER, borrowed from the session */
@@ -20,6 +16,9 @@ typedef struct TlsPeer {
         bool is_tls13;
 } TlsPeer;
 
+/* For gnutls_init(). As with OpenSSL, the hello has a key for the first group only. A server that needs
+ * another group asks for it, which takes one more round trip. */
+unsigned tls_session_flags(void);
 /* Continues the handshake by `handshake`, and returns its result. The first call sets what the session
  * accepts. The fault has a meaning only if the error is fatal. */
 int tls_session_shake(gnutls_session_t session, int (*handshake)(gnutls_session_t), TlsFault *reterr_fault);

@@ -118,7 +118,7 @@ static int make_session(TlsProbe *tls) {
 
         r = gnutls_init(&tls->session, GNUTLS_CLIENT | GNUTLS_NONBLOCK | GNUTLS_NO_SIGNAL |
                                                        GNUTLS_NO_TICKETS | GNUTLS_FORCE_CLIENT_CERT |
-                                                       TLS_SESSION_FLAGS);
+                                                       tls_session_flags());
         if (r >= 0)
                 r = gnutls_credentials_set(tls->session, GNUTLS_CRD_CERTIFICATE, tls->credentials);
         if (r >= 0 && !g_hostname_is_ip_address(tls->name)) /* RFC 6066 section 3 */

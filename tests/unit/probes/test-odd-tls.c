@@ -21,7 +21,8 @@ typedef enum Oddity {
         ODD_LONG_CHAIN, /* 40 KiB */
         ODD_EXTENSIONS, /* 1.2.3.4 and 1.2.3.5 */
         ODD_WANTS_CLIENT,
-        ODD_DAMAGED, /* the rest is after the request */
+        ODD_COMPARES_HELLOS, /* refuses a second one with its extensions in another order, as LibreSSL does */
+        ODD_DAMAGED,         /* the rest is after the request */
         ODD_ALERT,
         ODD_HELLO_REQUESTS,
         ODD_KEY_UPDATES,
@@ -46,7 +47,8 @@ static const Case cases[] = {
         { "cbc", TLS12 ":-CIPHER-ALL:+AES-128-CBC:-MAC-ALL:+SHA256", ODD_NOTHING, OK, OBSERVATION_OK, "" },
         { "only-p256-12", TLS12 ":-GROUP-ALL:+GROUP-SECP256R1:-KX-ALL:+ECDHE-ECDSA", ODD_NOTHING, OK,
                         OBSERVATION_OK, "" },
-        { "only-p256-13", TLS13 ":-GROUP-ALL:+GROUP-SECP256R1", ODD_NOTHING, OK, OBSERVATION_OK, "" },
+        { "only-p256-13", TLS13 ":-GROUP-ALL:+GROUP-SECP256R1", ODD_COMPARES_HELLOS, OK, OBSERVATION_OK,
+                        "" },
         { "no-goodbye", TLS13, ODD_NOTHING, "HTTP/1.1 200 OK\r\n\r\nall", OBSERVATION_OK, "" },
         { "cut-body", TLS13, ODD_NOTHING, "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\npart",
                         OBSERVATION_FAILED,
@@ -135,7 +137,25 @@ static void misbehave(Oddity oddity, gnutls_session_t session, int fd) {
                         r = gnutls_session_ticket_send(session, 1, 0);
 }
 
+static int on_extension(void *userdata, unsigned type, const unsigned char *data, unsigned size) {
+        g_string_append_printf(userdata, "%u ", type);
+        return 0;
+}
+
+static int on_hello(gnutls_session_t session, unsigned type, unsigned when, unsigned is_incoming,
+                const gnutls_datum_t *hello) {
+        GString *first = gnutls_session_get_ptr(session);
+        g_autoptr(GString) order = g_string_new(" ");
+
+        must(gnutls_ext_raw_parse(order, on_extension, hello, GNUTLS_EXT_RAW_FLAG_TLS_CLIENT_HELLO));
+        (void) g_string_replace(order, " 21 ", " ", 0); /* padding may come and go */
+        if (first->len == 0)
+                g_string_assign(first, order->str);
+        return g_string_equal(first, order) ? 0 : GNUTLS_E_RECEIVED_ILLEGAL_PARAMETER;
+}
+
 static void speak_tls(const Server *server, int fd) {
+        g_autoptr(GString) first_hello = g_string_new(NULL);
         gnutls_session_t session;
         gnutls_datum_t ticket_key;
         char request[4096];
@@ -148,6 +168,11 @@ static void speak_tls(const Server *server, int fd) {
         must(gnutls_session_ticket_enable_server(session, &ticket_key));
         if (server->how->oddity == ODD_WANTS_CLIENT)
                 gnutls_certificate_server_set_request(session, GNUTLS_CERT_REQUIRE);
+        if (server->how->oddity == ODD_COMPARES_HELLOS) {
+                gnutls_session_set_ptr(session, first_hello);
+                gnutls_handshake_set_hook_function(
+                                session, GNUTLS_HANDSHAKE_CLIENT_HELLO, GNUTLS_HOOK_PRE, on_hello);
+        }
         gnutls_transport_set_int(session, fd);
         r = gnutls_handshake(session);
         if (r < 0)
@@ -225,7 +250,8 @@ static void test_case(const void *data) {
 
 /* The server must ask for a second hello. */
 static void test_other_group(void) {
-        static const Case how = { "other-group", TLS13 ":-GROUP-ALL:+GROUP-SECP256R1", ODD_NOTHING, OK };
+        static const Case how = { "other-group", TLS13 ":-GROUP-ALL:+GROUP-SECP384R1", ODD_COMPARES_HELLOS,
+                OK };
         _cleanup_(observation_freep) Observation *observation =
                         observe_server(&how, make_credentials(ODD_NOTHING), CHECK_TLS, /* ca= */ NULL);
 
