@@ -128,7 +128,7 @@ static int run_find(HistoryDb *db, const History *history, void *userdata) {
         const char *unknown;
         int r;
 
-        r = subjects_select(db, &filter, /* first= */ "", &subjects, &unknown);
+        r = subjects_select(db, &filter, &subjects, &unknown);
         if (r == -ENOENT)
                 return FAIL(r, &correction->error, UNKNOWN_SUBJECT_FORMAT, correction->check);
         if (r >= 0)

@@ -14,6 +14,7 @@
 #include "wire/codec.h"
 
 #define DEFAULT_RANGE (7 * SECONDS_PER_DAY)
+#define PART_SUBJECTS_MAX (HISTORY_PART_ROWS_MAX + 2) /* with those at this cursor and at the next */
 
 /* As text: "NEXT.UNTIL.SKIP.CHECK". */
 typedef struct Cursor {
@@ -210,7 +211,8 @@ static int run_query(HistoryDb *db, const History *history, void *userdata) {
         }
         part.range = range_of(query->filter, part.history.until);
 
-        r = subjects_select(db, query->filter, query->cursor.check_id, &part.subjects, &query->unknown);
+        r = subjects_select_from(db, query->filter, query->cursor.check_id, PART_SUBJECTS_MAX,
+                        &part.subjects, &query->unknown);
         if (r >= 0)
                 r = entry_table_since(db, &part.history, &since);
         if (r >= 0)

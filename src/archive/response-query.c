@@ -29,7 +29,7 @@ static int run_query(HistoryDb *db, const History *history, void *userdata) {
 
         if (query->is_known)
                 return response_table_read(db, query->check, query->range, &query->times);
-        r = subjects_select(db, &filter, /* first= */ "", &subjects, &unknown);
+        r = subjects_select(db, &filter, &subjects, &unknown);
         if (r < 0)
                 return r;
         return response_table_read(

@@ -46,17 +46,22 @@ static int add_named(HistoryDb *db, const char *id_or_name, const char *first, G
 }
 
 /* tags: NULL adds all checks. If the entry with its name is missing, a check is named by its ID. */
-static int add_tagged(HistoryDb *db, char *const *tags, const char *first, GHashTable *found) {
+static int add_tagged(HistoryDb *db, char *const *tags, const char *first, unsigned max, GHashTable *found) {
         _cleanup_(history_rows_releasep) HistoryRows *rows = NULL;
+        unsigned n = 0;
         int r;
 
-        r = history_db_select(
-                        db, &rows, "SELECT check_id, iif(named > 0, name, check_id), tags FROM subject", "");
-        while (r >= 0 && (r = history_rows_next(rows)) > 0) {
+        r = history_db_select(db, &rows,
+                        "SELECT check_id, iif(named > 0, name, check_id), tags FROM subject "
+                        "WHERE check_id >= ? ORDER BY check_id",
+                        "s", first);
+        while (r >= 0 && n < max && (r = history_rows_next(rows)) > 0) {
                 g_auto(GStrv) own = tags ? g_strsplit(history_rows_text(rows, 2), "\n", -1) : NULL;
 
-                if (!tags || strv_overlap(own, tags))
-                        add_row(found, rows, first, /* is_named= */ false);
+                if (tags && !strv_overlap(own, tags))
+                        continue;
+                add_row(found, rows, first, /* is_named= */ false);
+                n++;
         }
         return r;
 }
@@ -65,8 +70,8 @@ static int compare_subjects(const void *a, const void *b) {
         return strcmp((*(Subject *const *) a)->check_id, (*(Subject *const *) b)->check_id);
 }
 
-int subjects_select(HistoryDb *db, const HistoryFilter *filter, const char *first, GPtrArray **ret,
-                const char **reterr_unknown) {
+int subjects_select_from(HistoryDb *db, const HistoryFilter *filter, const char *first, unsigned max,
+                GPtrArray **ret, const char **reterr_unknown) {
         g_autoptr(GHashTable) found = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, subject_free);
         const bool has_checks = filter->checks && *filter->checks, has_tags = filter->tags && *filter->tags;
         GHashTableIter iter;
@@ -79,7 +84,7 @@ int subjects_select(HistoryDb *db, const HistoryFilter *filter, const char *firs
                         *reterr_unknown = *p;
         }
         if (r >= 0 && (has_tags || !has_checks))
-                r = add_tagged(db, has_tags ? filter->tags : NULL, first, found);
+                r = add_tagged(db, has_tags ? filter->tags : NULL, first, max, found);
         if (r < 0)
                 return r;
 
@@ -90,5 +95,11 @@ int subjects_select(HistoryDb *db, const HistoryFilter *filter, const char *firs
                 g_hash_table_iter_steal(&iter);
         }
         g_ptr_array_sort(*ret, compare_subjects);
+        g_ptr_array_set_size(*ret, (int) MIN((*ret)->len, max));
         return 0;
+}
+
+int subjects_select(
+                HistoryDb *db, const HistoryFilter *filter, GPtrArray **ret, const char **reterr_unknown) {
+        return subjects_select_from(db, filter, /* first= */ "", G_MAXUINT, ret, reterr_unknown);
 }

@@ -15,7 +15,10 @@ typedef struct Subject {
         bool is_named; /* by the filter, not only by a tag */
 } Subject;
 
-/* *ret: of Subject, which it frees, sorted by ID and from the ID `first` on. If several checks have had a
- * name, it means the newest. -ENOENT: *reterr_unknown, borrowed from the filter, names no check. */
-int subjects_select(HistoryDb *db, const HistoryFilter *filter, const char *first, GPtrArray **ret,
-                const char **reterr_unknown);
+/* *ret: of Subject, which it frees, sorted by ID. If several checks have had a name, it means the newest.
+ * -ENOENT: *reterr_unknown, borrowed from the filter, names no check. */
+int subjects_select(
+                HistoryDb *db, const HistoryFilter *filter, GPtrArray **ret, const char **reterr_unknown);
+/* The same, but at most `max` of them, from the ID `first` on. */
+int subjects_select_from(HistoryDb *db, const HistoryFilter *filter, const char *first, unsigned max,
+                GPtrArray **ret, const char **reterr_unknown);

@@ -61,7 +61,7 @@ static void read_all(const History *history) {
         g_autoptr(GPtrArray) subjects = NULL;
         const char *unknown;
 
-        PROMISE(subjects_select(db, &(HistoryFilter){}, "", &subjects, &unknown) == 0);
+        PROMISE(subjects_select(db, &(HistoryFilter){}, &subjects, &unknown) == 0);
         PROMISE(history_reader_new(db, history, range.start, range.end, &reader) == 0);
         g_ptr_array_unref(incident_rows_of_gaps(reader));
         FOREACH (const Subject, subject, subjects)

@@ -185,7 +185,7 @@ static int run_view(void *userdata) {
         int r;
 
         g_string_truncate(view->text, 0);
-        r = subjects_select(view->db, &(HistoryFilter){}, "", &subjects, &unknown);
+        r = subjects_select(view->db, &(HistoryFilter){}, &subjects, &unknown);
         if (r >= 0)
                 r = history_reader_new(view->db, history_now(), view->range.start, view->range.end, &reader);
         FOREACH (const Subject, subject, subjects)

@@ -143,12 +143,40 @@ static void test_late_withdrawal(Fixture *f, const void *data) {
         }
 }
 
+#define TAGGED(id) "{'kind':'check','check':'" id "','name':'" id "','tags':['x']}"
+
+/* A named check must not take the place of a tagged one that comes before it. */
+static void test_subjects_in_parts(Fixture *f, const void *data) {
+        static const struct {
+                const char *first;
+                unsigned max;
+                const char *ids;
+        } cases[] = { { "", 9, "abdef" }, { "", 2, "ab" }, { "b", 3, "bde" }, { "e", 2, "ef" } };
+        const HistoryFilter filter = { .checks = (char *[]){ "f", "a", NULL },
+                .tags = (char *[]){ "x", NULL } };
+
+        store(f, 1, START, SNAPSHOT "," CHECK("f") "," TAGGED("e") "," TAGGED("d"));
+        store(f, 2, START, CHECK("c") "," TAGGED("b") "," TAGGED("a"));
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autoptr(GString) ids = g_string_new(NULL);
+                g_autoptr(GPtrArray) subjects = NULL;
+                const char *unknown;
+
+                g_assert_cmpint(subjects_select_from(f->db, &filter, cases[i].first, cases[i].max, &subjects,
+                                                &unknown),
+                                ==, 0);
+                FOREACH (const Subject, subject, subjects)
+                        g_string_append(ids, subject->check_id);
+                g_assert_cmpstr(ids->str, ==, cases[i].ids);
+        }
+}
+
 static bool knows_check(Fixture *f, const char *name) {
         const HistoryFilter filter = { .checks = (char *[]){ (char *) name, NULL } };
         g_autoptr(GPtrArray) subjects = NULL;
         const char *unknown;
 
-        return subjects_select(f->db, &filter, "", &subjects, &unknown) == 0;
+        return subjects_select(f->db, &filter, &subjects, &unknown) == 0;
 }
 
 /* Each month has a snapshot and twenty outages of a minute. Only the first month has the check "gone". */
@@ -591,6 +619,7 @@ int main(int argc, char **argv) {
                 { "/archive/damage/changed-entry", test_changed_entry },
                 { "/archive/damage/verified-in-steps", test_verified_in_steps },
                 { "/archive/entries/late-withdrawal", test_late_withdrawal },
+                { "/archive/subjects/in-parts", test_subjects_in_parts },
                 { "/archive/damage/accepted-loss", test_accepted_loss },
                 { "/archive/damage/file", test_damaged_file },
                 { "/archive/damage/foreign-file", test_foreign_file },
