@@ -65,8 +65,9 @@ static const Field report_fields[] = {
 const ObjectType report_row_type = OBJECT_TYPE(ReportRow, "row", report_fields);
 
 char *report_slot_format(const char *label, const Seconds *seconds) {
-        GString *text = g_string_new(label);
+        GString *text = g_string_sized_new(sizeof "2026-01-31T00:00:00Z 86400 0 0 0 0 0");
 
+        g_string_append(text, label);
         for (TimeClass i = 0; i < _TIME_CLASS_MAX; i++)
                 text_append_number(g_string_append_c(text, ' '), seconds->of[i]);
         return g_string_free(text, /* free_segment= */ FALSE);
@@ -82,14 +83,15 @@ int report_slot_parse(const char *text, ReportSlot *ret) {
                 return -EBADMSG;
         memcpy(slot.label, text, length);
         for (size_t i = 0; i < _TIME_CLASS_MAX; i++) {
-                char *end;
+                uint64_t n = 0;
 
                 if (*p != ' ' || !g_ascii_isdigit(p[1]))
                         return -EBADMSG;
-                slot.seconds.of[i] = g_ascii_strtoull(p + 1, &end, 10);
-                if (slot.seconds.of[i] > UINT32_MAX)
+                for (p++; g_ascii_isdigit(*p) && n <= UINT32_MAX; p++)
+                        n = n * 10 + (uint64_t) (*p - '0');
+                if (n > UINT32_MAX)
                         return -EBADMSG;
-                p = end;
+                slot.seconds.of[i] = n;
         }
         *ret = slot;
         return 0;

@@ -93,11 +93,15 @@ char *text_escape_lines(const char *text) {
 }
 
 char *text_escape_json(const char *json) {
-        GString *s = g_string_new(NULL);
+        const char *p = json;
+        GString *s;
 
         assert(json);
 
-        for (const char *p = json; *p; p = g_utf8_next_char(p)) {
+        while (*p && (uint8_t) *p < 0x7f) /* most texts are all ASCII */
+                p++;
+        s = g_string_new_len(json, p - json);
+        for (; *p; p = g_utf8_next_char(p)) {
                 gunichar c = g_utf8_get_char(p);
 
                 /* the line ends of a pretty document are the only control characters outside of strings */

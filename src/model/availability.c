@@ -17,6 +17,8 @@ static char *percent(uint64_t part, uint64_t whole) {
         if (whole == 0)
                 return NULL;
         thousandths = (unsigned) (part * 100000 / whole);
+        if (thousandths == 100000) /* most days of a report */
+                return g_strdup("100.000");
         return g_strdup_printf("%u.%03u", thousandths / 1000, thousandths % 1000);
 }
 
