@@ -65,9 +65,8 @@ static const Field report_fields[] = {
 const ObjectType report_row_type = OBJECT_TYPE(ReportRow, "row", report_fields);
 
 char *report_slot_format(const char *label, const Seconds *seconds) {
-        GString *text = g_string_sized_new(sizeof "2026-01-31T00:00:00Z 86400 0 0 0 0 0");
+        GString *text = g_string_new(label);
 
-        g_string_append(text, label);
         for (TimeClass i = 0; i < _TIME_CLASS_MAX; i++)
                 text_append_number(g_string_append_c(text, ' '), seconds->of[i]);
         return g_string_free(text, /* free_segment= */ FALSE);
