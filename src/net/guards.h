@@ -6,7 +6,7 @@
  * - finds the library's own definition by REPLACED(),
  * - is listed in net/meson.build, which exports it,
  * - is tried at start by diagnosis/guard-check.c, because static linking bypasses it without a sign
- *   (but for gnutls_init(), which only saves time),
+ *   (except gnutls_init(), which only saves time),
  * - and is described in docs/development/threats.md. */
 
 #include <dlfcn.h>

@@ -79,7 +79,7 @@ static int on_message(gnutls_session_t session, unsigned type, unsigned when, un
 }
 
 /* The host's groups, with X25519 first if it is among them. Servers follow this order, and P-256 costs
- * half as much again. */
+ * 1.5 times as much. */
 static void append_groups(GString *text, gnutls_priority_t defaults) {
         const unsigned *groups;
         const int n = gnutls_priority_group_list(defaults, &groups);
@@ -102,7 +102,7 @@ static gnutls_priority_t make_priorities(void) {
         append_groups(text, defaults);
         gnutls_priority_deinit(defaults);
 
-        /* Up to 3.8.9, a second hello is shuffled anew. RFC 8446 forbids that, and LibreSSL refuses it. */
+        /* Up to 3.8.9, a second hello is shuffled again. RFC 8446 forbids that, and LibreSSL refuses it. */
         if (gnutls_check_version("3.8.1"))
                 g_string_append(text, ":%NO_SHUFFLE_EXTENSIONS");
 

@@ -21,7 +21,7 @@ typedef enum Oddity {
         ODD_LONG_CHAIN, /* 40 KiB */
         ODD_EXTENSIONS, /* 1.2.3.4 and 1.2.3.5 */
         ODD_WANTS_CLIENT,
-        ODD_COMPARES_HELLOS, /* refuses a second one with its extensions in another order, as LibreSSL does */
+        ODD_COMPARES_HELLOS, /* refuses a second one with reordered extensions, as LibreSSL does */
         ODD_DAMAGED,         /* the rest is after the request */
         ODD_ALERT,
         ODD_HELLO_REQUESTS,
