@@ -114,11 +114,14 @@ static gnutls_priority_t make_priorities(void) {
 /* All sessions share them. NULL if the host's defaults are invalid. */
 static gnutls_priority_t get_priorities(void) {
         static GMutex mutex;
-        static gnutls_priority_t priorities;
-        g_autoptr(GMutexLocker) locker = g_mutex_locker_new(&mutex);
+        static gnutls_priority_t shared;
+        gnutls_priority_t priorities;
 
-        if (!priorities)
-                priorities = make_priorities();
+        g_mutex_lock(&mutex);
+        if (!shared)
+                shared = make_priorities();
+        priorities = shared;
+        g_mutex_unlock(&mutex);
         return priorities;
 }
 
