@@ -19,6 +19,7 @@
 #include "manager/parts.h"
 #include "manager/peers.h"
 #include "manager/recent-changes.h"
+#include "net/tls-session.h"
 #include "node/identity-files.h"
 #include "senders/sender.h"
 #include "store/environment.h"
@@ -201,6 +202,10 @@ int manager_new(Loop *loop, const ManagerOptions *options, Manager **ret, char *
                                 curl_tls_library);
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot set up the network: %s.", g_strerror(-r));
+        if (!tls_session_has_priorities())
+                return FAIL(-EINVAL, reterr_text,
+                                "Cannot set up TLS: the default priorities of this host are invalid. "
+                                "Correct the configuration of GnuTLS, usually /etc/gnutls/config.");
         warn_of_libraries();
         r = identity_files_open(&m->local.files, reterr_text);
         if (r < 0)

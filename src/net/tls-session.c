@@ -93,7 +93,7 @@ static void append_groups(GString *text, gnutls_priority_t defaults) {
                         g_string_append_printf(text, ":+GROUP-%s", gnutls_group_get_name(groups[i]));
 }
 
-static gnutls_priority_t make_priorities(void) {
+static void *make_priorities(void *unused) {
         g_autoptr(GString) text = g_string_new(PRIORITIES);
         gnutls_priority_t defaults, priorities;
 
@@ -113,16 +113,13 @@ static gnutls_priority_t make_priorities(void) {
 
 /* All sessions share them. NULL if the host's defaults are invalid. */
 static gnutls_priority_t get_priorities(void) {
-        static GMutex mutex;
-        static gnutls_priority_t shared;
-        gnutls_priority_t priorities;
+        static GOnce once = G_ONCE_INIT;
 
-        g_mutex_lock(&mutex);
-        if (!shared)
-                shared = make_priorities();
-        priorities = shared;
-        g_mutex_unlock(&mutex);
-        return priorities;
+        return g_once(&once, make_priorities, NULL);
+}
+
+bool tls_session_has_priorities(void) {
+        return get_priorities() != NULL;
 }
 
 unsigned tls_session_flags(void) {

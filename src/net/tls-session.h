@@ -16,6 +16,8 @@ typedef struct TlsPeer {
         bool is_tls13;
 } TlsPeer;
 
+/* False if the host's default priorities are invalid. Then no handshake can begin, and libcurl crashes. */
+bool tls_session_has_priorities(void);
 /* For gnutls_init(). As with OpenSSL, the hello has a key for the first group only. A server that needs
  * another group asks for it, which takes one more round trip. */
 unsigned tls_session_flags(void);

@@ -44,5 +44,15 @@ def test_a_mistake_is_named_and_nothing_is_written():
             assert not (node.dir / "node.yaml").exists() and Cluster.secret not in node.text()
 
 
+def test_invalid_tls_priorities_of_the_host_are_named():
+    with Cluster(1) as cluster:
+        node = cluster.nodes[0]
+        policy = node.log.with_name("gnutls.config")
+        policy.write_text("[overrides]\ndefault-priority-string = NORMAL:+NONSENSE\n")
+        node.start(wait=False, GNUTLS_SYSTEM_PRIORITY_FILE=str(policy))
+        assert node.process.wait(20 * harness.PATIENCE) == 78
+        assert "configuration of GnuTLS" in node.text().splitlines()[-1]
+
+
 if __name__ == "__main__":
     harness.main(globals())
