@@ -492,10 +492,33 @@ static void follow_delays(Sim *sim, Outage *outage, const Value *after) {
         }
 }
 
+/* Whether the commit has a change that begins or ends an acknowledgement of the check. */
+static bool changes_acknowledgement(Sim *sim, const Value *after, const char *check_id) {
+        const Check *check = value_object(after, RECORD_CHECK, check_id);
+        size_t n;
+        Record *const *changes = value_slice(after, RECORD_CHANGE, &n);
+
+        for (size_t i = 0; check && i < n; i++) {
+                const ChangeAnswer *answer = changes[i]->object;
+                const SimAsked *asked;
+
+                if (answer->number < value_meta(sim->oracle->newest)->next_change || !answer->affected)
+                        continue;
+                asked = g_hash_table_lookup(sim->asked, answer->id);
+                if (asked && asked->kind == CHANGE_ACKNOWLEDGE &&
+                                g_strv_contains((const char *const *) answer->affected, check->name))
+                        return true;
+        }
+        return false;
+}
+
 static void follow_outage(Sim *sim, Outage *outage, const Value *after) {
         const CheckStatus *status = value_object(after, RECORD_STATUS, outage->check_id);
         const Incident *incident = value_object(after, RECORD_INCIDENT, outage->id);
 
+        /* Neither value shows an acknowledgement that one commit begins and ends. */
+        if (outage->phase == OUTAGE_DOWN && changes_acknowledgement(sim, after, outage->check_id))
+                set_acknowledgement(outage, USEC_INFINITY);
         set_acknowledgement(outage, incident ? incident->ack_until : 0);
         if (outage->phase != OUTAGE_OVER)
                 outage->ended_up = outage->phase == OUTAGE_UP;
