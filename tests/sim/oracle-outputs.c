@@ -25,7 +25,9 @@ typedef struct Question {
 /* ---- what really happened ---- */
 
 static usec_t lag_of(const Sim *sim) {
-        return LAG_USEC + (sim->net.streams || sim->net.is_prompt ? 0 : LATEST_USEC);
+        const bool may_be_misled = sim->net.late_until > 0 && sim->now < sim->net.late_until + LAG_USEC;
+
+        return LAG_USEC + (may_be_misled ? LATEST_USEC : 0);
 }
 
 static bool has_state(const Value *value, const char *check_id, CheckState state) {
