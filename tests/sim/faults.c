@@ -299,6 +299,19 @@ void faults_happen(Sim *sim) {
         faults[i].happen(sim);
 }
 
+/* A process that is woken early finds at once what arrived during its pause. */
+static void release_held_events(Sim *sim) {
+        g_autoptr(GPtrArray) events = g_ptr_array_new();
+
+        while (sim->heap->len > 0)
+                g_ptr_array_add(events, sim_pop(sim));
+        FOREACH (SimEvent, event, events) {
+                if (event->is_held)
+                        event->at = sim->now;
+                sim_push(sim, event);
+        }
+}
+
 /* All works again, and all who are members run. */
 void faults_end(Sim *sim) {
         sim_say(sim, NULL, "---- all works again ----");
@@ -309,6 +322,7 @@ void faults_end(Sim *sim) {
         targets_heal(sim);
         relays_heal(sim);
         net_heal(sim);
+        release_held_events(sim);
         sim->net.loss_percent = MIN(sim->net.loss_percent, 1);
         sim->net.delay_max = MIN(sim->net.delay_max, sim->net.delay_min + 20 * USEC_PER_MSEC);
         for (unsigned i = 0; i < sim->n_nodes; i++) {
