@@ -108,6 +108,9 @@ MUTANTS = {
         "consensus/election.c", "stand(c, handover == 0);", "stand(c, false);"),
     "no answer is repeated": (
         "consensus/forwarding.c", "|| c->now >= request->again_at)", ")"),
+    "a lost change is not sent again": (
+        "consensus/forwarding.c", "request->again_at = c->now + 2 * value_election_timeout(c, c->memory.accepted.value);",
+        "request->again_at = USEC_INFINITY;"),
     "a withdrawn change stays queued": (
         "consensus/forwarding.c", "batch_withdraw(c, request->change->id);", ""),
     "takes what a lower term offers": (
