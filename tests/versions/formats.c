@@ -1,13 +1,17 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Lists the stored and wire formats, one line for each promise to other versions. With the path of a
- * database, loads it and prints each record as this version would encode it. */
+ * database, loads it and prints each record as this version would encode it. With "-", does that for each
+ * line "NAME params|result JSON" of the input. */
 
 #include <stdio.h>
+#include <string.h>
 
 #include "consensus/messages.h"
+#include "core/levels.h"
 #include "core/messages.h"
 #include "core/quorum-turns.h"
+#include "core/quorum.h"
 #include "history/copier.h"
 #include "node/messages.h"
 #include "store/database.h"
@@ -16,14 +20,19 @@
 #include "verdict/messages.h"
 #include "wire/codec.h"
 
+static const ObjectType empty_type = { .name = "nothing", .size = 1, .fields = &(const Field){} };
+
 static const struct {
         const char *method;
         const ObjectType *type;
+        bool is_result;
 } messages[] = {
         { "envelope", &envelope_type },
         { "node.yaml", &node_config_type },
         { "trust.yaml", &trust_file_type },
         { "cluster.yaml", &document_type },
+        { "levels.json", &levels_type },
+        { "quorum.json", &quorum_type },
         { "acknowledge", &acknowledgement_type },
         { "history-change", &history_change_type },
         { CONSENSUS_METHOD_PING, &ping_type },
@@ -42,27 +51,31 @@ static const struct {
         { METHOD_DELIVER, &deliver_params_type },
         { METHOD_DELIVERED, &delivered_params_type },
         { METHOD_TEST_ALERT, &test_alert_params_type },
-        { METHOD_TEST_ALERT, &test_results_type },
+        { METHOD_TEST_ALERT, &test_results_type, .is_result = true },
         { METHOD_TEST_CHECK, &test_check_params_type },
-        { METHOD_REACH, &reach_result_type },
+        { METHOD_TEST_CHECK, &test_results_type, .is_result = true },
+        { METHOD_REACH, &reach_result_type, .is_result = true },
         { METHOD_EXPLAIN, &explain_params_type },
+        { METHOD_EXPLAIN, &explanation_type, .is_result = true },
         { METHOD_REPORT, &report_params_type },
-        { METHOD_CLOCK, &clock_result_type },
+        { METHOD_CLOCK, &clock_result_type, .is_result = true },
         { METHOD_JOIN_OFFER, &join_offer_type },
-        { METHOD_JOIN_OFFER, &join_consent_type },
+        { METHOD_JOIN_OFFER, &join_consent_type, .is_result = true },
         { METHOD_JOIN_ADOPT, &join_offer_type },
         { METHOD_JOIN_REQUEST, &join_request_type },
         { METHOD_SHUTDOWN, &shutdown_params_type },
         { METHOD_CONTACT, &contact_params_type },
         { METHOD_QUORUM_TURN, &turn_params_type },
+        { METHOD_HEARTBEAT_CALL, &empty_type },
         { METHOD_HEARTBEAT_CALLED, &heartbeat_result_type },
         { METHOD_HEARTBEAT_STATE, &heartbeat_result_type },
         { METHOD_HISTORY_FETCH, &history_range_type },
         { METHOD_HISTORY_ENTRIES, &history_answer_type },
         { METHOD_HELLO, &hello_type },
         { METHOD_REFUSED, &refusal_type },
-        { METHOD_JOIN_PROBE, &join_state_type },
+        { METHOD_JOIN_PROBE, &join_state_type, .is_result = true },
         { METHOD_JOIN_PROVE, &proof_type },
+        { METHOD_JOIN_PROVE, &proof_type, .is_result = true },
         { METHOD_OBSERVE, &observe_params_type },
         { METHOD_ROUND, &round_params_type },
         { METHOD_VIEWS, &views_params_type },
@@ -130,9 +143,37 @@ static int print_database(const char *path) {
         return 0;
 }
 
+static const ObjectType *find_type(const char *name, bool is_result) {
+        const int kind = record_kind_from_string(name);
+
+        for (size_t i = 0; i < G_N_ELEMENTS(messages); i++)
+                if (g_str_equal(messages[i].method, name) && messages[i].is_result == is_result)
+                        return messages[i].type;
+        return kind < 0 ? &empty_type : record_object_type(kind);
+}
+
+static int print_input(void) {
+        g_autofree char *line = NULL;
+        size_t size = 0;
+
+        while (getline(&line, &size, stdin) > 0) {
+                g_auto(GStrv) parts = g_strsplit(line, " ", 3);
+                const ObjectType *type = find_type(parts[0], g_str_equal(parts[1], "result"));
+                g_autofree char *error = NULL, *text = NULL;
+                void *object;
+
+                if (codec_decode(type, parts[2], strlen(parts[2]), &object, &error) < 0)
+                        g_error("%s: %s", parts[0], error);
+                text = codec_encode_text(type, object);
+                (void) puts(object_extra(type, object) ?: text); /* a member must be known, not just kept */
+                (void) object_free(type, object);
+        }
+        return 0;
+}
+
 int main(int argc, char *argv[]) {
         if (argc > 1)
-                return print_database(argv[1]);
+                return g_str_equal(argv[1], "-") ? print_input() : print_database(argv[1]);
         for (RecordKind kind = 0; kind < RECORD_NEWER; kind++)
                 print_type(record_kind_to_string(kind), record_object_type(kind));
         for (size_t i = 0; i < G_N_ELEMENTS(messages); i++)

@@ -13,6 +13,13 @@ endforeach
 quptimed_next = executable('quptimed', '../../src/quptimed.c', next_sources, dependencies: shell_dep)
 quctl_next = executable('quctl', '../../src/quctl.c', next_sources, dependencies: ctl_dep)
 formats = executable('formats', 'formats.c', dependencies: shell_dep)
+shared_module(
+        'tap',
+        'tap.c',
+        name_prefix: '',
+        dependencies: [gnutls, cc.find_library('dl', required: false)],
+        build_by_default: false,
+)
 
 test(
         'versions',
@@ -31,6 +38,6 @@ test(
         suite: ['integration'] + build_suites.get('versions', []),
         protocol: 'tap',
         timeout: 600,
-        depends: [quptimed, quctl],
+        depends: [quptimed, quctl, formats],
         env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
 )

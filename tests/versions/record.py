@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """record.py SOURCE NAME: records the release that is built in SOURCE/build, as tests/versions/NAME/.
 
-Run it with tests/alone. The folder gets what the release offers, and the files of a stopped node."""
+Run it with tests/alone. The release must be 1.0.0 or later. docs/development/compatibility.md lists the files."""
 
 import contextlib
 import json
@@ -15,7 +15,10 @@ import time
 HERE = pathlib.Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "integration"))
 from harness import Cluster, SmtpReceiver, TcpTarget, Webhook, free_port, wait_for  # noqa: E402
+from messages import messages  # noqa: E402
 from offers import offers  # noqa: E402
+from pipes import transcript  # noqa: E402
+from tour import FEATURES, output, run, younger_offers  # noqa: E402
 
 FILES = "node.yaml", "cluster.yaml", "trust.yaml", "register.mark", "keys/private.pem", "keys/cert.pem"
 
@@ -25,10 +28,7 @@ def one_node(programs):
     with Cluster(1) as cluster:
         node = cluster.nodes[0]
         node.programs = programs
-        if '"gather"' not in (programs.parents[1] / "src/loop/timing.c").read_text():  # it has no delays to shorten
-            inherited = node.env()
-            node.env = lambda: {name: value for name, value in inherited.items() if name != "QUPTIME_TIMING"}
-        node.start().quctl("init", "--advertise", node.advertise, "--bind", node.address, "--port", node.port)
+        node.start().init()
         wait_for("a master", lambda: node.status()["master"])
         yield node
 
@@ -69,24 +69,31 @@ def fill(node):
     wait_for("its DOWN", lambda: deliveries(node, "flapped"))
     flapping.start()
     wait_for("its RECOVERED", lambda: len(deliveries(node, "flapped")) == 2)
+    for command in FEATURES:
+        run(node, command)
+
+
+def find_note(node, text):
+    return wait_for("the note", lambda: [note for note in output(node, "note", "list") if note["text"] == text])[0]
 
 
 def record_history(node, folder):
-    """An export, and what the release's own queries make of it."""
-    if node.quctl("history", check=False).returncode != 0:
-        return False
+    """An export, a backup, and what the release's own queries make of them."""
     node.quctl("page", "add", "public", "--checks", "told,flapped")
     node.quctl("note", "add", "A regretted text.", "told")
-    node.quctl("note", "withdraw", json.loads(node.quctl("--json=short", "note", "list").stdout)[0]["id"])
+    node.quctl("note", "withdraw", find_note(node, "A regretted text.")["id"])
     time.sleep(1)  # the history counts whole seconds
     node.quctl("note", "add", "Payments fail.", "told")
-    until = json.loads(node.quctl("--json=short", "note", "list").stdout)[0]["at"]
+    until = find_note(node, "Payments fail.")["at"]
     span = "--since", f"@{int(time.time()) - 3600}", "--until", until
-    queries = ("note", "list"), ("report", "flapped", "told", *span), ("history", "flapped", *span)
+    queries = (("note", "list"), ("report", "flapped", "told", "shop", "typo", "job", *span),
+               ("history", "flapped", *span), ("history", "typo", *span))
     answers = [[query, json.loads(node.quctl("--json=short", *query).stdout)] for query in queries]
     (folder / "answers.txt").write_text("".join(json.dumps(answer) + "\n" for answer in answers))
     (folder / "export.txt").write_text(node.quctl("history", "export").stdout)
-    return True
+    (folder / "backup.txt").unlink(missing_ok=True)
+    node.quctl("backup", folder / "backup.txt")
+    (folder / "backup.txt").chmod(0o644)
 
 
 def readable(statement):
@@ -109,17 +116,21 @@ def record(source, folder):
     programs = source / "build" / "src"
     (folder / "keys").mkdir(parents=True, exist_ok=True)
     with one_node(programs) as node:
-        offered = offers(node, programs, source, SmtpReceiver().start().port)
+        offered = offers(node, programs, source, SmtpReceiver().start().port) | younger_offers(programs)
         (folder / "offers.txt").write_text("".join(f"{line}\n" for line in sorted(offered)))
     with one_node(programs) as node:
         fill(node)
-        has_history = record_history(node, folder)
+        record_history(node, folder)
         node.stop()
         for name in FILES:
             shutil.copyfile(node.dir / name, folder / name)
         (folder / "register.sql").write_text(dump(node.dir / "state" / "register.db"))
-        if has_history:
-            (folder / "history.sql").write_text(dump(node.dir / "state" / "history.db"))
+        (folder / "history.sql").write_text(dump(node.dir / "state" / "history.db"))
+        (folder / "state").mkdir(exist_ok=True)
+        for path in [*node.dir.glob("state/*.json"), *node.dir.glob("state/*.withdrawn")]:
+            (folder / "state" / path.name).write_text(path.read_text().rstrip())  # quorum.json is padded
+    (folder / "pipes.txt").write_text(transcript(programs))
+    (folder / "messages.txt").write_text(messages(programs))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The two promises to the users of every release: its files open whole, and what it offered still works.
 
-record.py made the folders format0/, format1/ and format2/ with the programs of the releases."""
+record.py made the folders format0/ to format3/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -17,17 +17,16 @@ HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 sys.path.insert(0, str(HERE.parent / "integration"))
 from harness import BUILD, Cluster, SmtpReceiver, TcpTarget, Webhook, main, wait_for  # noqa: E402
+from messages import records_in  # noqa: E402
 from offers import MANAGER, busctl, offers  # noqa: E402
+from pipes import differences, transcript  # noqa: E402
+from tour import output, younger_offers  # noqa: E402
 
-FORMAT0, FORMAT1, FORMAT2 = HERE / "format0", HERE / "format1", HERE / "format2"
+FORMAT0, FORMAT1, FORMAT2, FORMAT3 = (HERE / f"format{number}" for number in range(4))
 
 
 def lines(path):
     return {line for line in path.read_text().splitlines() if line and not line.startswith("#")}
-
-
-def output(node, *command):
-    return json.loads(node.quctl("--json=short", *command).stdout)
 
 
 def is_accepted(node, line):
@@ -45,9 +44,9 @@ def test_what_the_releases_offered():
     assert superseded <= lines(FORMAT0 / "offers.txt") - lines(FORMAT1 / "offers.txt")
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
-        today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port)
+        today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port) | younger_offers(BUILD / "src")
         promised = (lines(FORMAT0 / "offers.txt") - superseded) | lines(FORMAT1 / "offers.txt")
-        promised |= lines(FORMAT2 / "offers.txt")
+        promised |= lines(FORMAT2 / "offers.txt") | lines(FORMAT3 / "offers.txt")
         assert not is_accepted(node, "option quctl alert edit --nothing")
         broken = sorted(line for line in promised - today if not is_accepted(node, line))
     assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
@@ -105,7 +104,7 @@ def install(release, node):
     shutil.copytree(release, node.dir, dirs_exist_ok=True, ignore=shutil.ignore_patterns("*.txt", "*.sql"))
     for path in node.dir.rglob("*"):
         path.chmod(0o700 if path.is_dir() else 0o600)
-    (node.dir / "state").mkdir()
+    (node.dir / "state").mkdir(exist_ok=True)
     for dump in release.glob("*.sql"):
         with contextlib.closing(sqlite3.connect(node.dir / "state" / f"{dump.stem}.db")) as db:
             db.executescript(dump.read_text())
@@ -115,7 +114,7 @@ def sent(smtp, name):
     return [mail.subject for mail in list(smtp.mails) if name in mail.subject]
 
 
-def opens_whole(release, paused, status=204):
+def opens_whole(release, paused, status=204, more_states=None, more_pending=None):
     def port_of(name):
         stored = (release / "cluster.yaml").read_text().partition(f"name: {name}\n")[2]
         return int(re.search(r"(?:127.0.0.1:|smtp_port: )(\d+)", stored)[1])
@@ -133,13 +132,14 @@ def opens_whole(release, paused, status=204):
         wait_for("the edit", lambda: "name: edited" in node.quctl("config", "show").stdout)
         assert node.status()["node_id"] in (release / "node.yaml").read_text()
         states = {"told": "down", "untold": "down", "steady": "up", "flapped": "up", "paused": "disabled"}
-        assert {check["name"]: check["state"] for check in output(node, "check", "list")} == states
+        probed = [check for check in output(node, "check", "list") if check["type"] != "beat"]  # a beat gets late
+        assert {check["name"]: check["state"] for check in probed} == states | (more_states or {})
         assert output(node, "why", "paused")["state"] == paused
         wait_for("the secrets", lambda: "name: edited" in path.read_text() and all(
             secret in path.read_text() for secret in ("hunter2", "token-of-the-webhook", "credential: hook",
                                                       "user:secret@", f"expect_status: {status}")))
         pending = {alert["name"]: alert["pending"] for alert in output(node, "alert", "list")}
-        assert pending == {"mail": 0, "late": 5, "login": 0, "chat": 0, "edited": 0}, pending
+        assert pending == {"mail": 0, "late": 5, "login": 0, "chat": 0, "edited": 0} | (more_pending or {}), pending
 
         node.stop()
         node.start(QUPTIME_BIND_PORT=str(node.port))
@@ -191,30 +191,112 @@ def test_the_files_of_format_2():
     opens_whole(FORMAT2, paused="unknown", status=202)
 
 
-def answers_as_recorded(node):
-    for query, answer in map(json.loads, (FORMAT2 / "answers.txt").read_text().splitlines()):
+def test_the_files_of_format_3():
+    opens_whole(FORMAT3, paused="unknown", status=202, more_states={"shop": "down", "typo": "disabled"},
+                more_pending={"office": 0})
+
+
+def answers_as_recorded(release, node):
+    for query, answer in map(json.loads, (release / "answers.txt").read_text().splitlines()):
         rows = output(node, *query)
         assert len(rows) == len(answer) > 0 and all(new.items() >= old.items() for new, old in zip(rows, answer)), rows
 
 
-def test_the_history_and_the_export_of_format_2():
+def history_and_export_open(release):
     for has_file in True, False:
         with Cluster(1) as cluster:
             node = cluster.nodes[0]
-            install(FORMAT2, node)
+            install(release, node)
             if not has_file:
                 (node.dir / "state" / "history.db").unlink()
             node.start(QUPTIME_BIND_PORT=str(node.port))
             wait_for("a master", lambda: node.status()["master"])
             if not has_file:
-                node.quctl("history", "import", FORMAT2 / "export.txt")
-            answers_as_recorded(node)
+                node.quctl("history", "import", release / "export.txt")
+            answers_as_recorded(release, node)
             assert "damaged" not in node.text()
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
-        node.quctl("config", "apply", "--adopt", FORMAT2 / "cluster.yaml")
-        node.quctl("history", "import", FORMAT2 / "export.txt")
-        answers_as_recorded(node)
+        node.quctl("config", "apply", "--adopt", release / "cluster.yaml")
+        node.quctl("history", "import", release / "export.txt")
+        answers_as_recorded(release, node)
+
+
+def test_the_history_and_the_export_of_format_2():
+    history_and_export_open(FORMAT2)
+
+
+def test_the_history_and_the_export_of_format_3():
+    history_and_export_open(FORMAT3)
+
+
+def test_the_backup_of_format_3():
+    def configuration(folder):
+        """With its secrets, but without the lines that belong to one cluster."""
+        text = (folder / "cluster.yaml").read_text()
+        return re.sub(r"^((#|version:|updated_|    origin:).*\n|peers:\n( .*\n)*)", "", text, flags=re.M)
+
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("restore", "--yes", FORMAT3 / "backup.txt")
+        wait_for("the file", lambda: "name: shop" in configuration(node.dir))
+        assert configuration(node.dir) == configuration(FORMAT3), configuration(node.dir)
+        answers_as_recorded(FORMAT3, node)
+
+
+def decodes_without_loss(objects):
+    """Each object is the name of a method or record, "params" or "result", and JSON."""
+    again = subprocess.run([BUILD / "tests" / "versions" / "formats", "-"], check=True, text=True,
+                           input="".join(" ".join(parts) + "\n" for parts in objects), stdout=subprocess.PIPE).stdout
+    assert objects
+    for (name, _, old), new in zip(objects, again.splitlines(), strict=True):
+        assert json.loads(new) == json.loads(old), f"{name}: {old} became {new}"
+
+
+def test_the_records_of_format_3():
+    """A daemon would not show those that have expired, such as the acknowledgement."""
+    with contextlib.closing(sqlite3.connect(":memory:")) as db:
+        db.executescript((FORMAT3 / "register.sql").read_text())
+        decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
+
+
+def test_the_messages_of_format_3():
+    objects = []
+    for line in sorted(lines(FORMAT3 / "messages.txt")):
+        method, text = line.split(" ", 1)
+        message = json.loads(text)
+        objects.append(("envelope", "params", text))
+        objects += [(method, part, json.dumps(message[part])) for part in ("params", "result") if part in message]
+        objects += [(kind, "params", body) for kind, body in records_in(message)]
+    decodes_without_loss(objects)
+
+
+def test_the_pipes_of_format_3():
+    today = transcript(BUILD / "src")
+    broken = list(differences((FORMAT3 / "pipes.txt").read_text(), today))
+    assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
+    assert "\x1b" not in today
+
+
+def test_what_may_differ_in_a_pipe():
+    def is_noticed(old, new):
+        edited, count = re.subn(old, new, recorded, flags=re.M)
+        assert count > 0, old
+        return any(differences(recorded, edited))
+
+    recorded = (FORMAT3 / "pipes.txt").read_text()
+    assert not is_noticed("connection refused", "refused")
+    assert not is_noticed("^exit ", "Run quctl doctor.\nexit ")
+    assert not is_noticed("^hint .*\n", "")
+    assert is_noticed("ALERTS  DETAIL", "DETAIL  ALERTS")
+    assert is_noticed("DETAIL$", "DETAIL  MORE")
+    assert is_noticed("^config ver", "version   ")
+    assert is_noticed("^(term .*\n)(master .*\n)", r"\2\1")
+    assert is_noticed("^(cache .*\n)(db .*\n)", r"\2\1")
+    assert is_noticed("^([0-9a-f]{8})[0-9a-f-]{28}", r"\1" + 28 * " ")
+    assert is_noticed(" id=", " ")
+    assert is_noticed(",up,down,", ",down,up,")
+    assert is_noticed("^exit 6", "exit 0")
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
 import contextlib
 import json
 import pathlib
+import re
 import sqlite3
 import subprocess
 import sys
@@ -152,6 +153,19 @@ def test_the_formats_keep_their_promises():
     assert promised
     broken = [line for line in promised if line not in now]
     assert not broken, f"see docs/development/compatibility.md: {broken}"
+    missing = [line for line in now if line not in promised]
+    assert not missing, f"run {NEXT / 'formats'} >{HERE / 'formats.txt'} to add {missing}"
+
+
+def test_the_formats_have_every_message():
+    def find(pattern, files):
+        return {name for path in HERE.parents[1].glob(files) for name in re.findall(pattern, path.read_text())}
+
+    methods = find(r'#define ((?:CONSENSUS_)?METHOD_\w+) +"', "src/**/*.[ch]")
+    types = find(r"const ObjectType (\w+) =", "src/*/messages.c") - find(r"\.object = &(\w+)", "src/*/messages.c")
+    assert methods and types
+    missing = (methods | types) - find(r"\w+", "tests/versions/formats.c")
+    assert not missing, f"add {missing} to formats.c"
 
 
 def test_a_database_of_format_1():

@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Uses the commands of 1.0.0 on one node. It collects their text, their JSON, and the replies on D-Bus.
+
+offers.py does that for the names that the oldest release has."""
+
+import contextlib
+import json
+import shlex
+import string
+import time
+
+from harness import Cluster, SmtpReceiver, TcpTarget, wait_for
+from offers import MANAGER, busctl, keys, members
+
+# The stored files and the messages have these objects too. The outages begin in turn, which fixes their order.
+FEATURES = (
+    "cluster edit --private-url https://example.org/private/ --beat-url https://example.org/beat/",
+    "alert add discord office --webhook http://127.0.0.1:1/office --tags office --after 5m "
+    "--hours 'Mon..Fri 08:00 UTC' --hours-for 10h",
+    "check add http shop http://127.0.0.1:1/ --interval 1s --tags prod --after 1s --description Runbook --quote-body",
+    "check add beat job --every 1d --grace 1h --new-token",
+    "beat job --message done",
+    "page add store --title Store --checks shop,job --label shop=Shop --after 1s --description Ours "
+    "--link Help=https://example.org/help",
+    "ack shop --reason known",
+    "note add Slow shop --title Delays --impact minor",
+    "check add tcp typo 127.0.0.1:1 --interval 1s",
+    "ack typo --reason looking",
+    "check disable typo",
+    "history withdraw typo --outage $OUTAGE --reason mistyped",
+    "maintenance add patches typo --schedule '0 4 29 2 * UTC' --for 1m --reason kernel --announce Patches",
+)
+# These commands first wait for an outage of a check.
+WAITS_FOR_OUTAGE = {"ack shop --reason known": "shop", "ack typo --reason looking": "typo", "node invite": "db"}
+
+SETUP = (
+    "init --name alpha --advertise 127.0.0.1:$PORT --bind 127.0.0.1 --port $PORT",
+    "alert add smtp mail --host 127.0.0.1 --port $SMTP --starttls=false --from q@example.org --to ops@example.org",
+    "check add tcp cache 127.0.0.1:$TARGET --interval 1s",
+    *FEATURES,
+    "check add tcp db 127.0.0.1:1 --interval 1s --alerts mail",
+    "node invite",
+    "maintenance start job --for 1h --name move --announce Moving",
+)
+READING = (
+    "status", "status --full", "status --check quorum", "check list", "check list --full", "check list --all",
+    "check show shop", "check show job", "alert list", "alert list --full", "alert types", "node list",
+    "node list --full", "node invitations", "trust list", "fingerprint", "maintenance list", "maintenance list --full",
+    "page list", "page show store", "note list", "note list --full", "why db", "why db --full", "why cache", "why shop",
+    "why job", "history", "history --full", "history db", "report", "report --full", "report --csv", "report db",
+    "doctor", "config show", "alert render mail",
+)
+CHANGING = (
+    "alert test mail", "check test db", "backup saved", "check edit cache --timeout 500ms", "restore --dry-run saved",
+    "restore --yes saved", "history export exported", "history import exported",
+    "history reinstate typo --outage $OUTAGE", "unack shop",
+    "check enable typo", "alert disable office", "alert enable office", "alert edit office --after 6m",
+    "alert remove office", "maintenance extend move --for 1h", "maintenance end move",
+    "maintenance edit patches --for 2m", "maintenance remove patches", "page edit store --title Shop",
+    "page write store site", "page remove store", "check remove cache", "node edit alpha --name beta",
+)
+FAILING = (
+    "check show nothing", "page show nothing", "history nothing", "report nothing", "ack nothing", "beat nothing",
+    "maintenance end nothing", "note withdraw nothing", "node uninvite nothing", "restore nothing", "join nothing",
+    "history rewind", "backup",
+)
+CALLS = (
+    "ListPeers", "ListChecks tt 0 0", "FindChecks s shop", "ListProbes tt 0 0", "GetCounters", "ListAlerts",
+    "ListAlertTypes", "ExplainCheck s shop", "ExplainCheck s job", "ListWindows", "ListPages", "GetPage s store",
+    "ListNotes", "ListInvitations", "GetReport a{sv}st 2 days b true structured b true '' 0",
+    "ListIncidents a{sv}st 0 '' 0", "GetResponseTimes sa{sv} cache 0", "ExportHistory s ''", "TestAlert s mail",
+)
+
+
+def output(node, *command):
+    return json.loads(node.quctl("--json=short", *command).stdout)
+
+
+def await_outage(node, name):
+    wait_for(f"the outage of {name}", lambda: node.check_state(name)["state"] == "down")
+    time.sleep(2)  # the history counts whole seconds
+
+
+def run(node, command, *options, check=True, **values):
+    if command in WAITS_FOR_OUTAGE:
+        await_outage(node, WAITS_FOR_OUTAGE[command])
+    if "$OUTAGE" in command:
+        values["OUTAGE"] = wait_for("the outage's end", lambda: [
+            row["start"] for row in output(node, "history", "typo") if row["check"] and row["end"]])[0]
+    return node.quctl(*options, *shlex.split(string.Template(command).substitute(values)), check=check)
+
+
+def settle(node):
+    wait_for("the mail", lambda: [d["result"] for d in output(node, "why", "db")["deliveries"]] == ["delivered"])
+    wait_for("the states", lambda: all(node.check_state(name)["state"] == "up" for name in ("cache", "job")))
+    wait_for("the history", lambda: output(node, "report", "db")[0]["down"])
+
+
+def tour(programs, *options):
+    """Returns the finished process of each command, and the keys of the replies on D-Bus."""
+    def play(commands, check):
+        for command in commands:
+            done = results[command] = run(node, command, *options, check=check, **ports)
+            done.stdout = done.stdout.replace(str(node.dir), "/DIR")
+
+    results, replies = {}, set()
+    with Cluster(1, timing="confirm-delay=200ms") as cluster, contextlib.chdir(cluster.base):
+        node = cluster.nodes[0]
+        node.programs = programs
+        ports = {"PORT": node.port, "SMTP": SmtpReceiver().start().port, "TARGET": TcpTarget().start().port}
+        node.start()
+        play(SETUP, check=True)
+        settle(node)
+        play(READING, check=False)
+        for call in map(shlex.split, CALLS):
+            reply = json.loads(busctl(node, "call", *MANAGER, *call).stdout)["data"]
+            replies.update(keys(f"dbus-key {call[0]}", reply))
+        play(CHANGING + FAILING, check=False)
+    return results, replies
+
+
+def younger_offers(programs):
+    """More lines for offers.txt."""
+    results, offered = tour(programs, "--json=short")
+    for command, done in results.items():
+        if command != "doctor":  # which judges the host
+            offered.add(f"exit {command}: {done.returncode}")
+        if done.stdout.startswith(("{", "[")) and "--full" not in command:
+            offered.update(members(f"json {command}: ", json.loads(done.stdout)))
+    return {line.strip() for line in offered}
