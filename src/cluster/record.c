@@ -6,16 +6,38 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "cluster/change.h"
 #include "config/document-size.h"
 #include "config/newer.h"
 #include "model/document-list.h"
+#include "model/proxy.h"
 #include "model/replacement.h"
 #include "wire/codec.h"
 
 DEFINE_STRTAB(record_kind, RecordKind, "meta", "peer", "barred", "alert", "check", "status", "template",
                 "notice", "change", "incident", "period", "certificate", "window", "beat", "invitation",
                 "replacement", "history", "entry", "blind", "note", "page", "probers", "newer");
+
+/* An older node would probe directly, and vote down. */
+static bool brings_proxy(const void *object, const void *before) {
+        const ClusterMeta *meta = object, *old = before;
+
+        return proxy_is_set(meta->proxy) && proxy_differs(meta->proxy, old->proxy);
+}
+
+/* An older master needs the votes of all nodes. "all" is the default, so that is a way back. */
+static bool brings_probes(const void *object, const void *before) {
+        const ClusterMeta *meta = object, *old = before;
+        const size_t n = probes_count(meta->probes);
+
+        return n > 0 && n != probes_count(old->probes);
+}
+
+/* An older node would repeat a notification without its link, so with other bytes. */
+static bool brings_private_url(const void *object, const void *before) {
+        return !text_is_set(((const ClusterMeta *) before)->private_url);
+}
 
 static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
@@ -26,9 +48,15 @@ static const Field cluster_meta_fields[] = {
         FIELD(ClusterMeta, resolvers, FIELD_STRV, .max = RESOLVERS_MAX),
         FIELD(ClusterMeta, heartbeat_url, FIELD_STRING, .max = SECRET_FIELD_MAX_BYTES,
                         .flags = FIELD_SECRET),
-        FIELD(ClusterMeta, proxy, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_PROXY),
-        FIELD(ClusterMeta, probes, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(ClusterMeta, private_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
+        FIELD(ClusterMeta, proxy, FIELD_STRING, .max = TARGET_MAX_BYTES, .flags = FIELD_PROXY,
+                        .gate = { LEVEL_THIRD_RELEASE, "The cluster can use a proxy",
+                                        "Or set --proxy on each check.", brings_proxy }),
+        FIELD(ClusterMeta, probes, FIELD_STRING, .max = NAME_MAX_BYTES,
+                        .gate = { LEVEL_THIRD_RELEASE, "The number of probes can be set",
+                                        .applies = brings_probes }),
+        FIELD(ClusterMeta, private_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES,
+                        .gate = { LEVEL_FOURTH_RELEASE, "Notifications can link to the private view",
+                                        .applies = brings_private_url }),
         FIELD(ClusterMeta, beat_url, FIELD_STRING, .max = BASE_URL_MAX_BYTES),
         FIELD(ClusterMeta, secret, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_SECRET),
         FIELD(ClusterMeta, next_order, FIELD_UINT),

@@ -115,8 +115,11 @@ static const Field history_change_fields[] = {
         FIELD(HistoryChange, next, FIELD_UINT),
         FIELD(HistoryChange, since, FIELD_UINT),
         FIELD(HistoryChange, months, FIELD_LIST, .object = &history_month_type, .max = HISTORY_MONTHS),
-        FIELD(HistoryChange, accepted_loss, FIELD_OBJECT, .object = &history_loss_type),
-        FIELD(HistoryChange, withdrawal, FIELD_OBJECT, .object = &history_event_type),
+        /* An older master would take either request for an import. */
+        FIELD(HistoryChange, accepted_loss, FIELD_OBJECT, .object = &history_loss_type,
+                        .gate = { LEVEL_FOURTH_RELEASE, "A loss of history can be accepted" }),
+        FIELD(HistoryChange, withdrawal, FIELD_OBJECT, .object = &history_event_type,
+                        .gate = { LEVEL_FOURTH_RELEASE, "An outage can be withdrawn or reinstated" }),
 };
 const ObjectType history_change_type = OBJECT_TYPE(HistoryChange, "change", history_change_fields);
 

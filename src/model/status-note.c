@@ -2,6 +2,7 @@
 #include "model/status-note.h"
 
 #include "base/limits.h"
+#include "base/text.h"
 
 DEFINE_STRTAB(note_status, NoteStatus, "investigating", "identified", "monitoring", "resolved");
 DEFINE_STRTAB(note_impact, NoteImpact, "none", "minor", "major");
@@ -18,6 +19,11 @@ static const Field incident_fields[] = {
 };
 const ObjectType note_incident_type = OBJECT_TYPE(NoteIncident, "incident", incident_fields);
 
+/* An older node would show a notice as a disruption. A note without a text is withdrawn. */
+static bool is_shown(const void *object, const void *before) {
+        return text_is_set(((const StatusNote *) object)->text);
+}
+
 static const Field fields[] = {
         FIELD(StatusNote, id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(StatusNote, thread, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -27,7 +33,8 @@ static const Field fields[] = {
         FIELD(StatusNote, title, FIELD_STRING, .max = PAGE_TITLE_MAX_BYTES),
         FIELD(StatusNote, status, FIELD_ENUM, .names = &note_status_table,
                         .newer = offsetof(StatusNote, newer_status)),
-        FIELD(StatusNote, impact, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(StatusNote, impact, FIELD_STRING, .max = NAME_MAX_BYTES,
+                        .gate = { LEVEL_FOURTH_RELEASE, "A note can have an impact", .applies = is_shown }),
         FIELD(StatusNote, text, FIELD_STRING, .max = NOTE_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(StatusNote, keeps_state, FIELD_BOOL),
         FIELD(StatusNote, keeps_ids, FIELD_BOOL, .flags = FIELD_INTERNAL),

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster.h"
+#include "core/state.h"
 
 /* A node notices a bad disk when it writes. */
 static void cause_a_write(void) {
@@ -316,6 +317,90 @@ static void test_withdrawal_needs_a_level(void) {
         cluster_end();
 }
 
+static void test_fields_need_a_level(void) {
+        static const struct {
+                const char *kind, *target, *set, *emptied, *refusal;
+        } cases[] = {
+                { "check", "w", "{'after':'1m'}", "{'after':'0'}", "A check can delay DOWN only if" },
+                { "check", "w", "{'\\u0061fter':'1m'}", "{'after':'0'}", "A check can delay DOWN only if" },
+                { "check", "w", "{'description':'a'}", "{'description':''}",
+                                "A check can have a description" },
+                { "check", "w", "{'quote_body':true}", "{'quote_body':false}",
+                                "A check can quote the body" },
+                { "alert", "ops", "{'tags':['a']}", "{'tags':[]}",
+                                "remove it. Or set --alerts on each check." },
+                { "document", NULL, "{'private_url':'http://a'}", "{'private_url':''}",
+                                "Notifications can link" },
+        };
+
+        cluster_begin(3);
+        assert_done(cluster_change(
+                        CHANGE_ADD, "check", NULL, "{'name':'w','type':'http','target':'http://a'}"));
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                const char *kind = cases[i].kind, *target = cases[i].target;
+
+                host_pose_as(2, /* level= */ 0);
+                assert_done(cluster_change(CHANGE_EDIT, kind, target, cases[i].set));
+                host_pose_as(2, LEVEL_THIRD_RELEASE);
+                assert_done(cluster_change(CHANGE_EDIT, kind, target, cases[i].set));
+                assert_done(cluster_change(CHANGE_EDIT, kind, target, cases[i].emptied));
+                assert_refused(cluster_change(CHANGE_EDIT, kind, target, cases[i].set), cases[i].refusal);
+        }
+        assert_refused(cluster_edit("name: w\n", "name: w\n    after: 1m\n"), "A check can delay DOWN");
+        /* The same names have no gate in these types. */
+        assert_done(cluster_change(CHANGE_EDIT, "check", "w", "{'tags':['a']}"));
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'after':'1m'}"));
+        cluster_end();
+}
+
+/* Adds a check with an alert that this node does not know, although the master might. */
+static bool is_invalid_here(const char *member) {
+        _cleanup_(change_answer_freep) ChangeAnswer *answer = NULL;
+        _cleanup_(change_freep) Change *change = change_new();
+
+        change->id = g_strdup("change");
+        change->object_kind = g_strdup("check");
+        change->body = g_strdup_printf(
+                        "{'name':'w','type':'tcp','target':'a:1','alert_ids':['new'],%s}", member);
+        g_strdelimit(change->body, "'", '"');
+        answer = features_refusal(cluster.hosts[1].core, change);
+        g_assert_true(!answer || answer->outcome == CHANGE_INVALID);
+        return answer;
+}
+
+static void test_master_judges_other_changes(void) {
+        cluster_begin(3);
+        g_assert_false(is_invalid_here("'after':'1m'"));
+        host_pose_as(2, LEVEL_THIRD_RELEASE);
+        cluster_play(20 * SEC);
+        g_assert_true(is_invalid_here("'after':'1m'"));
+        g_assert_true(is_invalid_here("'after':["));
+        g_assert_false(is_invalid_here("'interval':'1m'"));
+        g_assert_false(is_invalid_here("'probes':'1'"));
+        g_assert_false(is_invalid_here("'depends_on':['after']"));
+        cluster_end();
+}
+
+static void assert_gates_work(const ObjectType *type) {
+        bool is_read = type == &history_change_type;
+
+        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++)
+                is_read = is_read || record_object_type(kind) == type;
+        for (const Field *field = type->fields; field < type->fields + type->n_fields; field++) {
+                g_assert_true((field->gate.level == LEVEL_NONE) == !field->gate.what);
+                g_assert_cmpuint(field->gate.level, <=, is_read ? LEVEL_OWN : LEVEL_NONE);
+                if (field->object)
+                        assert_gates_work(field->object);
+        }
+}
+
+static void test_no_gate_is_ignored(void) {
+        assert_gates_work(&document_type);
+        assert_gates_work(&history_change_type);
+        for (RecordKind kind = 0; kind < RECORD_NEWER; kind++)
+                assert_gates_work(record_object_type(kind));
+}
+
 static void test_unknown_level(void) {
         cluster_begin(3);
         cluster.hosts[0].levels[0] = 'x'; /* damaged */
@@ -345,5 +430,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/members/withdrawal-needs-a-level", test_withdrawal_needs_a_level);
         g_test_add_func("/core/members/unknown-level", test_unknown_level);
         g_test_add_func("/core/members/pages-need-a-level", test_pages_need_a_level);
+        g_test_add_func("/core/members/fields-need-a-level", test_fields_need_a_level);
+        g_test_add_func("/core/members/master-judges-other-changes", test_master_judges_other_changes);
+        g_test_add_func("/core/members/no-gate-is-ignored", test_no_gate_is_ignored);
         return g_test_run();
 }

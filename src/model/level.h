@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What a version supports, as one number. Raise it with each release that brings a feature which older nodes
+ * must not meet. */
+enum {
+        LEVEL_NONE = 0,           /* never connected; in a hello: the second or third release */
+        LEVEL_SECOND_RELEASE = 2, /* the first that works beside other versions */
+        LEVEL_THIRD_RELEASE = 3,
+        LEVEL_FOURTH_RELEASE = 4,
+        LEVEL_OWN = LEVEL_FOURTH_RELEASE
+};
