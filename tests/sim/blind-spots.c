@@ -7,6 +7,7 @@
 
 #include "oracle.h"
 #include "scene.h"
+#include "scripts.h"
 
 #define TCP_CHECK "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"4s\",\"timeout\":\"1s\""
 #define N_QUEUED 60
@@ -17,10 +18,10 @@ static usec_t decide_time(const Sim *sim) {
 }
 
 /* Returns a follower, or NULL if the scene cannot go on. */
-static SimNode *begin(Sim *sim, const char *title) {
+static SimNode *begin(Sim *sim) {
         const Value *value;
 
-        scene_begin(sim, title, TCP_CHECK);
+        scene_begin(sim, TCP_CHECK);
         scene_pass(sim, decide_time(sim));
         value = sim->oracle->newest;
         if (sim->failure || !faults_leader(sim))
@@ -185,7 +186,7 @@ static void abstain_during_hold(Sim *sim, SimNode *unused) {
 /* ---- no room ---- */
 
 /* A slow webhook has a message for each of many checks, and the outage of one more begins and ends. */
-static void outage_behind_queue(Sim *sim) {
+static void outage_behind_queue(Sim *sim, SimNode *unused) {
         scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{\"disabled\":true}");
         scene_change(sim, CHANGE_ADD, "alert", NULL,
                         "{\"id\":\"hook\",\"name\":\"hook\",\"type\":\"webhook\",\"default\":true,"
@@ -208,17 +209,26 @@ static void outage_behind_queue(Sim *sim) {
         scene_expect(sim, NOTICE_RECOVERED, 1, "an outage behind a long queue");
 }
 
-void blind_spots_play(Sim *sim) {
-        static void (*const scenes[])(Sim *, SimNode *) = { cut_link, gap_during_hold, lose_voter, cut_link,
-                gap_during_hold, disagree, abstain_during_hold };
-        SimNode *follower;
+static void play(Sim *sim) {
+        SimNode *follower = begin(sim);
 
-        if (value_n_voters(sim->oracle->newest) < 3)
-                return;
-        follower = begin(sim, "a blind spot");
-        if (follower && sim->rules.untried_max < BACKLOG_UNTRIED_MAX)
-                outage_behind_queue(sim);
-        else if (follower)
-                scenes[sim->seed / 20 % G_N_ELEMENTS(scenes)](sim, follower);
+        if (follower)
+                sim->script->act_on(sim, follower);
         scene_end(sim);
 }
+
+#define FLAGS (SCRIPT_THREE_VOTERS | SCRIPT_ANY_TIMES)
+
+const Script blind_spot_scripts[] = {
+        { "cut-voter", "The only voter of a check is cut off from the master", 45, FLAGS, play,
+                        .act_on = cut_link },
+        { "dead-voter", "The only voter of a check is dead", 25, FLAGS, play, .act_on = lose_voter },
+        { "tie", "The two voters of a check disagree", 25, FLAGS, play, .act_on = disagree },
+        { "hold-without-quorum", "The quorum is lost while RECOVERED waits", 45, FLAGS, play,
+                        .act_on = gap_during_hold },
+        { "hold-without-votes", "All nodes abstain while RECOVERED waits", 25, FLAGS, play,
+                        .act_on = abstain_during_hold },
+        { "long-queue", "An outage begins and ends behind a slow webhook's queue", 40,
+                        SCRIPT_THREE_VOTERS | SCRIPT_SHORT_QUEUE, play, .act_on = outage_behind_queue },
+        {},
+};

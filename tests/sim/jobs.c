@@ -6,6 +6,7 @@
 #include "model/beat.h"
 #include "oracle.h"
 #include "scene.h"
+#include "scripts.h"
 #include "wire/codec.h"
 
 #define EVERY_USEC (10 * USEC_PER_SEC)
@@ -106,10 +107,10 @@ static void correct_check(Sim *sim) {
         scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{" TIMES "}");
 }
 
-void jobs_play(Sim *sim) {
+static void play(Sim *sim) {
         unsigned n_down = sim_chance(sim, 30);
 
-        scene_begin(sim, "a job sends beats", "\"type\":\"beat\",\"interval\":\"2s\"," TIMES);
+        scene_begin(sim, "\"type\":\"beat\",\"interval\":\"2s\"," TIMES);
         sim->scene->beat_at = sim->now - USEC_PER_SEC;
         if (n_down > 0)
                 correct_check(sim);
@@ -125,3 +126,8 @@ void jobs_play(Sim *sim) {
         scene_expect(sim, NOTICE_RECOVERED, 1, "a job runs again");
         scene_end(sim);
 }
+
+const Script job_scripts[] = {
+        { "job", "A job is punctual through failovers, then misses a beat", 40, 0, play },
+        {},
+};

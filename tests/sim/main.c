@@ -6,13 +6,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "sim.h"
+#include "scripts.h"
 
 #define JOBS_MAX 64
 #define CPU_MAX_SEC 300 /* of one seed: one that never ends is a failed one */
 #define TAIL_LINES 40
 #define SHORT_SEEDS 350
-#define LONG_SEEDS 10000
+#define LONG_SEEDS 2000
+#define NEW_SEEDS 10000
 
 typedef struct Job {
         pid_t pid;
@@ -20,7 +21,7 @@ typedef struct Job {
 } Job;
 
 /* Each seed in a process of its own: a crash is a failed seed, and none disturbs another. */
-static pid_t start(uint64_t seed, bool tell) {
+static pid_t start(uint64_t seed, const Script *script, bool tell) {
         g_autofree char *summary = NULL;
         bool good;
         pid_t pid;
@@ -35,11 +36,11 @@ static pid_t start(uint64_t seed, bool tell) {
                 return pid;
 
         (void) setrlimit(RLIMIT_CPU, &(struct rlimit){ CPU_MAX_SEC, CPU_MAX_SEC });
-        good = sim_one(seed, SIM_SILENT, &summary);
+        good = sim_one(seed, script, SIM_SILENT, &summary) != SIM_FAILED;
         if (!good) {
                 g_autofree char *again = NULL;
 
-                (void) sim_one(seed, TAIL_LINES, &again);
+                (void) sim_one(seed, script, TAIL_LINES, &again);
         }
         if (!good || tell)
                 printf("seed %" G_GUINT64_FORMAT ": %s: %s\n", seed, good ? "ok" : "FAILED", summary);
@@ -65,7 +66,8 @@ static bool reap(Job *jobs, unsigned *n_jobs) {
         return WIFEXITED(status) && WEXITSTATUS(status) == EXIT_SUCCESS;
 }
 
-static int run_seeds(uint64_t first, uint64_t last, unsigned n_at_once, uint64_t n_enough, bool tell) {
+static int run_seeds(uint64_t first, uint64_t last, const Script *script, unsigned n_at_once,
+                uint64_t n_enough, bool tell) {
         uint64_t n_failed = 0, n_done = 0, seed = first;
         Job jobs[JOBS_MAX];
         unsigned n_jobs = 0;
@@ -74,7 +76,7 @@ static int run_seeds(uint64_t first, uint64_t last, unsigned n_at_once, uint64_t
                 if (seed <= last && n_failed >= n_enough)
                         last = seed - 1;
                 if (seed <= last && n_jobs < n_at_once) {
-                        jobs[n_jobs++] = (Job){ .pid = start(seed, tell), .seed = seed };
+                        jobs[n_jobs++] = (Job){ .pid = start(seed, script, tell), .seed = seed };
                         seed++;
                         continue;
                 }
@@ -84,46 +86,69 @@ static int run_seeds(uint64_t first, uint64_t last, unsigned n_at_once, uint64_t
                                         n_failed);
         }
         if (n_failed > 0)
-                printf("to see one again as a play: tools/sim --seed N\n");
+                printf("to see one again as a play: tools/sim --seed N%s%s\n", script ? " --scene " : "",
+                                script ? script->name : "");
         printf("%" G_GUINT64_FORMAT " passed, %" G_GUINT64_FORMAT " failed\n", n_done - n_failed, n_failed);
         return n_failed ? EXIT_FAILURE : EXIT_SUCCESS;
 }
 
-static int run_one(uint64_t seed) {
+static int run_one(uint64_t seed, const Script *script) {
         g_autofree char *summary = NULL;
-        bool good = sim_one(seed, SIM_ALL, &summary);
+        bool good = sim_one(seed, script, SIM_ALL, &summary) != SIM_FAILED;
 
         printf("seed %" G_GUINT64_FORMAT ": %s: %s\n", seed, good ? "ok" : "FAILED", summary);
         return good ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
+/* Tells the first seed whose faults leave a cluster that suits the scene. */
+static int run_scene(const Script *script) {
+        for (uint64_t seed = 1; seed <= SHORT_SEEDS; seed++) {
+                g_autofree char *summary = NULL;
+
+                if (sim_one(seed, script, SIM_SILENT, &summary) != SIM_PASSED_WITHOUT_SCENE)
+                        return run_one(seed, script);
+        }
+        fprintf(stderr, "No fixed seed suits the scene %s.\n", script->name);
+        return EXIT_FAILURE;
+}
+
+static uint64_t last_fixed_seed(void) {
+        return g_getenv("QUPTIME_LONG") ? LONG_SEEDS : SHORT_SEEDS;
+}
+
+/* "A.." ends with the last fixed seed. */
 static bool read_range(const char *text, uint64_t *ret_first, uint64_t *ret_last) {
         char *end = NULL;
 
         *ret_first = *ret_last = strtoull(text, &end, 10);
-        if (strncmp(end, "..", 2) == 0)
+        if (strcmp(end, "..") == 0) {
+                *ret_last = last_fixed_seed();
+                end += 2;
+        } else if (strncmp(end, "..", 2) == 0)
                 *ret_last = strtoull(end + 2, &end, 10);
         return end > text && !*end && *ret_first > 0 && *ret_first <= *ret_last;
 }
 
-/* A long run starts from the clock, so no two runs play the same seeds. */
-static void choose_range(uint64_t *ret_first, uint64_t *ret_last) {
-        bool is_long = g_getenv("QUPTIME_LONG");
-
-        *ret_first = is_long ? (uint64_t) (g_get_real_time() / G_USEC_PER_SEC) * LONG_SEEDS + 1 : 1;
-        *ret_last = *ret_first - 1 + (is_long ? LONG_SEEDS : SHORT_SEEDS);
+/* New seeds start from the clock, so no two runs explore the same ones. */
+static void choose_range(bool explore, uint64_t *ret_first, uint64_t *ret_last) {
+        *ret_first = explore ? (uint64_t) (g_get_real_time() / G_USEC_PER_SEC) * NEW_SEEDS + 1 : 1;
+        *ret_last = *ret_first - 1 + (explore ? NEW_SEEDS : last_fixed_seed());
         printf("seeds %" G_GUINT64_FORMAT "..%" G_GUINT64_FORMAT "\n", *ret_first, *ret_last);
 }
 
 int main(int argc, char **argv) {
-        g_autofree char *seeds = NULL;
+        g_autofree char *seeds = NULL, *scene = NULL;
+        const Script *script = NULL;
         gint64 seed = 0;
         gint jobs = (gint) g_get_num_processors();
         gint64 enough = G_MAXINT64;
-        gboolean tell = FALSE;
+        gboolean tell = FALSE, list = FALSE, explore = FALSE;
         GOptionEntry options[] = {
                 { "seed", 0, 0, G_OPTION_ARG_INT64, &seed, "Play this seed and tell all that happens", "N" },
                 { "seeds", 0, 0, G_OPTION_ARG_STRING, &seeds, "Play these seeds (default: 1..350)", "A..B" },
+                { "explore", 0, 0, G_OPTION_ARG_NONE, &explore, "Play 10,000 new seeds", NULL },
+                { "scene", 0, 0, G_OPTION_ARG_STRING, &scene, "End each play with this scene", "NAME" },
+                { "scenes", 0, 0, G_OPTION_ARG_NONE, &list, "List the scenes", NULL },
                 { "jobs", 0, 0, G_OPTION_ARG_INT, &jobs, "How many at once (default: processors)", "N" },
                 { "enough", 0, 0, G_OPTION_ARG_INT64, &enough, "End when so many have failed", "N" },
                 { "tell", 0, 0, G_OPTION_ARG_NONE, &tell, "A line for every seed", NULL },
@@ -139,13 +164,28 @@ int main(int argc, char **argv) {
                 fprintf(stderr, "%s\n", error->message);
                 return 2;
         }
+        if (argc > 1) {
+                fprintf(stderr, "Unknown argument %s\n", argv[1]);
+                return 2;
+        }
+        if (list) {
+                scripts_print();
+                return EXIT_SUCCESS;
+        }
+        script = scene ? script_find(scene) : NULL;
+        if (scene && !script) {
+                fprintf(stderr, "There is no scene \"%s\". List them with --scenes.\n", scene);
+                return 2;
+        }
         if (seed > 0)
-                return run_one((uint64_t) seed);
+                return run_one((uint64_t) seed, script);
+        if (script && !seeds && !explore)
+                return run_scene(script);
         if (!seeds)
-                choose_range(&first, &last);
+                choose_range(explore, &first, &last);
         else if (!read_range(seeds, &first, &last)) {
                 fprintf(stderr, "--seeds takes N or A..B, from 1 on\n");
                 return 2;
         }
-        return run_seeds(first, last, (unsigned) CLAMP(jobs, 1, JOBS_MAX), (uint64_t) enough, tell);
+        return run_seeds(first, last, script, (unsigned) CLAMP(jobs, 1, JOBS_MAX), (uint64_t) enough, tell);
 }

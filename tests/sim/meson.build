@@ -11,6 +11,7 @@ quptime_sim = executable(
                 'history-file.c',
                 'jobs.c',
                 'liars.c',
+                'long-faults.c',
                 'main.c',
                 'network.c',
                 'node.c',
@@ -41,6 +42,7 @@ quptime_sim = executable(
                 'removals.c',
                 'resolvers.c',
                 'scene.c',
+                'scripts.c',
                 'self-watch.c',
                 'stage.c',
                 'takeovers.c',
@@ -53,9 +55,20 @@ quptime_sim = executable(
 test(
         'sim',
         quptime_sim,
-        suite: ['sim', 'both'],
-        args: sanitized ? ['--seeds', '1..15'] : [],
+        suite: ['sim', 'both', 'basic'],
+        args: ['--seeds', sanitized ? '1..15' : '1..50'],
         timeout: 1800,
+)
+test('sim-more', quptime_sim, suite: ['sim', 'plain'], args: ['--seeds', '51..'], timeout: 1800)
+test(
+        'sim-scenes',
+        python,
+        args: ['-B', files('test_scenes.py')],
+        suite: ['sim', 'plain'],
+        protocol: 'tap',
+        timeout: 900,
+        depends: quptime_sim,
+        env: {'QUPTIME_BUILD': meson.project_build_root()},
 )
 test(
         'sim-replay',
@@ -93,7 +106,7 @@ test(
         'sim-mutants',
         python,
         args: ['-B', files('mutants.py'), '--check', meson.project_source_root()],
-        suite: ['sim', 'plain'],
+        suite: ['sim', 'plain', 'basic'],
 )
 
 # What a page is worth (docs/development/truth.md): here some weeks; the year is run by hand, tools/sim --truth.

@@ -8,6 +8,7 @@
 #include "cluster/window-changes.h"
 #include "oracle.h"
 #include "scene.h"
+#include "scripts.h"
 
 #define EVERY_USEC (20 * USEC_PER_MINUTE)
 #define LENGTH_USEC (30 * USEC_PER_SEC)
@@ -74,13 +75,17 @@ static void play_occurrence(Sim *sim, unsigned n) {
         scene_expect(sim, NOTICE_RECOVERED, n, "the outage ends");
 }
 
-void recurring_play(Sim *sim) {
-        scene_begin(sim, "a window recurs",
-                        "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"2s\",\"timeout\":"
-                        "\"1s\"");
+static void play(Sim *sim) {
+        scene_begin(sim, "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"2s\",\"timeout\":"
+                         "\"1s\"");
         scene_change(sim, CHANGE_ADD, "window", NULL, WINDOW);
         run_until(sim, WALL_USEC + sim->now + 8 * USEC_PER_SEC);
         for (unsigned n = 1; n <= N_OCCURRENCES && !sim->failure; n++)
                 play_occurrence(sim, n);
         scene_end(sim);
 }
+
+const Script recurring_scripts[] = {
+        { "recurring-window", "An outage begins in two occurrences of a window", 40, 0, play },
+        {},
+};

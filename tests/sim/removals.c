@@ -4,6 +4,7 @@
  * removal, and never commit the outcome. The remaining node must deliver the message all the same. */
 
 #include "oracle.h"
+#include "scripts.h"
 
 static bool master_has_handed(Sim *sim) {
         const SimNode *master = faults_leader(sim);
@@ -14,12 +15,10 @@ static bool master_has_handed(Sim *sim) {
         return false;
 }
 
-void removals_play(Sim *sim) {
+static void play(Sim *sim) {
         _cleanup_(value_unrefp) Value *value = NULL;
         SimNode *remaining;
 
-        if (value_n_voters(sim->oracle->newest) < 3)
-                return;
         relays_all(sim, RELAY_MUTE, "never answer");
         targets_all(sim, sim->targets[0].state == TARGET_UP ? TARGET_REFUSES : TARGET_UP);
         play_until(sim, sim->now + USEC_PER_MINUTE, master_has_handed);
@@ -39,3 +38,9 @@ void removals_play(Sim *sim) {
         relays_heal_last_node(sim);
         relays_all(sim, RELAY_TAKES, "take everything");
 }
+
+const Script removal_scripts[] = {
+        { "removals", "All voters but one are removed while the master sends", 40,
+                        SCRIPT_EARLY | SCRIPT_THREE_VOTERS, play },
+        {},
+};

@@ -5,6 +5,7 @@
  * judges the replies, as in the daemon. */
 
 #include "scene.h"
+#include "scripts.h"
 #include "verdict/lookup.h"
 
 /* A resolver replies the same to all questions, except for what it has in its cache. */
@@ -113,6 +114,8 @@ usec_t resolvers_look_up(Sim *sim, const SimNode *node, const SimTarget *target,
         check_blame(sim, node, name, blame);
         probe->result = blame == LOOKUP_BLAME_NAME ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
         probe->detail = blame == LOOKUP_BLAME_NAME ? "cannot resolve" : "this node's resolver fails";
+        if (blame == LOOKUP_BLAME_NAME && name == LOOKUP_SILENT)
+                probe->detail = "cannot resolve: no answer";
         return lasts;
 }
 
@@ -154,12 +157,11 @@ void resolvers_change(Sim *sim) {
 
 /* ---- the scene ---- */
 
-void resolvers_play(Sim *sim) {
+static void play(Sim *sim) {
         usec_t decide = SCENE_DECIDE_USEC + 2 * sim->rules.gather;
 
-        scene_begin(sim, "all resolvers fail",
-                        "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"2s\",\"timeout\":"
-                        "\"1s\"");
+        scene_begin(sim, "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"2s\",\"timeout\":"
+                         "\"1s\"");
         scene_pass(sim, 10 * USEC_PER_SEC);
         break_all(sim);
         scene_pass(sim, sim->rules.cannot_probe + decide);
@@ -172,3 +174,8 @@ void resolvers_play(Sim *sim) {
         scene_expect(sim, NOTICE_DOWN, 1, "the servers of a name fail");
         scene_end(sim);
 }
+
+const Script resolver_scripts[] = {
+        { "resolvers", "All resolvers fail, then the servers of the name", 40, SCRIPT_NAMES, play },
+        {},
+};

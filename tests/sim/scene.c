@@ -57,11 +57,10 @@ void scene_change(Sim *sim, ChangeKind kind, const char *object_kind, const char
                 sim_fail(sim, "a change of the scene is not done: %s", body);
 }
 
-void scene_begin(Sim *sim, const char *title, const char *fields) {
+void scene_begin(Sim *sim, const char *fields) {
         g_autofree char *check = g_strdup_printf(
                         "{\"id\":\"%s\",\"name\":\"%s\",%s}", SCENE_CHECK, SCENE_CHECK, fields);
 
-        sim_say(sim, NULL, "---- %s ----", title);
         sim->scene = g_new0(Scene, 1);
         sim->scene->accepted = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         sim->net.is_prompt = true;

@@ -20,7 +20,7 @@ struct Scene {
 /* scene.c */
 void scene_pass(Sim *sim, usec_t usec);
 /* Sets all wall clocks right, replaces the configuration, and adds the check. fields: JSON members. */
-void scene_begin(Sim *sim, const char *title, const char *fields);
+void scene_begin(Sim *sim, const char *fields);
 void scene_end(Sim *sim);
 /* Consumes the change. Returns whether it was done within the time. */
 bool scene_ask(Sim *sim, SimNode *node, Change *change, usec_t within);

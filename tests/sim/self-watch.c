@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "oracle.h"
+#include "scripts.h"
 #include "wire/codec.h"
 
 #define DECIDE_USEC (25 * USEC_PER_SEC) /* an election, the interval of a node check, and two rounds */
@@ -281,17 +282,32 @@ void self_watch_clear_stage(Sim *sim, SimNode *master) {
         sim->witness = alert.id;
 }
 
-void self_watch_play(Sim *sim) {
-        static void (*const scenes[])(Sim *, SimNode *) = { reboot_in_time, stay_away, remain_alone,
-                lose_uplink, reboot_in_a_loop, break_disk };
+static bool is_possible(Sim *sim) {
+        return sim->skew == 0 && faults_leader(sim);
+}
+
+static void play(Sim *sim) {
         SimNode *master = faults_leader(sim), *node;
 
-        if (sim->failure || !master || value_n_voters(sim->oracle->newest) < 3)
-                return;
-        sim_say(sim, NULL, "---- the cluster watches itself ----");
         /* A late ping of a dead master would end NO QUORUM, and the messages are counted. */
         sim->net.is_prompt = true;
         self_watch_clear_stage(sim, master);
         node = sim_find(sim, value_voter(sim->oracle->newest, sim_random(sim, 2)));
-        scenes[sim->seed / 8 % G_N_ELEMENTS(scenes)](sim, node);
+        sim->script->act_on(sim, node);
 }
+
+#define FLAGS (SCRIPT_THREE_VOTERS | SCRIPT_SELF_WATCH)
+
+const Script self_watch_scripts[] = {
+        { "reboot", "A node announces a reboot, and returns in time", 30, FLAGS, play, is_possible,
+                        .act_on = reboot_in_time },
+        { "dead-node", "A node stays away", 30, FLAGS, play, is_possible, .act_on = stay_away },
+        { "no-quorum", "One node remains alone, then all links are cut", 30, FLAGS, play, is_possible,
+                        .act_on = remain_alone },
+        { "heartbeat-url", "The master loses its uplink, so another node calls the URL", 30, FLAGS, play,
+                        is_possible, .act_on = lose_uplink },
+        { "reboot-loop", "A node reboots again and again", 30, FLAGS, play, is_possible,
+                        .act_on = reboot_in_a_loop },
+        { "broken-disk", "A node cannot write", 30, FLAGS, play, is_possible, .act_on = break_disk },
+        {},
+};

@@ -7,16 +7,24 @@
 
 #include "sim.h"
 
-uint64_t sim_random(Sim *sim, uint64_t below) {
-        uint64_t z = sim->random += UINT64_C(0x9e3779b97f4a7c15);
-
+static uint64_t mix(uint64_t z) {
         z = (z ^ z >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
         z = (z ^ z >> 27) * UINT64_C(0x94d049bb133111eb);
-        return below ? (z ^ z >> 31) % below : 0;
+        return z ^ z >> 31;
 }
 
-bool sim_chance(Sim *sim, unsigned percent) {
-        return sim_random(sim, 100) < percent;
+uint64_t sim_draw(Sim *sim, const char *stream, uint64_t below) {
+        uint64_t *state = g_hash_table_lookup(sim->streams, stream);
+
+        if (!state) {
+                state = g_new(uint64_t, 1);
+                *state = mix(sim->seed);
+                for (const char *c = stream; *c; c++)
+                        *state = mix(*state + (uint8_t) *c);
+                (void) g_hash_table_insert(sim->streams, g_strdup(stream), state);
+        }
+        *state += UINT64_C(0x9e3779b97f4a7c15);
+        return below ? mix(*state) % below : 0;
 }
 
 void sim_say(Sim *sim, const SimNode *node, const char *format, ...) {

@@ -5,6 +5,7 @@
 
 #include "oracle.h"
 #include "scene.h"
+#include "scripts.h"
 
 #define TCP_CHECK "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"4s\",\"timeout\":\"1s\""
 #define TAKEOVER_USEC (15 * USEC_PER_SEC) /* an election, twice dead_after, and a commit */
@@ -94,19 +95,23 @@ static void change_target(Sim *sim, SimTargetState state, unsigned n_lost) {
                 sim_fail(sim, "the voters are back, and do not get their check back");
 }
 
-void takeovers_play(Sim *sim) {
-        const size_t n = value_n_voters(sim->oracle->newest);
+/* A node that never joins announces nothing. */
+static bool have_all_joined(Sim *sim) {
         size_t n_peers;
 
         (void) value_slice(sim->oracle->newest, RECORD_PEER, &n_peers);
-        if (n < 3 || n_peers > n) /* a node that never joins announces nothing */
-                return;
+        return n_peers == value_n_voters(sim->oracle->newest);
+}
+
+static void play(Sim *sim) {
+        const size_t n = value_n_voters(sim->oracle->newest);
+
         /* The announcements that the setting needs may have been lost. */
         sim->net.is_prompt = true;
         for (unsigned a = 0; a < sim->n_nodes; a++)
                 for (unsigned b = 0; b < a; b++)
                         net_break(sim, (int) a, (int) b);
-        scene_begin(sim, "a takeover", TCP_CHECK);
+        scene_begin(sim, TCP_CHECK);
         scene_change(sim, CHANGE_EDIT, document_type.name, NULL,
                         n >= 5 ? "{\"probes\":3}" : "{\"probes\":1}");
         pass(sim);
@@ -116,3 +121,9 @@ void takeovers_play(Sim *sim) {
                 change_target(sim, TARGET_UP, n >= 5 ? 2 : 1);
         scene_end(sim);
 }
+
+const Script takeover_scripts[] = {
+        { "takeover", "Some nodes probe a check, and most of them are lost", 50,
+                        SCRIPT_THREE_VOTERS | SCRIPT_SHARED_PROBES, play, have_all_joined },
+        {},
+};

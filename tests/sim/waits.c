@@ -9,6 +9,7 @@
 
 #include "oracle.h"
 #include "scene.h"
+#include "scripts.h"
 
 #define HOURS_PREFIX "*:*:"
 #define DELAY_USEC (50 * USEC_PER_SEC) /* of the scenes */
@@ -192,17 +193,12 @@ static void wait_for_hours(Sim *sim) {
 }
 
 /* The witness is the middle of a ladder. The other oracles judge the other levels. */
-void waits_play(Sim *sim) {
-        static void (*const scenes[])(Sim *) = { restart_and_flap, fail_over, acknowledge, pause_in_window,
-                wait_for_hours };
+static void play(Sim *sim) {
         static const char *const levels[] = { "0s", "70s" };
         unsigned n_down;
 
-        if (!all_members_run(sim))
-                return;
-        scene_begin(sim, "a DOWN waits",
-                        "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"2s\",\"timeout\":"
-                        "\"1s\",\"tags\":[\"rack\"]");
+        scene_begin(sim, "\"type\":\"tcp\",\"target\":\"192.0.2.0:80\",\"interval\":\"2s\",\"timeout\":"
+                         "\"1s\",\"tags\":[\"rack\"]");
         scene_change(sim, CHANGE_EDIT, "alert", sim->witness,
                         "{\"default\":false,\"tags\":[\"rack\"],\"after\":\"50s\"}");
         for (size_t i = 0; i < G_N_ELEMENTS(levels); i++) {
@@ -220,10 +216,24 @@ void waits_play(Sim *sim) {
                                 "{\"after\":\"30s\",\"suppress_alert_ids\":[\"level 0\"]}");
         scene_pass(sim, SHORT_USEC);
         if (!sim->failure)
-                scenes[sim->seed / 20 % G_N_ELEMENTS(scenes)](sim);
+                sim->script->act(sim);
         n_down = sim->scene->n_events[NOTICE_DOWN];
         stay(sim, TARGET_UP, SCENE_DECIDE_USEC);
         scene_expect(sim, NOTICE_DOWN, n_down, "the outage has ended");
         scene_expect(sim, NOTICE_RECOVERED, n_down, "the outage has ended");
         scene_end(sim);
 }
+
+const Script wait_scripts[] = {
+        { "ladder-flapping", "A delayed DOWN meets short outages", 20, SCRIPT_WAITS, play, all_members_run,
+                        .act = restart_and_flap },
+        { "ladder-failover", "A delayed DOWN meets a failover", 20, SCRIPT_WAITS, play, all_members_run,
+                        .act = fail_over },
+        { "ladder-ack", "A delayed DOWN meets an acknowledgement", 20, SCRIPT_WAITS, play, all_members_run,
+                        .act = acknowledge },
+        { "ladder-window", "A delayed DOWN meets a window", 20, SCRIPT_WAITS, play, all_members_run,
+                        .act = pause_in_window },
+        { "ladder-hours", "A delayed DOWN meets the hours of its alert", 20, SCRIPT_WAITS, play,
+                        all_members_run, .act = wait_for_hours },
+        {},
+};
