@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# Each test runs in one build of tools/test. The gcc build has the suite "plain": tests that measure, only compute, look
-# at sources, or need the service as it is shipped. The sanitized build has all others, because it finds more. Tests of
+# Each test runs in one build of tools/test --all. The gcc build has the suite "plain": tests that measure, only compute,
+# look at sources, or need the service as it is shipped. The sanitized build has all others, because it finds more. Tests of
 # the suite "both" run in both builds; a comment gives the reason. tools/test --quick leaves out the suite "slow".
 # The suite "background" has plain tests that may take any time. They use the processors while the sanitized tests wait.
+# tools/test without options runs the suites "unit" and "basic" in the gcc build. They may need no server and no root.
 python = find_program('/usr/bin/python3')
 sanitized = get_option('b_sanitize') != 'none'
 build_suites = {
@@ -16,6 +17,7 @@ build_suites = {
         'silent_targets': ['plain'], # measures how late probes are
         'strangers': ['both'], # its bounds of memory hold only without sanitizers
         'transport-stranger': ['both'], # the same
+        'tour': ['basic', 'plain'],
 }
 
 # The tests of probes and senders with real daemons. tools/check-port runs them and the unit tests on other systems.
@@ -40,6 +42,10 @@ add_test_setup(
         exclude_suites: sanitized ? ['plain'] : [],
 )
 add_test_setup('nicely', exe_wrapper: find_program('nicely'), timeout_multiplier: 3)
+
+# A test must name all that it needs, because tools/test NAME builds nothing else.
+programs = [quptimed, quctl, quptime_runner] + (libsoup_server.found() ? [quptime_http] : [])
+installed = programs + [interfaces_manual] + page_manuals + yaml_manuals + (adwaita.found() ? [quptime_applet] : [])
 
 subdir('template')
 # its place in the build folder is part of its promise: build/tests/template-vectors CASES.jsonl DATA.json

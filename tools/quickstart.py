@@ -35,24 +35,19 @@ def say(text):
 
 
 def waiting(what, condition, seconds):
-    """wait_for() that shows it is alive."""
-    print(f"    waiting until {what} ", end="", flush=True)
-    begin = last = time.monotonic()
-
-    def watched():
-        nonlocal last
-        if time.monotonic() - last > 1:
-            last = time.monotonic()
-            print(".", end="", flush=True)
-        return condition()
-
+    print(f"    {what} ... ", end="", flush=True)
+    begin = time.monotonic()
     try:
-        result = harness.wait_for(what, watched, seconds)
+        result = harness.wait_for(what, condition, seconds)
     except harness.Failure:
-        print(" no")
+        print("no")
         raise
-    print(f" yes, after {time.monotonic() - begin:.1f} s", flush=True)
+    print(f"after {time.monotonic() - begin:.1f} s", flush=True)
     return result
+
+
+def quote(text):
+    print("".join(f"    | {line}\n" for line in text.strip().splitlines()), end="", flush=True)
 
 
 # ---- the world ----
@@ -174,22 +169,19 @@ def change(node, *args):
         if done.returncode == 0 or time.monotonic() > end:
             break
         if "already" in done.stderr:  # the first attempt was made after all
-            return "added"
-        print(f"        {done.stderr.strip()}\n        Retrying:", flush=True)
+            return
         time.sleep(1)
     if done.returncode != 0:
         raise harness.Failure(f"quctl {' '.join(map(str, args))}: {done.stderr}")
-    return done.stdout.strip()
 
 
-def status_of_each(cluster):
-    for node in cluster.running():
-        print(f"--- quctl status on {node.name} ({node.advertise})")
-        print(node.quctl("status", check=False).stdout, flush=True)
+def command(node, *args):
+    print(f"    $ quctl {shlex.join(map(str, args))}", flush=True)
+    change(node, *args)
 
 
 def demo(cluster, processes, once):
-    say("Start three daemons, each with its own QUPTIME_DIR and control socket")
+    say("Start three nodes on this machine, and join them to a cluster")
     world = subprocess.Popen([sys.executable, "-B", __file__, "--world", str(BASE / "world.sock")],
                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=open(BASE / "world.log", "w"),
                              start_new_session=True, text=True, preexec_fn=harness.die_with_parent if once else None)
@@ -200,7 +192,6 @@ def demo(cluster, processes, once):
         node.start(wait=False)
         processes.append(node.process.pid)
         remember(processes)
-        print(f"    {node.name}: quptimed is process {node.process.pid}, QUPTIME_DIR={node.dir}")
 
     if world.stdout.readline() != "ready\n":
         raise harness.Failure(f"the targets did not start: {(BASE / 'world.log').read_text()}")
@@ -208,18 +199,12 @@ def demo(cluster, processes, once):
     for node in cluster.nodes:
         harness.wait_for(f"{node.name} answers", lambda node=node: node.alive() and node.socket.exists())
 
-    say("Initialize the nodes. The first node generates the cluster secret")
     first = cluster.nodes[0]
     out = first.init()
     secret = next(line.split()[-1] for line in out.stdout.splitlines() if line.startswith("secret"))
-    print("    " + out.stdout.replace(secret, "<the secret>").strip().replace("\n", "\n    "))
     for node in cluster.nodes[1:]:
         node.init(secret)
-
-    say("Add the other two nodes to the cluster")
-    for node in cluster.nodes[1:]:
-        print(f"    quctl node add {node.advertise} --yes", flush=True)
-        print("    " + change(first, "node", "add", node.advertise, "--yes").replace("\n", "\n    "))
+        command(first, "node", "add", node.advertise, "--yes")
     cluster.nodes.sort(key=lambda node: node.node_id)
     master = waiting("all three agree on a master", cluster._one_master, 40)
     print(f"    the master is {master.name}")
@@ -227,15 +212,13 @@ def demo(cluster, processes, once):
     say("Add two alerts and three checks. This works on any node")
     other = cluster.nodes[-1]
     for args in (
-            ("alert", "add", "smtp", "ops", "--smtp-host", "127.0.0.1", "--smtp-port", where["smtp"], "--smtp-from",
-             "quptime@example.com", "--smtp-to", "ops@example.com", "--smtp-starttls=false", "--default"),
+            ("alert", "add", "smtp", "ops", "--host", "127.0.0.1", "--port", where["smtp"], "--from",
+             "quptime@example.com", "--to", "ops@example.com", "--starttls=false", "--default"),
             ("alert", "add", "discord", "oncall", "--webhook", where["webhook"], "--default"),
             ("check", "add", "http", "homepage", where["http"], "--interval", "2s", "--timeout", "2s"),
             ("check", "add", "tcp", "db", where["tcp"], "--interval", "2s", "--timeout", "2s"),
             ("check", "add", "icmp", "gateway", "127.0.0.1", "--interval", "2s", "--timeout", "2s")):
-        shown = " ".join("…" if a == where["webhook"] else str(a) for a in args)
-        print(f"    quctl {shown}", flush=True)
-        print(f"        {change(other, *args)}", flush=True)
+        command(other, *args)
 
     closed = icmp_is_closed()
     for check in ("homepage", "db") + (() if closed else ("gateway",)):
@@ -245,29 +228,29 @@ def demo(cluster, processes, once):
         waiting("the nodes abstain on gateway", lambda: "abstain" in other.check_state("gateway")["detail"], 40)
         print("    This user may not send pings, so the nodes abstain and gateway stays unknown.\n"
               "    To allow pings, run: sudo sysctl net.ipv4.ping_group_range='0 2147483647'")
-    status_of_each(cluster)
 
-    say("Stop the HTTP target")
+    say("An outage: the web server stops")
     ask_world("stop", "http")
     waiting("all three agree that homepage is DOWN", lambda: all(
         n.check_state("homepage")["state"] == "down" for n in cluster.nodes), 40)
-    print(other.quctl("check", "list").stdout)
+    print("    $ quctl check list")
+    quote(other.quctl("check", "list").stdout)
     waiting("the mail and the webhook message arrive", lambda: received("DOWN", "homepage"), 30)
     show_received("DOWN")
 
-    say("Start the HTTP target again")
+    say("The web server is back")
     ask_world("start", "http")
     waiting("all three agree that homepage is up", lambda: all(
         n.check_state("homepage")["state"] == "up" for n in cluster.nodes), 40)
     waiting("RECOVERED is delivered", lambda: received("RECOVERED", "homepage"), 30)
     show_received("RECOVERED")
 
-    master = waiting("all three agree on a master", cluster._one_master, 40)
-    say(f"Kill the master ({master.name}) with SIGKILL")
+    master = cluster.settled()
+    say(f"A failover: the master, {master.name}, is killed")
     master.kill(signal.SIGKILL)
     new = waiting("the other two elect a new master", lambda: (lambda m: m is not master and m)(
         cluster._one_master()), 40)
-    print(f"    {new.name} is the new master. Now the TCP target fails and recovers:")
+    print(f"    {new.name} is the new master. Now db fails and recovers:")
     ask_world("stop", "tcp")
     waiting("both agree that db is DOWN", lambda: all(
         n.check_state("db")["state"] == "down" for n in cluster.running()), 40)
@@ -276,7 +259,6 @@ def demo(cluster, processes, once):
     waiting("both agree that db is up", lambda: all(
         n.check_state("db")["state"] == "up" for n in cluster.running()), 40)
     waiting("its RECOVERED is delivered", lambda: received("RECOVERED", "db"), 30)
-    status_of_each(cluster)
 
     for check in ("homepage", "db"):
         result = harness.wait_for(f"a RECOVERED for each DOWN of {check}", lambda check=check: judge_mails(
@@ -300,8 +282,7 @@ def publish_page(node, processes, once):
     title = "The homepage was unreachable"
     for args in (("page", "add", "demo", "--title", "quptime demo", "--checks", "homepage,db,gateway"),
                  ("note", "add", "The demo stopped the server.", "homepage", "--title", title, "--status", "resolved")):
-        print(f"    quctl {shlex.join(args)}", flush=True)
-        print(f"        {change(node, *args).splitlines()[0]}", flush=True)
+        command(node, *args)
 
     listen = f"127.0.0.1:{harness.free_port()}"
     with open(BASE / "http.log", "w") as log:
@@ -346,14 +327,8 @@ def received(verb, check):
 
 
 def show_received(verb):
-    got = ask_world("got")
-    for mail in got["mails"]:
-        if verb in mail["subject"]:
-            print("--- the mail, as received")
-            print(f"Subject: {mail['subject']}\nTo: {', '.join(mail['to'])}\n\n{mail['text']}")
-    for content in got["webhooks"]:
-        if harness.SENTENCES[verb] in content:
-            print(f"--- the webhook message, as received\n{content}\n", flush=True)
+    mail = next(mail for mail in ask_world("got")["mails"] if reports(mail, verb, "homepage"))
+    quote(f"Subject: {mail['subject']}\nTo: {', '.join(mail['to'])}\n\n{mail['text']}")
 
 
 def run(once):
@@ -366,7 +341,6 @@ def run(once):
         killed = demo(cluster, processes, once)
         page = publish_page(cluster.running()[-1], processes, once)
         if not once:
-            say(f"Start {killed.name} again")
             killed.start()
             processes.append(killed.process.pid)
             remember(processes)
@@ -382,7 +356,7 @@ def run(once):
         return 0
     node = cluster.nodes[-1]
     print(f"""
-The cluster is running. Try next:
+All three nodes are running again. Try next:
     export QUPTIME_SOCKET={node.socket}
     {harness.QUCTL} status             # and: why homepage, monitor, tui
     {harness.QUCTL} alert test ops && tools/quickstart mail

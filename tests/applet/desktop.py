@@ -29,10 +29,9 @@ BUS = """<busconfig><type>session</type><listen>{address}</listen><auth>EXTERNAL
 
 def missing():
     """Why nothing here can run, or None."""
-    absent = [tool for tool in TOOLS if not shutil.which(tool)]
     if not APPLET.exists():
-        return "quptime-applet is not built: no libadwaita here"
-    return f"not installed: {' '.join(absent)}" if absent else None
+        return "needs the package libadwaita-1-dev"
+    return harness.lacking(*TOOLS)
 
 
 class Bus:

@@ -3,7 +3,6 @@
 
 import pathlib
 import re
-import shutil
 import subprocess
 
 from desktop import ID, harness
@@ -18,8 +17,6 @@ def findings(*command):
 
 
 def test_desktop_entry():
-    if not shutil.which("desktop-file-validate"):
-        return "desktop-file-validate is not installed"
     said = findings("desktop-file-validate", DATA / f"{ID}.desktop")
     assert said == "", said
     return None
@@ -27,8 +24,8 @@ def test_desktop_entry():
 
 def test_appstream():
     metadata = harness.BUILD / f"src/applet/data/{ID}.metainfo.xml"
-    if not shutil.which("appstreamcli") or not metadata.exists():
-        return "appstreamcli or libadwaita is not installed"
+    if not metadata.exists():
+        return "needs the package libadwaita-1-dev"
     said = findings("appstreamcli", "validate", "--no-net", "--no-color", metadata)
     assert not re.search(r"^\s*[EWI]: ", said, re.M), said
     return None

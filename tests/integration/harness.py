@@ -30,6 +30,8 @@ import tempfile
 import threading
 import time
 
+from needs import lacking, need, skip_reason  # noqa: F401
+
 BUILD = pathlib.Path(os.environ.get("QUPTIME_BUILD", pathlib.Path(__file__).resolve().parents[2] / "build"))
 QUPTIMED = BUILD / "src" / "quptimed"
 QUCTL = BUILD / "src" / "quctl"
@@ -60,6 +62,8 @@ def wait_for(what, condition, seconds=20.0, every=0.05):
         try:
             last = condition()
         except (Failure, OSError, ValueError, subprocess.SubprocessError) as error:
+            if skip_reason(error):
+                raise
             last = error
         if last and not isinstance(last, Exception):
             return last
@@ -272,7 +276,7 @@ class Cluster:
         for node in self.nodes:
             node.kill()
         self.cleanup.close()
-        if kind is None:
+        if kind is None or skip_reason(value):
             kind = next((node for node in self.nodes if node.complaints()), None)
         if kind is not None:
             for node in self.nodes:
@@ -579,10 +583,13 @@ def rss_kib(pid):
     raise Failure(f"no process {pid}")
 
 
-def main(names):
+def main(names, skip=None):
     """Runs every test_… function of a file, or those named as arguments, and speaks TAP. A function that returns
-    a text was skipped, for that reason."""
+    a text was skipped, for that reason. skip is a reason to skip all."""
     tests = [(n, f) for n, f in names.items() if n.startswith("test_") and callable(f)]
+    if unknown := sorted(set(sys.argv[1:]) - set(dict(tests))):
+        print(f"Error: There is no case {', '.join(unknown)}. The cases are:", *dict(tests), sep="\n  ", file=sys.stderr)
+        sys.exit(2)
     if sys.argv[1:]:
         tests = [(n, f) for n, f in tests if n in sys.argv[1:]]
     print(f"1..{len(tests)}", flush=True)
@@ -590,13 +597,15 @@ def main(names):
     for number, (name, function) in enumerate(tests, 1):
         begin = time.monotonic()
         try:
-            skipped = function()
-        except Exception:  # pylint: disable=broad-except
-            import traceback
-            traceback.print_exc()
-            failed += 1
-            print(f"not ok {number} - {name}", flush=True)
-            continue
+            skipped = skip or function()
+        except Exception as error:  # pylint: disable=broad-except
+            skipped = skip_reason(error)
+            if not skipped:
+                import traceback
+                traceback.print_exc()
+                failed += 1
+                print(f"not ok {number} - {name}", flush=True)
+                continue
         print(f"ok {number} - {name}" + (f" # SKIP {skipped}" if skipped else ""), flush=True)
         print(f"# {name} took {time.monotonic() - begin:.1f} s", flush=True)
     sys.exit(1 if failed else 0)

@@ -9,9 +9,9 @@ import re
 import subprocess
 import tempfile
 
-import yaml
-
 from harness import QUCTL
+
+import yaml
 
 DATA = pathlib.Path(__file__).resolve().parents[1] / "data" / "import"
 NOT_REDIRECTS = "300,304-306,309-399"

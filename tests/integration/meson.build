@@ -19,6 +19,7 @@ foreach t : [
         'quctl',
         'secrets',
         'main_job',
+        'tour',
         'relays',
         'tls',
         'oauth',
@@ -58,7 +59,7 @@ foreach t : [
                 suite: ['integration'] + build_suites.get(t, []),
                 protocol: 'tap',
                 timeout: 900,
-                depends: [quptimed, quctl, quptime_runner, disk_shim],
+                depends: programs + [disk_shim],
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach

@@ -11,7 +11,7 @@ import socket
 import struct
 import subprocess
 
-from harness import in_namespace
+from harness import in_namespace, lacking
 
 
 def run(*command, input=None):
@@ -23,6 +23,8 @@ def run(*command, input=None):
 
 def available():
     """None, or why this machine cannot make network namespaces."""
+    if why := lacking("ip", "nft", "sysctl"):
+        return why
     name = f"qt{os.getpid()}probe"
     try:
         run("ip", "netns", "add", name)

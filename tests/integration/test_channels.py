@@ -11,10 +11,10 @@ import subprocess
 import threading
 import urllib.parse
 
-import yaml
-
 import services
 from harness import QUCTL, Cluster, HttpTarget, Webhook, main, wait_for
+
+import yaml
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PAGE = (ROOT / "docs/channels.md").read_text()

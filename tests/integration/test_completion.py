@@ -28,6 +28,7 @@ class Shell:
     completion asks."""
 
     def __init__(self, kind, node):
+        harness.need("tmux", "/usr/share/bash-completion/bash_completion" if kind == "bash" else kind)
         self.kind = kind
         self.dir = pathlib.Path(tempfile.mkdtemp(prefix=f"quptime-{kind}-"))
         self.calls = self.dir / "calls"

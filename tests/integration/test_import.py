@@ -7,9 +7,9 @@ import pathlib
 import sqlite3
 import subprocess
 
-import yaml
-
 from harness import QUCTL, Cluster, HttpTarget, main, wait_for
+
+import yaml
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DATA = ROOT / "tests" / "data" / "import"

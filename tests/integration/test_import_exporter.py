@@ -21,9 +21,9 @@ import threading
 import urllib.parse
 import urllib.request
 
-import yaml
-
 from harness import QUCTL, Cluster, die_with_parent, free_port, main, wait_for, with_tls
+
+import yaml
 
 PAGES = {"lines": "FAIL database\nOK cache\n", "ok": "OK", "crlf": "OK 1\r\nv1.2\r\n", "umlaut": "STÖRUNG im Netz",
          "html": "<html>\n\n<p>Welcome</p>\n</html>\n", "json": '{"state": "up"}', "empty": ""}

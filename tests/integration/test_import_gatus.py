@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """quptime-import gatus: each field and default of Gatus keeps its meaning, or has a notice. No daemon runs."""
 
-import yaml
-
 from harness import main
 from importing import NOT_REDIRECTS, about_the_file, convert, expect, folder, numbered, run
+
+import yaml
 
 HTTP, TCP = {"url": "https://a.test/"}, {"url": "tcp://a.test:1"}
 DNS = {"url": "192.0.2.53", "dns": {"query-name": "a.test", "query-type": "A"}}

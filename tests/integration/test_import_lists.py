@@ -3,10 +3,10 @@
 
 import json
 
-import yaml
-
 from harness import main
 from importing import NOT_REDIRECTS, about_the_file, convert, expect, folder, numbered, run
+
+import yaml
 
 STAYS = {"maxRedirects": 0}
 SITES = [

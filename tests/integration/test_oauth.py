@@ -101,6 +101,7 @@ def start_nginx(servers, upstream):
 
 
 def start_dovecot(servers, glewlwyd, relay):
+    harness.need("/usr/lib/dovecot/submission-login")
     version = subprocess.check_output(["/usr/sbin/dovecot", "--version"], text=True).split()[0].split("-")[0]
     group = grp.getgrgid(USER.pw_gid).gr_name
     url = glewlwyd.url.replace("//", "//dovecot:dovecot@")  # for 2.4; 2.3 sends the two settings below

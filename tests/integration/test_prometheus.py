@@ -99,8 +99,6 @@ def assert_down_fires(series, minutes):
 
 def test_lost_quorum_is_no_recovery():
     """The quorum is lost in minute 1. In minute 2, b and c have one and see the check up, and a still lags."""
-    if not shutil.which("promtool"):
-        return "needs promtool"
     samples = {"a": ("1 0 0 0", "0 0 0 0"), "b": ("1 0 1 1", "0 0 1 stale"), "c": ("1 0 1 1", "0 0 1 stale")}
     series = []
     for node, (quorum, up) in samples.items():
@@ -113,8 +111,6 @@ def test_lost_quorum_is_no_recovery():
 
 def test_hours_of_an_alert_do_not_silence_prometheus():
     """In minute 0, DOWN waits for the hours of an alert. In minute 1, a window holds it back."""
-    if not shutil.which("promtool"):
-        return "needs promtool"
     labels = 'job="q",instance="a",name="web",type="http"'
     assert_down_fires([{"series": f"quptime_check_up{{{labels}}}", "values": "0 0"},
                        {"series": f'quptime_check_held{{{labels},reason="waiting"}}', "values": "1 stale"},

@@ -5,9 +5,9 @@ import contextlib
 import json
 import os
 
-import yaml
-
 from harness import Cluster, main, wait_for
+
+import yaml
 
 CHECKS = """checks:
   - {name: db, type: tcp, target: '127.0.0.1:1', alert_ids: [chat]}

@@ -15,10 +15,10 @@ import re
 import signal
 import subprocess
 
-from gi.repository import Gio, GLib
-
 import harness
 from harness import Failure
+
+from gi.repository import Gio, GLib
 
 NAME, PATH = "org.quptime1", "/org/quptime1"
 SILENT = {"Ok", "Performance", "ResponseTime", "LastSeen", "Pending", "Owed", "Time"}

@@ -5,13 +5,13 @@ import json
 import signal
 import types
 
-from cryptography import x509
-from cryptography.hazmat.primitives.asymmetric import rsa
-
 import harness
 from harness import Cluster, Failure, SmtpReceiver, wait_for
 from test_http import assert_metric
 from tls_servers import Certificate, Servers
+
+from cryptography import x509
+from cryptography.hazmat.primitives.asymmetric import rsa
 
 TIMING = "confirm-delay=100ms"
 

@@ -5,11 +5,11 @@ import json
 import subprocess
 import types
 
-from cryptography.hazmat.primitives.asymmetric import rsa
-
 import harness
 from harness import Cluster, wait_for
 from tls_servers import Servers
+
+from cryptography.hazmat.primitives.asymmetric import rsa
 
 
 def test_diffie_hellman_groups():

@@ -212,6 +212,7 @@ def test_socks_of_ssh():
     with World() as world:
         nginx(world)
         key = world.dir / "key"
+        harness.need("sshd")
         subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True, **AS_USER)
         unlocked = "env", "SYSTEMD_NSS_BYPASS_SYNTHETIC=1"  # or nss-systemd says that the account nobody is locked
         world.run("sshd", *unlocked, "/usr/sbin/sshd", "-De", "-h", key, "-f", world.write("sshd.conf", f"""

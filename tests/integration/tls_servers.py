@@ -13,11 +13,11 @@ import socket
 import subprocess
 import tempfile
 
+from harness import die_with_parent, free_port, need, wait_for
+
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
-
-from harness import die_with_parent, free_port, wait_for
 
 USER = pwd.getpwnam("nobody") if os.geteuid() == 0 else pwd.getpwuid(os.geteuid())
 AS_USER = {"user": USER.pw_uid, "group": USER.pw_gid, "extra_groups": []} if os.geteuid() == 0 else {}
@@ -146,6 +146,7 @@ class Servers(contextlib.ExitStack):
             """))
 
     def dovecot(self, file):
+        need(*(f"/usr/lib/dovecot/{service}-login" for service in ("imap", "pop3", "submission")))
         version = subprocess.check_output(["/usr/sbin/dovecot", "--version"], text=True).split()[0].split("-")[0]
         if version.startswith("2.3."):
             lines = [f"ssl_cert = <{self.dir}/{file}.crt", f"ssl_key = <{self.dir}/{file}.key",
@@ -169,6 +170,7 @@ class Servers(contextlib.ExitStack):
             "slapd.conf", f"TLSCertificateFile {self.dir}/{file}.crt\nTLSCertificateKeyFile {self.dir}/{file}.key\n"))
 
     def postgres(self, file):
+        need("/usr/lib/postgresql/*/bin/initdb")
         programs = max(glob.glob("/usr/lib/postgresql/*/bin"))
         subprocess.run([f"{programs}/initdb", "--no-sync", "--no-locale", "--auth=reject", "--wal-segsize=1", "data"],
                        cwd=self.dir, check=True, stdout=subprocess.DEVNULL, **AS_USER)

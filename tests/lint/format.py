@@ -66,7 +66,7 @@ def main():
 
     program = find_clang_format()
     if not program:
-        print("skipped: the layout is that of clang-format 14, which is not installed")
+        print("needs the package clang-format-14, which defines the layout")
         return SKIP
     return report(list(exact_complaints(program, root, files)), f"layout of {len(files)} files")
 

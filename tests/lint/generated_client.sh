@@ -6,7 +6,7 @@ set -eu
 
 root=$(realpath "$1")
 shift
-command -v gdbus-codegen >/dev/null || exit 77
+command -v gdbus-codegen >/dev/null || { echo "needs the package libglib2.0-dev-bin"; exit 77; }
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"

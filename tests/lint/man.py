@@ -12,6 +12,9 @@ import sys
 
 from rooms import report
 
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "integration"))
+from needs import skip_program_without  # noqa: E402
+
 MANDOC = ["mandoc", "-T", "lint", "-W", "warning"]
 GROFF = ["groff", "-man", "-t", "-Tutf8", "-P-cbou", "-ww", "-rLL=78n"]  # as man(1) on 80 columns, without fonts
 
@@ -49,6 +52,7 @@ def not_installed(root, pages):
 
 
 def main():
+    skip_program_without("mandoc", "groff")
     root = sys.argv[1]
     pages = sorted(os.path.join("man", name) for name in os.listdir(os.path.join(root, "man")) if name[-1].isdigit())
     complaints = not_installed(root, pages)

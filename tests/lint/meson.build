@@ -1,29 +1,30 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # House rules that a program can check; docs/development/hacking.md tells them. Each lint must refuse its examples in bad/.
 lint_root = meson.project_source_root()
+quick_lint = ['lint', 'plain', 'basic']
 
 foreach lint : [
         ['includes', 'includes.py', []],
         ['spdx', 'spdx.py', []],
         ['format-plain', 'format.py', []],
-        ['format-exact', 'format.py', ['--exact']],
         ['journal', 'journal.py', []],
         ['bus', 'bus.py', []],
         ['man', 'man.py', [interfaces_manual] + yaml_manuals + page_manuals],
         ['named-tests', 'named_tests.py', []],
         ['words', 'words.py', []],
 ]
-        test('lint-' + lint[0], python, args: [files(lint[1]), lint_root] + lint[2], suite: ['lint', 'plain'], timeout: 600)
+        test('lint-' + lint[0], python, args: [files(lint[1]), lint_root] + lint[2], suite: quick_lint, timeout: 600)
 endforeach
+test('lint-format-exact', python, args: [files('format.py'), lint_root, '--exact'], suite: ['lint', 'plain'], timeout: 600)
 
 test(
         'lint-generated-client',
         files('generated_client.sh')[0],
         args: [lint_root] + cc.cmd_array(),
-        suite: ['lint', 'plain'],
+        suite: quick_lint,
         timeout: 120,
 )
-test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: ['lint', 'plain'])
+test('lint-old-files', python, args: [files('new_files.py'), lint_root, 'list'], suite: quick_lint)
 foreach linter, args : {'clang-tidy': [meson.project_build_root()], 'flake8': [], 'mypy': [], 'shellcheck': []}
         test(
                 'lint-' + linter,
@@ -45,9 +46,9 @@ test(
 
 # a sanitizer or a coverage counter calls what it needs: the plain build is the one to look at
 if not sanitized and not get_option('b_coverage')
-        test('lint-purity', python, args: [files('purity.py'), libquptime_pure], suite: ['lint', 'plain'])
+        test('lint-purity', python, args: [files('purity.py'), libquptime_pure], suite: quick_lint)
         libraries = [libquptime_pure, libquptime_api, libquptime_shell, libquptime_ctl, libquptime_applet]
         libraries += libsoup_server.found() ? [libquptime_http] : []
-        test('lint-circles', python, args: [files('circles.py'), lint_root, libraries], suite: ['lint', 'plain'])
-        test('lint-network', python, args: [files('network.py'), quptimed], suite: ['lint', 'plain'])
+        test('lint-circles', python, args: [files('circles.py'), lint_root, libraries], suite: quick_lint)
+        test('lint-network', python, args: [files('network.py'), quptimed], suite: quick_lint)
 endif

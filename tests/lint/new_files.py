@@ -111,7 +111,7 @@ def commands(root, linter, files, build):
 
 def run_linter(root, linter, build):
     if not shutil.which(linter):
-        print(f"skipped: {linter} is not installed; run tools/setup")
+        print(f"needs the package {linter}; run tools/setup --linters")
         return SKIP
 
     def run(command):

@@ -209,7 +209,7 @@ def main():
             if not options.names or any(n.lower() in f"{run.model} {run.name()}" for n in options.names)]
     for tool in ("spin", "gcc"):
         if not shutil.which(tool):
-            print(f"1..0 # SKIP {tool} is not installed (tools/setup)" if options.tap else f"{tool} is missing")
+            print(f"1..0 # SKIP needs the package {tool}" if options.tap else f"{tool} is missing")
             return 0 if options.tap else 1
 
     began = time.monotonic()

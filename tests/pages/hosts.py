@@ -126,6 +126,4 @@ def booted(n=3):
 
 
 def main(names):
-    if why := bed.available():
-        names = {name: lambda: why for name in names}
-    harness.main(names)
+    harness.main(names, skip=bed.available() or harness.lacking("man", "nginx", "wg", "wireguard-go"))

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # The commands of the README and of docs/*.md, run as they are written. page.py describes the format.
-foreach t, suite : {'setup': 'systemd', 'operations': 'systemd', 'problems': 'systemd', 'web': 'systemd', 'maintenance': 'integration', 'nodes': 'integration', 'text': 'lint'}
+foreach t, suite : {'setup': 'systemd', 'operations': 'systemd', 'problems': 'systemd', 'web': 'systemd', 'maintenance': 'integration', 'nodes': 'integration', 'text': ['lint', 'basic']}
         test(
                 'pages-' + t,
                 python,
@@ -8,7 +8,7 @@ foreach t, suite : {'setup': 'systemd', 'operations': 'systemd', 'problems': 'sy
                 suite: [suite, 'plain'],
                 protocol: 'tap',
                 timeout: 1800,
-                depends: [quptimed, quctl, interfaces_manual, page_manuals, yaml_manuals],
+                depends: installed,
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach

@@ -36,6 +36,8 @@ FAST = ("--interval", "1s", "--timeout", "1s")
 
 def available():
     """None, or why this machine can have no bed."""
+    if why := harness.lacking("systemd-nspawn", "ip", "nft", "sysctl", "pkcheck", "gdbus", "curl"):
+        return why
     done = subprocess.run([str(TESTBED), "check"], capture_output=True, text=True)
     return None if done.returncode == 0 else (done.stdout + done.stderr).strip()
 
@@ -311,7 +313,7 @@ def shared():
 
 def main_of(names):
     """For a file that can share its bed: run alone it has one of its own."""
-    if available():
-        harness.main(names)
+    if why := available():
+        harness.main(names, skip=why)
     with sharing():
         harness.main(names)

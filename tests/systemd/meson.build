@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Booted systemd nodes (tools/testbed); each file speaks TAP, and "bus" runs those that share a cluster. Needs root; a
 # machine that cannot says so.
-foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential', 'service', 'install', 'user', 'ansible']
+foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential', 'service', 'install', 'user', 'ansible', 'setup']
         test(
                 'systemd-' + t,
                 python,
@@ -9,7 +9,7 @@ foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential
                 suite: ['systemd', 'plain'],
                 protocol: 'tap',
                 timeout: 1800,
-                depends: [quptimed, quctl, quptime_runner, interfaces_manual],
+                depends: installed,
                 env: {'QUPTIME_BUILD': meson.project_build_root(), 'QUPTIME_PATIENCE': patience},
         )
 endforeach
@@ -21,6 +21,6 @@ test(
         args: ['-B', files('test_files.py')],
         suite: ['unit', 'plain'],
         protocol: 'tap',
-        depends: [quptimed, quctl, quptime_runner, interfaces_manual],
+        depends: installed,
         env: {'QUPTIME_BUILD': meson.project_build_root()},
 )

@@ -7,4 +7,5 @@ import test_targets
 import test_units
 
 if __name__ == "__main__":
+    bed.harness.need("apprise", "/usr/lib/nagios/plugins/check_curl")
     bed.main_of({**vars(test_programs), **vars(test_units), **vars(test_targets)})

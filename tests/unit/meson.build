@@ -12,12 +12,14 @@ foreach room : pure_rooms + api_rooms + shell_rooms + ['client', 'display', 'ctl
         endif
 endforeach
 
+unit_programs = {}
 foreach t : unit_tests
         # Optimizing a test's own code takes longer than running it, except for those that mostly compute.
         options = t[0] in build_suites ? [] : ['optimization=0']
+        unit_programs += {t[0]: executable('test-' + t[0], t[1], dependencies: t[2], override_options: options)}
         test(
                 t[0],
-                executable('test-' + t[0], t[1], dependencies: t[2], override_options: options),
+                unit_programs[t[0]],
                 suite: ['unit'] + build_suites.get(t[0], []),
                 protocol: 'tap',
                 args: ['--tap'],
@@ -36,4 +38,14 @@ test(
         args: ['-B', files('test_quickstart.py')],
         suite: 'unit',
         protocol: 'tap',
+)
+test(
+        'test-tools',
+        python,
+        args: ['-B', files('test_tools.py')],
+        suite: ['unit', 'plain'],
+        protocol: 'tap',
+        timeout: 300,
+        depends: unit_programs['store-file'],
+        env: {'QUPTIME_BUILD': meson.project_build_root()},
 )

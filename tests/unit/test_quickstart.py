@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""What tools/quickstart makes of the mails that came; the whole of it takes a minute and is run by people."""
+"""What tools/quickstart makes of the mails that came. tests/integration/test_tour.py runs the whole demo."""
 
 import pathlib
 import sys

@@ -63,9 +63,14 @@ static void cut_at_2038(char *matches) {
 }
 
 static void compare(const char *text, const char *base) {
-        g_autofree char *ours = our_matches(text, instant(base)),
-                        *theirs = systemd_matches(text, instant(base));
+        g_autofree char *program = g_find_program_in_path("systemd-analyze"), *ours = NULL, *theirs = NULL;
 
+        if (!program) {
+                g_test_skip("needs the package systemd");
+                return;
+        }
+        ours = our_matches(text, instant(base));
+        theirs = systemd_matches(text, instant(base));
         if (sizeof(time_t) < 8) { /* systemd knows no time after January 2038 */
                 if (strcmp(base, "2038") > 0)
                         return;

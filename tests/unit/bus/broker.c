@@ -57,7 +57,7 @@ bool broker_up(Broker *b) {
         g_assert_true(g_file_set_contents(b->file, text, -1, NULL));
         g_assert_true(g_setenv("DBUS_SYSTEM_BUS_ADDRESS", b->address, TRUE));
         if (!program)
-                g_test_skip("no dbus-daemon here");
+                g_test_skip("needs the package dbus-daemon");
         return program != NULL;
 }
 

@@ -484,11 +484,11 @@ static void test_turned_down(void) {
 
 /* ---- programs ---- */
 
-static bool has_program(const char *name) {
+static bool has_program(const char *name, const char *package) {
         g_autofree char *path = g_find_program_in_path(name);
 
         if (!path)
-                g_test_skip("no such program here");
+                g_test_skip_printf("needs the package %s", package);
         return path != NULL;
 }
 
@@ -499,7 +499,7 @@ static void test_busctl(void) {
         _world_ w;
 
         world_up(&w, BUS_NONE);
-        if (!has_program("busctl"))
+        if (!has_program("busctl", "systemd"))
                 return;
         fake_manager_put_check(w.manager, fake_check("c-1", "homepage"));
         address = g_strdup_printf("--address=%s", w.address);
@@ -543,7 +543,7 @@ static void test_busctl_monitor(void) {
         _world_ w;
 
         world_up(&w, BUS_NONE);
-        if (!has_program("busctl") || !has_program("timeout"))
+        if (!has_program("busctl", "systemd") || !has_program("timeout", "coreutils"))
                 return;
         address = g_strdup_printf("--address=%s", w.address);
         g_assert_cmpint(sd_event_add_time_relative(w.event, &poke, CLOCK_MONOTONIC, 100 * USEC_PER_MSEC, 1,
@@ -564,7 +564,7 @@ static void test_gdbus(void) {
         _world_ w;
 
         world_up(&w, BUS_NONE);
-        if (!has_program("gdbus"))
+        if (!has_program("gdbus", "libglib2.0-bin"))
                 return;
 #define GDBUS(...) ((const char *const[]){ "gdbus", __VA_ARGS__, NULL })
 #define THERE "--address", w.address, "--dest", BUS_NAME, "--object-path", BUS_PATH
@@ -596,7 +596,7 @@ static void test_gdbus_monitor(void) {
         _world_ w;
 
         world_up(&w, BUS_NONE);
-        if (!has_program("gdbus") || !has_program("timeout"))
+        if (!has_program("gdbus", "libglib2.0-bin") || !has_program("timeout", "coreutils"))
                 return;
         g_assert_cmpint(sd_event_add_time_relative(w.event, &poke, CLOCK_MONOTONIC, 100 * USEC_PER_MSEC, 1,
                                         on_poke, &w),

@@ -20,6 +20,9 @@ import termios
 import time
 import unittest
 
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "..", "integration"))
+from needs import skip_program_without  # noqa: E402
+
 SELF = "11111111-1111-4111-8111-111111111111"
 OTHER = "22222222-2222-4222-8222-222222222222"
 FINGERPRINT = "sha256:00112233445566778899aabbccddeeff00112233445566778899aabbccddeeff"
@@ -1975,4 +1978,5 @@ class ExitStatus(Case):
 
 
 if __name__ == "__main__":
+    skip_program_without("dbus-daemon")
     unittest.main(argv=sys.argv[:1] + sys.argv[3:])

@@ -15,6 +15,9 @@ import tempfile
 import time
 import unittest
 
+sys.path.insert(0, os.path.join(os.path.dirname(__file__), "..", "..", "integration"))
+from needs import skip_program_without  # noqa: E402
+
 WAIT = 60  # seconds; a bound, never a pause
 CONNECTIONS_MAX, PUBLIC_CONNECTIONS_MAX = 256, 512
 TOKEN = "0123456789abcdef0123456789abcdef"
@@ -391,4 +394,5 @@ class Alone(unittest.TestCase):
 
 
 if __name__ == "__main__":
+    skip_program_without("curl")
     unittest.main(argv=sys.argv[:1] + sys.argv[3:])

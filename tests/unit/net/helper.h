@@ -28,6 +28,10 @@ static inline void helper_start(Helper *helper, const char *const *arguments) {
         file = fdopen(output, "r");
         g_assert_nonnull(fgets(line, sizeof(line), file));
         (void) fclose(file);
+        if (g_str_has_prefix(line, "needs the package")) {
+                (void) printf("1..0 # SKIP %s", line);
+                exit(EXIT_SUCCESS);
+        }
         helper->words = g_strsplit(g_strchomp(line), " ", -1);
 }
 

@@ -226,7 +226,7 @@ static void in_own_network(const char *groups) {
         Fixture f;
 
         if (!enter_network()) {
-                g_test_skip("no network namespace");
+                g_test_skip("needs a network namespace, and the package iproute2");
                 return;
         }
         write_file("/proc/sys/net/ipv4/ping_group_range", groups);
@@ -348,7 +348,7 @@ static void beside_a_liar(const char *groups) {
         Fixture f;
 
         if (!enter_network()) {
-                g_test_skip("no network namespace");
+                g_test_skip("needs a network namespace, and the package iproute2");
                 return;
         }
         write_file("/proc/sys/net/ipv4/ping_group_range", groups);
@@ -401,7 +401,7 @@ static void with_loss(const char *groups) {
         Fixture f;
 
         if (!enter_network()) {
-                g_test_skip("no network namespace");
+                g_test_skip("needs a network namespace, and the package iproute2");
                 return;
         }
         write_file("/proc/sys/net/ipv4/ping_group_range", groups);

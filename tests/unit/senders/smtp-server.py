@@ -21,7 +21,11 @@ import time
 import urllib.parse
 import warnings
 
-from aiosmtpd.smtp import SMTP, AuthResult, LoginPassword
+try:
+    from aiosmtpd.smtp import SMTP, AuthResult, LoginPassword
+except ModuleNotFoundError:
+    print("needs the package python3-aiosmtpd")
+    raise SystemExit from None
 
 folder = sys.argv[1]
 logging.getLogger("mail.log").setLevel(logging.CRITICAL + 1)

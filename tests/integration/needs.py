@@ -1,0 +1,105 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A test whose program is missing is skipped, and names the Debian package.
+
+harness.main() sees that by itself if the test starts the program, opens the file or imports the module. If a shell, a
+server or a booted node does so, the test calls need()."""
+
+import errno
+import glob
+import os
+import shutil
+import sys
+
+# A program, a file or a module of Python -> its package.
+PACKAGES = {
+    **{name: name for name in (
+        "apprise", "borgmatic", "curl", "dbus-daemon", "fish", "glewlwyd", "gpg", "mandoc", "microsocks", "openssl",
+        "prometheus", "prometheus-blackbox-exporter", "slapd", "squid", "strace", "tmux", "wireguard-go", "xdotool",
+        "zsh")},
+    "/usr/lib/dovecot/imap-login": "dovecot-imapd",
+    "/usr/lib/dovecot/pop3-login": "dovecot-pop3d",
+    "/usr/lib/dovecot/submission-login": "dovecot-submissiond",
+    "/usr/lib/nagios/plugins/check_curl": "monitoring-plugins-standard",
+    "/usr/lib/postgresql/*/bin/initdb": "postgresql",
+    "/usr/share/bash-completion/bash_completion": "bash-completion",
+    "/usr/share/dbconfig-common/data/glewlwyd/install/sqlite3": "glewlwyd",
+    "/usr/share/publicsuffix/public_suffix_list.dat": "publicsuffix",
+    "Xvfb": "xvfb",
+    "aiosmtpd": "python3-aiosmtpd",
+    "ansible-playbook": "ansible-core",
+    "apache2": "apache2-bin",
+    "appstreamcli": "appstream",
+    "apt-ftparchive": "apt-utils",
+    "borg": "borgbackup",
+    "busctl": "systemd",
+    "cryptography": "python3-cryptography",
+    "desktop-file-validate": "desktop-file-utils",
+    "dnsmasq": "dnsmasq-base",
+    "gdbus": "libglib2.0-bin",
+    "gi": "python3-gi",
+    "groff": "groff-base",
+    "ip": "iproute2",
+    "man": "man-db",
+    "nft": "nftables",
+    "nginx": "nginx-light",
+    "pkcheck": "polkitd",
+    "promtool": "prometheus",
+    "ssh": "openssh-client",
+    "ssh-keygen": "openssh-client",
+    "sshd": "openssh-server",
+    "sysctl": "procps",
+    "systemd-nspawn": "systemd-container",
+    "systemd-socket-activate": "systemd",
+    "tinyproxy": "tinyproxy-bin",
+    "wg": "wireguard-tools",
+    "xwininfo": "x11-utils",
+    "yaml": "python3-yaml",
+}
+
+# An ordinary user's PATH lacks the servers.
+os.environ["PATH"] = os.environ.get("PATH", os.defpath) + ":/usr/sbin:/sbin"
+
+
+def is_present(name):
+    return bool(glob.glob(name) if "/" in name else shutil.which(name))
+
+
+def lacking(*names):
+    """The reason to skip, or None."""
+    packages = [PACKAGES[name] for name in names if not is_present(name)]
+    return f"needs the package {', '.join(packages)}" if packages else None
+
+
+def need(*names):
+    for name in names:
+        if lacking(name):
+            raise FileNotFoundError(errno.ENOENT, "Not installed", name)
+
+
+def skip_reason(error):
+    """None unless a missing package caused the exception."""
+    if isinstance(error, ModuleNotFoundError) and error.name in PACKAGES:
+        return f"needs the package {PACKAGES[error.name]}"
+    if isinstance(error, FileNotFoundError):
+        name = str(error.filename).removeprefix("/usr/bin/").removeprefix("/usr/sbin/")
+        return lacking(name) if name in PACKAGES else None
+    return None
+
+
+def skip_program_without(*names):
+    """For a test program that does not speak TAP."""
+    if reason := lacking(*names):
+        print(reason)
+        sys.exit(77)
+
+
+def skip_file(kind, error, traceback):
+    if reason := skip_reason(error):
+        print(f"1..0 # SKIP {reason}", flush=True)
+        os._exit(0)
+    sys.__excepthook__(kind, error, traceback)
+
+
+# For an import that fails, so a test imports harness before other libraries. The tools must fail instead.
+if os.path.basename(sys.argv[0]).startswith("test_"):
+    sys.excepthook = skip_file

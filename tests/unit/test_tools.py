@@ -1,0 +1,78 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The tools that run tests: names, progress and skips."""
+
+import pathlib
+import runpy
+import subprocess
+import sys
+import tempfile
+import types
+
+TOP = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(TOP / "tests" / "integration"))
+import harness  # noqa: E402
+
+named = types.SimpleNamespace(**runpy.run_path(str(TOP / "tools" / "test-named")))
+ALL = named.load_tests(harness.BUILD)
+
+
+def selected(name):
+    return {test.name for test, _ in named.select(ALL, name)}
+
+
+def arguments(name):
+    """None if the name is refused."""
+    try:
+        return [named.case_arguments(test, case) for test, case in named.select(ALL, name) if case]
+    except named.NoMatch:
+        return None
+
+
+def run_file(text, *cases):
+    with tempfile.NamedTemporaryFile("w", prefix="test_", suffix=".py") as file:
+        file.write(f"import os, subprocess, harness\nos.environ['PATH'] = '/none'\n{text}\nharness.main(globals())\n")
+        file.flush()
+        # -S hides the libraries of Debian.
+        return subprocess.run([sys.executable, "-B", "-S", file.name, *cases], capture_output=True, text=True,
+                              env={"PYTHONPATH": TOP / "tests" / "integration"})
+
+
+def test_names_of_tests_files_and_folders():
+    for name in "store-file", "src/store/file.c", "tests/unit/store/test-file.c", "/store/file/replace":
+        assert selected(name) == {"store-file"}, name
+    folder = {test.name for test in ALL if test.name.startswith("store-")}
+    for name in "store", "unit/store", "tests/unit/store/", "src/store", "src/store/schema.c":
+        assert selected(name) == folder, name
+    assert selected("test_nginx_as_target") == {"main_job"}
+    assert selected("config") == {"config"} and "config-merge" in selected("config/")
+
+
+def test_a_name_that_matches_nothing_is_an_error():
+    for name in ("", "store-fil", "src/store/fil.c", "docs", "test_nginx", "/store/fil", "lint-words:one",
+                 "store-file:/store/file/replac", "ctl-quctl:test_nothing"):
+        assert arguments(name) is None, name
+    assert arguments("store-file:/store/file/replace") == [["-p", "/store/file/replace"]]
+    done = run_file("def test_one(): pass", "test_one", "test_on")
+    assert (done.returncode, done.stdout) == (2, "") and "test_on." in done.stderr, done
+
+
+def test_a_missing_program_is_a_skip_that_names_its_package():
+    for text, package in (("def test_one(): subprocess.run(['nginx'])", "nginx-light"),
+                          ("def test_one(): harness.wait_for('it', lambda: subprocess.run(['ip']))", "iproute2"),
+                          ("def test_one(): harness.need('nft')", "nftables"),
+                          ("from gi.repository import Gio", "python3-gi")):
+        done = run_file(text)
+        assert done.returncode == 0 and f"# SKIP needs the package {package}\n" in done.stdout, done
+    for text in "def test_one(): open('/none/nginx')", "def test_one(): subprocess.run(['quctl'])", "import nothing":
+        assert run_file(text).returncode == 1, text
+
+
+def test_progress_shows_the_log_only_after_a_failure():
+    for status, log in (0, ""), (3, "the cause\n"):
+        done = subprocess.run([TOP / "tools/progress", "Step", "sh", "-c", f"echo the cause; exit {status}"],
+                              capture_output=True, text=True)
+        assert (done.returncode, done.stdout.count("\n"), done.stderr) == (status, 1, log), done
+
+
+if __name__ == "__main__":
+    harness.main(globals())
