@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# Runs all tests for each pull request. See docs/development/hacking.md.
+# Runs the parts of .ci/run for each pull request, side by side. See docs/development/hacking.md.
 name: test
 on:
   pull_request:
@@ -11,14 +11,21 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
+        suite: [bookworm, trixie]
+        command:
+          - tools/test
+          - tools/test --here --part plain
+          - tools/test --here --part booted
+          - tools/test --here --part sanitized
         include:
-          - {suite: bookworm, command: .ci/run, ci: 'true'}
-          # Only Debian 12 has the clang-format that defines the layout, so one test is skipped here.
-          - {suite: trixie, command: tools/test, ci: 'false'}
+          - {suite: bookworm, command: tools/check-port openssl}
+          - {suite: bookworm, command: tools/test --here --part lint}
+          # Only Debian 12 has the clang-format that defines the layout, so that test is skipped here.
+          - {suite: trixie, command: env CI=false tools/test --here --part lint}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -29,4 +36,4 @@ jobs:
           sudo apt-get install -y --no-install-recommends debootstrap debian-archive-keyring
       # The tests need Debian and root.
       - name: Test in a minimal Debian
-        run: sudo env CI=${{ matrix.ci }} tools/check-bare --suite ${{ matrix.suite }} ${{ matrix.command }}
+        run: sudo env CI=true tools/check-bare --suite ${{ matrix.suite }} ${{ matrix.command }}
