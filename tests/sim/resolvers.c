@@ -115,7 +115,7 @@ usec_t resolvers_look_up(Sim *sim, const SimNode *node, const SimTarget *target,
         probe->result = blame == LOOKUP_BLAME_NAME ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
         probe->detail = blame == LOOKUP_BLAME_NAME ? "cannot resolve" : "this node's resolver fails";
         if (blame == LOOKUP_BLAME_NAME && name == LOOKUP_SILENT)
-                probe->detail = "cannot resolve: no answer";
+                probe->detail = "the lookup timed out";
         return lasts;
 }
 

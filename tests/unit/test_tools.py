@@ -48,7 +48,7 @@ def test_names_of_tests_files_and_folders():
 
 
 def test_a_name_that_matches_nothing_is_an_error():
-    for name in ("", "store-fil", "src/store/fil.c", "docs", "test_nginx", "/store/fil", "lint-words:one",
+    for name in ("", "store-fil", "src/store/fil.c", "docs", "test_nginx_as", "/store/fil", "lint-words:one",
                  "store-file:/store/file/replac", "ctl-quctl:test_nothing"):
         assert arguments(name) is None, name
     assert arguments("store-file:/store/file/replace") == [["-p", "/store/file/replace"]]
