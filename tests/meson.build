@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# Each test runs in one build of tools/test --all. The gcc build has the suite "plain": tests that measure, only compute,
+# tools/test --all has two builds. The gcc build has the suite "plain": tests that measure, only compute,
 # look at sources, or need the service as it is shipped. The sanitized build has all others, because it finds more. Tests of
 # the suite "both" run in both builds; a comment gives the reason. tools/test --quick leaves out the suite "slow".
 # The suite "background" has plain tests that may take any time. They use the processors while the sanitized tests wait.

@@ -57,7 +57,7 @@ def assert_metric(node, name, check, value):
 
 def test_metrics():
     if not os.path.exists(HTTP):
-        return "quptime-http is not built: there is no libsoup"
+        return "needs the package libsoup-3.0-dev"
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
         node.quctl("check", "add", "tcp", "db", "127.0.0.1:9", "--interval", "1s", "--timeout", "1s")
@@ -82,7 +82,7 @@ def test_metrics():
 
 def test_beats():
     if not os.path.exists(HTTP):
-        return "quptime-http is not built: there is no libsoup"
+        return "needs the package libsoup-3.0-dev"
     with Cluster(1) as cluster, served(cluster.up().nodes[0], public=True) as root:
         node, name = cluster.nodes[0], "db/dump 1"
         printed = node.quctl("check", "add", "beat", name, "--every", "1d", "--new-token").stdout
@@ -129,7 +129,7 @@ def test_beats():
 def test_borgmatic():
     """Two configurations share a URL. The first one fails, and the second one succeeds at once."""
     if not os.path.exists(HTTP):
-        return "quptime-http is not built: there is no libsoup"
+        return "needs the package libsoup-3.0-dev"
     with Cluster(1) as cluster, served(cluster.up().nodes[0], public=True) as root:
         node, receiver = cluster.nodes[0], harness.Webhook().start()
         cluster.cleanup.callback(receiver.stop)
@@ -161,7 +161,7 @@ def test_borgmatic():
 
 def test_private_view():
     if not os.path.exists(HTTP):
-        return "quptime-http is not built: there is no libsoup"
+        return "needs the package libsoup-3.0-dev"
     with Cluster(1) as cluster, served(cluster.nodes[0], private=True) as root:
         node, name = cluster.nodes[0], "<b>shop/1"
         path = "/check/" + urllib.parse.quote(name, safe="")
@@ -207,7 +207,7 @@ def test_private_view():
 
 def test_page_while_the_master_dies():
     if not os.path.exists(HTTP):
-        return "quptime-http is not built: there is no libsoup"
+        return "needs the package libsoup-3.0-dev"
     with Cluster(3) as cluster, served(cluster.up().nodes[2], public=True) as root:
         master, second, node = cluster.nodes
         master.quctl("page", "add", "public", "--title", "Before", "--tags", "shop")

@@ -126,6 +126,7 @@ GATUS = [
 
 
 def test_gatus_endpoints():
+    harness.need("/usr/share/publicsuffix/public_suffix_list.dat")
     endpoints = [{"name": f"e{i}", **settings, "conditions": conditions}
                  for i, (settings, conditions, _, _) in enumerate(GATUS)]
     with folder({"config.yaml": yaml.safe_dump({"endpoints": endpoints})}) as place:

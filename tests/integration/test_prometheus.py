@@ -38,7 +38,7 @@ def dashboard_queries():
 
 def test_outage():
     if not HTTP.exists() or not shutil.which("prometheus"):
-        return "needs quptime-http and prometheus"
+        return "needs the packages libsoup-3.0-dev and prometheus"
     with Cluster(3, timing="confirm-delay=200ms") as cluster, tls_servers.Servers() as servers:
         first = cluster.up().nodes[0]
         web, hook = harness.HttpTarget().start(), harness.Webhook().start()

@@ -33,7 +33,7 @@ def start_nginx(servers, upstream):
 
 def test_nginx():
     if not HTTP.exists():
-        return "quptime-http is not built: there is no libsoup"
+        return "needs the package libsoup-3.0-dev"
     with Cluster(1) as cluster, tls_servers.Servers() as servers:
         node = cluster.up().nodes[0]
         token = node.quctl("--quiet", "check", "add", "beat", "job", "--every", "1d", "--new-token").stdout.strip()

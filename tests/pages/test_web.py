@@ -102,7 +102,7 @@ def assert_doctor_and_package_mend_sockets(node):
 
 def test_web():
     if not (harness.BUILD / "src" / "http" / "quptime-http").exists():
-        return "quptime-http is not built: there is no libsoup"
+        return "needs the package libsoup-3.0-dev"
     with booted() as hosts, Page("docs/web.md") as page:
         # As the packages leave it. The build may have another prefix.
         hosts.alpha.systemctl("enable", "--now", "quptime")

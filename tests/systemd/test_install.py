@@ -101,7 +101,7 @@ def test_metrics_over_http():
         return WHY
     with one_node() as node:
         if node.show("LoadState", "quptime-http.socket") != "loaded":
-            return "quptime-http is not built: there is no libsoup"
+            return "needs the package libsoup-3.0-dev"
         node.systemctl("start", "quptime")
         node.init()
         node.systemctl("start", "quptime-http.socket")

@@ -41,9 +41,10 @@ def test_names_of_tests_files_and_folders():
     for name in "store-file", "src/store/file.c", "tests/unit/store/test-file.c", "/store/file/replace":
         assert selected(name) == {"store-file"}, name
     folder = {test.name for test in ALL if test.name.startswith("store-")}
-    for name in "store", "unit/store", "tests/unit/store/", "src/store", "src/store/schema.c":
+    for name in "store", "unit/store", "tests/unit/store/", "src/store":
         assert selected(name) == folder, name
     assert selected("test_nginx_as_target") == {"main_job"}
+    assert selected("tests/systemd/test_polkit.py") == {"systemd-bus"} and "import_kuma" in selected("src/import")
     assert selected("config") == {"config"} and "config-merge" in selected("config/")
 
 
