@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """quptime-import gatus: each field and default of Gatus keeps its meaning, or has a notice. No daemon runs."""
 
-from harness import main
+from harness import main, need
 from importing import NOT_REDIRECTS, about_the_file, convert, expect, folder, numbered, run
 
 import yaml
@@ -126,7 +126,7 @@ GATUS = [
 
 
 def test_gatus_endpoints():
-    harness.need("/usr/share/publicsuffix/public_suffix_list.dat")
+    need("/usr/share/publicsuffix/public_suffix_list.dat")
     endpoints = [{"name": f"e{i}", **settings, "conditions": conditions}
                  for i, (settings, conditions, _, _) in enumerate(GATUS)]
     with folder({"config.yaml": yaml.safe_dump({"endpoints": endpoints})}) as place:
