@@ -124,3 +124,11 @@ quptime_truth = executable(
         dependencies: pure_dep,
 )
 test('truth', quptime_truth, suite: ['sim', 'plain'], args: ['--assert', '--checks', '10', '--days', '40'], timeout: 300)
+
+quptime_judge = executable(
+        'quptime-judge',
+        files('judge.c', 'judge-laws.c', 'judge-script.c', 'everyday.c', 'everyday-outputs.c', 'history-file.c'),
+        files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
+        link_with: libquptime_api,
+        dependencies: [pure_dep, libsystemd],
+)

@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "everyday.h"
+
+#include "archive/rows.h"
+#include "page/builder.h"
+
+/* archive/rows.c asks these about the range of a query. Here it is the whole history. */
+bool history_reader_touches(const HistoryReader *reader, const Interval *time) {
+        return true;
+}
+
+const ClusterPast *history_reader_cluster(const HistoryReader *reader) {
+        g_assert_not_reached();
+}
+
+static Knowledge know(const char *check_id, const void *now) {
+        return knowledge_of_check(now, check_id, /* ret_view= */ NULL);
+}
+
+/* NULL: a single node has no check of its own. */
+static char *id_of(const Host *host, Watched what) {
+        const Check *check = value_check(core_value(host->core), watched_names[what]);
+
+        return check ? check->id : NULL;
+}
+
+/* Each check has a page of its own, because a page joins the outages of its services. */
+static PageBuilder *begin_page(const Host *host, Watched what) {
+        const Instant instant = core_now(host->core, host_now(host));
+        const KnowledgeNow now = { core_consensus(host->core), core_verdict(host->core), instant.boottime,
+                instant.realtime };
+        const PagePresent present = { core_value(host->core), now.realtime,
+                knowledge_of_cluster(&now).stale_since, know, &now };
+        char *checks[] = { id_of(host, what), NULL };
+
+        return page_builder_new(&(Page){ .id = "page", .name = "page", .checks = checks }, &present);
+}
+
+void outputs_read_present(const Host *host, Evidence *evidence, int t, bool should_be_normal) {
+        for (Watched what = 0; what < N_WATCHED && id_of(host, what); what++) {
+                const CheckStatus *status =
+                                value_object(core_value(host->core), RECORD_STATUS, id_of(host, what));
+                _cleanup_(page_builder_freep) PageBuilder *builder = NULL;
+                _cleanup_(page_data_freep) PageData *page = NULL;
+                ServiceState state;
+
+                if (!should_be_normal && !(status && status->state == CHECK_DOWN)) /* to save time */
+                        continue;
+                builder = begin_page(host, what);
+                page = page_builder_finish(builder);
+                state = ((const PageService *) page->services->pdata[0])->state;
+                evidence->of[what].shown_down[t] = state == SERVICE_DOWN;
+                if (should_be_normal)
+                        evidence->of[what].is_normal = state == SERVICE_UP;
+        }
+}
+
+static Replay *replay_of(const Host *host) {
+        g_autoptr(GPtrArray) entries = g_ptr_array_new();
+
+        for (GTreeNode *node = g_tree_node_first(archives[host - cluster.hosts].file); node;
+                        node = g_tree_node_next(node))
+                g_ptr_array_add(entries, ((const Record *) g_tree_node_value(node))->object);
+        return replay_new(value_history(core_value(host->core)), entries);
+}
+
+static void add_duration(Duration *sum, Duration more) {
+        sum->down += more.down;
+        sum->is_bound |= more.is_bound && more.down > 0;
+}
+
+void outputs_read_history(const Host *host, Evidence *evidence) {
+        const History *history = value_history(core_value(host->core));
+        const Interval range = { (int64_t) history->since, (int64_t) history->until };
+        _cleanup_(replay_freep) Replay *replay = replay_of(host);
+
+        for (Watched what = 0; what < N_WATCHED && id_of(host, what); what++) {
+                _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id_of(host, what));
+                g_autoptr(GPtrArray) rows =
+                                incident_rows_of_check(/* reader= */ NULL, /* subject= */ NULL, past);
+                _cleanup_(report_row_freep) ReportRow *report =
+                                report_row_of(&(Subject){}, past, &range, &(SlotLabels){}, &(SlotLabels){});
+
+                evidence->of[what].report = (int) report->seconds.of[TIME_DOWN];
+                evidence->of[what].history = (Duration){};
+                FOREACH (const IncidentRow, row, rows) {
+                        const Duration duration = { (int) row->down, row->at_least };
+
+                        add_duration(&evidence->of[what].history, duration);
+                        if (row->kind == INCIDENT_ROW_OUTAGE && row->end > 0)
+                                g_array_append_val(evidence->of[what].ended, duration);
+                }
+        }
+}
+
+void outputs_read_past_of_page(const Host *host, Evidence *evidence) {
+        const History *history = value_history(core_value(host->core));
+        _cleanup_(replay_freep) Replay *replay = replay_of(host);
+
+        for (Watched what = 0; what < N_WATCHED && id_of(host, what); what++) {
+                _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id_of(host, what));
+                _cleanup_(page_builder_freep) PageBuilder *builder = begin_page(host, what);
+                _cleanup_(page_data_freep) PageData *page = NULL;
+
+                page_builder_set_history(builder, (int64_t) history->since, /* complete= */ true);
+                page_builder_set_past(builder, 0, past, (int64_t) history->until);
+                page = page_builder_finish(builder);
+                FOREACH (const PageIncident, incident, page->incidents)
+                        add_duration(&evidence->of[what].page,
+                                        (Duration){ (int) incident->down, incident->at_least });
+        }
+}

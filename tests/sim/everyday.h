@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* everyday-outputs.c: reads a node's page, history and report for the judge. */
+
+#include "../unit/core/archives.h"
+#include "judge.h"
+
+void outputs_read_present(const Host *host, Evidence *evidence, int t, bool should_be_normal);
+void outputs_read_history(const Host *host, Evidence *evidence);
+void outputs_read_past_of_page(const Host *host, Evidence *evidence);
