@@ -51,9 +51,10 @@ typedef enum CoreEffectKind {
 } CoreEffectKind;
 
 typedef struct ProbeEffect {
-        Record *check;  /* RECORD_CHECK */
-        uint64_t round; /* 0: none. If this node is master, it has opened that round. */
-        usec_t due;     /* CLOCK_BOOTTIME */
+        Record *check;      /* RECORD_CHECK */
+        uint64_t round;     /* 0: none. If this node is master, it has opened that round. */
+        usec_t due;         /* CLOCK_BOOTTIME */
+        bool is_lone_voter; /* no other node votes on the check */
 } ProbeEffect;
 
 typedef struct DeliverEffect {

@@ -35,6 +35,9 @@ typedef struct Observation {
         /* The start of its body, in a failed answer to a round. It is no part of the detail, because votes
          * are grouped by that, and error pages contain request IDs. */
         char *excerpt;
+        /* The cause of an abstention is the target or the check, so an early probe would end alike. Only
+         * core_probed() reads this: it is neither copied nor sent. */
+        bool keeps_pace;
 } Observation;
 DECLARE_OBJECT(Observation, observation);
 

@@ -23,6 +23,7 @@ typedef struct Entry {
         usec_t last;        /* when it was last handed out, 0: never */
         bool at_once;       /* the slot is not a regular one: new or changed */
         bool dropped;       /* the last probe was dropped */
+        bool repeats;       /* the last probe that began was prevented */
         usec_t retry_after; /* the last delay since the last regular slot; 0: none */
         GSequenceIter *place;
 } Entry;
@@ -111,6 +112,15 @@ static void entry_plan_retry(Schedule *schedule, Entry *entry, usec_t now_usec) 
                 return;
         entry->retry_after = delay;
         entry_plan_at_once(schedule, entry, now_usec, when);
+}
+
+static void entry_plan_repeat(Schedule *schedule, Entry *entry, usec_t now_usec) {
+        const usec_t when =
+                        now_usec + SCHEDULE_REPEAT_USEC - (now_usec + entry->hash) % SCHEDULE_REPEAT_USEC;
+
+        entry->repeats = true;
+        if (check_interval(entry->check) > USEC_PER_MINUTE && tick_up(when) < entry->due)
+                entry_plan_at_once(schedule, entry, now_usec + 1, when);
 }
 
 /* The slots have moved. If the new slot would leave too long a gap, the next probe keeps its old time. */
@@ -268,6 +278,14 @@ void schedule_retry(Schedule *schedule, const char *check_id, usec_t now_usec) {
                 entry_plan_retry(schedule, entry, now_usec);
 }
 
+void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec) {
+        guint position = 0;
+        Entry *entry = find_entry(schedule, check_id, &position);
+
+        if (entry)
+                entry_plan_repeat(schedule, entry, now_usec);
+}
+
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {
         size_t n_dropped = 0;
 
@@ -290,10 +308,13 @@ size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {
                         n_dropped++;
                         entry_plan(schedule, entry, now_usec + 1);
                         entry_plan_retry(schedule, entry, now_usec);
+                        if (entry->repeats)
+                                entry_plan_repeat(schedule, entry, now_usec);
                         continue;
                 }
 
                 g_array_append_val(probes, ((DueProbe){ .check = entry->check, .due_usec = entry->due }));
+                entry->repeats = false;
                 entry->last = now_usec;
                 entry_plan(schedule, entry, MAX(entry->slot + 1, now_usec + gap));
         }

@@ -22,7 +22,8 @@
 #define SCHEDULE_STEP_USEC (1 * USEC_PER_SEC) /* a larger step of the wall clock moves the schedule */
 #define SCHEDULE_RETRY_USEC (3 * USEC_PER_SEC)
 #define SCHEDULE_RETRY_INTERVAL_USEC                                                                        \
-        (5 * USEC_PER_MINUTE) /* with a shorter one, retries add to an overload */
+        (5 * USEC_PER_MINUTE)                    /* with a shorter one, retries add to an overload */
+#define SCHEDULE_REPEAT_USEC (50 * USEC_PER_SEC) /* plus the default timeout: a minute */
 
 typedef struct Schedule Schedule;
 
@@ -53,6 +54,9 @@ void schedule_hasten(Schedule *schedule, const char *check_id, usec_t now_usec);
 /* A probe gave no vote because this node was busy. A check with a long interval does not wait for its next
  * slot. The delay doubles each time. Dropped probes are retried too. Ignores unknown checks. */
 void schedule_retry(Schedule *schedule, const char *check_id, usec_t now_usec);
+/* The surroundings of this node prevented a probe. Makes the check due within a minute, at an
+ * instant that depends on its ID, so that many checks do not bunch. Ignores unknown checks. */
+void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec);
 
 /* Appends the due probes (DueProbe), oldest first, and plans the next ones. Returns how many were dropped
  * for being more than min(1 s, interval/4) late. */

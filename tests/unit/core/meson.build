@@ -14,6 +14,7 @@ unit_tests += [
         ['core-nodes', files('test-nodes.c'), cluster_dep],
         ['core-outage', files('test-outage.c'), cluster_dep],
         ['core-probers', files('test-probers.c'), cluster_dep],
+        ['core-probing', files('test-probing.c'), cluster_dep],
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],
         ['core-verdicts', files('test-verdicts.c', 'cluster.c'), pure_dep],
         ['core-waits', files('test-waits.c'), cluster_dep],

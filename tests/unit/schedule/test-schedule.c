@@ -283,6 +283,39 @@ static void test_retries(void) {
         g_assert_cmpuint(attempts_within(USEC_PER_MINUTE, USEC_PER_HOUR), <=, 61);
 }
 
+static void test_repeats_are_spread(void) {
+        _cleanup_(value_unrefp) Value *value = fixture_value(1, 10000, USEC_PER_DAY);
+        _cleanup_(schedule_freep) Schedule *schedule = make(value, "node-0");
+        const usec_t now = BOOT + 200 * SEC;
+        size_t n_checks, n_probes = 0;
+        Record *const *checks = value_slice(value, RECORD_CHECK, &n_checks);
+
+        (void) run(schedule, now, NULL, NULL);
+        for (size_t i = 0; i < n_checks; i++)
+                schedule_repeat(schedule, checks[i]->id, now);
+        for (unsigned second = 1; second <= 60; second++) {
+                const size_t n = run(schedule, now + second * SEC, NULL, NULL);
+
+                g_assert_cmpuint(n, <, 300);
+                n_probes += n;
+        }
+        g_assert_cmpuint(n_probes, ==, n_checks);
+}
+
+static void test_dropped_repeats(void) {
+        _cleanup_(value_unrefp) Value *value = fixture_value(1, 1, 4 * USEC_PER_MINUTE);
+        _cleanup_(schedule_freep) Schedule *schedule = make(value, "node-0");
+        g_autoptr(GArray) probes = g_array_new(FALSE, FALSE, sizeof(DueProbe));
+
+        for (unsigned i = 0; i < 100; i++) {
+                const usec_t now = schedule_next_deadline(schedule) + (i > 0 ? 2 * SEC : 0);
+
+                if (schedule_take_due(schedule, now, probes) == 0)
+                        schedule_repeat(schedule, "check-0000", now);
+                g_assert_cmpuint(schedule_next_deadline(schedule), <=, now + USEC_PER_MINUTE);
+        }
+}
+
 static void test_a_step_of_the_wall_clock(void) {
         _cleanup_(value_unrefp) Value *value = fixture_value(2, 200, 30 * SEC);
         _cleanup_(schedule_freep) Schedule *schedule = make(value, "node-0");
@@ -386,5 +419,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/schedule/same-seed-same-story", test_the_same_seed_tells_the_same_story);
         g_test_add_func("/schedule/ten-thousand-checks", test_ten_thousand_checks);
         g_test_add_func("/schedule/retries", test_retries);
+        g_test_add_func("/schedule/repeats-are-spread", test_repeats_are_spread);
+        g_test_add_func("/schedule/dropped-repeats", test_dropped_repeats);
         return g_test_run();
 }
