@@ -177,6 +177,8 @@ void prober_start(Prober *prober, const CoreEffect *effect) {
         running->check = record_ref(effect->probe.check);
         running->probe = probe_start(prober->context, running->check->object, effect->probe.round,
                         effect->probe.due, on_probe_done, running);
+        if (effect->probe.is_lone_voter)
+                probe_set_lone_voter(running->probe);
         (void) g_hash_table_insert(prober->running, &running->number, running);
 }
 

@@ -32,6 +32,7 @@ struct Dial {
         AddressScope scope; /* of the present address */
         char *failure;      /* the target's first error; takes precedence over `unable` */
         char *unable;
+        bool is_refused;
 };
 
 bool dial_error_is_local(int error) {
@@ -101,6 +102,7 @@ static void dial_finish(Dial *dial, DialResult result, const char *detail) {
                 .resolve = resolved - dial->began_usec,
                 .connect = now - resolved,
                 .own_delay = dial->own_delay,
+                .is_refused = dial->is_refused,
         };
 
         poller_forget(dial->options.poller, dial->fd); /* before another owns the descriptor */
@@ -112,6 +114,7 @@ static void dial_next(Dial *dial);
 
 /* Records the error and tries the next address. */
 static void dial_drop_address(Dial *dial, int error, bool at_once) {
+        dial->is_refused |= error == ECONNREFUSED || error == ECONNRESET;
         if (at_once && dial_error_is_local(error)) {
                 if (!dial->unable)
                         dial->unable = dial_error_text(error);
@@ -203,6 +206,8 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         dial->resolve = NULL;
         dial->resolved_usec = now_boottime();
         dial->own_delay = answer->own_delay;
+        if (dial->options.resolved)
+                dial->options.resolved(dial->options.resolved_userdata, answer);
         if (answer->result != RESOLVE_FOUND) {
                 dial_finish(dial, answer->result == RESOLVE_FAILED ? DIAL_FAILED : DIAL_UNABLE,
                                 answer->detail);

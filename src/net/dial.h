@@ -24,6 +24,7 @@ typedef struct DialOutcome {
         usec_t resolve;      /* how long both took */
         usec_t connect;
         usec_t own_delay; /* the part of `resolve` that the resolver may have caused */
+        bool is_refused;  /* by one of the addresses */
 } DialOutcome;
 
 /* outcome: borrowed for the call. The dial is freed after it. */
@@ -38,6 +39,8 @@ typedef struct DialOptions {
         int (*make_socket)(int family, int type, int protocol);
         AddressScope redirected; /* scope of the redirecting server; narrower scopes are rejected */
         int family;              /* AF_UNSPEC: any */
+        resolve_done_t resolved; /* sees the lookup before the dial connects; may be NULL */
+        void *resolved_userdata;
 } DialOptions;
 
 /* deadline_usec: CLOCK_BOOTTIME; only divides the time among several addresses, the caller ends a dial by

@@ -16,6 +16,7 @@
 
 #define SENDS_MAX 3
 #define WAIT_USEC (2500 * USEC_PER_MSEC) /* for replies; less than DIAGNOSIS_USEC */
+#define SURVEY_PAUSE_USEC (5 * USEC_PER_MINUTE)
 #define TIMER_ACCURACY_USEC USEC_PER_MSEC
 
 struct DnsControls {
@@ -26,8 +27,12 @@ struct DnsControls {
         size_t n_servers;
         char *found[2]; /* the last two names that had an IPv4 address, the latest first */
 
-        DnsControl *survey; /* learns `reach` while the servers work */
-        bool is_surveyed;
+        DnsControl *survey;   /* learns `reach` while the servers work */
+        usec_t surveyed_usec; /* 0: never */
+
+        DnsControl *uplink;        /* the test that runs */
+        usec_t uplink_tested_usec; /* when the last one ended */
+        LookupBlame uplink_blame;
 };
 
 typedef struct Server {
@@ -191,12 +196,24 @@ static void arm(DnsControl *control, usec_t at) {
         (void) sd_event_source_set_enabled(control->timer, SD_EVENT_ONESHOT);
 }
 
+static void conclude_uplink(DnsControls *controls) {
+        const bool is_dead = lookup_uplink_is_dead(&controls->uplink->evidence);
+
+        if (is_dead && now_boottime() < controls->uplink->asked_usec + WAIT_USEC)
+                return;
+        controls->uplink_blame = is_dead ? LOOKUP_BLAME_RESOLVER : LOOKUP_BLAME_NAME;
+        controls->uplink_tested_usec = now_boottime();
+        controls->uplink = dns_control_free(controls->uplink);
+}
+
 /* May free the control. */
 static void conclude(DnsControl *control) {
         bool had_siblings = control->names[LOOKUP_SIBLING];
         dns_control_done_t done = control->done;
         LookupBlame blame;
 
+        if (control == control->controls->uplink)
+                return conclude_uplink(control->controls);
         add_siblings(control);
         if (!had_siblings && control->names[LOOKUP_SIBLING])
                 send_questions(control, LOOKUP_SIBLING);
@@ -245,7 +262,7 @@ static void follow_servers(DnsControls *controls) {
                 controls->servers[i] = servers[i];
                 controls->reach[i] = LOOKUP_REACH_UNKNOWN;
         }
-        controls->is_surveyed = false;
+        controls->surveyed_usec = 0;
 }
 
 static void open_servers(DnsControl *control) {
@@ -368,6 +385,7 @@ DnsControls *dns_controls_free(DnsControls *controls) {
                 return NULL;
 
         (void) dns_control_free(controls->survey);
+        (void) dns_control_free(controls->uplink);
         g_free(controls->found[0]);
         g_free(controls->found[1]);
         g_free(controls);
@@ -390,7 +408,17 @@ static void survey(DnsControls *controls, const DnsMessage *found) {
         control->userdata = controls;
         arm(control, 0);
         controls->survey = control;
-        controls->is_surveyed = true;
+        controls->surveyed_usec = now_boottime();
+}
+
+/* A survey learns nothing while the uplink is dead. */
+static bool needs_survey(const DnsControls *controls) {
+        if (controls->surveyed_usec == 0)
+                return true;
+        for (size_t i = 0; i < controls->n_servers; i++)
+                if (controls->reach[i] == LOOKUP_REACH_UNKNOWN)
+                        return now_boottime() >= controls->surveyed_usec + SURVEY_PAUSE_USEC;
+        return false;
 }
 
 void dns_controls_note(DnsControls *controls, const DnsMessage *message) {
@@ -399,11 +427,37 @@ void dns_controls_note(DnsControls *controls, const DnsMessage *message) {
 
         if (message->rcode != DNS_NOERROR || !message->has_answer)
                 return;
-        if (!controls->is_surveyed && !controls->survey)
+        follow_servers(controls);
+        if (!controls->survey && needs_survey(controls))
                 survey(controls, message);
         if (message->type != DNS_TYPE_A || g_strcmp0(controls->found[0], message->name) == 0)
                 return;
         g_free(controls->found[1]);
         controls->found[1] = controls->found[0];
         controls->found[0] = g_strdup(message->name);
+}
+
+static void start_uplink_test(DnsControls *controls) {
+        DnsControl *control = dns_control_new(controls, /* name= */ "", DNS_TYPE_A, RESOLVER_TRY_USEC);
+
+        open_servers(control);
+        for (size_t i = 0; i < control->evidence.n_servers; i++)
+                control->evidence.servers[i].replies[LOOKUP_NAME] = LOOKUP_NOT_ASKED;
+        add_question(control, LOOKUP_FRESH, random_name(FRESH_DOMAIN));
+        arm(control, 0);
+        controls->uplink = control;
+}
+
+LookupBlame dns_controls_test_uplink(DnsControls *controls, usec_t since_usec, bool is_final) {
+        assert(controls);
+
+        if (controls->uplink_tested_usec >= since_usec)
+                return controls->uplink_blame;
+        if (!controls->uplink)
+                start_uplink_test(controls);
+        /* If even silence would prove nothing, this ends the test before it sends a question. */
+        conclude_uplink(controls);
+        if (!controls->uplink)
+                return controls->uplink_blame;
+        return is_final ? LOOKUP_BLAME_RESOLVER : LOOKUP_BLAME_OPEN;
 }

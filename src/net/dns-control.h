@@ -4,7 +4,7 @@
 /* Asks the control questions that verdict/lookup.h judges. Unlike a DnsQuery, each goes to all servers
  * at once.
  *
- * A lookup that succeeds in time causes none, except for two questions after the first success. Any other
+ * A lookup that succeeds in time causes none, except for two questions that survey the servers. Any other
  * lookup causes at most _LOOKUP_QUESTION_MAX questions to each server, each sent at most six times. */
 
 #include "base/usec.h"
@@ -19,6 +19,10 @@ DnsControls *dns_controls_new(const DnsClient *client); /* borrowed */
 DnsControls *dns_controls_free(DnsControls *controls);  /* after all its DnsControl objects */
 /* One of the servers has sent this reply to a probe. */
 void dns_controls_note(DnsControls *controls, const DnsMessage *message);
+/* The result of a test of the uplink that has ended after since_usec. LOOKUP_BLAME_RESOLVER: it is dead.
+ * LOOKUP_BLAME_OPEN: a test runs now, so ask again; with is_final, its replies so far decide instead.
+ * All callers share one test, because a flood of questions would make a working resolver fail. */
+LookupBlame dns_controls_test_uplink(DnsControls *controls, usec_t since_usec, bool is_final);
 
 /* The function may free the control. */
 typedef void (*dns_control_done_t)(void *userdata, LookupBlame blame);

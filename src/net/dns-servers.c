@@ -22,6 +22,7 @@ struct DnsServers {
         size_t n_servers;
         sd_event_source *timer;
         bool is_impatient;
+        bool is_public; /* see DnsServersAnswer */
         dns_servers_done_t done;
         void *userdata;
 };
@@ -54,7 +55,7 @@ static const Server *decisive_failure(const DnsServers *search) {
 /* May free the search. */
 static void conclude(DnsServers *search) {
         g_autofree char *servers = join_addresses(search), *detail = NULL;
-        DnsServersAnswer answer = { RESOLVE_FOUND, servers, "" };
+        DnsServersAnswer answer = { RESOLVE_FOUND, servers, "", search->is_public };
 
         for (size_t i = 0; i < search->n_servers; i++)
                 if (search->servers[i].resolve && !(search->is_impatient && *servers))
@@ -78,6 +79,8 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         server->resolve = NULL;
         server->result = answer->result;
         server->detail = answer->detail;
+        if (answer->result == RESOLVE_FOUND && !resolve_answer_is_public(answer))
+                server->search->is_public = false;
         server->n_addresses = answer->result == RESOLVE_FOUND ? MIN(answer->n_addresses, RESOLVERS_MAX) : 0;
         for (size_t i = 0; i < server->n_addresses; i++)
                 server->addresses[i] = answer->addresses[i];
@@ -97,6 +100,7 @@ DnsServers *dns_servers_find(sd_event *event, Resolver *resolver, char *const *s
         DnsServers *search = g_new0(DnsServers, 1);
 
         search->done = done;
+        search->is_public = true;
         search->userdata = userdata;
         for (; search->n_servers < RESOLVERS_MAX && *servers; servers++) {
                 Server *server = &search->servers[search->n_servers++];

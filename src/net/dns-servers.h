@@ -11,6 +11,7 @@ typedef struct DnsServersAnswer {
         ResolveResult result; /* RESOLVE_FOUND: at least one server has an address */
         const char *servers;  /* as in ResolverOptions */
         const char *detail;   /* why none has */
+        bool is_public;       /* each server that was found has a public name */
 } DnsServersAnswer;
 
 /* answer: borrowed for the call. The function may free the search. */

@@ -360,6 +360,15 @@ static void on_reply(void *userdata, const uint8_t *packet, size_t size) {
 
 /* ---- delivery ---- */
 
+bool resolve_answer_is_public(const ResolveAnswer *answer) {
+        if (answer->result != RESOLVE_FOUND || answer->is_literal)
+                return false;
+        for (size_t i = 0; i < answer->n_addresses; i++)
+                if (!address_is_public(&answer->addresses[i]))
+                        return false;
+        return true;
+}
+
 static int on_deliver(sd_event_source *source, void *userdata) {
         Resolver *resolver = userdata;
         unsigned n = resolver->finished.length; /* what is added meanwhile waits for the next turn */
@@ -374,6 +383,7 @@ static int on_deliver(sd_event_source *source, void *userdata) {
                         .n_addresses = resolve->n_addresses,
                         .own_delay = resolve->own_delay,
                         .is_blocked = resolve->is_blocked,
+                        .is_literal = resolve->is_literal,
                 };
 
                 resolve->done(resolve->userdata, &answer);

@@ -51,7 +51,11 @@ typedef struct ResolveAnswer {
         size_t n_addresses;
         usec_t own_delay; /* see dns_control_own_delay() */
         bool is_blocked;  /* the name has an unspecified address, which is left out */
+        bool is_literal;  /* the host is an address */
 } ResolveAnswer;
+
+/* Whether a name was found, and has no address in the local network. */
+bool resolve_answer_is_public(const ResolveAnswer *answer);
 
 /* answer: borrowed for the call. The look-up is freed after it. */
 typedef void (*resolve_done_t)(void *userdata, const ResolveAnswer *answer);

@@ -8,6 +8,7 @@
 #include "net/dns-servers.h"
 #include "probes/http-response.h"
 #include "probes/probe.h"
+#include "probes/uplink-control.h"
 
 typedef struct IcmpSockets IcmpSockets;
 typedef struct Registries Registries;
@@ -69,6 +70,10 @@ struct Probe {
         usec_t patience;    /* of a lookup, see resolve_start() */
         usec_t own_delay;   /* of all its lookups, see dns_control_own_delay() */
 
+        bool is_lone_voter;
+        bool has_reached;      /* see probe_note_reached() */
+        UplinkControl *uplink; /* while a lone voter waits for a public name to answer */
+
         Observation *observation;
         HttpReply *reply; /* borrowed; if it is set, an http probe leaves its last response there */
         void *work;       /* private to the kind */
@@ -84,9 +89,14 @@ void probe_context_hasten(ProbeContext *context, const char *check_id);
 void probe_finish(Probe *probe, ObservationResult result, const char *detail);
 
 /* probe-connection.c */
+void probe_watch_uplink(Probe *probe); /* probe->resolver has found a public name */
+void probe_note_lookup(Probe *probe, const ResolveAnswer *answer); /* of the target */
+/* The target has answered, if only by a refusal. So the uplink works, and if the kind abstains from now on,
+ * the probe is not repeated early. */
+void probe_note_reached(Probe *probe);
 /* Connects as the check says, within the probe's timeout. */
 Dial *probe_dial(Probe *probe, const char *host, uint16_t port, dial_done_t done, void *userdata);
-DialOptions probe_dial_options(const Probe *probe);
+DialOptions probe_dial_options(Probe *probe);
 /* Records the dial's timings and address. */
 void probe_note_dial(Probe *probe, const DialOutcome *outcome);
 ObservationResult probe_result_of_dial(DialResult result);

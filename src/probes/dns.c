@@ -65,6 +65,8 @@ static void dns_finish(Probe *probe, LookupBlame blame) {
                                                       ? address_to_string(&progress->last_server)
                                                       : g_strdup("");
         probe->observation->resolve = now_boottime() - probe->began_usec;
+        if (dns->exceeds_limit || (!dns->control && (dns->replied || progress->rcode != DNS_NOERROR)))
+                probe_note_reached(probe);
         if (dns->replied && !dns->mismatch) {
                 probe->own_delay += dns->control ? dns_control_own_delay(dns->control) : 0;
                 return probe_finish(probe, OBSERVATION_OK, "");

@@ -36,6 +36,9 @@ static void on_done(void *userdata, const RunResult *received) {
         command_mask_output(probe->check->target, &result->errors);
         (void) g_hash_table_replace(probe->context->readings, g_strdup(probe->check->id),
                         plugin_output_readings(result->output));
+        /* A plug-in may be costly, or its service may limit the rate. */
+        if (result->end == RUN_EXITED || result->end == RUN_ABORTED)
+                probe_note_reached(probe);
         if (result->end == RUN_EXITED) {
                 finish_exited(probe, result);
                 return;

@@ -118,6 +118,10 @@ bool http_response_is_settled(const HttpResponse *response) {
 
 /* ---- the head ---- */
 
+bool http_response_lacks_memory(const HttpResponse *response) {
+        return response->lacks_memory;
+}
+
 bool http_response_is_chunked(const HttpResponse *response) {
         return http_head_value(&response->head, "transfer-encoding") ||
                (response->head.has_frames && !http_head_value(&response->head, "content-length"));

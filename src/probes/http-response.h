@@ -39,7 +39,8 @@ ResponseVerdict http_response_judge(HttpResponse *response, bool whole, char **r
 unsigned http_response_status(const HttpResponse *response);
 const HttpHead *http_response_head(const HttpResponse *response);
 
-bool http_response_is_settled(const HttpResponse *response); /* it is as expected, whatever follows */
+bool http_response_is_settled(const HttpResponse *response);   /* it is as expected, whatever follows */
+bool http_response_lacks_memory(const HttpResponse *response); /* other probes have taken it */
 /* Its body has no length, but a marked end: in chunks, or in the frames of HTTP/2. */
 bool http_response_is_chunked(const HttpResponse *response);
 /* Its body is read to the end. It has at most BODY_ANNOUNCED_MAX_BYTES, by its length or its chunks so

@@ -87,6 +87,8 @@ static void http_finish(Http *http, ObservationResult result, const char *detail
         }
         if (result == OBSERVATION_FAILED && http->excerpt && !http->probe->check->invert)
                 http->probe->observation->excerpt = http_excerpt_text(http->excerpt);
+        if (http->response && http_response_lacks_memory(http->response))
+                http->probe->has_reached = false; /* the next probe may have room */
         if (http->probe->reply && http->response)
                 http_response_copy(http->response, http->probe->reply);
         if (origin && !g_str_equal(origin, http->origin))
@@ -97,6 +99,7 @@ static void http_finish(Http *http, ObservationResult result, const char *detail
 static void blame_proxy(Http *http, const char *text) {
         g_autofree char *detail = proxy_text(http->proxy, text);
 
+        http->probe->has_reached = false;
         http_finish(http, OBSERVATION_ABSTAINED, detail);
 }
 

@@ -63,6 +63,8 @@ static void on_echo(void *userdata, EchoResult result, usec_t round_trip_usec, c
                 return probe_finish(icmp->probe, OBSERVATION_ABSTAINED, detail);
         if (result == ECHO_FAILED && !icmp->error)
                 icmp->error = g_strdup(detail);
+        if (result == ECHO_ANSWERED)
+                probe_note_reached(icmp->probe);
         icmp->n_answered += result == ECHO_ANSWERED;
         icmp->round_trips_usec += round_trip_usec;
         if (!icmp->measures_loss || ++icmp->n_results == ECHO_LOSS_PACKETS)
@@ -120,6 +122,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         icmp->resolve = NULL;
         probe->observation->resolve = now_boottime() - probe->began_usec;
         probe->own_delay = answer->own_delay;
+        probe_note_lookup(probe, answer);
         if (answer->result == RESOLVE_FOUND)
                 icmp_use_addresses(icmp, answer->addresses, answer->n_addresses);
         else

@@ -27,4 +27,5 @@ room_sources = files(
         'udp.c',
         'unit-state.c',
         'unit.c',
+        'uplink-control.c',
 )

@@ -7,10 +7,33 @@
 #include "net/authorities.h"
 #include "probes/context.h"
 
-DialOptions probe_dial_options(const Probe *probe) {
+void probe_watch_uplink(Probe *probe) {
+        probe->uplink = uplink_control_free(probe->uplink);
+        /* Without the control, a failure counts. */
+        (void) uplink_control_new(probe->context->network->event, probe->resolver, probe->deadline_usec,
+                        probe->timeout, &probe->uplink);
+}
+
+void probe_note_lookup(Probe *probe, const ResolveAnswer *answer) {
+        if (probe->is_lone_voter && resolve_answer_is_public(answer))
+                probe_watch_uplink(probe);
+}
+
+void probe_note_reached(Probe *probe) {
+        probe->has_reached = true;
+        probe->uplink = uplink_control_free(probe->uplink);
+}
+
+static void on_resolved(void *userdata, const ResolveAnswer *answer) {
+        probe_note_lookup(userdata, answer);
+}
+
+DialOptions probe_dial_options(Probe *probe) {
         DialOptions options = probe->context->network->dial;
 
         options.resolver = probe->resolver;
+        options.resolved = on_resolved;
+        options.resolved_userdata = probe;
         options.family = probe->check->ip == 4 ? AF_INET : probe->check->ip == 6 ? AF_INET6 : AF_UNSPEC;
         return options;
 }
@@ -27,6 +50,10 @@ void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
         observation->resolve += outcome->resolve;
         observation->connect += outcome->connect;
         probe->own_delay += outcome->own_delay;
+        if (outcome->result == DIAL_CONNECTED || (outcome->result == DIAL_FAILED && outcome->is_refused))
+                probe_note_reached(probe);
+        else
+                probe->has_reached = false; /* after a redirect, the last server counts */
         if (probe->reply && outcome->result == DIAL_CONNECTED)
                 probe->reply->was_reached = true;
         g_free(observation->address);

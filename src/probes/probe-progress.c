@@ -25,6 +25,8 @@ Probe *probe_context_next(const ProbeContext *context) {
 void probe_move(Probe *probe, GQueue *to) {
         ProbeContext *context = probe->context;
 
+        assert(context);
+
         if (probe->queue == &context->young)
                 context->young_cost -= probe->cost;
         if (probe->queue == &context->young || probe->queue == &context->running)
@@ -102,6 +104,28 @@ static void invert(Observation *observation, CheckKind kind) {
                                      : g_strdup("");
 }
 
+static void deliver(Probe *probe) {
+        probe->uplink = uplink_control_free(probe->uplink);
+        if (probe->check->invert)
+                invert(probe->observation, probe->check->type);
+        probe_move(probe, &probe->context->finished);
+        (void) sd_event_source_set_enabled(probe->context->deliver, SD_EVENT_ONESHOT);
+}
+
+static void on_uplink_judged(void *userdata, bool is_dead) {
+        Probe *probe = userdata;
+        Observation *observation = probe->observation;
+
+        if (is_dead) {
+                g_autofree char *failure = observation->detail;
+
+                observation->result = OBSERVATION_ABSTAINED;
+                observation->detail =
+                                detail_clean_printf("this node cannot reach the internet: %s", failure);
+        }
+        deliver(probe);
+}
+
 void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         ProbeContext *context = probe->context;
         Observation *observation = probe->observation;
@@ -130,12 +154,14 @@ void probe_finish(Probe *probe, ObservationResult result, const char *detail) {
         observation->detail = doubt                 ? detail_clean_printf("%s: %s", doubt, detail)
                               : text_is_set(detail) ? detail_clean(detail, strlen(detail))
                                                     : g_strdup("");
-        if (probe->check->invert)
-                invert(observation, probe->check->type);
+        observation->keeps_pace = (result == OBSERVATION_ABSTAINED && probe->has_reached) ||
+                                  observation->http_status == 429;
 
         context->n_late += probe->late;
         probe_release(probe);
         probe->finished = true;
-        probe_move(probe, &context->finished);
-        (void) sd_event_source_set_enabled(context->deliver, SD_EVENT_ONESHOT);
+        if (probe->uplink && observation->result == OBSERVATION_FAILED)
+                uplink_control_judge(probe->uplink, on_uplink_judged, probe);
+        else
+                deliver(probe);
 }

@@ -41,6 +41,7 @@ static Probe *probe_free(Probe *probe) {
 
         if (!probe->finished)
                 probe_release(probe);
+        (void) uplink_control_free(probe->uplink);
         probe_move(probe, NULL);
         (void) observation_free(probe->observation);
         (void) check_free(probe->own_check);
@@ -163,6 +164,8 @@ static void on_servers_found(void *userdata, const DnsServersAnswer *answer) {
                 return probe_finish(
                                 probe, fails ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED, answer->detail);
         }
+        if (probe->check->type == CHECK_DNS && probe->is_lone_voter && answer->is_public)
+                probe_watch_uplink(probe);
         probe->own_delay = now_boottime() - probe->began_usec;
         g_free(probe->dns_servers);
         probe->dns_servers = g_strdup(answer->servers);
@@ -289,6 +292,10 @@ Probe *probe_start(ProbeContext *context, const Check *check, uint64_t round, us
         probe->userdata = userdata;
         probe_move(probe, round != 0 ? &context->asked : &context->waiting);
         return probe;
+}
+
+void probe_set_lone_voter(Probe *probe) {
+        probe->is_lone_voter = true;
 }
 
 Probe *probe_cancel(Probe *probe) {

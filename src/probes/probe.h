@@ -48,6 +48,9 @@ typedef void (*probe_done_t)(void *userdata, Observation *observation);
  * from within probe_start(). */
 Probe *probe_start(ProbeContext *context, const Check *check, uint64_t round, usec_t due_usec,
                 probe_done_t done, void *userdata);
+/* Call it right after probe_start(). If a public name does not answer, the probe tests the uplink of this
+ * node, and abstains if that is dead. It may then end half a second after its timeout. */
+void probe_set_lone_voter(Probe *probe);
 Probe *probe_cancel(Probe *probe); /* no call-back follows; NULL is fine; returns NULL */
 
 /* One per kind of check. A probe ends by calling probe_finish(). */

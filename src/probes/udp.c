@@ -57,6 +57,8 @@ static void note_error(Destination *destination, int error, bool is_local) {
 
         destination->has_failed = true;
         destination->io = sd_event_source_disable_unref(destination->io);
+        if (error == ECONNREFUSED)
+                probe_note_reached(destination->probe);
         if (is_local && !udp->unable)
                 udp->unable = dial_error_text(error);
         if (!is_local && !udp->failure)
@@ -68,6 +70,7 @@ static void take_reply(Destination *destination, const char *reply, size_t size)
         Udp *udp = probe->work;
 
         note_address(destination);
+        probe_note_reached(probe);
         if (memmem(reply, size, udp->match, udp->match_size)) {
                 probe->observation->first_byte = now_boottime() - udp->sent_usec;
                 return probe_finish(probe, OBSERVATION_OK, "");
@@ -156,6 +159,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
         udp->resolve = NULL;
         probe->observation->resolve = now - probe->began_usec;
         probe->own_delay = answer->own_delay;
+        probe_note_lookup(probe, answer);
         if (answer->result != RESOLVE_FOUND)
                 return probe_finish(probe, probe_result_of_lookup(answer->result), answer->detail);
 

@@ -45,6 +45,25 @@ bool lookup_server_works(const LookupServer *server) {
         return false;
 }
 
+bool lookup_uplink_is_dead(const LookupEvidence *evidence) {
+        bool is_dead = false;
+
+        assert(evidence);
+
+        for (size_t i = 0; i < evidence->n_servers; i++) {
+                const LookupServer *server = &evidence->servers[i];
+                LookupReply fresh = server->replies[LOOKUP_FRESH];
+
+                if (server->reach != LOOKUP_REACH_CLOSED && is_answer(fresh))
+                        return false;
+                if (server->reach == LOOKUP_REACH_INTERNET &&
+                                (fresh == LOOKUP_SILENT || fresh == LOOKUP_SERVFAIL ||
+                                                fresh == LOOKUP_REFUSED))
+                        is_dead = true;
+        }
+        return is_dead;
+}
+
 /* A failure counts if a resolver that works has it, too. */
 static LookupBlame blame_failure(const LookupEvidence *evidence, bool is_final) {
         bool is_confirmed = false;

@@ -62,5 +62,7 @@ typedef enum LookupBlame { LOOKUP_BLAME_OPEN, LOOKUP_BLAME_NAME, LOOKUP_BLAME_RE
 LookupBlame lookup_blame(const LookupEvidence *evidence, LookupSymptom symptom, bool is_final);
 /* Whether the resolver has shown that it resolves names which are not in its cache. */
 bool lookup_server_works(const LookupServer *server);
+/* Whether the replies to LOOKUP_FRESH prove that this node has lost the internet. Silence is final. */
+bool lookup_uplink_is_dead(const LookupEvidence *evidence);
 /* server->reach, updated by the replies */
 LookupReach lookup_server_reach(const LookupServer *server);

@@ -7,6 +7,7 @@ foreach t : [
         'joining',
         'invitations',
         'nat',
+        'uplink',
         'liar',
         'disk',
         'endpoints',

@@ -109,6 +109,18 @@ static void test_order(void) {
         g_assert_cmpuint(rank("fd00::1", "fd00::2"), >, rank("198.51.100.1", NULL));
 }
 
+static void test_local_addresses(void) {
+        static const char *const local[] = { "127.0.0.2", "10.1.2.3", "172.16.0.1", "172.31.255.1",
+                "192.168.1.1", "100.64.0.1", "100.127.0.1", "::1", "fe80::1", "fd00::1", "::ffff:10.0.0.1" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(local); i++) {
+                Address address;
+
+                g_assert_cmpint(address_from_string(local[i], &address), ==, 0);
+                g_assert_false(address_is_public(&address));
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_unsetenv("LOCALDOMAIN");
@@ -117,5 +129,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/net/dns-config/search", test_search);
         g_test_add_func("/net/dns-config/hosts", test_hosts);
         g_test_add_func("/net/dns-config/order", test_order);
+        g_test_add_func("/net/dns-config/local-addresses", test_local_addresses);
         return g_test_run();
 }

@@ -45,6 +45,29 @@ static void expect_path(Fixture *f, const char *path, ObservationResult result, 
         expect_url(f, target, result, detail);
 }
 
+static bool keeps_pace(Fixture *f, const char *path, const char *proxy) {
+        g_autofree char *target = url("http", "127.0.0.1", "http", path);
+        Check check = make_check(CHECK_HTTP, target);
+        _cleanup_(observation_freep) Observation *observation = NULL;
+
+        check.proxy = (char *) proxy;
+        observation = observe(f, &check);
+        g_assert_cmpint(observation->result, ==, OBSERVATION_ABSTAINED);
+        return observation->keeps_pace;
+}
+
+static void test_pace(void) {
+        Fixture f;
+
+        fixture_open(&f, &options);
+        g_assert_true(keeps_pace(&f, "redirect/11", /* proxy= */ NULL));
+        g_assert_false(keeps_pace(&f, "ok", "http://none.test:1"));
+        f.stalled_usec = USEC_INFINITY;
+        g_assert_false(keeps_pace(&f, "status/500", /* proxy= */ NULL));
+        g_assert_true(keeps_pace(&f, "status/429", /* proxy= */ NULL));
+        fixture_close(&f);
+}
+
 static void test_ok(void) {
         static const struct {
                 const char *host;
@@ -1014,6 +1037,7 @@ int main(int argc, char **argv) {
         helper_start(&server, (const char *const[]){ "/usr/bin/python3", SERVER, folder, NULL });
 
         g_test_add_func("/probes/http/ok", test_ok);
+        g_test_add_func("/probes/http/pace", test_pace);
         g_test_add_func("/probes/http/status", test_status);
         g_test_add_func("/probes/http/redirects", test_redirects);
         g_test_add_func("/probes/http/body", test_body);

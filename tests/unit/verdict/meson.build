@@ -3,6 +3,7 @@ unit_tests += [
         ['verdict-knowledge', files('test-knowledge.c'), cluster_dep],
         ['verdict-certificates', files('test-certificates.c'), pure_dep],
         ['verdict-coordinator', files('test-coordinator.c'), pure_dep],
+        ['verdict-lookup', files('test-lookup.c'), pure_dep],
         ['verdict-verdict', files('sim.c', 'test-verdict.c'), pure_dep],
         ['verdict-property', files('test-property.c'), pure_dep],
         ['verdict-view', files('sim.c', 'test-view.c'), pure_dep],
