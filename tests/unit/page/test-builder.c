@@ -29,6 +29,7 @@ typedef struct Scene {
         Knowledge known; /* of every check, apart from its state */
         usec_t unknown_since;
         int64_t until; /* of the history; 0: there is none */
+        int minute;    /* at which the page is built */
         ClusterPast cluster;
         PageData *data;
 } Scene;
@@ -125,7 +126,7 @@ static Knowledge know(const char *check_id, const void *userdata) {
 
 static const PageData *build(Scene *scene) {
         const PagePresent present = { .value = scene->planner.value,
-                .now = USEC_AT(0),
+                .now = USEC_AT(scene->minute),
                 .unknown_since = scene->unknown_since,
                 .know = know,
                 .userdata = scene };
@@ -1195,6 +1196,171 @@ static void test_impact_of_a_thread(Scene *scene, const void *unused) {
 
 #define ADD(path, test) g_test_add(path, Scene, NULL, scene_init, test, scene_done)
 
+/* ---- published IDs, in random sequences ---- */
+
+static PastIncident *last_incident(const Scene *scene, unsigned check) {
+        const GPtrArray *all = scene->pasts[check].incidents;
+
+        return all->len > 0 ? all->pdata[all->len - 1] : NULL;
+}
+
+static bool is_disabled(const Scene *scene, unsigned check) {
+        return value_check(scene->planner.value, ids[check])->disabled;
+}
+
+static void pass_minutes(Scene *scene, int n) {
+        for (unsigned check = 0; check < N_CHECKS; check++)
+                if (is_disabled(scene, check))
+                        timeline_cover(scene->pasts[check].timeline, TIME_DISABLED, AT(scene->minute),
+                                        AT(scene->minute + n));
+        scene->minute += n;
+        scene->until = AT(scene->minute);
+        scene->planner.now = USEC_AT(scene->minute);
+}
+
+/* state: up or unknown. Either ends an open outage. */
+static void enter_state(Scene *scene, unsigned check, CheckState state) {
+        PastIncident *last = last_incident(scene, check);
+        CheckStatus *status = fixture_status(ids[check], state, 3);
+
+        if (last && last->time.end == TIME_OPEN) {
+                last->time.end = AT(scene->minute);
+                last->has_recovered = state == CHECK_UP;
+        }
+        timeline_set_state(scene->pasts[check].timeline, AT(scene->minute), state, 0);
+        status->since = USEC_AT(scene->minute);
+        fixture_put(&scene->planner.value, RECORD_STATUS, status);
+}
+
+static void toggle_disabled(Scene *scene, unsigned check) {
+        const bool enables = is_disabled(scene, check);
+
+        assert_done(planner_ask(&scene->planner, CHANGE_EDIT, "check", ids[check],
+                        enables ? "{'disabled':false}" : "{'disabled':true}"));
+        enter_state(scene, check, enables ? CHECK_UP : CHECK_UNKNOWN);
+}
+
+/* It ends between two events, so that each outage has at least one second. */
+static void begin_window(Scene *scene, unsigned check, int minutes) {
+        g_autofree char *json = g_strdup_printf("{'name':'w%d','checks':['name-%u'],'duration':'%dm30s'}",
+                        scene->minute, check, minutes);
+
+        assert_done(planner_ask(&scene->planner, CHANGE_ADD, "window", NULL, json));
+        timeline_cover(scene->pasts[check].timeline, TIME_MAINTENANCE, AT(scene->minute),
+                        AT(scene->minute + minutes) + 30);
+}
+
+/* It begins a thread, or continues an open one. */
+static void random_note(Scene *scene, GRand *rand) {
+        static const char *const impacts[] = { NULL, NULL, "none", "minor", "major" };
+        g_autoptr(GPtrArray) threads = notes_threads(scene->notes, /* shown= */ NULL);
+        g_autofree char *id = g_strdup_printf("n%d", scene->minute);
+        const unsigned check = g_rand_int(rand) % (N_CHECKS + 1);
+        const NoteStatus status = g_rand_int(rand) % 3 == 0 ? NOTE_RESOLVED : NOTE_INVESTIGATING;
+        const char *thread_id = id, *impact = impacts[g_rand_int(rand) % G_N_ELEMENTS(impacts)];
+
+        FOREACH (const NoteThread, thread, threads)
+                if (thread->resolved == 0 && g_rand_boolean(rand)) {
+                        const StatusNote *last = thread->notes->pdata[thread->notes->len - 1];
+
+                        thread_id = last->thread;
+                        impact = impact ?: last->impact;
+                }
+        note(scene, thread_id, scene->minute, check, status, id)->impact = g_strdup(impact);
+        g_test_message("note in %s about %u, status %d, impact %s", thread_id, check, (int) status,
+                        impact ?: "-");
+}
+
+static bool has_own_note(const PageData *data, const PageIncident *incident) {
+        FOREACH (const PageUpdate, update, incident->updates) {
+                unsigned n = 0;
+
+                FOREACH (const PageIncident, other, data->incidents)
+                        FOREACH (const PageUpdate, each, other->updates)
+                                n += g_str_equal(each->id, update->id);
+                if (n == 1)
+                        return true;
+        }
+        return false;
+}
+
+/* An incident may leave the page if it has nothing else of its own. */
+static void withdraw_outage(Scene *scene, unsigned check, Interval time, GHashTable *published) {
+        const char *service_id = service(scene, check)->id;
+
+        FOREACH (const PageIncident, incident, scene->data->incidents) {
+                const PageOutage *only = incident->outages->len == 1 ? incident->outages->pdata[0] : NULL;
+
+                if (only && !has_own_note(scene->data, incident) && g_str_equal(only->service, service_id) &&
+                                AT(minute_of(only->since)) >= time.start)
+                        (void) g_hash_table_remove(published, incident->id);
+        }
+        timeline_withdraw(scene->pasts[check].timeline, time.start, time.end);
+}
+
+static void random_event(Scene *scene, GRand *rand, GHashTable *published) {
+        const unsigned check = g_rand_int(rand) % PRIVATE, kind = g_rand_int(rand) % 12;
+        const PastIncident *last = last_incident(scene, check);
+        const bool is_down = last && last->time.end == TIME_OPEN;
+
+        if (kind < 3)
+                random_note(scene, rand);
+        else if (kind == 3)
+                begin_window(scene, check, g_rand_int_range(rand, 1, 20));
+        else if (kind == 4 && last && !is_down)
+                withdraw_outage(scene, check, last->time, published);
+        else if (kind == 5 || is_disabled(scene, check))
+                toggle_disabled(scene, check);
+        else if (is_down)
+                enter_state(scene, check, CHECK_UP);
+        else
+                outage(scene, check, scene->minute, OPEN);
+}
+
+static unsigned count_listings(const PageData *data, const PageOutage *down) {
+        unsigned n = 0;
+
+        FOREACH (const PageIncident, incident, data->incidents)
+                FOREACH (const PageOutage, other, incident->outages)
+                        n += other->since == down->since && g_str_equal(other->service, down->service);
+        return n;
+}
+
+/* Feed readers announce each new ID, and keep showing an entry whose ID has vanished. */
+static void assert_ids_stay(Scene *scene, GHashTable *published) {
+        g_autoptr(GHashTable) shown = g_hash_table_new(g_str_hash, g_str_equal);
+
+        g_test_message("%d: %s", scene->minute, incidents(scene));
+        FOREACH (const PageIncident, incident, scene->data->incidents) {
+                g_assert_true(g_hash_table_add(shown, incident->id));
+                FOREACH (const PageOutage, down, incident->outages)
+                        g_assert_cmpuint(count_listings(scene->data, down), ==, 1);
+                (void) g_hash_table_add(published, g_strdup(incident->id));
+        }
+        g_assert_cmpuint(g_hash_table_size(shown), ==, g_hash_table_size(published));
+}
+
+static void play_sequence(unsigned seed) {
+        g_autoptr(GHashTable) published = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        g_autoptr(GRand) rand = g_rand_new_with_seed(seed);
+        Scene scene = { .minute = -2000 };
+
+        g_test_message("seed %u", seed);
+        scene_init(&scene, NULL);
+        for (unsigned i = 0; i < 25; i++) {
+                pass_minutes(&scene, g_rand_boolean(rand) ? 1 : g_rand_int_range(rand, 2, 45));
+                assert_ids_stay(&scene, published);
+                random_event(&scene, rand, published);
+                assert_ids_stay(&scene, published);
+        }
+        scene_done(&scene, NULL);
+}
+
+static void test_published_ids(void) {
+        for (unsigned seed = 1; seed <= 300; seed++)
+                play_sequence(seed);
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         ADD("/page/builder/states", test_states);
@@ -1263,5 +1429,6 @@ int main(int argc, char **argv) {
         ADD("/page/incidents/follow-up-in-another-incident", test_follow_up_in_another_incident);
         ADD("/page/incidents/steps-keep-their-times", test_steps_keep_their_times);
         g_test_add_func("/page/notes/impact-of-a-withdrawn-note", test_impact_of_a_withdrawn_note);
+        g_test_add_func("/page/incidents/published-ids", test_published_ids);
         return g_test_run();
 }
