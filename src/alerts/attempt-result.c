@@ -11,22 +11,33 @@
 #define MET(result) (UINT64_C(1) << (result))
 #define SERIES_VALUES_MAX 16 /* bounds the time of one call */
 
-/* pause: which one of the plan */
+/* The pause that an early attempt interrupts has not passed. */
+static bool is_late(const Recipient *recipient, const AttemptOutcome *outcome) {
+        return retry_is_late(recipient->pauses - (outcome->is_early && recipient->pauses > 0));
+}
+
+/* pause: which one of the plan. After an early attempt the interrupted pause continues. So any number of
+ * them neither uses up the plan nor stops it. */
 static void plan_retry(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 uint64_t pause, usec_t realtime_usec) {
         uint64_t seed = retry_seed(notice->id, recipient->address, recipient->attempts);
         usec_t delay = retry_delay(pause, outcome->retry_after_usec, seed);
         usec_t end = usec_add(notice->created, GIVE_UP_USEC);
+        usec_t left = MAX(usec_sub(recipient->pause_end, realtime_usec), RETRY_SOONEST_USEC);
+        bool is_binding = outcome->retry_after_usec > 0 || recipient_needs_edit(recipient);
 
-        recipient->pauses++;
-        if (retry_gives_up(notice->created, realtime_usec, recipient->pauses)) {
+        recipient->pauses += !outcome->is_early;
+        if (!outcome->is_early && retry_gives_up(notice->created, realtime_usec, recipient->pauses)) {
                 recipient->state = DELIVERY_GAVE_UP;
                 return;
         }
+        if (outcome->is_early && !is_binding)
+                delay = MIN(delay, left);
         recipient->retry_at = usec_add(realtime_usec, delay);
         /* Make the last attempt at the time of expiry, not minutes later. */
         if (end > realtime_usec)
                 recipient->retry_at = MIN(recipient->retry_at, MAX(end, realtime_usec + USEC_PER_SEC));
+        recipient->pause_end = is_binding ? 0 : recipient->retry_at;
 }
 
 static void add_tried(Recipient *recipient, const AttemptOutcome *outcome) {
@@ -46,7 +57,7 @@ bool recipient_needs_edit(const Recipient *recipient) {
 
 /* Disconnected nodes might succeed. Wait for them for about 35 minutes. */
 static bool may_be_final(const Recipient *recipient, const AttemptOutcome *outcome) {
-        return !outcome->has_others || retry_is_late(recipient->pauses);
+        return !outcome->has_others || is_late(recipient, outcome);
 }
 
 /* Whether every node that can send was refused. Earlier passes count too, because a refusing server may also
@@ -57,10 +68,10 @@ static bool all_refused(const Recipient *recipient, const AttemptOutcome *outcom
 }
 
 /* Called once all nodes have tried. A node without an answer for 35 minutes counts as unable to send. */
-static bool refused_or_no_answer(const Recipient *recipient) {
+static bool refused_or_no_answer(const Recipient *recipient, const AttemptOutcome *outcome) {
         const uint64_t no_answer = MET(ATTEMPT_UNREACHED) | MET(ATTEMPT_UNKNOWN);
 
-        return (recipient->met & ~no_answer) == MET(ATTEMPT_REFUSED) && retry_is_late(recipient->pauses);
+        return (recipient->met & ~no_answer) == MET(ATTEMPT_REFUSED) && is_late(recipient, outcome);
 }
 
 /* Nothing was delivered, for certain, and the server is not busy: the next node tries at once. */
@@ -70,7 +81,7 @@ static bool skips_pause(AttemptResult result) {
 
 static void recipient_fail(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 usec_t realtime_usec) {
-        uint64_t pause = recipient->pauses + 1;
+        uint64_t pause = recipient->pauses + !outcome->is_early;
 
         add_tried(recipient, outcome);
         if (all_refused(recipient, outcome)) {
@@ -83,7 +94,7 @@ static void recipient_fail(const Notice *notice, Recipient *recipient, const Att
                         plan_retry(notice, recipient, outcome, pause, realtime_usec);
                 return;
         }
-        if (refused_or_no_answer(recipient))
+        if (refused_or_no_answer(recipient, outcome))
                 recipient->state = DELIVERY_REFUSED;
         else /* A server may ban clients that repeat a wrong password. */
                 plan_retry(notice, recipient, outcome,
@@ -98,6 +109,7 @@ bool recipient_begin_again(Recipient *recipient) {
         g_clear_pointer(&recipient->refused, g_strfreev);
         recipient->met = 0;
         recipient->pauses = 0;
+        recipient->pause_end = 0;
         recipient->retry_at = 0;
         return true;
 }

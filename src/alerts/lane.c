@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "alerts/retry.h"
 #include "base/limits.h"
 #include "base/list.h"
 
@@ -18,6 +19,7 @@ Lane *lane_new(const char *alert_id) {
         lane->later = g_sequence_new(NULL);
         lane->ready = g_sequence_new(NULL);
         lane->refused = g_ptr_array_new();
+        lane->paused = g_hash_table_new(NULL, NULL);
         return lane;
 }
 
@@ -29,6 +31,7 @@ Lane *lane_free(Lane *lane) {
         g_sequence_free(lane->later);
         g_sequence_free(lane->ready);
         g_ptr_array_unref(lane->refused);
+        g_hash_table_unref(lane->paused);
         g_free(lane->last_id);
         g_free(lane->alert_id);
         g_free(lane);
@@ -144,6 +147,7 @@ Item *item_free(Item *item) {
 
         item_set_phase(item, ITEM_WAITING);
         item_set_times(item, item->due, /* alone= */ 0);
+        (void) g_hash_table_remove(item->lane->paused, item);
         detach(item);
         item->lane->n_items--;
         g_free(item);
@@ -175,9 +179,65 @@ void item_set_phase(Item *item, ItemPhase phase) {
 void item_begin_attempt(Item *item, usec_t now_usec) {
         item_set_phase(item, ITEM_RUNNING);
         item->attempt = item->recipient->attempts + 1;
+        item->is_early = now_usec < item->pause_end;
         /* If the password was refused, this mail alone tries it again. */
         if (item->lane->refused->len > 0)
                 item_set_times(item, item->due, usec_add(now_usec, LOGIN_REFUSED_USEC));
+}
+
+/* ---- ending pauses ---- */
+
+void item_set_pause(Item *item, usec_t start, usec_t end) {
+        item->pause_start = start;
+        item->pause_end = end;
+        if (end > 0)
+                (void) g_hash_table_add(item->lane->paused, item);
+}
+
+/* Returns whether the pause has become shorter. */
+static bool shorten_pause(Item *item, usec_t length) {
+        if (item->pause_end == 0 || item->pause_start + length >= item->due)
+                return false;
+        item_set_times(item, item->pause_start + length, item->alone);
+        return true;
+}
+
+/* The oldest item about one of its checks. NULL: the item is not blocked. */
+static Item *find_blocker(const Item *item) {
+        FOREACH (const NoticeItem, about, item->notice->items) {
+                const GPtrArray *queue =
+                                g_hash_table_lookup(item->lane->checks, notice_item_check_id(about));
+
+                if (queue->pdata[0] != item)
+                        return queue->pdata[0];
+        }
+        return NULL;
+}
+
+/* One attempt shows whether the service works again, and its delivery ends the other pauses. */
+void item_hurry_blocker(Item *item) {
+        Item *first = NULL;
+
+        while ((item = find_blocker(item)))
+                first = item;
+        if (first)
+                (void) shorten_pause(first, RETRY_SOONEST_USEC);
+}
+
+/* A service may reject one message and accept all others. So the shortened pauses follow the plan too, from
+ * its start. The items do not affect each other, so their order does not matter. */
+static gboolean hurry(gpointer key, gpointer data, gpointer userdata) {
+        Item *item = key;
+
+        if (!retry_is_late(item->n_hurried + 1) &&
+                        shorten_pause(item, retry_delay(item->n_hurried + 1, /* retry_after_usec= */ 0,
+                                                            /* seed= */ 0)))
+                item->n_hurried++;
+        return TRUE;
+}
+
+void lane_hurry(Lane *lane) {
+        (void) g_hash_table_foreach_remove(lane->paused, hurry, /* user_data= */ NULL);
 }
 
 /* ---- choosing ---- */

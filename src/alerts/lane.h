@@ -28,6 +28,7 @@ typedef struct Lane {
         GSequence *later;   /* waiting items without blockers, by Item.due */
         GSequence *ready;   /* such items that were found due, by item_goes_before() */
         GPtrArray *refused; /* mails that others may wait for */
+        GHashTable *paused; /* the set of items whose pause the next delivery ends */
 } Lane;
 
 /* One pending recipient of one notification. */
@@ -37,6 +38,10 @@ typedef struct Item {
         const Notice *notice;       /* of the record */
         const Recipient *recipient; /* of the notification */
         usec_t due;
+        usec_t pause_start;
+        usec_t pause_end;    /* as planned; 0: the pause must not be cut short */
+        unsigned n_hurried;  /* how often deliveries have cut its pauses short */
+        bool is_early;       /* its last attempt began before pause_end */
         usec_t alone;        /* other mails wait for this one until then; 0: no refused password */
         unsigned n_blockers; /* its checks about which an earlier notification is pending */
         ItemPhase phase;
@@ -55,6 +60,11 @@ DEFINE_CLEANUP(Item, item_free);
 /* steps */
 void item_set_record(Item *item, Record *record, const Recipient *recipient);
 void item_set_times(Item *item, usec_t due, usec_t alone);
+void item_set_pause(Item *item, usec_t start, usec_t end);
+/* The item is new: ends the pause of an item that it waits for. */
+void item_hurry_blocker(Item *item);
+/* A message was delivered: ends the pauses of all items. */
+void lane_hurry(Lane *lane);
 void item_set_phase(Item *item, ItemPhase phase);
 void item_begin_attempt(Item *item, usec_t now_usec);
 /* The item that the lane would send now, or NULL. Nothing is sent before `earliest`. Lowers *deadline to the

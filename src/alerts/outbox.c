@@ -239,6 +239,20 @@ static usec_t alone_of(const Recipient *recipient, usec_t now_usec, usec_t realt
         return now_usec + MIN(left, LOGIN_REFUSED_USEC);
 }
 
+static void take_times(Item *item, usec_t now_usec, usec_t realtime_usec) {
+        const Recipient *recipient = item->recipient;
+
+        item_set_times(item, due_of(recipient, now_usec, realtime_usec),
+                        alone_of(recipient, now_usec, realtime_usec));
+        /* The next node tries at once, within the same pause. */
+        if (recipient->retry_at == 0 && recipient->pause_end > 0)
+                return;
+        /* An older master changes only retry_at, and does not record whether the service asked for it. */
+        item_set_pause(item, now_usec,
+                        recipient->pause_end > 0 && recipient->pause_end == recipient->retry_at ? item->due
+                                                                                                : 0);
+}
+
 /* Keeps the phase, because another master may have changed the record. A running attempt continues, and a
  * finished one still waits for outbox_settled(). */
 static void take_recipient(Outbox *outbox, Record *record, const Recipient *recipient, usec_t now_usec,
@@ -259,10 +273,10 @@ static void take_recipient(Outbox *outbox, Record *record, const Recipient *reci
                 item = item_new(lane_get(outbox, notice->alert_id, recipient->address), record, recipient);
                 item->lane->next_made = now_usec + outbox->gather;
                 g_tree_insert(outbox->items, g_memdup2(&key, sizeof key), item);
+                item_hurry_blocker(item);
         }
         if (is_new)
-                item_set_times(item, due_of(recipient, now_usec, realtime_usec),
-                                alone_of(recipient, now_usec, realtime_usec));
+                take_times(item, now_usec, realtime_usec);
         if (is_new && recipient->in_doubt)
                 lane_pause(outbox, item, now_usec);
 }
@@ -415,6 +429,16 @@ void outbox_wake(Outbox *outbox, const char *alert_id, usec_t now_usec) {
                 start_what_may(outbox, now_usec);
 }
 
+void outbox_reached(Outbox *outbox, const char *alert_id, const char *recipient) {
+        g_autofree char *key = lane_key(alert_id, recipient);
+        Lane *lane = g_hash_table_lookup(outbox->lanes, key);
+
+        if (!lane || g_hash_table_size(lane->paused) == 0)
+                return;
+        lane_hurry(lane);
+        outbox->deadline = 0;
+}
+
 void outbox_tick(Outbox *outbox, usec_t now_usec) {
         assert(outbox);
 
@@ -437,6 +461,7 @@ GPtrArray *outbox_take_effects(Outbox *outbox, unsigned max) {
 void outbox_record(Outbox *outbox, const char *notice_id, const char *recipient,
                 const AttemptOutcome *outcome) {
         FinishedAttempt *finished = g_new0(FinishedAttempt, 1);
+        const Item *item;
 
         assert(outbox);
         assert(notice_id);
@@ -450,6 +475,11 @@ void outbox_record(Outbox *outbox, const char *notice_id, const char *recipient,
         finished->outcome.node_id = g_strdup(outcome->node_id);
         finished->outcome.able = g_strdupv((char **) outcome->able);
         g_ptr_array_add(outbox->finished, finished);
+
+        item = find_item(outbox, notice_id, recipient);
+        finished->outcome.is_early = item && item->is_early;
+        if (item && outcome->result == ATTEMPT_DELIVERED && !outcome->skipped)
+                outbox_reached(outbox, item->notice->alert_id, recipient);
 }
 
 /* Whether an outcome after the first n says that this message has arrived after all. */

@@ -9,6 +9,9 @@
  * DELIVERIES_PER_ALERT and DELIVERIES_AT_ONCE. If a mail server refused the password, mails to one address
  * are sent singly, LOGIN_REFUSED_USEC apart.
  *
+ * A delivery ends the pauses of its recipient. A new notification ends the pause of the one that blocks it.
+ * Neither ends a pause that the service asked for, or one after a refused password.
+ *
  * The steps of an attempt:
  *   1. OUTBOX_START: the caller sends the message.
  *   2. outbox_finished() and outbox_record() report the outcome.
@@ -56,6 +59,8 @@ void outbox_delivered_late(Outbox *outbox, const char *notice_id, const char *re
 void outbox_hold(Outbox *outbox, const char *notice_id, usec_t until_usec);
 /* Makes the alert's pending notifications due at once. A pause from outbox_hold() still applies. */
 void outbox_wake(Outbox *outbox, const char *alert_id, usec_t now_usec);
+/* A message has reached the recipient, which ends its pauses. outbox_record() does this by itself. */
+void outbox_reached(Outbox *outbox, const char *alert_id, const char *recipient);
 /* The outcome of a finished attempt is in the current value, or needs no commit. */
 void outbox_settled(Outbox *outbox, const char *notice_id, const char *recipient, usec_t now_usec);
 void outbox_tick(Outbox *outbox, usec_t now_usec);

@@ -7,7 +7,7 @@
 #include "base/limits.h"
 
 static const usec_t plan[] = {
-        5 * USEC_PER_SEC,
+        RETRY_SOONEST_USEC,
         15 * USEC_PER_SEC,
         30 * USEC_PER_SEC,
         1 * USEC_PER_MINUTE,

@@ -20,7 +20,8 @@ const char *retry_node(char *const *able, const char *master, char *const *tried
 /* Appends the node to the list, or moves it to the end. Ignores NULL. */
 void retry_note_node(char ***list, const char *node_id);
 
-#define RETRY_RARELY UINT64_MAX /* the longest pause of the plan */
+#define RETRY_SOONEST_USEC (5 * USEC_PER_SEC) /* the shortest pause of the plan */
+#define RETRY_RARELY UINT64_MAX               /* the longest pause of the plan */
 
 /* pauses: the number of this pause, from 1. retry_after_usec: the delay that the server requested (RFC 9110,
  * section 10.2.3), or 0. It is obeyed up to RETRY_AFTER_MAX_USEC. From the fourth pause on, it can only

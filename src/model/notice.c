@@ -84,6 +84,7 @@ static const Field recipient_fields[] = {
         FIELD(Recipient, at, FIELD_USEC),
         FIELD(Recipient, retry_at, FIELD_USEC),
         FIELD(Recipient, pauses, FIELD_UINT),
+        FIELD(Recipient, pause_end, FIELD_USEC),
         FIELD(Recipient, tried, FIELD_STRV, .max = PEERS_MAX),
         FIELD(Recipient, refused, FIELD_STRV, .max = PEERS_MAX),
         FIELD(Recipient, met, FIELD_UINT),

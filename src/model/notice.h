@@ -115,7 +115,9 @@ typedef struct Recipient {
         usec_t at;       /* CLOCK_REALTIME of the last attempt */
         usec_t retry_at; /* CLOCK_REALTIME before which the next attempt is not made, 0: at once */
         uint64_t pauses; /* of the plan (alerts/retry.h) that were begun */
-        char **tried;    /* NodeIDs: each node that can send tries once, then all begin again */
+        /* CLOCK_REALTIME at which the last of them ends. 0: it must not be cut short. */
+        usec_t pause_end;
+        char **tried; /* NodeIDs: each node that can send tries once, then all begin again */
         /* IDs of the nodes that the server rejected permanently, in any round */
         char **refused;
         uint64_t met;  /* recent results, as bits 1 << AttemptResult */

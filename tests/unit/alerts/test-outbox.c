@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "fixture.h"
 
+#include "../cluster/planner.h"
 #include "alerts/outbox.h"
 #include "alerts/retry.h"
 #include "base/limits.h"
@@ -274,6 +275,158 @@ static void test_a_wrong_password_is_not_tried_with_each_mail(void) {
         send_for(1, ATTEMPT_DELIVERED, logins);
         g_assert_cmpuint(outbox_n_owed(outbox), ==, 0);
         finish();
+}
+
+/* ---- the end of a pause ---- */
+
+static const AttemptOutcome accepted = { .result = ATTEMPT_DELIVERED },
+                            unreached = { .result = ATTEMPT_UNREACHED };
+
+static void answer(const OutboxEffect *effect, AttemptOutcome outcome) {
+        static char *const nodes[] = { (char *) "node-0", (char *) "node-1", NULL };
+        const Notice *notice = value_object(value, RECORD_NOTICE, effect->notice_id);
+
+        outcome.able = nodes;
+        outcome.node_id = retry_node(
+                        nodes, "node-0", notice_recipient(notice, effect->recipient)->tried, false);
+        outbox_record(outbox, effect->notice_id, effect->recipient, &outcome);
+        outbox_finished(outbox, effect->notice_id, effect->recipient, BOOT + now);
+}
+
+static void commit_outcomes(const Change *change) {
+        _cleanup_(change_answer_freep) ChangeAnswer *result = NULL;
+        Delta *delta;
+
+        change_plan(value, change, WALL + now, "node-0", planner_id, &(Planner){}, &delta, &result);
+        fixture_apply(&value, delta);
+        committed();
+        outbox_answered(outbox, CHANGE_DONE, BOOT + now);
+}
+
+/* Two nodes send for so long. Messages about CHECK get the first outcome. Returns the number of attempts. */
+static unsigned serve(usec_t duration, AttemptOutcome of_check, AttemptOutcome of_others) {
+        const usec_t end = now + duration;
+        unsigned n = 0;
+
+        while (now < end) {
+                g_autoptr(GPtrArray) effects = outbox_take_effects(outbox, UINT_MAX);
+                _cleanup_(change_freep) Change *change = NULL;
+
+                FOREACH (const OutboxEffect, effect, effects) {
+                        const Notice *notice = value_object(value, RECORD_NOTICE, effect->notice_id);
+
+                        answer(effect, g_str_equal(fixture_check_id(notice), CHECK) ? of_check : of_others);
+                }
+                n += effects->len;
+                change = outbox_plan(outbox, value, TERM, BOOT + now, WALL + now);
+                if (change)
+                        commit_outcomes(change);
+                else if (effects->len == 0)
+                        now = CLAMP(usec_sub(outbox_next_deadline(outbox), BOOT), now, end);
+                outbox_tick(outbox, BOOT + now);
+        }
+        return n;
+}
+
+/* The DOWN of CHECK is early in a pause of at least ten minutes. */
+static void start_paused(AttemptOutcome outcome) {
+        start();
+        fixture_put(&value, RECORD_ALERT, fixture_discord("oncall", true));
+        flip(CHECK, CHECK_DOWN);
+        (void) serve(600 * SEC, outcome, outcome);
+}
+
+static void fail_over(void) {
+        (void) outbox_free(outbox);
+        outbox = outbox_new(/* gather_usec= */ 0);
+        committed();
+        outbox_set_master(outbox, true, BOOT + now);
+}
+
+static void test_a_delivery_ends_pauses(void) {
+        start_paused(unreached);
+        fail_over();
+        flip("check-0001", CHECK_DOWN);
+        g_assert_cmpuint(serve(10 * SEC, accepted, (AttemptOutcome){ ATTEMPT_DELIVERED, .skipped = true }),
+                        ==, 1);
+        flip("check-0002", CHECK_DOWN);
+        g_assert_cmpuint(serve(SEC, accepted, accepted), ==, 2);
+        g_assert_cmpuint(outbox_n_owed(outbox), ==, 0);
+        finish();
+}
+
+static void test_a_new_message_ends_pauses(void) {
+        start_paused(unreached);
+        for (unsigned i = 1; i < 50; i++) {
+                g_autofree char *id = g_strdup_printf("check-%04u", i);
+
+                flip(id, CHECK_DOWN);
+        }
+        (void) serve(300 * SEC, unreached, unreached);
+        flip(CHECK, CHECK_UP);
+        g_assert_cmpuint(serve(10 * SEC, unreached, unreached), ==, 2); /* one message, by each node */
+        flip("check-0001", CHECK_UP);
+        g_assert_cmpuint(serve(SEC, accepted, accepted), ==, 52);
+        finish();
+}
+
+static void assert_pause_is_kept(void) {
+        fail_over();
+        flip(CHECK, CHECK_UP);
+        flip("check-0001", CHECK_DOWN);
+        g_assert_cmpuint(serve(60 * SEC, accepted, accepted), ==, 1);
+        g_assert_cmpuint(serve(900 * SEC, accepted, accepted), ==, 2);
+        finish();
+}
+
+static void test_binding_pauses(void) {
+        Notice *notice;
+
+        start_paused((AttemptOutcome){ ATTEMPT_RETRY, .retry_after_usec = 900 * SEC });
+        assert_pause_is_kept();
+        start_paused((AttemptOutcome){ .result = ATTEMPT_NEEDS_EDIT });
+        assert_pause_is_kept();
+
+        start_paused(unreached);
+        notice = notice_copy(fixture_notice(value, 0));
+        notice_recipient(notice, "webhook")->retry_at += SEC; /* by an older master */
+        fixture_put(&value, RECORD_NOTICE, notice);
+        assert_pause_is_kept();
+}
+
+static void test_one_bad_message_among_many(void) {
+        const AttemptOutcome busy = { .result = ATTEMPT_RETRY };
+        unsigned n = 0;
+
+        start_paused(busy);
+        for (unsigned i = 0; i < 360; i++) {
+                outbox_reached(outbox, "oncall", "webhook");
+                n += serve(10 * SEC, busy, busy);
+        }
+        g_assert_cmpuint(n, >, 4); /* of the plan, in this hour */
+        g_assert_cmpuint(n, <=, 4 + 7);
+        finish();
+}
+
+/* When a message fails for good that is also tried early, at this interval. */
+static usec_t time_to_fail(AttemptOutcome outcome, usec_t interval) {
+        start_paused(outcome);
+        while (outbox_n_owed(outbox) > 0 && now < 2 * GIVE_UP_USEC) {
+                outbox_wake(outbox, "oncall", BOOT + now);
+                (void) serve(interval, outcome, outcome);
+        }
+        finish();
+        return now;
+}
+
+static void test_early_attempts_keep_the_plan(void) {
+        usec_t refused = time_to_fail((AttemptOutcome){ ATTEMPT_REFUSED, .has_others = true }, 20 * SEC);
+        usec_t expired = time_to_fail(unreached, 300 * SEC);
+
+        g_assert_cmpuint(refused, >=, 33 * USEC_PER_MINUTE);
+        g_assert_cmpuint(refused, <=, 38 * USEC_PER_MINUTE);
+        g_assert_cmpuint(expired, >=, GIVE_UP_USEC);
+        g_assert_cmpuint(expired, <=, GIVE_UP_USEC + 300 * SEC);
 }
 
 static void test_dead_relays_do_not_take_all_places(void) {
@@ -757,5 +910,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/alerts/outbox/late-delivery-cancels",
                         test_a_late_delivery_cancels_the_next_attempt);
         g_test_add_func("/alerts/outbox/outcomes-together", test_outcomes_together_equal_single_ones);
+        g_test_add_func("/alerts/outbox/delivery-ends-pauses", test_a_delivery_ends_pauses);
+        g_test_add_func("/alerts/outbox/new-message-ends-pauses", test_a_new_message_ends_pauses);
+        g_test_add_func("/alerts/outbox/binding-pauses", test_binding_pauses);
+        g_test_add_func("/alerts/outbox/one-bad-message-among-many", test_one_bad_message_among_many);
+        g_test_add_func("/alerts/outbox/early-attempts-keep-the-plan", test_early_attempts_keep_the_plan);
         return g_test_run();
 }
