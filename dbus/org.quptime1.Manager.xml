@@ -518,7 +518,8 @@
       - down (t), at_least (b): the seconds down, and whether a part was not observed
       - confirmed, locations (t): how many nodes see the outage now, and how many vote
       - outages (aa{sv}): service, since, until (s); again and first_until (s) if it was up in between: when it last
-        went down, and when it first came up; unobserved (b) if until is the end of the monitoring, and no recovery.
+        went down, and when it first came up; unobserved (b) if until is the end of the monitoring, and no recovery;
+        then also seen_up (s) once the service is known to be up again.
         Beyond the newest 2000 of the page, only the first outage and the last one of each service are listed.
       - recovered (s): if the incident is open, a recovery of its services that its outages may lack
       - updates (aa{sv}): the notes, with id, at, edited, status, impact and text (s), and keeps_state (b)

@@ -47,6 +47,7 @@ static const Field outage_fields[] = {
         FIELD(PageOutage, again, FIELD_TIME),
         FIELD(PageOutage, unobserved, FIELD_BOOL),
         FIELD(PageOutage, first_until, FIELD_TIME),
+        FIELD(PageOutage, seen_up, FIELD_TIME),
 };
 const ObjectType page_outage_type = OBJECT_TYPE(PageOutage, "outage", outage_fields);
 

@@ -71,6 +71,7 @@ typedef struct PageOutage {
         usec_t again;       /* when it last went down after it had been up in between; 0: never */
         bool unobserved;    /* `until` is the end of the monitoring, and no recovery */
         usec_t first_until; /* only with `again`: when it was first up in between */
+        usec_t seen_up;     /* only with `unobserved`: when the service was up again; 0: not yet */
 } PageOutage;
 DECLARE_OBJECT(PageOutage, page_outage);
 

@@ -175,6 +175,24 @@ static int64_t first_end(const Outage *outage) {
         return outage->pauses->len > 0 ? g_array_index(outage->pauses, Interval, 0).start : 0;
 }
 
+/* When the service was known to be up after the outage. 0: not yet. */
+static usec_t known_up(const Outage *outage) {
+        return outage->unobserved ? (usec_t) outage->seen_up * USEC_PER_SEC : usec_of(outage->time.end);
+}
+
+/* If the end of an outage was not observed, a later recovery or the present state shows that it is over. */
+static void find_recoveries(const Source *source) {
+        int64_t up = source->service->state == SERVICE_UP ? seconds_of(source->service->since) : 0;
+
+        for (unsigned i = source->outages->len; i-- > 0;) {
+                Outage *outage = source->outages->pdata[i];
+
+                if (outage->unobserved && outage->seen_up == 0 && up >= outage->time.end)
+                        outage->seen_up = up;
+                up = first_end(outage) ?: seconds_of(known_up(outage));
+        }
+}
+
 static int compare_outages(const void *a, const void *b) {
         const int64_t x = (*(Outage *const *) a)->time.start, y = (*(Outage *const *) b)->time.start;
 
@@ -349,6 +367,7 @@ static PageOutage public_outage(const Outage *outage) {
                 .again = (usec_t) outage->again * USEC_PER_SEC,
                 .unobserved = outage->unobserved,
                 .first_until = (usec_t) first_end(outage) * USEC_PER_SEC,
+                .seen_up = outage->unobserved ? known_up(outage) : 0,
         };
 }
 
@@ -467,7 +486,7 @@ static usec_t recovery_from(const Outage *outage, usec_t at) {
                 if (usec_of(pause->end) > at)
                         return usec_of(pause->start);
         }
-        return outage->unobserved ? 0 : usec_of(outage->time.end);
+        return known_up(outage);
 }
 
 /* From the outage that the service had at that instant, in whichever incident. 0: there is none. */
@@ -525,12 +544,12 @@ static usec_t recovery_of(const PageBuilder *builder, const Story *thread, const
                 FOREACH (const Outage, outage, source->outages) {
                         if (!claims(thread, outage, CLAIM_OVERLAPS))
                                 continue;
-                        if (outage->time.end == TIME_OPEN || outage->unobserved)
+                        if (known_up(outage) == 0)
                                 return 0;
                         if (text_is_set(report->impact) || outage->is_withdrawn)
                                 recovered = MAX(recovered, recovery_from(outage, report->at));
                         else
-                                recovered = MAX(recovered, usec_of(outage->time.end));
+                                recovered = MAX(recovered, known_up(outage));
                 }
         return recovered;
 }
@@ -631,6 +650,8 @@ GPtrArray *incidents_assemble(const PageBuilder *builder) {
         GPtrArray *incidents = object_list_new(&page_incident_type);
         unsigned n_threads, n_past = 0;
 
+        FOREACH (const Source, source, builder->sources)
+                find_recoveries(source);
         add_threads(builder, stories);
         n_threads = stories->len;
         add_outages(builder, stories);

@@ -15,6 +15,7 @@ typedef struct Outage {
         GArray *pauses; /* of Interval: when the check was up in between */
         int64_t again;  /* this and the next: as in PageOutage */
         bool unobserved;
+        int64_t seen_up; /* as in PageOutage */
         uint64_t down;
         uint64_t unseen; /* further seconds in which it may have been down */
         bool at_least;

@@ -165,12 +165,14 @@ bool incident_is_monitoring(const PageIncident *incident) {
         if (incident->until > 0 || !last || note_impact_of(last->impact) == IMPACT_NONE)
                 return false;
         FOREACH (const PageOutage, outage, incident->outages) {
-                if (outage->until == 0 || outage->unobserved)
+                const usec_t up = outage->unobserved ? outage->seen_up : outage->until;
+
+                if (up == 0)
                         return false;
                 /* An impact may be about trouble that no check sees. A later outage says nothing about
                  * that. */
                 if (!incident_has_impact(incident) || outage->since <= report->at)
-                        recovered = MAX(recovered, outage->until);
+                        recovered = MAX(recovered, up);
         }
         return recovered > 0 && ((recovered >= report->at && !most_impaired(incident)) ||
                                                 note_status_from_string(last->status) == NOTE_MONITORING);
@@ -327,7 +329,8 @@ const char *view_incident_title(View *view, const PageIncident *incident) {
 
         if (text_is_set(incident->title))
                 return incident->title;
-        if (!is_down && !most_impaired(incident) && ends_unobserved(incident))
+        if (!is_down && !most_impaired(incident) && ends_unobserved(incident) &&
+                        !incident_is_monitoring(incident))
                 return describe_outages(
                                 view, incident, OUTAGES_UNOBSERVED, /* past= */ true, "last seen down");
         if (list_length(incident->outages) > 0 && (is_down || !is_impaired(incident)) &&

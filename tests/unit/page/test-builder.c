@@ -1196,7 +1196,7 @@ static void test_impact_of_a_thread(Scene *scene, const void *unused) {
 
 #define ADD(path, test) g_test_add(path, Scene, NULL, scene_init, test, scene_done)
 
-/* ---- published IDs, in random sequences ---- */
+/* ---- sequences of events ---- */
 
 static PastIncident *last_incident(const Scene *scene, unsigned check) {
         const GPtrArray *all = scene->pasts[check].incidents;
@@ -1238,6 +1238,42 @@ static void toggle_disabled(Scene *scene, unsigned check) {
         assert_done(planner_ask(&scene->planner, CHANGE_EDIT, "check", ids[check],
                         enables ? "{'disabled':false}" : "{'disabled':true}"));
         enter_state(scene, check, enables ? CHECK_UP : CHECK_UNKNOWN);
+}
+
+static void assert_up_after_disabling_calms(const char *impact, bool is_withdrawn) {
+        Scene scene = { .minute = -100 };
+
+        scene_init(&scene, NULL);
+        outage(&scene, A, -100, OPEN);
+        note(&scene, "t", -95, A, NOTE_INVESTIGATING, "down")->impact = g_strdup(impact);
+        pass_minutes(&scene, 10);
+        toggle_disabled(&scene, A);
+        pass_minutes(&scene, 10);
+        if (is_withdrawn)
+                timeline_withdraw(scene.pasts[A].timeline, AT(-100), AT(-90));
+        g_assert_false(incident_is_monitoring(newest(&scene)));
+
+        toggle_disabled(&scene, A);
+        g_assert_true(incident_is_monitoring(newest(&scene)));
+        g_assert_cmpstr(headline(&scene), ==, "All services are operational");
+        g_assert_true(is_withdrawn || newest(&scene)->at_least);
+
+        pass_minutes(&scene, 10);
+        outage(&scene, A, scene.minute, OPEN);
+        pass_minutes(&scene, 10);
+        g_assert_cmpstr(headline(&scene), ==, "A is down");
+        enter_state(&scene, A, CHECK_UP);
+        g_assert_cmpstr(headline(&scene), ==, "All services are operational");
+
+        pass_minutes(&scene, 10);
+        set_impact(note(&scene, "t", scene.minute, A, NOTE_IDENTIFIED, "slow"), "minor");
+        g_assert_cmpstr(headline(&scene), ==, "Degraded performance of A");
+        scene_done(&scene, NULL);
+}
+
+static void test_up_after_an_unobserved_end(void) {
+        for (unsigned i = 0; i < 4; i++)
+                assert_up_after_disabling_calms(i % 2 ? "major" : NULL, /* is_withdrawn= */ i >= 2);
 }
 
 /* It ends between two events, so that each outage has at least one second. */
@@ -1430,5 +1466,6 @@ int main(int argc, char **argv) {
         ADD("/page/incidents/steps-keep-their-times", test_steps_keep_their_times);
         g_test_add_func("/page/notes/impact-of-a-withdrawn-note", test_impact_of_a_withdrawn_note);
         g_test_add_func("/page/incidents/published-ids", test_published_ids);
+        g_test_add_func("/page/incidents/up-after-an-unobserved-end", test_up_after_an_unobserved_end);
         return g_test_run();
 }
