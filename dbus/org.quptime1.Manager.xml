@@ -181,7 +181,7 @@
       - alerts (as): the names of the alerts that apply
       - transitions (t): the number of state changes
       - decided_by, decided_by_name (s), decided_term (t): the master and term of the last state change
-      - decided_ok, decided_not_ok (t), decided_detail (s): the result of the deciding round
+      - decided_ok, decided_not_ok (t), decided_detail (s): the result of the deciding round, until it had a majority
       - could_quote_body (b): true if the check is down by a wrong status, and quote_body could be set
       - certificate_expires (s): as in org.quptime1.Check
       - certificate_name (s): the CA certificate that ends first, or empty if the server's own certificate does
@@ -231,7 +231,7 @@
 
       Each row of rounds (aa{sv}) describes a recent round, newest first:
       - number (t), open (b), age (s): the round, whether it is running, and the time since its start
-      - ok, not_ok, abstained, silent (t): the numbers of votes
+      - ok, not_ok, abstained, silent (t): the numbers of votes, including those after the majority
       - said (s): "up", "down", or empty if there was no majority
 
       Each of at most 256 rows of deliveries (aa{sv}) describes a notification to one recipient, newest first:

@@ -75,6 +75,8 @@ static void add_state(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *since = text_time(e->since);
         g_autofree char *age = text_age(usec_sub(page->style->now_realtime, e->since));
+        /* The master decides at the majority, without waiting for the other votes. */
+        const char *bound = e->decided_ok + e->decided_not_ok < e->voters ? "at least " : "";
         Line *line = add_label(page, "state");
 
         line_add(line, e->stale || e->disabled ? COLOR_DIM : state_color(e->state),
@@ -96,9 +98,10 @@ static void add_state(Page *page) {
         line = add_label(page, "changed");
         line_printf(line, COLOR_NONE,
                         "%" G_GUINT64_FORMAT " time%s, last decided by master %s in term %" G_GUINT64_FORMAT
-                        ": %" G_GUINT64_FORMAT " ok, %" G_GUINT64_FORMAT " failing",
+                        ": %s%" G_GUINT64_FORMAT " ok, %s%" G_GUINT64_FORMAT " failing",
                         e->transitions, plural(e->transitions), or_dash(e->decided_by_name), e->decided_term,
-                        e->decided_ok, e->decided_not_ok);
+                        e->decided_ok > e->decided_not_ok ? bound : "", e->decided_ok,
+                        e->decided_not_ok > e->decided_ok ? bound : "", e->decided_not_ok);
         if (text_is_set(e->decided_detail))
                 line_printf(line, COLOR_NONE, ": %s", e->decided_detail);
         if (e->could_quote_body)

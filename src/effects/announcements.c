@@ -7,6 +7,7 @@
 
 #include "base/names.h"
 #include "base/text.h"
+#include "cluster/voters.h"
 #include "config/merge.h"
 #include "loop/journal.h"
 
@@ -181,7 +182,8 @@ static void log_change(const ClusterEvent *event, const Value *value, const char
 /* ---- transitions ---- */
 
 /* missed: the number of state changes while this node was offline, or -1 if it was online */
-static void log_state(const Check *check, CheckState from, const CheckStatus *new, int64_t missed) {
+static void log_state(const Value *value, const Check *check, CheckState from, const CheckStatus *new,
+                int64_t missed) {
         g_autofree char *term = g_strdup_printf("%" G_GUINT64_FORMAT, new->decided_term);
         g_autofree char *number = g_strdup_printf("%" G_GUINT64_FORMAT, new->transitions);
         g_autofree char *ok = g_strdup_printf("%" G_GUINT64_FORMAT, new->ok);
@@ -189,13 +191,16 @@ static void log_state(const Check *check, CheckState from, const CheckStatus *ne
         g_autofree char *since = usec_to_rfc3339(new->since, /* without_fraction= */ true);
         g_autofree char *n_missed = g_strdup_printf("%" G_GINT64_FORMAT, missed), *text = NULL;
         const char *to = check_state_to_string(new->state);
+        /* The master decides at the majority, without waiting for the other votes. */
+        const char *bound = new->ok + new->not_ok < check_voters(value, check).n ? "at least " : "";
         bool was_away = missed >= 0;
 
         if (was_away)
                 text = g_strdup_printf("%s since %s, changes missed: %s", to, since, n_missed);
         else
-                text = g_strdup_printf(
-                                "%s -> %s (%s ok, %s failing)", check_state_to_string(from), to, ok, not_ok);
+                text = g_strdup_printf("%s -> %s (%s%s ok, %s%s failing)", check_state_to_string(from), to,
+                                new->ok > new->not_ok ? bound : "", ok, new->not_ok > new->ok ? bound : "",
+                                not_ok);
         journal_event_or_warning(new->state == CHECK_DOWN, was_away ? EVENT_MISSED : EVENT_TRANSITION,
                         JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
                                         { JOURNAL_FROM, was_away ? NULL : check_state_to_string(from) },
@@ -209,7 +214,8 @@ static void log_state(const Check *check, CheckState from, const CheckStatus *ne
 }
 
 static void log_transition(const Value *after, const CheckStatus *old, const CheckStatus *new) {
-        log_state(value_object(after, RECORD_CHECK, new->check_id), old ? old->state : CHECK_UNKNOWN, new,
+        log_state(after, value_object(after, RECORD_CHECK, new->check_id), old ? old->state : CHECK_UNKNOWN,
+                        new,
                         /* missed= */ -1);
 }
 
@@ -252,7 +258,7 @@ static void list_missed(const Value *before, const Value *after) {
 
                 if (!check || check->disabled || (i < n ? !is_down : is_down || missed == 0))
                         continue;
-                log_state(check, CHECK_UNKNOWN, new, (int64_t) missed);
+                log_state(after, check, CHECK_UNKNOWN, new, (int64_t) missed);
                 n_listed++;
         }
 }

@@ -32,7 +32,7 @@ bool tally_is_open(const Tally *tally, CheckState state) {
                (state != CHECK_DOWN && tally->not_ok + silent >= majority);
 }
 
-static void tally_count(Tally *tally, const Observation *observation) {
+void tally_count(Tally *tally, const Observation *observation) {
         switch (observation->result) {
         case OBSERVATION_OK:
                 tally->ok++;

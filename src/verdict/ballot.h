@@ -68,6 +68,7 @@ char *ballot_detail(const Ballot *ballot, usec_t fresh_after);
 
 size_t majority_of(size_t n_voters);
 bool observation_contradicts(const Observation *observation, CheckState state);
+void tally_count(Tally *tally, const Observation *observation);
 /* Returns CHECK_UNKNOWN if there is no majority. */
 CheckState tally_majority(const Tally *tally);
 /* Whether the missing votes could still make a majority against `state`. */

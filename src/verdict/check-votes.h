@@ -29,7 +29,8 @@ enum { ROUNDS_NEEDED = 2 }; /* consecutive rounds that agree */
 typedef struct RoundPast {
         uint64_t number;
         usec_t opened_at;
-        Tally tally;
+        Tally tally;      /* with the answers that came after the majority */
+        uint64_t awaited; /* a bit for each slot whose answer may still be added */
         CheckState said;
 } RoundPast;
 
@@ -156,5 +157,7 @@ void check_votes_restart(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
 /* Counts an answer if it belongs to the open round. */
 void check_votes_answer(Verdict *verdict, CheckVotes *votes, size_t voter, const Observation *answer,
                 usec_t now_usec);
+/* Adds an answer to its round if a majority has closed that round. It decides nothing. */
+void check_votes_answer_late(CheckVotes *votes, size_t voter, const Observation *answer);
 /* Called at the deadline of the current phase. */
 void check_votes_act(Verdict *verdict, CheckVotes *votes, usec_t now_usec);

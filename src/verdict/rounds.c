@@ -4,6 +4,8 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/limits.h"
+
 /* How a suspicion becomes a transition.
  *
  * Only answers to numbered rounds decide. The first round opens confirm_delay after the first contradicting
@@ -192,6 +194,10 @@ static void remember(CheckVotes *votes, const Tally *tally, CheckState said) {
         votes->past[0] = (RoundPast){
                 .number = votes->round, .opened_at = votes->round_opened_at, .tally = *tally, .said = said
         };
+        G_STATIC_ASSERT(PEERS_MAX <= 64);
+        for (size_t i = 0; said != CHECK_UNKNOWN && i < votes->ballot.n; i++)
+                if (!votes->ballot.slots[i].answer)
+                        votes->past[0].awaited |= UINT64_C(1) << i;
 }
 
 static void close_round(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
@@ -222,6 +228,19 @@ void check_votes_answer(Verdict *verdict, CheckVotes *votes, size_t voter, const
         tally = ballot_tally_answers(&votes->ballot);
         if (tally_majority(&tally) != CHECK_UNKNOWN || !tally_is_open(&tally, check_votes_state(votes)))
                 close_round(verdict, votes, now_usec);
+}
+
+void check_votes_answer_late(CheckVotes *votes, size_t voter, const Observation *answer) {
+        const uint64_t bit = UINT64_C(1) << voter;
+
+        for (size_t i = 0; i < votes->n_past; i++) {
+                RoundPast *round = &votes->past[i];
+
+                if (round->number != answer->round || !(round->awaited & bit))
+                        continue;
+                round->awaited &= ~bit;
+                tally_count(&round->tally, answer);
+        }
 }
 
 void check_votes_act(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {

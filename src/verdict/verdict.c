@@ -80,6 +80,8 @@ static bool same_voters(const Verdict *verdict, const Value *value) {
 static void set_voters(Verdict *verdict, CheckVotes *votes, Voters voters, usec_t now_usec) {
         usec_t majority_at = voters.n > 0 ? ballot_majority_at(&votes->ballot) : 0;
 
+        for (size_t i = 0; i < votes->n_past; i++)
+                votes->past[i].awaited = 0; /* the slots move */
         votes->majority_at = MAX(votes->majority_at, majority_at);
         ballot_set_voters(&votes->ballot, voters);
         check_votes_changed(verdict, votes, now_usec);
@@ -302,6 +304,8 @@ void verdict_observe(Verdict *verdict, const char *node_id, Observation *observa
                 return;
         if (votes->phase == CHECK_PHASE_ROUND && observation->round == votes->round)
                 answer = observation_copy(observation);
+        else
+                check_votes_answer_late(votes, (size_t) voter, observation);
 
         if (counts(votes, observation))
                 take_vote(verdict, votes, (size_t) voter, TAKE_PTR(given), now_usec);

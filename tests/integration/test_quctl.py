@@ -121,7 +121,9 @@ def test_why():
                                                for vote in why(node, "db")["votes"]))
             assert "up" in [one["said"] for one in found["rounds"]], found["rounds"]
             assert [one["said"] for one in found["rounds"] if not one["open"]][:2] == ["down", "down"], found["rounds"]
+            wait_for("the late answer", lambda: why(node, "db")["rounds"][0]["not_ok"] == 3)
             text = node.quctl("why", "db").stdout
+            assert "0 ok, at least 2 failing" in text, text
             assert "2 of 2 other nodes answered" in text and "connection refused" in text and " 250 " in text, text
         refused(other, 1, "No check named", "why", "nothing")
         refused(other, 2, "Too few arguments", "why")

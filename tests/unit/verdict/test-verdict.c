@@ -1023,11 +1023,38 @@ static void test_judgement_tells_the_rounds(void) {
         g_assert_cmpstr(round->said, ==, "down");
         g_assert_false(round->open);
         g_assert_cmpuint(round->ok, ==, 0);
-        g_assert_cmpuint(round->not_ok + round->silent, ==, 3);
-        g_assert_cmpuint(round->not_ok, >=, 2);
+        g_assert_cmpuint(round->not_ok, ==, 3);
+        g_assert_cmpuint(round->silent, ==, 0);
         g_assert_cmpuint(round->number, >, ((RoundView *) g_ptr_array_index(judgement.rounds, 1))->number);
         judgement_done(&judgement);
         g_assert_cmpint(verdict_judgement(sim.verdict, "check-9999", sim.now, &judgement), ==, -ENOENT);
+        finish();
+}
+
+static int world_third_is_silent(const Sim *s, unsigned k, usec_t at) {
+        return k < 2 ? (int) OBSERVATION_FAILED : SILENT;
+}
+
+static void test_a_late_answer_counts_once_in_its_round(void) {
+        const RoundView *first, *second;
+        Judgement before, after;
+
+        start(3, CHECK_UP, world_third_is_silent);
+        run_for(I);
+        g_assert_cmpint(verdict_judgement(sim.verdict, CHECK, sim.now, &before), ==, 0);
+        first = before.rounds->pdata[1];
+        for (unsigned i = 0; i < 6; i++)
+                verdict_observe(sim.verdict, value_voter(sim.value, i % 3),
+                                sim_observation(value_check(sim.value, CHECK)->revision, first->number,
+                                                OBSERVATION_FAILED, "no"),
+                                sim.now);
+        g_assert_cmpint(verdict_judgement(sim.verdict, CHECK, sim.now, &after), ==, 0);
+        first = after.rounds->pdata[1];
+        second = after.rounds->pdata[0];
+        g_assert_true(first->not_ok == 3 && first->silent == 0);
+        g_assert_true(second->not_ok == 2 && second->silent == 1);
+        judgement_done(&before);
+        judgement_done(&after);
         finish();
 }
 
@@ -1132,5 +1159,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/verdict/new-checks-wait-for-busy-nodes", test_new_checks_wait_for_busy_nodes);
         g_test_add_func("/verdict/an-outage-among-doubts", test_an_outage_among_doubts);
         g_test_add_func("/verdict/mass-outage", test_a_mass_outage_is_decided_steadily);
+        g_test_add_func("/verdict/late-answer-in-its-round", test_a_late_answer_counts_once_in_its_round);
         return g_test_run();
 }
