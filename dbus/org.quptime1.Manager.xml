@@ -194,7 +194,7 @@
       - sent_at (s): the time of its DOWN in the present incident, or empty
       - undelivered (s): "pending" or "failed" if that DOWN has reached no recipient
       - next, next_at (s): "DOWN" or "RECOVERED" if that message waits, and its time if that is known
-      - held (s): "maintenance", "behind" or "acknowledged" if that holds the DOWN back
+      - held (s): "maintenance", "behind", "acknowledged" or "not observed" if that holds the DOWN back
 
       The source of the explanation:
       - node_id, master, master_name (s), term (t), quorum (b): the status of this node

@@ -6,17 +6,25 @@
 
 #define LOOK_AGAIN_USEC USEC_PER_MINUTE /* a voter that votes again causes no pass by itself */
 
+/* Whether only a delay, the hours or an acknowledgement can keep the node's DOWN from the alert. */
+static bool is_on_ladder(Holds *holds, const Alert *alert, const char *node_id) {
+        const Check *node = value_object(holds->value, RECORD_CHECK, node_id);
+
+        return node && alert_applies(alert, node) && !holds_period(holds, node, holds->timing->grace);
+}
+
 /* A node that has just returned needs a moment for its first probes, so its outage still explains. */
-static bool knows_outage(const Holds *holds, const Alert *alert, const char *node_id, bool is_silent) {
+static bool knows_outage(Holds *holds, const Alert *alert, const char *node_id, bool is_silent) {
         const Incident *incident = value_incident(holds->value, node_id);
         const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
         const Notice *down = sent ? value_object(holds->value, RECORD_NOTICE, sent->notice_id) : NULL;
+        const bool knows = (sent && sent->knows) || is_on_ladder(holds, alert, node_id);
 
-        if (!sent || (down && !notice_may_be_known(down)))
+        if (!incident || (down && !notice_may_be_known(down)))
                 return false;
         if (incident->phase == INCIDENT_OPEN)
-                return is_silent && sent->knows;
-        return incident->phase == INCIDENT_UP && (sent->knows || sent->again) &&
+                return is_silent && knows;
+        return incident->phase == INCIDENT_UP && (knows || (sent && sent->again)) &&
                holds->now < usec_add(incident->transition->when, holds->timing->grace);
 }
 

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The one exception to CANNOT PROBE: an alert that has been notified of the cause. */
+/* The one exception to CANNOT PROBE: what a dead node causes follows that node's ladder. */
 
 #include "alerts/holds.h"
 
-/* Whether so many of the check's voters were reported as DOWN to this alert that the others are no
- * majority. */
+/* Whether so many of the check's voters are down that the others are no majority, and this alert has their
+ * DOWN or is on their ladder. */
 bool alert_knows_cause(Holds *holds, const Alert *alert, const Check *check);

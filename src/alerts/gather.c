@@ -5,15 +5,16 @@
 
 #include "alerts/backlog.h"
 #include "alerts/incidents.h"
+#include "alerts/items.h"
 #include "alerts/notices.h"
 #include "alerts/open-notes.h"
 #include "alerts/opening.h"
-#include "alerts/rules.h"
 #include "alerts/texts.h"
 #include "alerts/time-text.h"
 #include "alerts/wording.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "cluster/voters.h"
 #include "wire/codec.h"
 
 /* The rest of a record is left for one more item and for the recipients. */
@@ -143,6 +144,23 @@ static void update_reason(Holds *holds, const Due *due, NoticeItem *item) {
                 g_clear_pointer(&transition->detail, g_free);
 }
 
+/* A round closes at its majority, so its tally lacks the votes that came later. */
+static void update_votes(const Holds *holds, const Due *due, NoticeItem *item) {
+        Transition *transition = item->transition;
+        _cleanup_(check_view_freep) CheckView *view = NULL;
+
+        if (!due->check || transition->to == CHECK_UNKNOWN)
+                return;
+        view = verdict_view(holds->verdict, due->check->id, /* with_votes= */ false, holds->boottime);
+        if (!view || view->state != transition->to ||
+                        (view->state == CHECK_DOWN ? view->not_ok : view->ok) == 0)
+                return;
+        transition->total = check_voters(holds->value, due->check).n;
+        transition->ok = view->ok;
+        transition->not_ok = view->not_ok;
+        transition->abstained = view->abstained;
+}
+
 /* The error page is known only from the moment when the check went down. So only DOWN quotes it, and a DOWN
  * that has waited gives its age. */
 static void update_quote(const Holds *holds, const Due *due, NoticeItem *item) {
@@ -193,13 +211,20 @@ static NoticeItem *take(
                 return take_up(holds, alert, due, draft);
         sent = gather_entry(draft, due->record, alert);
         is_first = !sent->knows;
-        item = rules_send(
+        item = items_send(
                         holds, draft_edit(draft, due->record), due->check, alert, sent, due->event, notice);
         update_reason(holds, due, item);
         update_quote(holds, due, item);
         note_doubts(holds, due, item);
-        if (due->event == NOTICE_RECOVERED && !item->note)
-                item->note = open_notes_reminder(holds->open_notes, notice_item_check_id(item));
+        if (due->event == NOTICE_RECOVERED) {
+                g_autofree char *reminder =
+                                open_notes_reminder(holds->open_notes, notice_item_check_id(item));
+
+                if (reminder) { /* it has a command, so it needs the whole line */
+                        g_free(item->note);
+                        item->note = TAKE_PTR(reminder);
+                }
+        }
         opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
         return item;
 }
@@ -244,6 +269,7 @@ size_t gather(Holds *holds, const Alert *alert, GArray *due, uint64_t term, Draf
                 item = take(holds, alert, &g_array_index(due, Due, n), notice, draft);
                 if (!item)
                         continue;
+                update_votes(holds, &g_array_index(due, Due, n), item);
                 if (!item->transition->node_name)
                         item->transition->node_name =
                                         g_strdup(value_node_name(holds->value, item->transition->node_id));

@@ -69,7 +69,9 @@ Holds *holds_new(
                 .timing = timing,
                 .verdict = verdict,
                 .now = realtime_usec,
+                .skipped = history_skipped(value_history(value)),
                 .until = USEC_INFINITY,
+                .alerts_of_listed = g_ptr_array_new(),
                 .alerts = value_in_order(value, RECORD_ALERT),
                 .periods = g_ptr_array_new(),
                 .period_by_check = g_hash_table_new(g_str_hash, g_str_equal),
@@ -85,6 +87,7 @@ Holds *holds_free(Holds *holds) {
                 return NULL;
 
         g_ptr_array_unref(holds->alerts);
+        g_ptr_array_unref(holds->alerts_of_listed);
         g_ptr_array_unref(holds->periods);
         g_hash_table_unref(holds->period_by_check);
         g_hash_table_unref(holds->period_by_tag);
@@ -186,6 +189,45 @@ bool holds_is_off_duty(Holds *holds, const Alert *alert) {
         return holds_surely_before(holds, holds_hours_start(holds, alert, holds->now));
 }
 
+usec_t wait_delay(const Check *check, const Alert *alert) {
+        return MAX(check->after_usec, alert ? alert->after_usec : 0);
+}
+
+const GPtrArray *holds_alerts_of(Holds *holds, const Check *check) {
+        if (holds->listed == check)
+                return holds->alerts_of_listed;
+        holds->listed = check;
+        g_ptr_array_set_size(holds->alerts_of_listed, 0);
+        FOREACH (Alert, alert, holds->alerts)
+                if (alert_applies(alert, check))
+                        g_ptr_array_add(holds->alerts_of_listed, alert);
+        return holds->alerts_of_listed;
+}
+
+bool holds_is_earlier_level(Holds *holds, const Check *check, const Alert *one, const Alert *other) {
+        return wait_delay(check, one) < wait_delay(check, other) && !holds_is_off_duty(holds, one);
+}
+
+/* A dependency holds back the alerts that apply to it. Later levels do not overtake these. */
+static bool can_hold(Holds *holds, const Check *dependency, const Check *check, const Alert *alert) {
+        const Incident *incident = value_incident(holds->value, check->id);
+        const GPtrArray *others;
+
+        if (alert_applies(alert, dependency))
+                return true;
+        others = alert->after_usec > 0 && incident && incident->phase == INCIDENT_OPEN
+                                 ? holds_alerts_of(holds, check)
+                                 : NULL;
+        FOREACH (const Alert, other, others) {
+                const IncidentAlert *sent = incident_find_alert(incident, other->id);
+
+                if (!(sent && sent->knows) && alert_applies(other, dependency) &&
+                                holds_is_earlier_level(holds, check, other, alert))
+                        return true;
+        }
+        return false;
+}
+
 /* Whether one of the check's alerts was sent DOWN in the latest incident of the dependency. */
 static bool is_reported(const Holds *holds, const Check *dependency, const Check *check) {
         const Incident *incident = value_incident(holds->value, dependency->id);
@@ -241,7 +283,8 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
                 if (!hold.maintenance && !is_steady)
                         hold.maintenance = holds_period(holds, other, grace);
                 /* The farthest dependency is the most likely cause. */
-                if (alert_applies(alert, other) && holds_within(holds, since, holds->timing->behind) &&
+                if (can_hold(holds, other, check, alert) &&
+                                holds_within(holds, since, holds->timing->behind) &&
                                 explains(holds, status, counts, &hold.is_probing)) {
                         hold.behind = other;
                         hold.pauses_delay |= counts;

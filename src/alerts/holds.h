@@ -32,6 +32,7 @@ typedef struct Holds {
         const Verdict *verdict;      /* NULL: rounds hold nothing back */
         usec_t now;                  /* the cluster's time */
         usec_t boottime;             /* the same instant; only the notifier sets it */
+        Skipped skipped;             /* until now */
         usec_t behind, ahead;        /* see holds_doubt_clock() */
         bool is_disputed;            /* likewise */
         bool has_older_nodes;        /* see opening_apply() */
@@ -47,7 +48,9 @@ typedef struct Holds {
         const Period *period_of_all;
         GHashTable *period_by_check;
         GHashTable *period_by_tag;
-        GHashTable *hours; /* Alert -> Hours, made on first use */
+        GHashTable *hours;   /* Alert -> Hours, made on first use */
+        const Check *listed; /* the last argument of holds_alerts_of() */
+        GPtrArray *alerts_of_listed;
 } Holds;
 
 /* The arguments are borrowed. Use one Holds for many checks. */
@@ -81,6 +84,13 @@ const Period *holds_period(Holds *holds, const Check *check, usec_t longer);
  * the past means now. 0: it is always on duty. USEC_INFINITY: it never is again. */
 usec_t holds_hours_start(Holds *holds, const Alert *alert, usec_t instant);
 bool holds_is_off_duty(Holds *holds, const Alert *alert);
+
+/* The longer of the two delays. alert may be NULL. */
+usec_t wait_delay(const Check *check, const Alert *alert);
+/* Of Alert: those that apply to the check. Borrowed until a call for another check. */
+const GPtrArray *holds_alerts_of(Holds *holds, const Check *check);
+/* Whether `one` is on duty, and comes before `other` on the check's ladder. */
+bool holds_is_earlier_level(Holds *holds, const Check *check, const Alert *one, const Alert *other);
 
 typedef struct Hold {
         const Period *maintenance; /* of the check or of a dependency */

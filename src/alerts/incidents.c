@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "alerts/account.h"
 #include "alerts/alerts.h"
 #include "alerts/replaced.h"
 #include "alerts/rules.h"
@@ -71,8 +72,8 @@ static PastDown *keep_down(Incident *incident) {
         }
         if (!is_needed)
                 return NULL;
-        past = past_down_copy(
-                        &(PastDown){ .number = down->number, .when = down->when, .not_ok = down->not_ok });
+        past = past_down_copy(&(PastDown){
+                        .number = down->number, .when = transition_began(down), .not_ok = down->not_ok });
         past->detail = text_clean(down->detail ?: "", PAST_DETAIL_MAX_BYTES);
         return past;
 }
@@ -82,6 +83,8 @@ static void set_phase(
         Transition next = *transition;
         _cleanup_(transition_freep) Transition *old = incident->transition;
 
+        if (incident->kind == INCIDENT_OUTAGE && phase != INCIDENT_OPEN)
+                account_close(incident, transition);
         next.check = NULL;
         (void) past_down_free(incident->past_down);
         incident->past_down = phase == INCIDENT_OPEN ? NULL : keep_down(incident);
@@ -110,7 +113,9 @@ static Incident *open_incident(const Value *value, IncidentKind kind, const Chec
                 incident->id = make_id(check->id, kinds[kind], number++);
         } while (value_find(value, RECORD_INCIDENT, incident->id));
         incident->kind = kind;
-        incident->since = transition->when;
+        incident->since = transition_began(transition);
+        if (kind == INCIDENT_OUTAGE)
+                account_open(incident, value, transition);
         set_phase(incident, INCIDENT_OPEN, transition, check);
         return incident;
 }
@@ -121,7 +126,7 @@ static void set_state(CheckStatus *status, const Transition *transition) {
         if (status->state == CHECK_DOWN)
                 status->down_end = transition->when;
         status->state = transition->to;
-        status->since = transition->when;
+        status->since = transition_began(transition);
         status->transitions = transition->number;
         status->was_known = true;
         status->ok = transition->ok;
@@ -135,7 +140,8 @@ static void count_outage(Incident *incident, const Transition *down) {
         if (!incident_is_counted(incident))
                 return;
         incident->outages = MAX(incident->outages, 1) + 1;
-        incident->time_up = usec_add(incident->time_up, usec_sub(down->when, incident->transition->when));
+        incident->time_up = usec_add(
+                        incident->time_up, usec_sub(transition_began(down), incident->transition->when));
         incident->counted = down->number;
 }
 
@@ -155,25 +161,27 @@ static bool awaits_recovered(const Value *value, const Incident *incident) {
 static bool continues(const Value *value, const Incident *incident, const RuleTiming *timing,
                 const Transition *down) {
         return awaits_recovered(value, incident) ||
-               usec_sub(down->when, incident_up_since(incident)) < timing->calm;
+               usec_sub(transition_began(down), incident_up_since(incident)) < timing->calm;
 }
 
-/* A user who has seen the recovery no longer looks after the check. The other alerts report the next outage
- * anyway, but an acknowledgement would hold back a delayed one. */
+/* A user who has seen the recovery no longer looks after the check, so a ladder must be free to climb. */
 static bool hides_next_outage(const Value *value, const Incident *incident, const Check *check) {
         size_t n;
         Record *const *alerts = value_slice(value, RECORD_ALERT, &n);
 
         if (incident->ack_until == 0 || awaits_recovered(value, incident))
                 return false;
-        for (size_t i = 0; i < n; i++) {
-                const Alert *alert = alerts[i]->object;
-                const IncidentAlert *sent = incident_find_alert(incident, alert->id);
-
-                if (alert_applies(alert, check) && wait_delay(check, alert) > 0 &&
-                                !(sent && (sent->knows || sent->again)))
+        for (size_t i = 0; i < n; i++)
+                if (alert_applies(alerts[i]->object, check) && wait_delay(check, alerts[i]->object) > 0)
                         return true;
-        }
+        return false;
+}
+
+/* Since the check last came up. */
+static bool has_sent_recovered(const Incident *incident) {
+        FOREACH (const IncidentAlert, sent, incident->alerts)
+                if (sent->again && !sent->knows && sent->last_at >= incident->transition->when)
+                        return true;
         return false;
 }
 
@@ -185,6 +193,9 @@ static void went_down(const Value *value, const RuleTiming *timing, const Check 
         if (incident && continues(value, incident, timing, transition)) {
                 if (hides_next_outage(value, incident, check))
                         incident_end_acknowledgement(incident);
+                account_open(incident, value, transition);
+                if (has_sent_recovered(incident))
+                        wait_anew(incident);
                 count_outage(incident, transition);
                 set_phase(incident, INCIDENT_OPEN, transition, check);
                 incident->reopened = true;
@@ -233,6 +244,19 @@ static void came_up(const Value *value, const Check *check, const Transition *tr
         }
 }
 
+/* An outage does not begin before the previous state. If it is found just after a gap, the moment between
+ * the two was not seen up. */
+static void limit_lead(Transition *down, const CheckStatus *old) {
+        const usec_t gap_end = down->skipped.to;
+
+        if (down->lead == 0)
+                return;
+        if (gap_end <= down->when && transition_began(down) < usec_add(gap_end, HISTORY_BLIND_MIN_USEC))
+                down->lead = down->when - gap_end;
+        if (old && old->since <= down->when)
+                down->lead = MIN(down->lead, down->when - old->since);
+}
+
 static bool add_transition(
                 const Value *value, const RuleTiming *timing, Transition *transition, Delta *delta) {
         const Check *check = value_object(value, RECORD_CHECK, transition->check->id);
@@ -247,6 +271,7 @@ static bool add_transition(
         status = check_status_copy(old) ?: check_status_new();
         set_text(&status->check_id, check->id);
         transition->number = status->transitions + 1;
+        limit_lead(transition, old);
         if (transition->to == CHECK_DOWN)
                 went_down(value, timing, check, transition, status, delta);
         else
@@ -291,6 +316,7 @@ static void stop_watching(
         Incident *incident = incident_copy(value_incident(before->value, old->check_id));
         Transition transition = *by;
 
+        transition.skipped = before->skipped;
         transition.from = old->state;
         transition.number = old->transitions + 1;
         if (!is_removed) {
@@ -347,40 +373,21 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
         }
 }
 
-/* An outage that is found just after a gap may have begun during it. */
-static bool lacks_gap(const Holds *holds, const Incident *incident, usec_t from, usec_t to) {
-        if (incident->kind != INCIDENT_OUTAGE || incident->newer_kind ||
-                        (incident->unwatched && incident->unwatched->to >= to))
-                return false;
-        if (incident->phase > INCIDENT_UP && incident->transition->when < from)
-                return false;
-        return incident->since < usec_add(to, holds->timing->grace);
-}
-
-static void add_gap(Incident *incident, usec_t from, usec_t to) {
-        incident->unwatched = incident->unwatched ?: unwatched_copy(&(Unwatched){ .from = from });
-        incident->unwatched->to = to;
-        incident->unwatched->total = usec_add(incident->unwatched->total, usec_sub(to, from));
-}
-
-void incidents_on_gap(Holds *holds, usec_t from, usec_t to, Delta *delta) {
+void incidents_on_gap(Holds *holds, usec_t end, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
 
-        for (size_t i = 0; to > 0 && i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+        for (size_t i = 0; end > 0 && i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
                 const Incident *old = records[i]->object;
-                bool is_unwatched = from > 0 && lacks_gap(holds, old, from, to);
-                bool is_resumed = old->phase == INCIDENT_UP && !old->newer_kind && incident_is_known(old) &&
-                                  incident_up_since(old) < to && holds_has_happened(holds, to);
+                const bool is_resumed = old->phase == INCIDENT_UP && !old->newer_kind &&
+                                        incident_is_known(old) && incident_up_since(old) < end &&
+                                        holds_has_happened(holds, end);
                 Incident *incident;
 
-                if (!is_unwatched && !is_resumed)
+                if (!is_resumed)
                         continue;
                 incident = incident_copy(old);
-                if (is_unwatched)
-                        add_gap(incident, from, to);
-                if (is_resumed)
-                        incident->resumed = to;
+                incident->resumed = end;
                 delta_put_object(delta, RECORD_INCIDENT, incident);
         }
 }
@@ -476,19 +483,6 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
         }
 }
 
-/* If the first verdict is down, the outage may have begun at any time since the last one. */
-static void end_unprobed(const Value *value, const Incident *unprobed, const Transition *by, Delta *delta) {
-        const Incident *old = value_incident(value, unprobed->transition->check->id);
-        Incident *outage;
-
-        put_as(unprobed, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
-        if (!old || old->phase != INCIDENT_OPEN || old->since <= unprobed->since || old->unwatched)
-                return;
-        outage = incident_copy(old);
-        add_gap(outage, unprobed->since, outage->since);
-        delta_put_object(delta, RECORD_INCIDENT, outage);
-}
-
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
  * not, even if the interval is long. */
 static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
@@ -522,7 +516,7 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
                         continue;
                 g_hash_table_iter_remove(&iter);
                 if (delta->ops->len < TRANSITION_OPS_MAX && holds_is_confirmed(holds, check, /* since= */ 0))
-                        end_unprobed(holds->value, incident, by, delta);
+                        put_as(incident, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
         }
 }
 

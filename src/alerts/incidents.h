@@ -20,9 +20,9 @@ void incidents_on_change(const Value *before, const Value *after, const Transiti
  * works. Then its incident is closed. `delta` already has the effects of the edit on the notifications. */
 void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta);
 
-/* Notes a time without a master in the outages that it concerns, once. A waiting RECOVERED counts
- * its time again from the end. from: 0 if it is unknown. to: 0 if there was none. */
-void incidents_on_gap(Holds *holds, usec_t from, usec_t to, Delta *delta);
+/* A waiting RECOVERED counts its time again from the end of a time without a master. end: 0 if there was
+ * none. */
+void incidents_on_gap(Holds *holds, usec_t end, Delta *delta);
 
 /* Opens and ends all incidents other than outages. */
 void incidents_update(Holds *holds, const Transition *by, Delta *delta);

@@ -6,25 +6,20 @@
 #include "alerts/waits.h"
 #include "base/text.h"
 
-/* The first instant from `due` on at which the alert is on duty. 0: it is not known. */
-static usec_t on_duty_from(Holds *holds, const Alert *alert, usec_t due) {
-        const usec_t at = due == USEC_INFINITY ? due : MAX(due, holds_hours_start(holds, alert, due));
-
-        return at == USEC_INFINITY ? 0 : at;
-}
-
 static void plan_down(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 LadderStep *step) {
-        const Wait wait = wait_find(holds, incident, check, alert, incident_find_alert(incident, alert->id));
-        const Hold hold = holds_find(holds, check, alert, incident->since);
+        static char *const held[] = {
+                [RULE_MAINTENANCE] = "maintenance",
+                [RULE_BEHIND] = "behind",
+                [RULE_ACKNOWLEDGED] = "acknowledged",
+                [RULE_NOT_OBSERVED] = "not observed",
+        };
+        const RuleResult down = rules_plan_first(
+                        holds, incident, check, alert, incident_find_alert(incident, alert->id));
 
-        step->next = (char *) notice_event_to_string(NOTICE_DOWN);
-        if (hold.maintenance || hold.behind || wait.is_acknowledged)
-                step->held = (char *) hold_kind_to_string(hold.maintenance ? HOLD_MAINTENANCE
-                                                          : hold.behind    ? HOLD_BEHIND
-                                                                           : HOLD_ACKNOWLEDGED);
-        else
-                step->next_at = on_duty_from(holds, alert, MAX(wait.due, incident->transition->when));
+        step->next = (char *) notice_event_to_string(down.event);
+        step->held = held[down.reason];
+        step->next_at = down.at;
 }
 
 /* It borrows its texts. */
@@ -46,7 +41,7 @@ static LadderStep find_step(Holds *holds, const Check *check, const Alert *alert
                 plan_down(holds, incident, check, alert, &step);
         else if (incident->phase == INCIDENT_UP && step.sent_at > 0) {
                 step.next = (char *) notice_event_to_string(NOTICE_RECOVERED);
-                step.next_at = on_duty_from(holds, alert,
+                step.next_at = rules_on_duty_from(holds, alert,
                                 MAX(rules_recovery_time(holds, incident, check, alert, sent),
                                                 incident->transition->when));
         }
@@ -121,7 +116,7 @@ GPtrArray *ladder_new(Holds *holds, const Check *check) {
 static bool waits_without_alert(Holds *holds, const Incident *incident, const Check *check, HoldInfo *ret) {
         const Wait wait = wait_find(holds, incident, check, /* alert= */ NULL, /* sent= */ NULL);
 
-        *ret = (HoldInfo){ .kind = HOLD_WAITING, .until = wait.due };
+        *ret = (HoldInfo){ .kind = HOLD_WAITING, .until = wait.due == USEC_INFINITY ? 0 : wait.due };
         return holds_before(holds, wait.due);
 }
 

@@ -1,15 +1,18 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'account.c',
         'alerts.c',
         'attempt-result.c',
         'backlog.c',
         'causes.c',
         'change-warnings.c',
         'delivery-history.c',
+        'excuse.c',
         'explanation.c',
         'gather.c',
         'holds.c',
         'incidents.c',
+        'items.c',
         'ladder.c',
         'lane.c',
         'mail-text.c',

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "alerts/account.h"
 #include "alerts/alerts.h"
 #include "alerts/causes.h"
 #include "alerts/gather.h"
@@ -33,7 +34,8 @@ struct Notifier {
         GHashTable *waiting;    /* ID of an alert -> usec_t *, since when its events wait for such a round */
         GHashTable *crowded;    /* IDs of the alerts whose last notification had no room for all events */
         GPtrArray *open_notes;
-        usec_t gap_from, gap_to; /* CLOCK_REALTIME: the last time without a master */
+        usec_t resumed; /* CLOCK_REALTIME: the end of the last time without a master */
+        Skipped skipped;
         bool doubts_clock;
         usec_t behind, ahead; /* see notifier_set_clock() */
 
@@ -221,19 +223,21 @@ static void note_hold(Pass *pass, const Record *record, const Alert *alert, cons
                                 g_strdup(hold->behind->name ?: hold->behind->id);
 }
 
-/* If the delay ran on behind a window or a reported outage, all levels would be notified at once. */
+/* If the delay ran on behind a window, a reported outage or an acknowledgement, all levels would be notified
+ * at once. */
 static void note_pause(Pass *pass, const Record *record, const Alert *alert, const IncidentAlert *sent,
                 const RuleResult *result) {
-        const bool is_held = result->hold.pauses_delay;
+        const bool is_held = result->hold.pauses_delay || result->wait.is_acknowledged;
+        const Incident *incident = draft_get(pass->draft, record);
         const bool is_paused = sent && sent->held_from > 0;
         const usec_t now = pass->holds->now;
 
         if (is_held == is_paused || now >= result->wait.due || !has_room(pass))
                 return;
         if (is_held)
-                wait_pause(gather_entry(pass->draft, record, alert), record->object, now);
+                wait_pause(pass->holds, gather_entry(pass->draft, record, alert), incident);
         else
-                wait_resume(gather_entry(pass->draft, record, alert), record->object, now);
+                wait_resume(pass->holds, gather_entry(pass->draft, record, alert), incident);
 }
 
 /* If the incident has ended for good, its end must come before the DOWN of the check's next incident. */
@@ -335,6 +339,27 @@ static void collect_for_others(Pass *pass, const Record *record, const Check *ch
         }
 }
 
+/* The end of a window asks for a round. Its time stays planned until that round fails. */
+static void follow_account(Pass *pass, const Record *record, const Check *check) {
+        Holds *holds = pass->holds;
+        const usec_t window_end = account_awaits_probe(holds, record->object, check);
+        g_autofree char *key = NULL;
+
+        if (!has_room(pass))
+                return;
+        if (!account_is_current(holds, record->object, check))
+                account_update(holds, draft_edit(pass->draft, record), check);
+        if (window_end == 0)
+                return;
+        key = g_strdup_printf("%s window %" G_GUINT64_FORMAT, check->id, window_end);
+        ask_round(pass, check, key);
+        holds->until_round = true;
+        if (g_hash_table_contains(pass->notifier->confirming, key) &&
+                        verdict_has_failed_since(holds->verdict, check->id,
+                                        first_seen(pass, pass->notifier->confirming, key)))
+                ((Incident *) draft_edit(pass->draft, record))->account->failed_at = window_end;
+}
+
 static void collect_incident(Pass *pass, const Record *record) {
         const Incident *incident = record->object;
         const Value *value = pass->holds->value;
@@ -345,6 +370,9 @@ static void collect_incident(Pass *pass, const Record *record) {
 
         if (may_conflict(pass, check))
                 return;
+        if (incident->kind == INCIDENT_OUTAGE && incident->phase == INCIDENT_OPEN && check &&
+                        !check->disabled)
+                follow_account(pass, record, check);
         /* Votes from before this master do not end the incident, and the next may be an interval away. */
         if (incident->kind == INCIDENT_UNPROBED && incident->phase == INCIDENT_OPEN && check &&
                         !verdict_is_unprobed(pass->notifier->verdict, check->id))
@@ -503,7 +531,7 @@ static void run_pass(Pass *pass) {
                 .node_id = pass->notifier->node_id, .term = pass->term, .when = pass->holds->now
         };
 
-        incidents_on_gap(pass->holds, pass->notifier->gap_from, pass->notifier->gap_to, pass->delta);
+        incidents_on_gap(pass->holds, pass->notifier->resumed, pass->delta);
         incidents_update(pass->holds, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
                 return; /* the next pass sees these incidents */
@@ -570,6 +598,7 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
                 return NULL;
         holds = holds_new(value, notifier->timing, notifier->verdict, realtime_usec);
         holds->boottime = now_usec;
+        holds->skipped = notifier->skipped;
         holds->open_notes = notifier->open_notes;
         if (notifier->doubts_clock)
                 holds_doubt_clock(holds, notifier->behind, notifier->ahead);
@@ -593,12 +622,15 @@ void notifier_set_clock(Notifier *notifier, bool is_agreed, usec_t behind, usec_
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
 }
 
-void notifier_set_gap(Notifier *notifier, usec_t from, usec_t to) {
-        if (notifier->gap_from == from && notifier->gap_to == to)
+void notifier_set_resumed(Notifier *notifier, usec_t resumed) {
+        if (notifier->resumed == resumed)
                 return;
-        notifier->gap_from = from;
-        notifier->gap_to = to;
+        notifier->resumed = resumed;
         notifier->hash = (RecordDigest){}; /* the last pass is outdated */
+}
+
+void notifier_set_skipped(Notifier *notifier, Skipped skipped) {
+        notifier->skipped = skipped;
 }
 
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes) {

@@ -27,8 +27,9 @@ void notifier_answered(Notifier *notifier, ChangeOutcome outcome, usec_t now_use
 /* The cluster's clock has changed. The arguments are as in ClusterClock. Without agreement, no period is
  * deleted. */
 void notifier_set_clock(Notifier *notifier, bool is_agreed, usec_t behind, usec_t ahead);
-/* The cluster had no master between these instants of CLOCK_REALTIME. from: 0 if it is unknown. */
-void notifier_set_gap(Notifier *notifier, usec_t from, usec_t to);
+/* The cluster had no master until this instant of CLOCK_REALTIME. */
+void notifier_set_resumed(Notifier *notifier, usec_t resumed);
+void notifier_set_skipped(Notifier *notifier, Skipped skipped); /* until now; before each notifier_plan() */
 /* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
  * on. */
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);

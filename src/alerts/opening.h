@@ -12,7 +12,7 @@
 /* What the item would open an incident with. */
 Opening *opening_of(const Alert *alert, const NoticeItem *item);
 
-/* Completes an item that rules_send() has made, and the entry of its alert.
+/* Completes an item that items_send() has made, and the entry of its alert.
  *
  *   is_first          the alert did not know of the incident before
  *   has_older_nodes   a node might have to end the incident with the released text of a preset */

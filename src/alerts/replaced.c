@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/replaced.h"
 
+#include "alerts/account.h"
 #include "model/replacement.h"
 
 static const Incident *open_incident_of(const Value *value, const Replacement *replacement) {
@@ -15,7 +16,8 @@ static const Peer *find_successor(const Value *value, const Replacement *replace
         return peer && !peer->joining ? peer : NULL;
 }
 
-static void end(const Incident *open, const Peer *successor, const Transition *by, Delta *delta) {
+static void end(const Value *value, const Incident *open, const Peer *successor, const Transition *by,
+                Delta *delta) {
         Incident *incident = incident_copy(open);
         Check check = *open->transition->check;
         Transition transition = *by;
@@ -27,6 +29,8 @@ static void end(const Incident *open, const Peer *successor, const Transition *b
         transition.to = successor ? CHECK_UP : CHECK_UNKNOWN;
         transition.number = open->transition->number + 1;
         transition.total = open->transition->total;
+        transition.skipped = history_skipped(value_history(value));
+        account_close(incident, &transition);
         (void) transition_free(incident->transition);
         incident->transition = transition_copy(&transition);
         incident->phase = successor ? INCIDENT_RECOVERED : INCIDENT_CLOSED;
@@ -48,7 +52,7 @@ void replaced_on_change(const Value *before, const Value *after, const Transitio
                 const Incident *open = open_incident_of(before, records[i]->object);
 
                 if (open && records[i] != value_find(after, RECORD_REPLACEMENT, records[i]->id))
-                        end(open, find_successor(after, records[i]->object), by, delta);
+                        end(before, open, find_successor(after, records[i]->object), by, delta);
         }
 }
 
@@ -63,6 +67,6 @@ void replaced_update(Holds *holds, const Transition *by, Delta *delta) {
                 const Peer *successor = open ? find_successor(holds->value, replacement) : NULL;
 
                 if (open && (successor || !holds_before(holds, replacement->open_until)))
-                        end(open, successor, by, delta);
+                        end(holds->value, open, successor, by, delta);
         }
 }

@@ -2,23 +2,22 @@
 #include "alerts/rules.h"
 
 #include "alerts/incidents.h"
-#include "alerts/time-text.h"
 #include "base/text.h"
 
 #define LATE_USEC (30 * USEC_PER_SEC) /* longer than gathering and a failover take */
 
 static const struct {
         NoticeEvent begins, ends;
-        const char *closed; /* replaces "was down" */
 } events[] = {
         [INCIDENT_OUTAGE] = { NOTICE_DOWN, NOTICE_RECOVERED },
-        [INCIDENT_CERTIFICATE] = { NOTICE_EXPIRING, NOTICE_RENEWED,
-                        "the expiring certificate is no longer watched" },
-        [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING,
-                        "the failing alert was changed; no delivery has shown that it works" },
-        [INCIDENT_UNPROBED] = { NOTICE_CANNOT_PROBE, NOTICE_PROBED_AGAIN,
-                        "no longer watched, could not be probed" },
+        [INCIDENT_CERTIFICATE] = { NOTICE_EXPIRING, NOTICE_RENEWED },
+        [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING },
+        [INCIDENT_UNPROBED] = { NOTICE_CANNOT_PROBE, NOTICE_PROBED_AGAIN },
 };
+
+NoticeEvent rules_first_event(IncidentKind kind) {
+        return events[kind].begins;
+}
 
 static RuleResult send_if(bool is_due, NoticeEvent event) {
         return (RuleResult){ .action = is_due ? RULE_SEND : RULE_NOTHING, .event = event };
@@ -55,6 +54,43 @@ static usec_t waited_until(Holds *holds, const Incident *incident, const Alert *
         return wait->delay > 0 && incident->ack_by ? down : 0; /* an acknowledgement has ended */
 }
 
+static RuleReason find_reason(Holds *holds, const RuleResult *down) {
+        if (down->hold.maintenance)
+                return RULE_MAINTENANCE;
+        if (down->hold.behind)
+                return RULE_BEHIND;
+        if (down->wait.is_acknowledged)
+                return RULE_ACKNOWLEDGED;
+        if (down->wait.due == USEC_INFINITY)
+                return RULE_NOT_OBSERVED;
+        if (holds->now < down->wait.due)
+                return RULE_DELAY;
+        return down->hold.is_probing ? RULE_PROBING : RULE_DUE;
+}
+
+usec_t rules_on_duty_from(Holds *holds, const Alert *alert, usec_t due) {
+        const usec_t at = MAX(due, holds_hours_start(holds, alert, due));
+
+        return at == USEC_INFINITY ? 0 : at;
+}
+
+RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent) {
+        RuleResult result = {
+                .event = events[incident->kind].begins,
+                .hold = holds_find(holds, check, alert, incident->since),
+                .wait = wait_find(holds, incident, check, alert, sent),
+        };
+
+        result.reason = find_reason(holds, &result);
+        result.action = result.reason == RULE_DUE ? RULE_SEND : RULE_HOLD;
+        result.waited_until = waited_until(holds, incident, alert, &result.wait);
+        if (result.reason < RULE_MAINTENANCE)
+                result.at = rules_on_duty_from(
+                                holds, alert, MAX(result.wait.due, incident->transition->when));
+        return result;
+}
+
 static RuleResult apply_open(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         bool knows = sent && sent->knows && !sent->repeat;
@@ -73,13 +109,8 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
         if (knows && MAX(sent->down_at, incident->since) >= last_warning(holds, check))
                 return (RuleResult){};
 
-        result.hold = holds_find(holds, check, alert, incident->since);
-        if (result.hold.maintenance || result.hold.behind || result.hold.is_probing)
-                result.action = RULE_HOLD;
-        result.wait = wait_find(holds, incident, check, alert, sent);
-        if (result.wait.is_acknowledged || holds_before(holds, result.wait.due))
-                result.action = RULE_HOLD;
-        result.waited_until = waited_until(holds, incident, alert, &result.wait);
+        result = rules_plan_first(holds, incident, check, alert, sent);
+        (void) holds_before(holds, result.wait.due);
         return result;
 }
 
@@ -254,191 +285,6 @@ bool rules_acknowledges(
                 return true;
         return sent->knows && incident->phase == INCIDENT_OPEN && incident->ack_until > 0 &&
                !holds_is_off_duty(holds, alert);
-}
-
-static const char *why_closed(const Value *value, const Incident *incident) {
-        const Alert *alert = value_object(value, RECORD_ALERT, incident->transition->check->id);
-
-        if (incident->kind == INCIDENT_ALERT && (!alert || alert->disabled))
-                return alert ? "the failing alert was disabled" : "the failing alert was removed";
-        if (incident->kind == INCIDENT_CERTIFICATE && incident->transition->check->type == CHECK_DOMAIN)
-                return "the expiring registration is no longer watched";
-        return events[incident->kind].closed;
-}
-
-/* NULL: the check is not down. */
-static const char *down_note(const Value *value, const Incident *incident) {
-        const CheckStatus *status = value_object(value, RECORD_STATUS, incident->transition->check->id);
-
-        if (!status || status->state != CHECK_DOWN)
-                return NULL;
-        return status->since > incident->since ? "now counts as down" : "still counts as down";
-}
-
-/* NULL: it is the server's own. */
-static char *expiring_note(const Value *value, const Incident *incident) {
-        const Certificate *certificate =
-                        value_object(value, RECORD_CERTIFICATE, incident->transition->check->id);
-
-        if (!certificate || !text_is_set(certificate->name))
-                return NULL;
-        return g_strdup_printf("CA certificate \"%s\"", certificate->name);
-}
-
-static void note_wait(GString *note, Holds *holds, const Incident *incident, const Check *check,
-                const Alert *alert, const IncidentAlert *sent) {
-        const Wait wait = wait_find(holds, incident, check, alert, sent);
-        g_autofree char *delay = exact_span_text(wait.delay);
-
-        if (wait.delay > 0)
-                g_string_append_printf(note, ", due after %s%s", delay, incident->reopened ? " in all" : "");
-        if (holds_hours_start(holds, alert, holds->now) > MAX(wait.due, incident->transition->when))
-                g_string_append(note, ", held back outside the alert's hours");
-        if (wait.delay > 0 && incident->ack_by && !wait.is_acknowledged)
-                g_string_append(note, ", no longer acknowledged");
-}
-
-static char *make_note(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                const IncidentAlert *sent, NoticeEvent event) {
-        const Value *value = holds->value;
-        g_autoptr(GString) note = g_string_new(NULL);
-
-        if (event == NOTICE_REMINDER && sent->ack_ended)
-                return g_strdup("no longer acknowledged");
-        if (event == NOTICE_CLOSED)
-                return g_strdup(why_closed(value, incident));
-        if (notice_event_is_about_probing(event))
-                return g_strdup(down_note(value, incident));
-        if (event == NOTICE_EXPIRING)
-                return expiring_note(value, incident);
-        if (event != NOTICE_DOWN)
-                return NULL;
-        if (sent->again)
-                g_string_append(note, ", again");
-        if (check)
-                note_wait(note, holds, incident, check, alert, sent);
-        if (sent->maintenance)
-                g_string_append(note, ", held back by maintenance");
-        if (sent->behind)
-                g_string_append_printf(note, ", held back behind %s", sent->behind);
-        if (incident->ack_until > 0)
-                g_string_append_printf(note, ", acknowledged by %s", incident->ack_by ?: "");
-        return note->len > 0 ? g_strdup(note->str + sizeof ", " - 1) : NULL;
-}
-
-static void note_sent(
-                const Incident *incident, IncidentAlert *sent, NoticeEvent event, const Notice *notice) {
-        bool is_first = !sent->knows;
-
-        /* After a second message, a failure of the first no longer shows that the alert knows nothing. */
-        g_free(sent->notice_id);
-        sent->notice_id = is_first ? g_strdup(notice->id) : NULL;
-        if (event == NOTICE_ACKNOWLEDGED) {
-                sent->ack_begun = false;
-                return;
-        }
-        sent->ack_ended = sent->repeat = sent->queued = false;
-        sent->time_held = sent->held_from = 0;
-        sent->last_at = notice->created;
-        sent->knows = incident->phase == INCIDENT_OPEN;
-        sent->again = sent->again || !sent->knows;
-        if (event == events[incident->kind].begins)
-                sent->down_at = notice->created;
-}
-
-/* Returns NoticeItem.thread. A notification that replaces one that never arrived begins a new thread. */
-static char *join_thread(IncidentAlert *sent, const Notice *notice) {
-        bool begins = !sent->again && (!sent->knows || sent->repeat);
-        /* An older master sets only notice_id. */
-        char *first = begins ? NULL : g_strdup(sent->thread ?: sent->notice_id);
-
-        g_free(sent->thread);
-        sent->thread = g_strdup(first ?: notice->id);
-        return first;
-}
-
-static void describe_outages(NoticeItem *item, const Incident *incident) {
-        usec_t changed = incident->transition->when;
-
-        item->changed = changed != item->since ? changed : 0;
-        item->unwatched = unwatched_copy(incident->unwatched);
-        item->is_uncounted = !incident_is_counted(incident);
-        if (item->is_uncounted)
-                return;
-        item->outages = incident->outages;
-        item->time_up = incident->time_up;
-        if (incident->phase != INCIDENT_OPEN) /* ACKNOWLEDGED can leave after the outage has ended */
-                item->time_up = usec_add(item->time_up, usec_sub(item->transition->when, changed));
-}
-
-static NoticeItem *make_item(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                IncidentAlert *sent, NoticeEvent event, const Notice *notice) {
-        NoticeItem *item = notice_item_new();
-
-        item->event = event;
-        item->wording = NOTICE_WORDING;
-        item->thread = join_thread(sent, notice);
-        item->incident = g_strdup(incident->id);
-        item->since = incident->since;
-        item->until = incident->expires;
-        item->note = make_note(holds, incident, check, alert, sent, event);
-        item->transition = transition_copy(incident->transition);
-        if (check) { /* it may have been renamed */
-                (void) check_free(item->transition->check);
-                item->transition->check = check_for_message(check);
-        }
-        if (event == NOTICE_CLOSED)
-                item->transition->to = CHECK_UNKNOWN;
-        if ((item->note && event != NOTICE_PROBED_AGAIN) || event == NOTICE_REMINDER ||
-                        event == NOTICE_ACKNOWLEDGED || event == NOTICE_EXPIRING)
-                item->transition->when = notice->created;
-        /* Durations are rounded down, but a warning that is seconds late must not say "13 days". */
-        if (event == NOTICE_EXPIRING && item->until > notice->created)
-                item->transition->when = usec_sub(notice->created,
-                                USEC_PER_MINUTE - 1 - (item->until - notice->created - 1) % USEC_PER_MINUTE);
-        if (incident->ack_until > 0 || event == NOTICE_ACKNOWLEDGED) {
-                item->until = incident->ack_until;
-                item->by = g_strdup(incident->ack_by);
-                item->reason = g_strdup(incident->ack_reason);
-        }
-        if (incident->kind == INCIDENT_OUTAGE)
-                describe_outages(item, incident);
-        note_sent(incident, sent, event, notice);
-        return item;
-}
-
-/* The DOWN that the alert would have been sent when the check went down. */
-static NoticeItem *make_late_down(Holds *holds, const Incident *incident, const Check *check,
-                const Alert *alert, IncidentAlert *sent, const Notice *notice) {
-        const PastDown *past = incident->past_down;
-        Transition down = *incident->transition;
-        Incident open = *incident;
-        NoticeItem *item;
-
-        down.from = past->number > 1 ? CHECK_UP : CHECK_UNKNOWN;
-        down.to = CHECK_DOWN;
-        down.number = past->number;
-        down.when = past->when;
-        down.ok = down.abstained = 0;
-        down.not_ok = past->not_ok;
-        down.detail = past->detail;
-        open.phase = INCIDENT_OPEN;
-        open.transition = &down;
-        open.ack_until = 0;
-        item = make_item(holds, &open, check, alert, sent, NOTICE_DOWN, notice);
-        g_free(item->note);
-        item->note = g_strdup(incident->phase == INCIDENT_CLOSED
-                                              ? "then no longer watched; delayed by a long queue"
-                                              : "then up again; delayed by a long queue");
-        item->transition->when = incident->transition->when;
-        return item;
-}
-
-NoticeItem *rules_send(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                IncidentAlert *sent, NoticeEvent event, const Notice *notice) {
-        if (event == NOTICE_DOWN && incident->phase != INCIDENT_OPEN)
-                return make_late_down(holds, incident, check, alert, sent, notice);
-        return make_item(holds, incident, check, alert, sent, event, notice);
 }
 
 bool rules_is_over(Holds *holds, const Incident *incident) {

@@ -16,9 +16,23 @@ typedef enum RuleAction {
         RULE_FORGET /* the incident has ended, and the alert never received its DOWN */
 } RuleAction;
 
+/* Why the first message of an incident waits, apart from the alert's hours. */
+typedef enum RuleReason {
+        RULE_DUE,
+        RULE_DELAY,
+        RULE_PROBING, /* a dependency */
+        /* The end of these is not known. */
+        RULE_MAINTENANCE,
+        RULE_BEHIND,
+        RULE_ACKNOWLEDGED,
+        RULE_NOT_OBSERVED,
+} RuleReason;
+
 typedef struct RuleResult {
         RuleAction action;
         NoticeEvent event;
+        RuleReason reason;
+        usec_t at; /* when a first message leaves, with the alert's hours; 0: that is not known */
         Hold hold;
         Wait wait;
         usec_t waited_until; /* of a DOWN: the end of its wait for a delay or hours; 0: there was none */
@@ -30,13 +44,17 @@ typedef struct RuleResult {
 RuleResult rules_apply(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 
+/* The part of that for an open incident that the alert does not know. A delay does not limit Holds.until. */
+RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
+                const IncidentAlert *sent);
+/* The first instant from `due` on at which the alert is on duty. 0: there is none. */
+usec_t rules_on_duty_from(Holds *holds, const Alert *alert, usec_t due);
+
 /* Whether ACKNOWLEDGED is due. */
 bool rules_acknowledges(
                 Holds *holds, const Incident *incident, const Alert *alert, const IncidentAlert *sent);
 
-/* Makes the item for an event, and notes in `sent` that it goes out with this notification. */
-NoticeItem *rules_send(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
-                IncidentAlert *sent, NoticeEvent event, const Notice *notice);
+NoticeEvent rules_first_event(IncidentKind kind); /* DOWN for an outage */
 
 /* Until when the RECOVERED to an alert waits or has waited, apart from its hours. 0: it leaves at once. */
 usec_t rules_recovery_time(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,

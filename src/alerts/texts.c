@@ -98,7 +98,7 @@ static char *description_text(const NoticeItem *item, const TemplateContext *var
 /* ---- one check ---- */
 
 static char *default_text(Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
-        const char *source = wordings[item->event].text;
+        const char *source = wording_text(item);
         Template **template = &writer->defaults[item->event];
         g_autoptr(GString) raw = g_string_new(NULL);
         GString *text = g_string_new(item->is_test && item->event != NOTICE_TEST ? "only a test" : "");

@@ -72,7 +72,9 @@ static usec_t time_until_event(const NoticeItem *item, usec_t from) {
 bool outage_was_found_late(const NoticeItem *item) {
         if (item->wording > 0 && item->transition->check->type == CHECK_NODE)
                 return true;
-        return item->unwatched && item->unwatched->to <= item->since;
+        if (!item->unwatched)
+                return false;
+        return item->down > 0 ? item->unwatched->from < item->since : item->unwatched->to <= item->since;
 }
 
 /* How much of the incident was not observed, at most. */
@@ -83,13 +85,18 @@ static usec_t time_unobserved(const NoticeItem *item) {
 }
 
 static bool is_lower_bound(const NoticeItem *item, usec_t downtime) {
+        const bool was_left_down =
+                        item->event == NOTICE_CLOSED && item->transition->not_ok > item->transition->ok;
+
+        if (item->down > 0 && (item->unwatched || was_left_down))
+                return true;
         if (time_unobserved(item) == 0)
                 return outage_was_found_late(item);
         return item->wording > 1 || item->unwatched->total > downtime;
 }
 
-/* Like the history, it counts only observed time. A gap that is longer than the time down was counted as
- * up. */
+/* For an item without an account. Like the history, it counts only observed time. A gap that is longer than
+ * the time down was counted as up. */
 static usec_t observed_part(const NoticeItem *item, usec_t downtime) {
         if (item->wording <= 1 || item->is_uncounted || time_unobserved(item) > downtime)
                 return downtime;
@@ -99,7 +106,7 @@ static usec_t observed_part(const NoticeItem *item, usec_t downtime) {
 char *downtime_text(const NoticeItem *item) {
         usec_t downtime = usec_sub(time_until_event(item, item->since), item->time_up);
         const char *more = is_lower_bound(item, downtime) ? " or more" : "";
-        g_autofree char *span = span_text(observed_part(item, downtime));
+        g_autofree char *span = span_text(item->down ?: observed_part(item, downtime));
 
         if (item->is_uncounted)
                 return g_strdup_printf("at most %s in several outages", span);
@@ -117,7 +124,9 @@ static char *count_text(const NoticeItem *item) {
 }
 
 char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
-        g_autofree char *span = span_text(time_until_event(item, item->changed ?: item->since));
+        const bool is_whole = item->down > 0 && item->changed == 0;
+        g_autofree char *span = span_text(
+                        is_whole ? item->down : time_until_event(item, item->changed ?: item->since));
         g_autofree char *count = NULL, *since = NULL;
 
         if (item->outages <= 1 && !item->is_uncounted)
@@ -140,6 +149,10 @@ char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {
 
         if (!unwatched)
                 return NULL;
+        if (item->down > 0 && unwatched->total < USEC_PER_MINUTE) { /* the times have no seconds */
+                total = span_text(MAX(unwatched->total, USEC_PER_SEC));
+                return g_strconcat("not observed for ", total, NULL);
+        }
         with_date = is_on_other_day(item, unwatched->from, zones);
         if (zone_offset_at(zones, unwatched->from) == zone_offset_at(zones, unwatched->to))
                 from = format_time(unwatched->from, zones, with_date);

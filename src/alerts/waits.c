@@ -1,37 +1,80 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/waits.h"
 
-usec_t wait_delay(const Check *check, const Alert *alert) {
-        return MAX(check->after_usec, alert ? alert->after_usec : 0);
+#include "alerts/account.h"
+#include "model/beat.h"
+
+static bool is_first_level(Holds *holds, const Check *check, const Alert *alert) {
+        const GPtrArray *others = wait_delay(check, alert) > 0 ? holds_alerts_of(holds, check) : NULL;
+
+        FOREACH (const Alert, other, others)
+                if (holds_is_earlier_level(holds, check, other, alert))
+                        return false;
+        return true;
 }
 
-/* When one outage would have begun that is as long as all outages together. In doubt, that is early. */
-static usec_t sum_begins(const Incident *incident) {
-        return usec_add(incident->since, incident_is_counted(incident) ? incident->time_up : 0);
+/* Whether an alert has a DOWN of the incident that has neither failed nor ended. */
+static bool is_told(const Value *value, const Incident *incident) {
+        FOREACH (const IncidentAlert, sent, incident->alerts) {
+                const Notice *down = value_object(value, RECORD_NOTICE, sent->notice_id);
+
+                if (sent->knows && !sent->repeat && (!down || notice_may_be_known(down)))
+                        return true;
+        }
+        return false;
+}
+
+static bool has_reported_failure(const Value *value, const Check *check) {
+        const Beat *beat = value_object(value, RECORD_BEAT, check->id);
+        const CheckStatus *status = beat ? value_object(value, RECORD_STATUS, check->id) : NULL;
+
+        return status && (beat->failed || beat->replaced_at > status->down_end);
+}
+
+/* The delay of the first level only skips short outages. */
+static usec_t first_delay(
+                const Value *value, const Check *check, const Alert *alert, const IncidentAlert *sent) {
+        if (sent && sent->again)
+                return 0;
+        return has_reported_failure(value, check) ? check->after_usec : wait_delay(check, alert);
 }
 
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
-        const usec_t from = usec_add(sum_begins(incident), sent ? sent->time_held : 0);
-        Wait wait = { .delay = wait_delay(check, alert) };
+        const Account *account = incident_account(incident);
+        const usec_t from = usec_add(account ? account->ladder_from : 0, sent ? sent->time_held : 0);
+        Wait wait = {};
+        bool is_first;
 
-        if (wait.delay == 0 || incident->kind != INCIDENT_OUTAGE || (sent && (sent->knows || sent->again)))
-                return (Wait){};
-        wait.is_acknowledged = holds_surely_before(holds, incident->ack_until);
+        if (incident->kind != INCIDENT_OUTAGE || (sent && sent->knows))
+                return wait;
+        is_first = is_first_level(holds, check, alert);
+        wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : wait_delay(check, alert);
+        wait.is_acknowledged = holds_surely_before(holds, incident->ack_until) &&
+                               (!is_first || is_told(holds->value, incident));
+        if (wait.delay == 0)
+                return wait;
         if (sent && sent->held_from > 0)
                 wait.due = USEC_INFINITY;
-        else if (holds_has_happened(holds, from))
-                wait.due = usec_add(from, wait.delay);
+        else if (is_first)
+                wait.due = account_reaches_despite_gaps(holds, incident, usec_add(from, wait.delay));
+        else
+                wait.due = account_reaches(holds, incident, usec_add(from, wait.delay));
         return wait;
 }
 
-void wait_pause(IncidentAlert *sent, const Incident *incident, usec_t now) {
-        sent->held_from = MAX(usec_sub(now, sum_begins(incident)), 1);
+void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident) {
+        sent->held_from = MAX(account_balance(holds, incident).down, 1);
 }
 
-void wait_resume(IncidentAlert *sent, const Incident *incident, usec_t now) {
-        const usec_t time_down = usec_sub(now, sum_begins(incident));
-
-        sent->time_held = usec_add(sent->time_held, usec_sub(time_down, sent->held_from));
+void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incident) {
+        sent->time_held = usec_add(
+                        sent->time_held, usec_sub(account_balance(holds, incident).down, sent->held_from));
         sent->held_from = 0;
+}
+
+void wait_anew(Incident *incident) {
+        incident->account->ladder_from = incident->account->down;
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                sent->time_held = sent->held_from = 0;
 }

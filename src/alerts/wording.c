@@ -26,7 +26,8 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         .is_of_qu = true },
         [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ",
                         "{{if and .Note (eq .From \"unknown\")}}{{.Note}}" /* not an outage */
-                        "{{else}}no longer watched, was down for {{.Downtime}}{{end}}\n" TARGET,
+                        "{{else}}no longer watched, was down for {{.Downtime}}"
+                        "{{with .Note}}; {{.}}{{end}}{{end}}\n" TARGET,
                         .is_of_qu = true },
         [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ", "for the first time\n" TARGET, .is_of_qu = true },
         [NOTICE_EXPIRING] = { CLASS_EXPIRING, "EXPIRING", "🟡 ",
@@ -54,6 +55,15 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
         [NOTICE_PROBED_AGAIN] = { CLASS_RECOVERED, "PROBED AGAIN", "🟢 ",
                         "could not be probed for {{.For}}{{with .Note}}, {{.}}{{end}}\n" TARGET },
 };
+
+const char *wording_text(const NoticeItem *item) {
+        /* The node cannot know whether the others have a majority without it. */
+        if (item->event == NOTICE_NO_QUORUM && item->wording > 2 && item->transition->total > 2)
+                return "{{.Snapshot.Detail}}\n{{.Note}}\n"
+                       "if the other nodes have no quorum either, outages are not reported as DOWN until "
+                       "this ends";
+        return wordings[item->event].text;
+}
 
 int notice_event_from_verb(const char *verb) {
         for (int event = 0; verb && event < _NOTICE_EVENT_MAX; event++)

@@ -32,4 +32,5 @@ typedef struct Wording {
 } Wording;
 extern const Wording wordings[_NOTICE_EVENT_MAX];
 
-int notice_event_from_verb(const char *verb); /* ignores case; -EINVAL: unknown */
+int notice_event_from_verb(const char *verb);     /* ignores case; -EINVAL: unknown */
+const char *wording_text(const NoticeItem *item); /* Wording.text, or its variant for this item */

@@ -110,13 +110,18 @@ static bool is_unobserved(const Segment *segment) {
         return segment->kind == TIME_BLIND && !segment->is_withdrawn;
 }
 
+static bool is_amid_uptime(const GArray *segments, unsigned i) {
+        return i > 0 && i + 1 < segments->len && g_array_index(segments, Segment, i - 1).kind == TIME_UP &&
+               g_array_index(segments, Segment, i + 1).kind == TIME_UP;
+}
+
 /* The outage may have begun in the blind time before it. *next: the first segment that may touch it. */
 static bool touches_blind_time(const GArray *segments, unsigned *next, const Interval *time) {
         while (*next < segments->len && g_array_index(segments, Segment, *next).end < time->start)
                 (*next)++;
         for (unsigned i = *next; i < segments->len && g_array_index(segments, Segment, i).start < time->end;
                         i++)
-                if (is_unobserved(&g_array_index(segments, Segment, i)))
+                if (is_unobserved(&g_array_index(segments, Segment, i)) && !is_amid_uptime(segments, i))
                         return true;
         return false;
 }
@@ -151,7 +156,8 @@ GPtrArray *incident_rows_of_check(
                 row->id = incident->key ? g_strdup(incident->key->id) : NULL;
                 row->down = i < down->len ? g_array_index(down, uint64_t, i) : 0;
                 row->unobserved = incident->time.end != TIME_OPEN && !incident->has_recovered;
-                row->at_least = touches_blind_time(segments, &next, &incident->time) || row->unobserved;
+                row->at_least = touches_blind_time(segments, &next, &incident->time) || row->unobserved ||
+                                past->is_node;
                 if (row->unobserved)
                         row->end = usec_of(last_observed(segments, next, &incident->time));
                 row->outages = incident->outages;

@@ -10,8 +10,8 @@
 #include "wire/codec.h"
 
 /* Bytes in the message. A test compares them with a real one. */
-#define RECORD_BYTES 100 /* around the JSON of a check or alert */
-#define OUTAGE_BYTES 950 /* the status and the incident of a check, without its name and target */
+#define RECORD_BYTES 100  /* around the JSON of a check or alert */
+#define OUTAGE_BYTES 1100 /* the status and the incident of a check, without its name and target */
 #define QUOTED_BYTES (2 * EXCERPT_MAX_BYTES) /* both have the excerpt */
 #define PAIR_BYTES 250                       /* what an incident keeps about one alert */
 

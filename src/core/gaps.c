@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Finds out for how long the cluster had no master, so that messages can say when checks were not watched.
+/* Finds out for how long the cluster had no master, so that this time does not count as up.
  *
  * No single node knows that: it may have been cut off from a master that worked. So each node reports its
  * last contact to each new leader. A majority includes a node that worked with the last master. A node that
@@ -69,7 +69,7 @@ static usec_t last_contact(const Core *core, uint64_t term) {
 static bool set_gap(Core *core, usec_t from, usec_t to) {
         if (usec_sub(to, from) < core->timing.node_silent) /* an election may take that long */
                 return false;
-        notifier_set_gap(core->notifier, from, to);
+        notifier_set_resumed(core->notifier, to);
         return true;
 }
 

@@ -24,15 +24,18 @@ static void reading_free(void *data) {
         g_free(reading);
 }
 
-/* own: filled in, and borrowed by the result */
+/* own: filled in, and borrowed by the result; may be NULL */
 static RecorderNow recorder_now(const Core *core, usec_t boottime, HistoryStanding *own) {
-        *own = (HistoryStanding){};
-        copier_tell(core->history.copier, core->value, own);
+        if (own) {
+                *own = (HistoryStanding){};
+                copier_tell(core->history.copier, core->value, own);
+        }
         return (RecorderNow){
                 .node_id = core->node_id,
                 .boottime = boottime,
                 .realtime = clock_of_cluster(consensus_clock(core->consensus), boottime),
                 .idle_until = MIN(core->history.idle_until, core->decide_by),
+                .failover_max = core->timing.no_quorum / 10,
                 .consensus = core->consensus,
                 .verdict = core_verdict(core),
                 .own = own,
@@ -90,6 +93,12 @@ char *core_history_watched(Core *core, Instant now) {
         (void) recorder_look(core->history.recorder, &instant);
         recorder_tell(core->history.recorder, &standing);
         return codec_encode_text(&history_standing_type, &standing);
+}
+
+Skipped history_skipped_until(const Core *core, Instant now) {
+        const RecorderNow instant = recorder_now(core, now.boottime, /* own= */ NULL);
+
+        return recorder_skipped(core->history.recorder, &instant);
 }
 
 /* ---- the end of a turn ---- */

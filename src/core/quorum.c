@@ -17,12 +17,16 @@
 #define PENDING_MAX 1024
 #define SENDING_MAX 16
 #define NAMES_SHOWN_MAX 5
-#define LOOK_USEC (2 * USEC_PER_SEC) /* between two looks at the failing checks */
+#define LOOK_USEC (2 * USEC_PER_SEC)   /* between two looks at the failing checks */
+#define LEARN_USEC (75 * USEC_PER_SEC) /* by then, a master has committed its last gap */
 
 /* One notification to one recipient. After a restart it is due at once. */
 typedef struct Pending {
         Notice *notice; /* without recipients */
         Recipient *recipient;
+        /* Of NO QUORUM: Skipped.losses, if the cluster has lost its quorum too. 0: an older master may not
+         * count. */
+        uint64_t loss;
         uint64_t number; /* of the running attempt, or 0 */
         usec_t due;      /* CLOCK_BOOTTIME */
 } Pending;
@@ -37,6 +41,7 @@ struct Quorum {
 
         /* not stored; CLOCK_BOOTTIME */
         usec_t lost_at; /* USEC_INFINITY: there is a master */
+        usec_t back_at; /* since when there is a master; 0: there is none */
         usec_t report_at;
         usec_t update_at; /* the earliest report of further failing checks */
         usec_t look_at;
@@ -49,6 +54,7 @@ struct Quorum {
 static const Field pending_fields[] = {
         FIELD(Pending, notice, FIELD_OBJECT, .object = &notice_type, .flags = FIELD_REQUIRED),
         FIELD(Pending, recipient, FIELD_OBJECT, .object = &recipient_type, .flags = FIELD_REQUIRED),
+        FIELD(Pending, loss, FIELD_UINT),
 };
 static const ObjectType pending_type = OBJECT_TYPE(Pending, "notification", pending_fields);
 
@@ -213,9 +219,16 @@ static void join_thread(const Quorum *quorum, const Alert *alert, Notice *notice
         }
 }
 
-static void enqueue(Quorum *quorum, Instant now, const Alert *alert, const Transition *transition,
+static uint64_t count_losses(const Core *core) {
+        return history_skipped(value_history(core->value)).losses;
+}
+
+static void enqueue(Core *core, Instant now, const Alert *alert, const Transition *transition,
                 NoticeEvent event) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
+        const bool is_counted = event == NOTICE_NO_QUORUM && !feature_is_lacked(core, FEATURE_ACCOUNTS);
+        const uint64_t loss = is_counted ? count_losses(core) + 1 : 0;
+        Quorum *quorum = core->quorum;
         NoticeItem *item;
         Notice bare;
 
@@ -240,7 +253,7 @@ static void enqueue(Quorum *quorum, Instant now, const Alert *alert, const Trans
                         turns_note_loss(quorum->turns, now, alert->id, recipient->address);
                 if (quorum->pending->len < PENDING_MAX)
                         g_ptr_array_add(quorum->pending,
-                                        object_copy(&pending_type, &(Pending){ &bare, recipient }));
+                                        object_copy(&pending_type, &(Pending){ &bare, recipient, loss }));
         }
 }
 
@@ -298,7 +311,7 @@ static bool report_to(
         else if (kind == REPORT_UPDATE)
                 is_due = can_send(core, alert) && unconfirmed_has_new(quorum->unconfirmed, alert);
         if (is_due)
-                enqueue(quorum, now, alert, transition,
+                enqueue(core, now, alert, transition,
                                 kind == REPORT_BACK ? NOTICE_QUORUM : NOTICE_NO_QUORUM);
         return is_due;
 }
@@ -365,6 +378,7 @@ static void end_loss(Core *core, Instant now) {
         if (quorum->since > 0)
                 report(core, now, REPORT_BACK);
         quorum->since = 0;
+        quorum->back_at = quorum->back_at ?: now.boottime;
         quorum->lost_at = quorum->report_at = quorum->look_at = USEC_INFINITY;
         quorum->unconfirmed = unconfirmed_free(quorum->unconfirmed);
 }
@@ -378,6 +392,7 @@ static void begin_loss(Core *core, Instant now) {
                                         : 0;
 
         quorum->lost_at = now.boottime;
+        quorum->back_at = 0;
         quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum, rest));
         quorum->update_at = usec_add(now.boottime, timing->no_quorum);
         quorum->look_at = usec_add(now.boottime, timing->no_quorum / 4); /* not in every election */
@@ -463,10 +478,49 @@ static void end_turn(Core *core, Instant now, const Pending *pending, AttemptRes
                                 result == ATTEMPT_DELIVERED ? TURN_DELIVERED : TURN_FAILED);
 }
 
+/* The node has a master again, and the cluster state shows no sign that the others ever lacked one. */
+static bool seems_own_trouble(const Core *core, Instant now, const Pending *pending) {
+        return count_losses(core) < pending->loss && quorum_exists(core, now);
+}
+
+static bool is_of_incident(const Pending *pending, const Pending *of) {
+        return is_to(pending, of->notice->alert_id, of->recipient->address) &&
+               notice_first(pending->notice)->since == notice_first(of->notice)->since;
+}
+
+/* If the recipient has heard nothing of the incident, it needs no QUORUM either. */
+static void drop_own_trouble(Quorum *quorum, Pending *first) {
+        const bool is_unheard = !notice_first(first->notice)->thread && !first->recipient->in_doubt;
+
+        for (unsigned i = quorum->pending->len; is_unheard && quorum->pending->pdata[--i] != first;)
+                if (is_of_incident(quorum->pending->pdata[i], first))
+                        drop(quorum, quorum->pending->pdata[i]);
+        drop(quorum, first);
+}
+
+/* Only a node that has caught up can know. */
+static void review_pending(Core *core, Instant now) {
+        const bool is_current = consensus_committed_term(core->consensus) == consensus_term(core->consensus);
+        Quorum *quorum = core->quorum;
+
+        if (quorum->back_at == 0 || now.boottime < quorum->back_at + LEARN_USEC)
+                return;
+        for (unsigned i = 0; i < quorum->pending->len; i++) {
+                Pending *pending = quorum->pending->pdata[i];
+
+                if (!is_current)
+                        pending->loss = 0;
+                if (pending->number == 0 && seems_own_trouble(core, now, pending)) {
+                        drop_own_trouble(quorum, pending);
+                        i--;
+                }
+        }
+}
+
 /* Returns whether an attempt has begun. If another node has delivered QUORUM, a NO QUORUM that is still
  * pending is outdated too. */
 static bool start_in_turn(Core *core, Instant now, Pending *pending) {
-        TurnStep step = ask_turn(core, now, pending);
+        TurnStep step = seems_own_trouble(core, now, pending) ? TURN_WAIT : ask_turn(core, now, pending);
 
         if (step == TURN_GO && start(core, pending))
                 return true;
@@ -510,6 +564,7 @@ bool quorum_decide(Core *core, Instant now) {
         }
         if (now.boottime < quorum->send_at)
                 return false;
+        review_pending(core, now);
         start_due(core, now);
         return true;
 }
@@ -519,6 +574,12 @@ static Pending *find(const Quorum *quorum, uint64_t number) {
                 if (number > 0 && pending->number == number)
                         return pending;
         return NULL;
+}
+
+bool quorum_may_deliver(const Core *core, Instant now, uint64_t number) {
+        const Pending *pending = find(core->quorum, number);
+
+        return pending && !seems_own_trouble(core, now, pending);
 }
 
 bool quorum_is_sending(const Quorum *quorum, uint64_t number) {
@@ -534,6 +595,8 @@ void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOut
                 return;
         recipient = pending->recipient;
         recipient->attempts++;
+        if (outcome->result == ATTEMPT_UNKNOWN)
+                core->quorum->changed = recipient->in_doubt = true;
         g_free(recipient->answer);
         recipient->answer = text_clean(outcome->answer ?: "", DETAIL_MAX_BYTES);
         if (outcome->result == ATTEMPT_DELIVERED)
@@ -548,6 +611,8 @@ void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOut
         g_ptr_array_add(result->recipients, recipient_copy(recipient));
         core_emit(core, CORE_QUORUM_ATTEMPTED)->quorum_notice = record_new(RECORD_NOTICE, result);
 
+        if (outcome->result == ATTEMPT_DELIVERED)
+                outbox_reached(core->outbox, pending->notice->alert_id, recipient->address);
         end_turn(core, now, pending, outcome->result);
         pending->number = 0;
         pending->due = now.boottime + retry_delay(outcome->result == ATTEMPT_NEEDS_EDIT

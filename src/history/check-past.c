@@ -15,7 +15,7 @@ typedef struct Status {
         bool disabled;
         CheckState state;
         unsigned incident;   /* if it is down */
-        Interval excused;    /* by the window of a dependency */
+        Interval excused;    /* alerts/excuse.h */
         int64_t blind_since; /* TIME_OPEN: it is not blind */
 } Status;
 
@@ -33,7 +33,7 @@ typedef struct Reader {
         uint64_t last;      /* its last entry */
         int64_t lost_since; /* a hole hides the time from then on; TIME_OPEN: none does */
         bool ends_loss;     /* the step is a complete snapshot */
-        int64_t absent_since, disabled_since, tagged_since, unknown_since, down_since;
+        int64_t absent_since, disabled_since, tagged_since, unknown_since, down_since, state_since;
 } Reader;
 
 /* ---- incidents ---- */
@@ -65,13 +65,21 @@ static unsigned find_incident(const Reader *reader, const HistoryIncident *key) 
         return key || reader->before.incident == n - 1 ? n - 1 : NO_INCIDENT;
 }
 
+/* Of the state that the current step sets. */
+static int64_t state_start(const Reader *reader) {
+        const bool goes_down = reader->now.state == CHECK_DOWN && reader->before.state != CHECK_DOWN;
+
+        return goes_down ? reader->down_since : reader->at;
+}
+
 static unsigned add_incident(Reader *reader, const HistoryEvent *event) {
         PastIncident *incident = g_new(PastIncident, 1);
         const int64_t from = reader->cluster->from;
 
         *incident = (PastIncident){
                 .key = history_incident_copy(event->incident),
-                .time = { reader->at, reader->at },
+                .time = { state_start(reader), reader->at },
+                .found = reader->at,
                 .began_earlier = reader->at <= from ||
                                  (event->incident &&
                                                  (int64_t) (event->incident->since / USEC_PER_SEC) < from),
@@ -104,7 +112,8 @@ static void read_state(Reader *reader, const HistoryEvent *event) {
         if (event->state != CHECK_DOWN)
                 return;
         if (reader->before.state != CHECK_DOWN)
-                reader->down_since = reader->at;
+                reader->down_since = MAX(reader->at - (int64_t) MIN(event->lead, (uint64_t) G_MAXINT),
+                                reader->state_since);
         reader->now.excused = (Interval){ MAX((int64_t) event->since, reader->down_since),
                 (int64_t) event->until };
         reader->now.incident = find_incident(reader, event->incident);
@@ -229,12 +238,14 @@ static void settle(Reader *reader) {
                 reader->unknown_since = reader->at;
 
         if (now->blind_since == TIME_OPEN)
-                end_blind(reader, reader->at);
+                end_blind(reader, state_start(reader));
         else
                 now->blind_since = MIN(now->blind_since, before->blind_since);
 
-        if (before->state != now->state || before->incident != now->incident)
-                timeline_set_state(timeline, reader->at, now->state, now->incident);
+        if (before->state != now->state || before->incident != now->incident) {
+                timeline_set_state(timeline, state_start(reader), now->state, now->incident);
+                reader->state_since = reader->at;
+        }
         settle_incident(reader);
 
         if (reader->ends_loss)

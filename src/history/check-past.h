@@ -10,6 +10,7 @@
 typedef struct PastIncident {
         HistoryIncident *key; /* NULL: the events name none */
         Interval time;        /* from its first outage to the end of its last one */
+        int64_t found;        /* the verdict on its first outage */
         bool began_earlier;   /* than the entries that were read */
         bool has_recovered;   /* it ended because the check was up, not because the monitoring ended */
         bool keeps_ids;       /* as in HistoryEvent */

@@ -20,11 +20,6 @@ typedef struct Hole {
         int64_t at; /* of the entry before them, or History.since */
 } Hole;
 
-typedef struct Interval {
-        int64_t start;
-        int64_t end; /* or TIME_OPEN */
-} Interval;
-
 /* Entries after which the earlier events no longer apply: a complete snapshot, or a hole. */
 typedef struct Restart {
         HistoryRange numbers;

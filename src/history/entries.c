@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "alerts/excuse.h"
 #include "cluster/events.h"
 #include "cluster/periods.h"
-#include "history/excuse.h"
 
 #define EVENT_OVERHEAD_BYTES 64 /* names of members, numbers and signs */
 G_STATIC_ASSERT(HISTORY_ENTRY_BYTES / EVENT_OVERHEAD_BYTES <= HISTORY_EVENTS_MAX);
@@ -102,8 +102,20 @@ static void add_check(Entries *entries, const char *id, const Check *old, const 
                 entries_add(entries, &event);
 }
 
-/* excused_from: the window of a dependency covers no earlier second */
-static void add_state(Entries *entries, const Value *value, const char *check_id, uint64_t excused_from) {
+/* HistoryEvent.lead of a new state. The entry's date may be late, or ahead of the clock. */
+static uint64_t lead_of(const Entries *entries, const Value *value, const char *check_id) {
+        const Incident *incident = value_incident(value, check_id);
+        const Transition *down = incident && incident->phase == INCIDENT_OPEN ? incident->transition : NULL;
+
+        if (!down || down->lead == 0)
+                return 0;
+        return MIN(usec_sub(entries->at, transition_began(down) / USEC_PER_SEC),
+                        down->lead / USEC_PER_SEC + 2);
+}
+
+/* excused_from: an excuse covers no earlier second, apart from the lead */
+static void add_state(Entries *entries, const Value *value, const char *check_id, uint64_t excused_from,
+                uint64_t lead) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
         HistoryEvent event = { .kind = HISTORY_STATE, .check = (char *) check_id };
         HistoryIncident key;
@@ -118,7 +130,8 @@ static void add_state(Entries *entries, const Value *value, const char *check_id
                 event.incident = &key;
                 event.detail = status->detail;
                 event.keeps_ids = true;
-                event.since = excuse.period ? MAX((uint64_t) excuse.time.start, excused_from) : 0;
+                event.lead = lead;
+                event.since = excuse.period ? MAX((uint64_t) excuse.time.start, excused_from - lead) : 0;
                 event.until = (uint64_t) excuse.time.end;
         }
         entries_add(entries, &event);
@@ -203,7 +216,8 @@ static void add_change(Entries *entries, const Value *after, const ClusterEvent 
                 break;
         case CLUSTER_STATUS:
                 if (differs_in_state(event->old, event->new) && value_find(after, RECORD_CHECK, event->id))
-                        add_state(entries, after, event->id, entries->at);
+                        add_state(entries, after, event->id, entries->at,
+                                        lead_of(entries, after, event->id));
                 break;
         case CLUSTER_BLIND:
                 if (value_find(after, RECORD_CHECK, event->id))
@@ -243,7 +257,7 @@ static void add_excuse(
         if (!was.period && down_since + HISTORY_BACKDATE_MAX_SEC >= entries->at &&
                         period_equal(is.period, value_object(before, RECORD_PERIOD, is.period->id)))
                 from = MIN(from, down_since);
-        add_state(entries, after, new->id, from);
+        add_state(entries, after, new->id, from, /* lead= */ 0);
 }
 
 /* Repeats the state of each check that stays down, and whose excuse has changed. */
@@ -280,7 +294,7 @@ static void add_whole_check(
                 event.state = CHECK_UP;
         entries_add(entries, &event);
         if (status && status->state == CHECK_DOWN)
-                add_state(entries, value, check->id, entries->at);
+                add_state(entries, value, check->id, entries->at, /* lead= */ 0);
         if (blind)
                 add_blind(entries, check->id, blind);
         if (!incident || incident->phase != INCIDENT_OPEN)

@@ -4,7 +4,6 @@ room_sources = files(
         'cluster-past.c',
         'copier.c',
         'entries.c',
-        'excuse.c',
         'figures.c',
         'numbers.c',
         'recorder.c',

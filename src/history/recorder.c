@@ -27,7 +27,9 @@ struct Recorder {
         /* on the master */
         usec_t worked_at;    /* when it last could commit; 0: it cannot now */
         usec_t worked_clock; /* the cluster's time at its last work */
+        usec_t clocked_at;   /* the same instant */
         uint64_t worked_term;
+        Skipped skipped;         /* until then */
         usec_t sure_at;          /* Watch.unsure_from ends at the latest */
         usec_t gap_from, gap_to; /* the last gap, by the cluster's clock */
         bool is_due;             /* a proposal should not wait for the minute */
@@ -99,6 +101,22 @@ static usec_t plan_blind(const RecorderNow *now, const Value *value, usec_t at, 
                 if (!stays_blind(now, value, records[i]->id))
                         delta_delete(delta, RECORD_BLIND, records[i]->id);
         return due;
+}
+
+static bool is_down(const Value *value, const char *check_id) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+
+        return status && status->state == CHECK_DOWN;
+}
+
+/* Such a check has been observed since its outage began, so both events need the same entry. */
+static void end_blind_of_new_outages(const Value *accepted, const Value *proposed, Delta *delta) {
+        size_t n;
+        Record *const *records = value_slice(proposed, RECORD_BLIND, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (is_down(proposed, records[i]->id) && !is_down(accepted, records[i]->id))
+                        delta_delete(delta, RECORD_BLIND, records[i]->id);
 }
 
 static usec_t next_blind_look(const Recorder *recorder, const RecorderNow *now) {
@@ -184,7 +202,7 @@ static bool has_new_blind_check(const Value *value, usec_t seen) {
  * process does not know how long the cluster had no master, and records the shortest gap. */
 static void run_ahead(Recorder *recorder, const RecorderNow *now) {
         const Value *accepted = consensus_accepted(now->consensus);
-        const usec_t passed = usec_sub(now->realtime, recorder->worked_clock);
+        const usec_t passed = usec_sub(now->boottime, recorder->clocked_at);
         const usec_t unled = recorder->led_at > 0
                                              ? usec_sub(now->boottime,
                                                                recorder->led_at + idle_time(recorder, now))
@@ -199,6 +217,46 @@ static void run_ahead(Recorder *recorder, const RecorderNow *now) {
         } else if (recorder->worked_clock > 0 && (has_new_outage(accepted, now->realtime) ||
                                                                  has_new_blind_check(accepted, watch->seen)))
                 watch->seen += MIN(passed, WATCH_COMMIT_USEC);
+}
+
+/* In a new term, only the history's clock knows how long no master has worked. */
+Skipped recorder_skipped(const Recorder *recorder, const RecorderNow *now) {
+        const History *history = value_history(consensus_accepted(now->consensus));
+        const bool has_worked = recorder->worked_clock > 0 &&
+                                recorder->worked_term == consensus_term(now->consensus);
+        Skipped skipped = has_worked ? recorder->skipped : history_skipped(history);
+        usec_t unled, watched;
+
+        if (!history)
+                return skipped;
+        if (has_worked) {
+                unled = usec_sub(now->boottime, recorder->clocked_at + idle_time(recorder, now));
+                watched = recorder->worked_clock +
+                          (unled < HISTORY_BLIND_MIN_USEC ? usec_sub(now->boottime, recorder->clocked_at)
+                                                          : 0);
+                if (watched >= usec_add(now->realtime, HISTORY_BLIND_MIN_USEC))
+                        skipped.repeated += watched - now->realtime;
+        } else {
+                watched = usec_sub(MAX(recorder->watch.seen, history->until * USEC_PER_SEC), history->ahead);
+                unled = usec_sub(now->realtime, watched);
+                if (recorder->led_at > 0)
+                        unled = MIN(unled, usec_sub(now->boottime, recorder->led_at));
+        }
+        if (now->realtime >= usec_add(watched, HISTORY_BLIND_MIN_USEC)) {
+                skipped.total += now->realtime - watched;
+                skipped.from = watched;
+                skipped.to = now->realtime;
+                skipped.losses += unled >= now->failover_max;
+        }
+        return skipped;
+}
+
+/* A step back is no gap of the history, but the next master must know of it. */
+static void note_skipped(Recorder *recorder, const RecorderNow *now) {
+        const Skipped stored = history_skipped(value_history(consensus_accepted(now->consensus)));
+
+        recorder->skipped = recorder_skipped(recorder, now);
+        recorder->is_due |= recorder->skipped.repeated != stored.repeated;
 }
 
 static void begin_term(Recorder *recorder, const RecorderNow *now) {
@@ -223,6 +281,7 @@ static usec_t work(Recorder *recorder, const RecorderNow *now) {
                 return 0;
         }
 
+        note_skipped(recorder, now);
         if (recorder->worked_term != consensus_term(now->consensus))
                 begin_term(recorder, now);
         run_ahead(recorder, now);
@@ -235,7 +294,7 @@ static usec_t work(Recorder *recorder, const RecorderNow *now) {
         }
         recorder->has_proposed = false;
         recorder->worked_clock = clock;
-        recorder->worked_at = recorder->led_at = now->boottime;
+        recorder->worked_at = recorder->led_at = recorder->clocked_at = now->boottime;
         return clock;
 }
 
@@ -391,6 +450,15 @@ static void describe(Recorder *recorder, const RecorderNow *now, const Value *ac
         entries_finish(&entries, delta);
 }
 
+static void store_skipped(const Recorder *recorder, History *history, usec_t clock) {
+        const bool is_empty = recorder->skipped.total == 0 && recorder->skipped.repeated == 0;
+        const usec_t ahead = usec_sub(recorder->watch.seen, clock);
+
+        (void) skipped_free(history->skipped);
+        history->skipped = is_empty ? NULL : skipped_copy(&recorder->skipped);
+        history->ahead = ahead >= HISTORY_BLIND_MIN_USEC ? ahead : 0;
+}
+
 Delta *recorder_complete(
                 Recorder *recorder, const RecorderNow *now, const Value *accepted, const Value *proposed) {
         _cleanup_(history_freep) History *history = history_copy(value_history(proposed));
@@ -413,9 +481,13 @@ Delta *recorder_complete(
         }
         if (recorder->blind_differs)
                 (void) plan_blind(now, proposed, watch->seen, delta);
+        else
+                end_blind_of_new_outages(accepted, proposed, delta);
         next = value_apply(proposed, delta);
 
         describe(recorder, now, accepted, next, history, delta);
+        if (clock > 0)
+                store_skipped(recorder, history, clock);
         retention_trim(now, accepted, history->until, delta);
         *watch = (Watch){ .until = history->until, .seen = watch->seen, .unsure_from = watch->unsure_from };
         if (!history_equal(history, value_history(proposed)))

@@ -17,6 +17,7 @@ typedef struct RecorderNow {
         /* A node without peers sleeps until its next deadline, which was this one. If it has woken in time,
          * it has missed nothing. 0: it has peers. */
         usec_t idle_until;
+        usec_t failover_max; /* a longer time without a master is one of Skipped.losses */
         const Consensus *consensus;
         const Verdict *verdict;
         const HistoryStanding *own; /* only what it says about the file */
@@ -40,3 +41,5 @@ Delta *recorder_complete(
 usec_t recorder_gap_from(const Recorder *recorder, usec_t since);
 usec_t recorder_deadline(const Recorder *recorder);                      /* of recorder_look() */
 void recorder_tell(const Recorder *recorder, HistoryStanding *standing); /* fills in until and watched */
+/* On the master: History.skipped, with what is not committed yet. */
+Skipped recorder_skipped(const Recorder *recorder, const RecorderNow *now);

@@ -14,8 +14,6 @@
 #include "model/availability.h"
 #include "model/check.h"
 
-#define TIME_OPEN INT64_MAX /* the end of an interval that has not ended */
-
 typedef struct Timeline Timeline;
 
 /* Seconds of one class. */

@@ -26,7 +26,7 @@ bool watch_work(Watch *watch, usec_t clock, usec_t idle) {
         bool is_gap = clock >= usec_add(watch->seen, idle + HISTORY_BLIND_MIN_USEC);
 
         if (is_gap && watch->gap_to == 0)
-                watch->gap_from = watch->seen;
+                watch->gap_from = watch->seen + idle;
         if (is_gap)
                 watch->gap_to = clock;
         watch->seen = MAX(watch->seen, clock);

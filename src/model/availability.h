@@ -19,6 +19,13 @@ typedef enum TimeClass {
 } TimeClass;
 DECLARE_STRTAB(time_class, TimeClass);
 
+#define TIME_OPEN INT64_MAX /* the end of an interval that has not ended */
+
+typedef struct Interval {
+        int64_t start;
+        int64_t end; /* or TIME_OPEN */
+} Interval;
+
 typedef struct Seconds {
         uint64_t of[_TIME_CLASS_MAX];
 } Seconds;

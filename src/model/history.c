@@ -30,6 +30,7 @@ static const Field history_event_fields[] = {
         FIELD(HistoryEvent, is_beat, FIELD_BOOL),
         FIELD(HistoryEvent, waits, FIELD_BOOL),
         FIELD(HistoryEvent, keeps_ids, FIELD_BOOL),
+        FIELD(HistoryEvent, lead, FIELD_UINT),
         FIELD(HistoryEvent, removed, FIELD_BOOL),
         FIELD(HistoryEvent, state, FIELD_ENUM, .names = &check_state_table),
         FIELD(HistoryEvent, incident, FIELD_OBJECT, .object = &history_incident_type),
@@ -75,6 +76,15 @@ static const Field history_loss_fields[] = {
 };
 const ObjectType history_loss_type = OBJECT_TYPE(HistoryLoss, "loss", history_loss_fields);
 
+static const Field skipped_fields[] = {
+        FIELD(Skipped, total, FIELD_USEC),
+        FIELD(Skipped, from, FIELD_USEC),
+        FIELD(Skipped, to, FIELD_USEC),
+        FIELD(Skipped, repeated, FIELD_USEC),
+        FIELD(Skipped, losses, FIELD_UINT),
+};
+const ObjectType skipped_type = OBJECT_TYPE(Skipped, "skipped", skipped_fields);
+
 static const Field history_fields[] = {
         FIELD(History, first, FIELD_UINT, .flags = FIELD_REQUIRED),
         FIELD(History, next, FIELD_UINT, .flags = FIELD_REQUIRED),
@@ -88,6 +98,8 @@ static const Field history_fields[] = {
         FIELD(History, accepted_loss, FIELD_OBJECT, .object = &history_loss_type),
         FIELD(History, withdrawals, FIELD_LIST, .object = &history_event_type,
                         .max = HISTORY_WITHDRAWALS_MAX),
+        FIELD(History, ahead, FIELD_USEC),
+        FIELD(History, skipped, FIELD_OBJECT, .object = &skipped_type),
         FIELD(History, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType history_type = OBJECT_TYPE(History, "history", history_fields);
@@ -125,6 +137,10 @@ const ObjectType history_change_type = OBJECT_TYPE(HistoryChange, "change", hist
 
 char *history_entry_id(uint64_t number) {
         return g_strdup_printf("%019" G_GUINT64_FORMAT, number);
+}
+
+Skipped history_skipped(const History *history) {
+        return history && history->skipped ? *history->skipped : (Skipped){};
 }
 
 bool history_is_full(const History *history) {

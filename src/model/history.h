@@ -33,8 +33,8 @@ typedef enum HistoryEventKind {
          * state, if up. check, removed: it was removed. If it returns, it is unknown and not blind. */
         HISTORY_CHECK,
         /* check, state; if it is down also incident, detail and keeps_ids. A check is unknown before its
-         * first one. With since and until, the window of a dependency covers that time, up to the next such
-         * event. `since` is at most HISTORY_BACKDATE_MAX_SEC before the entry. */
+         * first one. An outage began `lead` seconds before the entry, but not before the previous
+         * state. With since and until, an excuse covers that time, up to the next such event. */
         HISTORY_STATE,
         /* period, name (of its window), checks, tags, all, since, until, detail (the reason), announced,
          * changed, first_start: it replaces the period with that ID. Seconds before the entry stay as they
@@ -88,6 +88,7 @@ typedef struct HistoryEvent {
         usec_t announced; /* this and the next two: as in Period */
         usec_t changed;
         usec_t first_start;
+        uint64_t lead;
         uint64_t entries;
         bool monthly;
         StatusNote *note;
@@ -134,6 +135,16 @@ typedef struct HistoryLoss {
 } HistoryLoss;
 DECLARE_OBJECT(HistoryLoss, history_loss);
 
+/* What the cluster's clock has shown, and no master has watched. The sums only grow, and an older master
+ * leaves them as they are. Unlike entries, this has microseconds of the cluster's clock. */
+typedef struct Skipped {
+        usec_t total;    /* of all gaps, which include steps forward */
+        usec_t from, to; /* the last one */
+        usec_t repeated; /* by how much the clock was set back */
+        uint64_t losses; /* how often no master could decide for longer than a failover takes */
+} Skipped;
+DECLARE_OBJECT(Skipped, skipped);
+
 /* The single RECORD_HISTORY: see value_history(). The history consists of the entries first to next - 1. */
 typedef struct History {
         uint64_t first;
@@ -147,12 +158,15 @@ typedef struct History {
         bool rewind;                /* requested; the same commit carries it out */
         HistoryLoss *accepted_loss; /* may be NULL; its time stays blind, but backups count as complete */
         GPtrArray *withdrawals; /* of HistoryEvent: requested; the same commit moves them into an entry */
+        usec_t ahead;           /* of `until`, after the clock was set back */
+        Skipped *skipped;       /* NULL: nothing so far */
         char *extra;
 } History;
 DECLARE_OBJECT(History, history);
 
-bool history_is_full(const History *history); /* the next monthly snapshot makes entries expire */
-void history_expire(History *history);        /* keeps the newest HISTORY_MONTHS */
+Skipped history_skipped(const History *history); /* history may be NULL */
+bool history_is_full(const History *history);    /* the next monthly snapshot makes entries expire */
+void history_expire(History *history);           /* keeps the newest HISTORY_MONTHS */
 
 /* What a node says about the history in each heartbeat. */
 typedef struct HistoryStanding {

@@ -37,6 +37,19 @@ static const Field past_down_fields[] = {
 };
 const ObjectType past_down_type = OBJECT_TYPE(PastDown, "past_down", past_down_fields);
 
+static const Field account_fields[] = {
+        FIELD(Account, number, FIELD_UINT),
+        FIELD(Account, down, FIELD_USEC),
+        FIELD(Account, planned, FIELD_USEC),
+        FIELD(Account, ladder_from, FIELD_USEC),
+        FIELD(Account, kind, FIELD_ENUM, .names = &time_class_table),
+        FIELD(Account, since, FIELD_USEC),
+        FIELD(Account, skipped, FIELD_USEC),
+        FIELD(Account, repeated, FIELD_USEC),
+        FIELD(Account, failed_at, FIELD_USEC),
+};
+const ObjectType account_type = OBJECT_TYPE(Account, "account", account_fields);
+
 static const Field incident_fields[] = {
         FIELD(Incident, id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Incident, kind, FIELD_ENUM, .names = &kinds, .newer = offsetof(Incident, newer_kind)),
@@ -55,6 +68,7 @@ static const Field incident_fields[] = {
         FIELD(Incident, unwatched, FIELD_OBJECT, .object = &unwatched_type),
         FIELD(Incident, resumed, FIELD_TIME),
         FIELD(Incident, past_down, FIELD_OBJECT, .object = &past_down_type),
+        FIELD(Incident, account, FIELD_OBJECT, .object = &account_type),
         FIELD(Incident, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType incident_type = OBJECT_TYPE(Incident, "incident", incident_fields);
@@ -128,6 +142,12 @@ bool incident_is_counted(const Incident *incident) {
         uint64_t last_down = incident->transition->number - (incident->phase != INCIDENT_OPEN);
 
         return !incident->reopened || (incident->outages > 0 && incident->counted == last_down);
+}
+
+const Account *incident_account(const Incident *incident) {
+        const Account *account = incident->account;
+
+        return account && account->number == incident->transition->number ? account : NULL;
 }
 
 usec_t incident_up_since(const Incident *incident) {

@@ -3,6 +3,7 @@
 
 /* The records that the notification rules read (docs/notifications.md). All instants are CLOCK_REALTIME. */
 
+#include "model/availability.h"
 #include "model/notice.h"
 
 #define PAST_DETAIL_MAX_BYTES 256 /* a PastDown must fit STATE_EXTRA_MAX_BYTES */
@@ -54,6 +55,19 @@ typedef struct PastDown {
 } PastDown;
 DECLARE_OBJECT(PastDown, past_down);
 
+/* The time of an outage by class, which alerts/account.h keeps. Incident.unwatched is the third class. */
+typedef struct Account {
+        uint64_t number;      /* of the last transition that it includes */
+        usec_t down, planned; /* before the present stretch */
+        usec_t ladder_from;   /* the time down from which the delays count */
+        /* The present stretch. TIME_UP: the outage has ended. */
+        TimeClass kind;
+        usec_t since;
+        usec_t skipped, repeated; /* the sums of Skipped at that time */
+        usec_t failed_at;         /* a probe that began then or later has failed */
+} Account;
+DECLARE_OBJECT(Account, account);
+
 typedef struct Incident {
         char *id; /* of an outage: the check's ID, "-", and the number of its first transition */
         IncidentKind kind;
@@ -66,6 +80,7 @@ typedef struct Incident {
         uint64_t outages;     /* how often the check went down */
         usec_t time_up;       /* between these outages */
         uint64_t counted;     /* the number of the last transition to down that they include */
+        Account *account;     /* see incident_account() */
         Unwatched *unwatched; /* may be NULL */
         usec_t resumed;       /* the end of the last time without a master while the check was up, or 0 */
         PastDown *past_down;  /* if the outage ended while a DOWN was queued; otherwise NULL */
@@ -84,6 +99,8 @@ bool incident_is_known(const Incident *incident);                               
 bool incident_needs_late_down(const Incident *incident, const IncidentAlert *sent);
 /* Whether Incident.outages and Incident.time_up include all outages. */
 bool incident_is_counted(const Incident *incident);
+/* NULL: an older master has made its last transition. */
+const Account *incident_account(const Incident *incident);
 /* Since when the check has been seen up without a break. */
 usec_t incident_up_since(const Incident *incident);
 void incident_end_acknowledgement(Incident *incident);

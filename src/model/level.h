@@ -8,5 +8,6 @@ enum {
         LEVEL_SECOND_RELEASE = 2, /* the first that works beside other versions */
         LEVEL_THIRD_RELEASE = 3,
         LEVEL_FOURTH_RELEASE = 4,
-        LEVEL_OWN = LEVEL_FOURTH_RELEASE
+        LEVEL_FIFTH_RELEASE = 5,
+        LEVEL_OWN = LEVEL_FIFTH_RELEASE
 };

@@ -29,6 +29,7 @@ static const Field transition_fields[] = {
         FIELD(Transition, node_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Transition, term, FIELD_UINT),
         FIELD(Transition, when, FIELD_USEC),
+        FIELD(Transition, lead, FIELD_USEC),
         FIELD(Transition, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType transition_type = OBJECT_TYPE(Transition, "transition", transition_fields);
@@ -71,6 +72,7 @@ static const Field notice_item_fields[] = {
         FIELD(NoticeItem, unwatched, FIELD_OBJECT, .object = &unwatched_type),
         FIELD_AS("corrected", NoticeItem, is_corrected, FIELD_BOOL),
         FIELD(NoticeItem, opening, FIELD_OBJECT, .object = &opening_type),
+        FIELD(NoticeItem, down, FIELD_USEC),
         FIELD(NoticeItem, extra, FIELD_EXTRA, .max = STATE_EXTRA_MAX_BYTES),
 };
 const ObjectType notice_item_type = OBJECT_TYPE(NoticeItem, "item", notice_item_fields);

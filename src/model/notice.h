@@ -5,6 +5,7 @@
  * more events. The message is rendered from the Notice alone, so every node sends the same bytes. */
 
 #include "model/check.h"
+#include "model/history.h"
 
 typedef enum NoticeEvent {
         NOTICE_DOWN,
@@ -44,9 +45,18 @@ typedef struct Transition {
         char *node_name;
         uint64_t term;
         usec_t when; /* CLOCK_REALTIME */
+        usec_t lead; /* to down: from the start of the probe that led to it, until `when` */
         char *extra;
+
+        /* For the account of the incident. These are neither stored nor copied. */
+        Skipped skipped;    /* until `when` */
+        usec_t unknown_for; /* from the state unknown: how long the check has had no verdict */
 } Transition;
 DECLARE_OBJECT(Transition, transition);
+
+static inline usec_t transition_began(const Transition *transition) {
+        return usec_sub(transition->when, transition->lead);
+}
 
 /* The times without a master or a verdict that concern an outage. Instants are CLOCK_REALTIME. */
 typedef struct Unwatched {
@@ -57,7 +67,7 @@ typedef struct Unwatched {
 DECLARE_OBJECT(Unwatched, unwatched);
 
 /* NoticeItem.wording. An item that an older release made has a lower number, and keeps its texts. */
-#define NOTICE_WORDING 2
+#define NOTICE_WORDING 3
 
 /* How an incident was first described to an alert: alerts/opening.h. */
 typedef struct Opening {
@@ -86,7 +96,8 @@ typedef struct NoticeItem {
         usec_t changed;    /* when the check last went down or came up; 0: `since` */
         uint64_t outages;  /* how often it went down since `since`; 0: once */
         usec_t time_up;    /* between `since` and the event */
-        bool is_uncounted; /* it went down several times, and the last two fields are unknown */
+        usec_t down;       /* by the incident's account; 0: the other fields give it */
+        bool is_uncounted; /* it went down several times, and outages and time_up are unknown */
         Unwatched *unwatched; /* may be NULL */
         bool is_corrected;    /* it is sent with the corrected text of a built-in preset */
         Opening *opening;     /* only if the preset needs it */

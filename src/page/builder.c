@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "page/builder.h"
 
+#include "alerts/excuse.h"
 #include "alerts/holds.h"
 #include "base/text.h"
 #include "base/zone.h"
 #include "cluster/page-checks.h"
 #include "cluster/periods.h"
-#include "history/excuse.h"
 #include "history/figures.h"
 #include "page/sources.h"
 
@@ -48,7 +48,7 @@ static int64_t seconds_of(usec_t instant) {
         return (int64_t) (instant / USEC_PER_SEC);
 }
 
-/* The start of the active window, or TIME_OPEN. That of a dependency matters only to an outage. */
+/* The start of the active window, or TIME_OPEN. An excuse matters only to an outage. */
 static int64_t covered_since(Holds *holds, const Check *check, const Knowledge *known) {
         const Period *period = holds_period(holds, check, /* longer= */ 0);
         const int64_t now = seconds_of(holds->now);
@@ -58,7 +58,7 @@ static int64_t covered_since(Holds *holds, const Check *check, const Knowledge *
                 return seconds_of(period->start);
         if (known->state == CHECK_DOWN)
                 excuse = excuse_find(holds->value, check, now);
-        return excuse.period && excuse.time.start <= now ? excuse.time.start : TIME_OPEN;
+        return excuse.period && excuse.time.start <= now ? seconds_of(excuse.period->start) : TIME_OPEN;
 }
 
 /* A window ends without a commit, so the history may lack its last minute. */
@@ -350,6 +350,7 @@ static void add_down_time(Outage *outage, const PastIncident *incident, const Se
                 g_array_append_val(outage->pauses, pause);
                 outage->again = segment->start;
         }
+        outage->seen_up = 0;
         outage->down += (uint64_t) (segment->end - segment->start);
         outage->time.end = incident->time.end;
         outage->unobserved = incident->time.end != TIME_OPEN && !incident->has_recovered;
@@ -361,6 +362,8 @@ static void add_down_time(Outage *outage, const PastIncident *incident, const Se
 }
 
 static void add_other_time(Outage *outage, const Segment *segment) {
+        if (segment->kind == TIME_UP && segment->start >= outage->time.end && outage->seen_up == 0)
+                outage->seen_up = segment->start;
         if (segment->start >= outage->time.end)
                 return;
         outage->at_least |= segment->kind == TIME_BLIND;
@@ -414,9 +417,13 @@ static void set_outages(
                                                           : 0;
                         outage->starts_in_gap = outage->at_least && !segment[-1].is_withdrawn &&
                                                 outage->start >= segment[-1].start;
-                        if (segment->start > builder->outages_from)
-                                outage->time.start = segment->start;
+                        if (segment->start > builder->outages_from) {
+                                outage->time.start = MAX(segment->start, current->found);
+                                outage->lead = outage->time.start - segment->start;
+                        }
                 }
+                outage->at_least |= past->is_node ||
+                                    (i > 0 && segment[-1].kind == TIME_BLIND && !segment[-1].is_withdrawn);
                 add_down_time(outage, current, segment);
         }
 }

@@ -362,7 +362,7 @@ static void explain_outages(const GPtrArray *all, unsigned n_threads) {
 static PageOutage public_outage(const Outage *outage) {
         return (PageOutage){
                 .service = outage->source->service->id,
-                .since = usec_of(outage->starts_in_gap ? outage->start : outage->time.start),
+                .since = usec_of(outage->starts_in_gap ? outage->start : outage->time.start - outage->lead),
                 .until = usec_of(outage->time.end),
                 .again = (usec_t) outage->again * USEC_PER_SEC,
                 .unobserved = outage->unobserved,

@@ -11,7 +11,8 @@ typedef struct Outage {
         char *id;          /* public */
         char *incident_id; /* with `start`: as in NoteIncident */
         int64_t start;
-        Interval time;  /* without maintenance at its start */
+        Interval time;  /* from when it became public, which decides the IDs */
+        int64_t lead;   /* it was down that much earlier */
         GArray *pauses; /* of Interval: when the check was up in between */
         int64_t again;  /* this and the next: as in PageOutage */
         bool unobserved;

@@ -113,6 +113,8 @@ bool ballot_vote(Ballot *ballot, size_t i, Observation *observation, usec_t at, 
         assert(i < ballot->n);
         assert(!slot->observation || at >= slot->at);
 
+        if (!ballot_is_fresh(ballot, i, fresh_after) || slot->observation->result != OBSERVATION_FAILED)
+                slot->failing_since = usec_sub(at, observation->total);
         differs = !ballot_is_fresh(ballot, i, fresh_after) ||
                   slot->observation->result != observation->result ||
                   g_strcmp0(slot->observation->detail, observation->detail) != 0;
@@ -200,6 +202,19 @@ usec_t ballot_agreed_at(const Ballot *ballot, CheckState state) {
         if (state == CHECK_UNKNOWN)
                 return 0;
         return majority_at(ballot, 1u << (state == CHECK_UP ? OBSERVATION_OK : OBSERVATION_FAILED));
+}
+
+usec_t ballot_failing_since(const Ballot *ballot, usec_t fresh_after) {
+        usec_t since = USEC_INFINITY;
+
+        for (size_t i = 0; i < ballot->n; i++) {
+                const BallotSlot *slot = &ballot->slots[i];
+
+                if (ballot_is_fresh(ballot, i, fresh_after) &&
+                                slot->observation->result == OBSERVATION_FAILED && !slot->refuted)
+                        since = MIN(since, slot->failing_since);
+        }
+        return since;
 }
 
 const char *ballot_failing_answer(const Ballot *ballot) {

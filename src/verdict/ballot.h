@@ -10,6 +10,7 @@
 typedef struct BallotSlot {
         Observation *observation; /* the vote, without check_id and excerpt; NULL: none yet */
         usec_t at;                /* when that probe ended, see vote_instant() */
+        usec_t failing_since;     /* likewise, when the first of its failed probes in a row began */
         uint64_t n_later;         /* votes in a row whose certificate outlasts the committed one */
         usec_t later_end;         /* the earliest end among those */
         Observation *answer;      /* to the open round; NULL: none yet */
@@ -58,6 +59,8 @@ size_t ballot_contradicting(
 usec_t ballot_majority_at(const Ballot *ballot);
 /* The same for the votes that agree with the state. */
 usec_t ballot_agreed_at(const Ballot *ballot, CheckState state);
+/* The earliest BallotSlot.failing_since among the votes that no round has refuted, or USEC_INFINITY. */
+usec_t ballot_failing_since(const Ballot *ballot, usec_t fresh_after);
 /* The detail of the first failed answer, or "". Borrowed. */
 const char *ballot_failing_answer(const Ballot *ballot);
 /* The first excerpt among the failed answers with this detail, or NULL. Borrowed. */

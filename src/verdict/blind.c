@@ -4,6 +4,13 @@
 
 #include "verdict/check-votes.h"
 
+/* An outage must not grow, and reach further levels, while too few nodes can see it. */
+static bool is_unseen_outage(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        const Tally tally = ballot_tally(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
+
+        return check_votes_state(votes) == CHECK_DOWN && tally.n - tally.abstained < majority_of(tally.n);
+}
+
 /* A vote_instant(). The state is trusted while the last majority of votes is fresh. If that majority is a
  * tie or contradicts the state, it is trusted as long as a missing one, or for the time that the rounds may
  * take. A master that has never had a majority for the state grants no such time. */
@@ -16,6 +23,8 @@ static usec_t blind_from(const Verdict *verdict, const CheckVotes *votes, usec_t
 
         if (votes->unprobed_since <= vote_instant(verdict->led_since, 0) &&
                         ballot_agreed_at(&votes->ballot, check_votes_state(votes)) == 0)
+                return votes->unprobed_since;
+        if (is_unseen_outage(verdict, votes, now_usec))
                 return votes->unprobed_since;
         return CLAMP(last + fresh_for, votes->unprobed_since, votes->unprobed_since + patience);
 }

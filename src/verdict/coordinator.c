@@ -251,6 +251,9 @@ static void decide(Coordinator *coordinator, VerdictEffect *effect, const Coordi
         transition->node_name = g_strdup(value_node_name(coordinator->value, coordinator->node_id));
         transition->term = now->term;
         transition->when = now->realtime_usec;
+        transition->skipped = now->skipped;
+        if (!now->dates_back)
+                transition->lead = 0;
         g_ptr_array_add(coordinator->decided, transition);
 }
 

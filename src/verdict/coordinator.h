@@ -24,6 +24,9 @@ typedef struct CoordinatorNow {
         const char *leader;   /* node ID; "": unknown */
         bool is_master;       /* consensus_acts() of this node, now */
         uint64_t term;
+        /* Only for coordinator_next(): */
+        Skipped skipped;
+        bool dates_back; /* every node understands Transition.lead */
 } CoordinatorNow;
 
 typedef enum CoordinatorEffectKind {

@@ -148,7 +148,18 @@ static void open_first_round(Verdict *verdict, CheckVotes *votes, usec_t now_use
         open_round(verdict, votes, now_usec);
 }
 
-static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally) {
+/* Transition.lead. One node's old failure must not date the outage, so it reaches back no further than one
+ * probe and the rounds can take. */
+static usec_t time_to_confirm(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        const usec_t since = ballot_failing_since(
+                        &votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
+        const usec_t longest = check_timeout(votes->check) + check_votes_time_for_rounds(verdict, votes);
+        const usec_t lead = usec_sub(vote_instant(now_usec, 0), since);
+
+        return MIN(MIN(lead, longest), usec_sub(now_usec, verdict->led_since));
+}
+
+static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally, usec_t now_usec) {
         const char *detail = ballot_failing_answer(&votes->ballot);
         Transition *transition = transition_new();
 
@@ -160,6 +171,8 @@ static void propose(Verdict *verdict, CheckVotes *votes, const Tally *tally) {
         transition->ok = tally->ok;
         transition->not_ok = tally->not_ok;
         transition->abstained = tally->abstained;
+        transition->lead = transition->to == CHECK_DOWN ? time_to_confirm(verdict, votes, now_usec) : 0;
+        transition->unknown_for = transition->from == CHECK_UNKNOWN ? unprobed_duration(votes, now_usec) : 0;
         transition->detail = detail_with_excerpt(detail,
                         transition->to == CHECK_DOWN ? ballot_excerpt(&votes->ballot, detail) : NULL);
 
@@ -179,7 +192,7 @@ static void round_agreed(
         if (said == CHECK_DOWN)
                 probe_dependencies(verdict, votes, votes->round_opened_at, now_usec);
         if (++votes->n_agreed >= ROUNDS_NEEDED) {
-                propose(verdict, votes, tally);
+                propose(verdict, votes, tally, now_usec);
                 return;
         }
         votes->first_unrefuted_at = MIN(votes->first_unrefuted_at, now_usec);

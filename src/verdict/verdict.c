@@ -431,6 +431,13 @@ bool verdict_is_contradicted(const Verdict *verdict, const char *check_id) {
                                         &n_unrefuted) > 0;
 }
 
+bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec_t since) {
+        const CheckVotes *votes = verdict_find(verdict, check_id);
+
+        return votes && votes->n_past > 0 && votes->past[0].opened_at >= since &&
+               votes->past[0].said == CHECK_DOWN;
+}
+
 uint64_t verdict_progress(const Verdict *verdict) {
         return verdict->n_changes + verdict->n_rounds + verdict->n_restarts;
 }

@@ -91,7 +91,9 @@ bool verdict_is_proposed(const Verdict *verdict, const char *check_id);
 bool verdict_is_deciding(const Verdict *verdict, const char *check_id);
 /* Whether a vote contradicts the committed state. */
 bool verdict_is_contradicted(const Verdict *verdict, const char *check_id);
-/* A number that changes whenever one of these two answers may have changed. */
+/* Whether a round that opened then or later has found the check down. */
+bool verdict_has_failed_since(const Verdict *verdict, const char *check_id, usec_t since);
+/* A number that changes whenever one of these answers may have changed. */
 uint64_t verdict_progress(const Verdict *verdict);
 /* This node's fresh observations with their ages, for a new master. The caller frees the array. */
 GPtrArray *verdict_own_observations(const Verdict *verdict, usec_t now_usec);

@@ -90,7 +90,7 @@ static bool finish(const Probe *probe) {
 static void start_probe(Host *host, const CoreEffect *effect) {
         const Check *check = effect->probe.check->object;
         const Probe probe = { host, effect->number, watched_by_name(check->name), world.t,
-                world.t + (int) (check_timeout(check) / SEC) };
+                world.t + (int) (check_timeout(check) / SEC), effect->probe.is_lone_voter };
 
         if (!finish(&probe))
                 g_queue_push_tail(&world.probes, g_memdup2(&probe, sizeof probe));

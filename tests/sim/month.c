@@ -173,7 +173,9 @@ static void assert_everywhere(unsigned n_hosts, unsigned days, const Known *web,
         g_assert_cmpuint(n_hosts, ==, 0);
 }
 
+/* An outage lasts until the verdict on its end. */
 static void add_down(Known *known, uint64_t seconds) {
+        seconds += 4;
         known->down += seconds;
         known->incidents++;
         known->longest = MAX(known->longest, seconds);
@@ -222,10 +224,12 @@ static void play_outages(Known *web) {
                         "{'name':'night','tags':['shop'],'start':'2027-02-02T02:00:00Z','duration':'1h'}"));
         at(2, 2, 30);
         fails("web");
+        at(2, 2, 59);
+        cluster_play(2 * MINUTE); /* in short steps, for the round at the window's end */
         at(2, 3, 15);
         fails(NULL);
         web->maintenance += HOUR;
-        add_down(web, 900 + 4);
+        add_down(web, 900);
 }
 
 static void play_absence(Known *web, Known *db) {
@@ -281,7 +285,7 @@ static void play_older_master(Known *web, Known *db) {
 
         at(12, 3, 0);
         fails(NULL);
-        add_down(web, HOUR + 4);
+        add_down(web, HOUR);
 }
 
 /* The survivor is the new node, which has fetched all its history. */

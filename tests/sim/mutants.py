@@ -253,7 +253,7 @@ MUTANTS = {
     "a reminder has the first reason": (
         "alerts/gather.c", "if (incident->kind != INCIDENT_OUTAGE ||", "if (true ||"),
     "time without a master is time up": (
-        "alerts/incidents.c", "incident->resumed = to;", ";"),
+        "alerts/incidents.c", "incident->resumed = end;", ";"),
     "a new outage sends the waiting RECOVERED": (
         "alerts/incidents.c", "return awaits_recovered(value, incident) ||", "return false ||"),
     "only a default alert reports a failing alert": (
@@ -310,8 +310,7 @@ MUTANTS = {
     "the first refusal is final": (
         "alerts/attempt-result.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
     "a refusal is final while a node is not connected": (
-        "alerts/attempt-result.c", "return !outcome->has_others || retry_is_late(recipient->pauses);",
-        "return true;"),
+        "alerts/attempt-result.c", "return !outcome->has_others || is_late(recipient, outcome);", "return true;"),
     "a refusal is final before credentials are announced": (
         "core/credential-holders.c", "now.boottime < core->announced_by", "false"),
     "what cannot be sent here waits for this node": (
@@ -571,21 +570,23 @@ MUTANTS = {
         "alerts/open-notes.c", "if (!newest)", "if (true)"),
     # delays, hours and tags
     "DOWN does not wait": (
-        "alerts/rules.c", "|| holds_before(holds, result.wait.due)", ""),
+        "alerts/rules.c", "if (holds->now < down->wait.due)", "if (false)"),
     "the delay of an alert is ignored": (
-        "alerts/waits.c", "alert ? alert->after_usec : 0", "0"),
+        "alerts/holds.c", "alert ? alert->after_usec : 0", "0"),
     "the delay of a check is ignored": (
-        "alerts/waits.c", "MAX(check->after_usec,", "MAX(0,"),
+        "alerts/holds.c", "MAX(check->after_usec,", "MAX(0,"),
     "two delays add up": (
-        "alerts/waits.c", "MAX(check->after_usec, alert ? alert->after_usec : 0)",
+        "alerts/holds.c",
+        "MAX(check->after_usec, alert ? alert->after_usec : 0)",
         "check->after_usec + (alert ? alert->after_usec : 0)"),
     "time up counts for a delay": (
-        "alerts/waits.c", "incident_is_counted(incident) ? incident->time_up : 0", "0"),
+        "alerts/account.c",
+        "incident->account->failed_at = began;",
+        "incident->account->failed_at = began; incident->account->down = usec_sub(began, incident->since);"),
     "each outage restarts a delay": (
-        "alerts/waits.c", "return usec_add(incident->since,",
-        "return incident->transition->when + 0 * usec_add(incident->since,"),
+        "alerts/incidents.c", "if (has_sent_recovered(incident))", "if (true)"),
     "a gap in the future ends an incident": (
-        "alerts/incidents.c", "&& holds_has_happened(holds, to)", ""),
+        "alerts/incidents.c", "&& holds_has_happened(holds, end)", ""),
     "a delay runs on during a hold": (
         "alerts/waits.c", "sent ? sent->time_held : 0", "0"),
     "a paused delay never resumes": (
@@ -597,11 +598,13 @@ MUTANTS = {
     "the delay of a dependency hides its dependents": (
         "alerts/holds.c", "other->after_usec > 0", "false"),
     "an acknowledgement does not stop a ladder": (
-        "alerts/rules.c", "result.wait.is_acknowledged ||", ""),
+        "alerts/waits.c",
+        "wait.is_acknowledged = holds_surely_before",
+        "wait.is_acknowledged = false && holds_surely_before"),
     "an acknowledgement hides the next outage": (
         "alerts/incidents.c", "if (hides_next_outage(value, incident, check))", "if (false)"),
     "every DOWN of an incident waits": (
-        "alerts/waits.c", "(sent->knows || sent->again)", "false"),
+        "alerts/waits.c", "if (sent && sent->again)", "if (false)"),
     "no round after a delay": (
         "alerts/notifier.c", "waited_until > 0 ||", ""),
     "the levels of a ladder share one round": (
@@ -635,7 +638,7 @@ MUTANTS = {
     "RECOVERED of a past outage without votes": (
         "alerts/rules.c", "return on_duty;", "return 0;"),
     "the wait for the hours is time without a verdict": (
-        "alerts/rules.c", "&& event != NOTICE_PROBED_AGAIN", ""),
+        "alerts/items.c", "&& event != NOTICE_PROBED_AGAIN", ""),
     "an unconfirmed DOWN does not say so": (
         "alerts/gather.c", "add_note(item, NOTE_UNCONFIRMED);", ";"),
     "an old error page is quoted as current": (
@@ -664,6 +667,20 @@ MUTANTS = {
         "core/edit.c", "side_effects_warn(job->value, after, job->warnings);", ""),
     "end takes the planned window": (
         "cluster/plan-window.c", "if (!period && !prefer_active(plan, &window))", "if (false)"),
+    "an acknowledgement hides an outage": (
+        "alerts/waits.c", "(!is_first || is_told(holds->value, incident))", "true"),
+    "acknowledged time counts for a delay": (
+        "alerts/notifier.c", "|| result->wait.is_acknowledged", ""),
+    "later levels do not count anew": (
+        "alerts/incidents.c", "if (has_sent_recovered(incident))", "if (false)"),
+    "a failed job waits for the first delay": (
+        "alerts/waits.c", "return has_reported_failure(value, check) ?", "return false ?"),
+    "a step of the clock is time down": (
+        "history/recorder.c", "skipped.total += now->realtime - watched;", ""),
+    "a node's own trouble is NO QUORUM": (
+        "core/quorum.c", "count_losses(core) < pending->loss &&", "false &&"),
+    "a true NO QUORUM is dropped": (
+        "history/recorder.c", "skipped.losses += unled >= now->failover_max;", ""),
 }
 
 

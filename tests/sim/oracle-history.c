@@ -141,16 +141,52 @@ static bool is_in_maintenance(const Value *value, const Check *check, uint64_t s
         return false;
 }
 
-/* Whether the check is down during the window of a dependency, which may then count as its own. */
+/* Until a later probe has failed, or for two minutes. */
+static bool is_just_after_maintenance(
+                const Value *value, const Check *covered, const char *check_id, uint64_t second) {
+        const Incident *incident = value_incident(value, check_id);
+        size_t n;
+        Record *const *records = value_slice(value, RECORD_PERIOD, &n);
+
+        for (size_t i = 0; incident && incident->phase == INCIDENT_OPEN && i < n; i++) {
+                const Period *period = records[i]->object;
+                const uint64_t end = period->end / USEC_PER_SEC;
+
+                if (end <= second && second < end + 120 && incident->account->failed_at < period->end &&
+                                period_covers(period, covered->id, covered->tags))
+                        return true;
+        }
+        return false;
+}
+
+bool history_was_confirming(const Sim *sim, const char *check_id, uint64_t second) {
+        const GPtrArray *values = sim->oracle->chronicle.values;
+
+        for (unsigned v = values->len; v-- > 1 && value_history(values->pdata[v])->until > second;) {
+                const Incident *was = value_incident(values->pdata[v - 1], check_id);
+                const Incident *is = value_incident(values->pdata[v], check_id);
+
+                if (!is || is->phase != INCIDENT_OPEN || (was && was->phase == INCIDENT_OPEN))
+                        continue;
+                if (second + is->transition->lead / USEC_PER_SEC + 2 >=
+                                value_history(values->pdata[v])->until)
+                        return true;
+        }
+        return false;
+}
+
+/* Whether the check is down during the window of a dependency, or just after any window. */
 static bool may_be_excused(const Value *value, const char *check_id, uint64_t second) {
         const Check *check = value_object(value, RECORD_CHECK, check_id);
         const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
         g_autoptr(GPtrArray) dependencies = check ? dependencies_of(value, check) : NULL;
 
         FOREACH (const Check, other, dependencies)
-                if (status && status->state == CHECK_DOWN && is_in_maintenance(value, other, second))
+                if (status && status->state == CHECK_DOWN &&
+                                (is_in_maintenance(value, other, second) ||
+                                                is_just_after_maintenance(value, other, check_id, second)))
                         return true;
-        return false;
+        return check && is_just_after_maintenance(value, check, check_id, second);
 }
 
 /* The dependency may fail a little later. v: the index of the value of that second */
@@ -209,6 +245,10 @@ static void compare_with_values(Sim *sim, const char *check_id, const GArray *se
                                 if (!lacks_result(values->pdata[v++], check_id))
                                         had_result = second;
                         expected = class_by_value(values->pdata[v], check_id, second);
+                        if (segment->kind != expected && segment->kind != TIME_ABSENT &&
+                                        (expected == TIME_UP || expected == TIME_BLIND) &&
+                                        history_was_confirming(sim, check_id, second))
+                                expected = TIME_DOWN;
                         if (segment->kind == TIME_ABSENT && expected == TIME_BLIND &&
                                         may_wait(values->pdata[v], check_id, second, had_result))
                                 continue;

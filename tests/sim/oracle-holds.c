@@ -115,7 +115,10 @@ static const char *hold_of_dependencies(
                                 (!status || status->state != CHECK_UP ||
                                                 moment_is_within(at, status->since, at->rules->grace)))
                         return "a window covers a dependency";
-                if (status && oracle_applies(alert, other) &&
+                if (status &&
+                                (oracle_applies(alert, other) ||
+                                                (at->verdict && moment_has_earlier_level(
+                                                                                at, held, alert, other))) &&
                                 moment_is_within(at, since, at->rules->behind) &&
                                 is_in_the_way(at, status, held, alert))
                         return "a dependency holds it back";

@@ -55,13 +55,14 @@ static bool was_observed(const Sim *sim, const char *check_id, const Segment *se
 
         for (unsigned i = 0; i + 1 < values->len; i++) {
                 const Value *value = values->pdata[i];
+                const int64_t start = MAX(second_of(value), segment->start);
+                const CheckState state = segment->kind == TIME_UP ? CHECK_UP : CHECK_DOWN;
 
-                if (MAX(second_of(value), segment->start) <
-                                                MIN(second_of(values->pdata[i + 1]), segment->end) &&
-                                (value_find(value, RECORD_BLIND, check_id) ||
-                                                !has_state(value, check_id,
-                                                                segment->kind == TIME_UP ? CHECK_UP
-                                                                                         : CHECK_DOWN)))
+                if (start >= MIN(second_of(values->pdata[i + 1]), segment->end))
+                        continue;
+                if (has_state(value, check_id, state) && !value_find(value, RECORD_BLIND, check_id))
+                        continue;
+                if (state == CHECK_UP || !history_was_confirming(sim, check_id, (uint64_t) start))
                         return false;
         }
         return true;

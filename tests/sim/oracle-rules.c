@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
+#include "core/state.h"
 #include "oracle.h"
 
 /* A timer of a minute on a slow clock, and the wait for other events of the same message. */
@@ -37,7 +38,12 @@ typedef struct Outage {
         char *id, *check_id;
         enum { OUTAGE_DOWN, OUTAGE_UP, OUTAGE_OVER } phase;
         usec_t since, up_at, ack_until;
-        usec_t time_up;      /* between the outages of the incident */
+        usec_t time_up;     /* between the outages of the incident */
+        usec_t ladder_from; /* the time down at its last RECOVERED */
+        bool has_ended;     /* RECOVERED was made since the check came up */
+        bool is_blind;
+        bool may_lack_time;  /* a part of it may have been planned or not observed */
+        usec_t skipped;      /* Skipped.total at the last look */
         usec_t resumed;      /* the time up counts from here, if that is later than up_at */
         usec_t committed_at; /* true time */
         bool reopened;
@@ -97,33 +103,51 @@ static bool is_queue_long(const Sim *sim, const Value *value, const Alert *alert
 
 /* ---- delays ---- */
 
-/* Of all outages together. */
+/* Of all outages since the last RECOVERED, at most. */
 static usec_t time_down(const Outage *outage, usec_t now) {
-        return usec_sub(outage->phase == OUTAGE_UP ? outage->up_at : now, outage->since + outage->time_up);
+        return usec_sub(outage->phase == OUTAGE_UP ? outage->up_at : now,
+                        outage->since + outage->time_up + outage->ladder_from);
 }
 
-/* Only the first DOWN of an incident waits. */
-static usec_t delay_for(const Pair *pair, const Check *check, const Alert *alert) {
-        return pair->knows || pair->again ? 0 : delay_of(check, alert);
+/* The first level waits only once in an incident. */
+static usec_t delay_for(const Moment *at, const Pair *pair, const Check *check, const Alert *alert) {
+        if (pair->knows || (pair->again && !moment_has_earlier_level(at, check, alert, check)))
+                return 0;
+        return delay_of(check, alert);
 }
 
 static bool surely_waits(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
                 const Alert *alert) {
-        const usec_t delay = delay_for(pair, check, alert);
+        const usec_t delay = delay_for(at, pair, check, alert);
 
         return delay > 0 && delay_surely_runs(&pair->delay, at, time_down(outage, at->now), delay);
 }
 
 static bool may_wait(const Sim *sim, const Moment *at, const Outage *outage, const Pair *pair,
                 const Check *check, const Alert *alert) {
-        const usec_t delay = delay_for(pair, check, alert);
+        const usec_t delay = delay_for(at, pair, check, alert);
 
         return delay > 0 && delay_may_run(&pair->delay, sim, time_down(outage, at->now), delay);
 }
 
+/* surely: an earlier DOWN has arrived. Otherwise any DOWN counts that has had no end. */
+static bool is_told(const Moment *at, const Outage *outage, bool surely) {
+        FOREACH (const Pair, pair, outage->pairs) {
+                if (pair->knows && !surely)
+                        return true;
+                if (pair->knows && !pair->may_forget && pair->down->created + at->slack < at->now &&
+                                pair->down->is_answered && !pair->down->is_refused &&
+                                !pair->down->is_pending)
+                        return true;
+        }
+        return false;
+}
+
 static bool is_acknowledged(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
-                const Alert *alert) {
-        return delay_for(pair, check, alert) > 0 && at->now + at->ahead < outage->ack_until;
+                const Alert *alert, bool surely) {
+        if ((pair->knows && (surely || !pair->may_forget)) || at->now + at->ahead >= outage->ack_until)
+                return false;
+        return moment_has_earlier_level(at, check, alert, check) || is_told(at, outage, surely);
 }
 
 /* The check's next incident, if it began while this one's RECOVERED waited for the alert's hours. */
@@ -220,8 +244,8 @@ static const char *against_down(Sim *sim, const Moment *at, const Outage *outage
                 return pair->may_be_late ? NULL : "the check is not down";
         if (surely_waits(at, outage, pair, check, alert))
                 return "its outages do not add up to the delay";
-        if (is_acknowledged(at, outage, pair, check, alert))
-                return "it had to wait, and the outage is acknowledged";
+        if (is_acknowledged(at, outage, pair, check, alert, /* surely= */ true))
+                return "the outage is acknowledged";
         if (pair->knows && !pair->may_forget &&
                         (pair->down->is_pending || alert->revision == pair->down->revision))
                 return "the alert knows already";
@@ -337,7 +361,7 @@ static void count_down(Sim *sim, const Outage *outage, const Pair *pair) {
         if (!check || !alert)
                 return;
         sim->count.by_tag += !alert->is_default && strv_overlap(alert->tags, check->tags);
-        if (delay_for(pair, check, alert) == 0)
+        if (pair->knows || pair->again || delay_of(check, alert) == 0)
                 return;
         sim->count.delayed++;
         sim->count.added_up += outage->reopened;
@@ -362,6 +386,7 @@ void outages_note(Sim *sim, const Made *made, const char *alert_id, const Notice
                 count_down(sim, outage, pair);
         pair->knows = outage->phase == OUTAGE_DOWN || item->event == NOTICE_DOWN;
         pair->again |= !pair->knows;
+        outage->has_ended |= !pair->knows;
         pair->may_be_late = false;
         pair->queued = 0;
         pair->ack_ended = false;
@@ -388,7 +413,7 @@ static bool must_end_acknowledgement(const Value *value, const Outage *outage) {
 
                 if ((pair->knows || pair->may_be_late) && !has_hours(value, pair))
                         return false;
-                is_delayed |= alert && delay_for(pair, check, alert) > 0 && oracle_applies(alert, check);
+                is_delayed |= alert && delay_of(check, alert) > 0 && oracle_applies(alert, check);
         }
         return is_delayed;
 }
@@ -413,6 +438,12 @@ static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status,
                 must_reopen |= pair->knows && !pair->may_forget && !had_hours && !has;
                 pair->waited_at = 0;
         }
+        if (outage->has_ended) {
+                outage->ladder_from += sim->skew == 0 ? time_down(outage, outage->up_at) : 0;
+                FOREACH (Pair, pair, outage->pairs)
+                        pair->delay = (Delay){ .may_have_paused = sim->skew > 0 };
+        }
+        outage->has_ended = false;
         outage->time_up += usec_sub(status->since, outage->up_at);
         outage->reopened = g_strcmp0(status->incident, outage->id) == 0;
         outage->phase = outage->reopened ? OUTAGE_DOWN : OUTAGE_OVER;
@@ -466,7 +497,8 @@ static void follow_queues(Sim *sim, Outage *outage, const Value *after) {
                                 (outage->phase == OUTAGE_DOWN &&
                                                 (may_wait(sim, &at, outage, pair, check, alert) ||
                                                                 is_acknowledged(&at, outage, pair, check,
-                                                                                alert))) ||
+                                                                                alert,
+                                                                                /* surely= */ false))) ||
                                 (outage->phase == OUTAGE_DOWN &&
                                                 moment_hold(&at, check, alert, outage->since)))
                         pair->queued = 0;
@@ -477,15 +509,33 @@ static bool is_edited(const Sim *sim, const Value *after, RecordKind kind, const
         return value_find(sim->oracle->newest, kind, id) != value_find(after, kind, id);
 }
 
+/* Time that was not observed does not count, also if that is found out later. */
+static void follow_unobserved(const Sim *sim, Outage *outage, const Value *value, Skipped skipped) {
+        const Blind *blind = value_object(value, RECORD_BLIND, outage->check_id);
+        usec_t lost = usec_sub(skipped.total, outage->skipped);
+
+        if (blind && !outage->is_blind)
+                lost += (1 + usec_sub(value_history(value)->until, blind->since)) * USEC_PER_SEC;
+        FOREACH (Pair, pair, outage->pairs) {
+                pair->delay.may_have_paused |= lost > 0 || blind || outage->ack_until > 0 || sim->skew > 0;
+                pair->delay.counted = usec_sub(pair->delay.counted, lost);
+        }
+        outage->is_blind = blind;
+        outage->skipped = skipped.total;
+        outage->may_lack_time |= lost > 0;
+}
+
 static void follow_delays(Sim *sim, Outage *outage, const Value *after) {
         const Check *check = value_object(after, RECORD_CHECK, outage->check_id);
         size_t n;
         Record *const *alerts = value_slice(after, RECORD_ALERT, &n);
 
+        outage->may_lack_time |= check && oracle_may_be_held(after, check);
+        follow_unobserved(sim, outage, after, history_skipped(value_history(after)));
         for (size_t i = 0; i < n; i++) {
                 Pair *pair = pair_of(outage, alerts[i]->id);
 
-                delay_follow(&pair->delay, sim, after, check, time_down(outage, WALL_USEC + sim->now));
+                pair->delay.may_have_paused |= outage->may_lack_time; /* also for a new alert */
                 if (is_edited(sim, after, RECORD_ALERT, pair->alert_id) ||
                                 is_edited(sim, after, RECORD_CHECK, outage->check_id))
                         pair->waited_at = 0;
@@ -573,6 +623,7 @@ void outages_follow(Sim *sim, const Value *after) {
                         .check_id = g_strdup(status->check_id),
                         .since = status->since,
                         .committed_at = sim->now,
+                        .skipped = history_skipped(value_history(sim->oracle->newest)).total,
                         .pairs = g_ptr_array_new_with_free_func(pair_free) };
                 g_ptr_array_add(sim->oracle->outages, outage);
                 follow_outage(sim, outage, after);
@@ -620,7 +671,8 @@ static bool is_postponed(Sim *sim, const Moment *at, const Outage *outage, const
                 return true;
         if (outage->phase == OUTAGE_DOWN && may_wait(sim, at, outage, pair, check, alert))
                 return true;
-        if (outage->phase == OUTAGE_DOWN && is_acknowledged(at, outage, pair, check, alert)) {
+        if (outage->phase == OUTAGE_DOWN &&
+                        is_acknowledged(at, outage, pair, check, alert, /* surely= */ false)) {
                 sim->count.acknowledged++;
                 return true;
         }
@@ -631,8 +683,10 @@ static bool is_postponed(Sim *sim, const Moment *at, const Outage *outage, const
 /* at: with the rounds; surely: without them */
 static DelayState delay_state(const Sim *sim, const Moment *at, const Moment *surely, const Outage *outage,
                 const Pair *pair, const Check *check, const Alert *alert) {
-        if (outage->phase != OUTAGE_DOWN || delay_for(pair, check, alert) == 0 ||
+        if (outage->phase != OUTAGE_DOWN || delay_for(at, pair, check, alert) == 0 ||
                         !oracle_applies(alert, check))
+                return DELAY_UNSURE;
+        if (outage->is_blind || is_acknowledged(at, outage, pair, check, alert, /* surely= */ false))
                 return DELAY_UNSURE;
         if (!moment_pauses(at, check, alert, outage->since))
                 return DELAY_COUNTS;
@@ -648,11 +702,17 @@ usec_t oracle_patience(const Sim *sim, const Alert *alert) {
                (sim->skew > 0 ? CLOCK_SET_USEC : 0);
 }
 
+/* Or the alert is on its ladder. */
 bool outages_is_known(Sim *sim, const char *check_id, const char *alert_id) {
+        const Check *check = value_object(sim->oracle->newest, RECORD_CHECK, check_id);
+        const Alert *alert = value_object(sim->oracle->newest, RECORD_ALERT, alert_id);
+        const bool is_on_ladder = check && alert && oracle_applies(alert, check);
+
         FOREACH (Outage, outage, sim->oracle->outages) {
                 bool is_recent = WALL_USEC + sim->now < outage->up_at + sim->rules.grace + sim->skew;
 
-                if (strcmp(outage->check_id, check_id) == 0 && pair_of(outage, alert_id)->down &&
+                if (strcmp(outage->check_id, check_id) == 0 &&
+                                (is_on_ladder || pair_of(outage, alert_id)->down) &&
                                 (outage->phase == OUTAGE_DOWN || (outage->phase == OUTAGE_UP && is_recent)))
                         return true;
         }
@@ -667,6 +727,7 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
 
         at.verdict = core_verdict(master->core);
         surely.slack = sim->skew;
+        follow_unobserved(sim, outage, at.value, history_skipped_until(master->core, node_now(sim, master)));
         for (size_t i = 0; i < n; i++) {
                 const Alert *alert = alerts[i]->object;
                 Pair *pair = pair_of(outage, alert->id);

@@ -39,20 +39,28 @@ usec_t delay_of(const Check *check, const Alert *alert) {
         return check ? MAX(check->after_usec, alert->after_usec) : 0;
 }
 
+bool moment_has_earlier_level(
+                const Moment *at, const Check *check, const Alert *alert, const Check *also_of) {
+        size_t n;
+        Record *const *records = value_slice(at->value, RECORD_ALERT, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Alert *other = records[i]->object;
+
+                if (delay_of(check, other) < delay_of(check, alert) && oracle_applies(other, check) &&
+                                oracle_applies(other, also_of) && !moment_is_off_duty(at, other))
+                        return true;
+        }
+        return false;
+}
+
 bool delay_surely_runs(const Delay *delay, const Moment *at, usec_t time_down, usec_t length) {
-        /* An outage that seems to begin far in the future is reported at once. */
-        return at->slack < USEC_PER_MINUTE && time_down < length + usec_sub(delay->paused, at->slack);
+        /* The clock may have been set back meanwhile. */
+        return time_down + at->slack < length + usec_sub(delay->paused, at->slack);
 }
 
 bool delay_may_run(const Delay *delay, const Sim *sim, usec_t time_down, usec_t length) {
         return time_down < length || (delay->may_have_paused && delay->counted < length + 2 * sim->skew);
-}
-
-void delay_follow(Delay *delay, const Sim *sim, const Value *value, const Check *check, usec_t time_down) {
-        if (delay->may_have_paused || !check || !oracle_may_be_held(value, check))
-                return;
-        delay->may_have_paused = true;
-        delay->counted = usec_sub(time_down, sim->skew);
 }
 
 void delay_watch(Delay *delay, DelayState state, usec_t passed) {

@@ -140,10 +140,12 @@ usec_t voters_changed_at(const Sim *sim, const SimNode *node, const char *check_
 /* oracle-waits.c */
 bool moment_is_off_duty(const Moment *at, const Alert *alert);  /* by every live clock */
 usec_t moment_duty_since(const Moment *at, const Alert *alert); /* 0: off duty, or it has no hours */
-usec_t delay_of(const Check *check, const Alert *alert);        /* check may be NULL */
+/* On the check's ladder, and on duty. That alert must apply to `also_of` too. */
+bool moment_has_earlier_level(
+                const Moment *at, const Check *check, const Alert *alert, const Check *also_of);
+usec_t delay_of(const Check *check, const Alert *alert); /* check may be NULL */
 bool delay_surely_runs(const Delay *delay, const Moment *at, usec_t time_down, usec_t length);
 bool delay_may_run(const Delay *delay, const Sim *sim, usec_t time_down, usec_t length);
-void delay_follow(Delay *delay, const Sim *sim, const Value *value, const Check *check, usec_t time_down);
 void delay_watch(Delay *delay, DelayState state, usec_t passed);
 
 /* oracle-holds.c */

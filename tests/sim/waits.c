@@ -111,7 +111,10 @@ static void recover_briefly(Sim *sim) {
                 sim_fail(sim, "a brief recovery is not noticed");
 }
 
+/* A single node would lose the time since its last commit, which the delay then lacks. */
 static void crash_master(Sim *sim) {
+        if (value_n_voters(sim->oracle->newest) == 1)
+                scene_change(sim, CHANGE_EDIT, "check", SCENE_CHECK, "{\"tags\":[\"rack\",\"crash\"]}");
         if (faults_leader(sim))
                 node_crash(sim, faults_leader(sim));
 }
@@ -136,28 +139,40 @@ static void restart_and_flap(Sim *sim) {
         scene_expect(sim, NOTICE_DOWN, 1, "short outages add up");
 }
 
+static bool is_first_level(const Sim *sim) {
+        const Check *check = value_object(sim->oracle->newest, RECORD_CHECK, SCENE_CHECK);
+
+        return check->suppress_alert_ids && *check->suppress_alert_ids;
+}
+
 static void fail_over(Sim *sim) {
         stay(sim, TARGET_REFUSES, DELAY_USEC * 2 / 3);
         crash_master(sim);
         expect_down_in(sim, DELAY_USEC / 3, "the master crashes during the delay");
 
-        scene_change(sim, CHANGE_EDIT, "alert", sim->witness, "{\"after\":\"1h\"}");
+        scene_change(sim, CHANGE_EDIT, "alert", sim->witness, "{\"after\":\"65s\"}");
         scene_pass(sim, sim->rules.gather);
         recover_briefly(sim);
         stay(sim, TARGET_REFUSES, SCENE_DECIDE_USEC);
-        scene_expect(sim, NOTICE_DOWN, 2, "only the first DOWN of an incident waits");
+        scene_expect(sim, NOTICE_DOWN, is_first_level(sim) ? 2 : 1,
+                        "after RECOVERED, only later levels wait again");
         stay(sim, TARGET_UP, sim->rules.calm);
 }
 
 static void acknowledge(Sim *sim) {
-        const usec_t until = sim->now + 2 * DELAY_USEC;
+        const usec_t due = sim->now + DELAY_USEC, until = due + DELAY_USEC;
+        const usec_t rest = DELAY_USEC - SCENE_DECIDE_USEC - 2 * USEC_PER_SEC;
         g_autofree char *body =
                         g_strdup_printf("{\"all\":true,\"until\":%" G_GUINT64_FORMAT "}", WALL_USEC + until);
 
         stay(sim, TARGET_REFUSES, SCENE_DECIDE_USEC);
         scene_change(sim, CHANGE_ACKNOWLEDGE, "", NULL, body);
+        scene_pass(sim, 2 * USEC_PER_SEC); /* until the pause is committed */
         crash_master(sim);
-        expect_down_in(sim, until - sim->now, "an acknowledgement outlasts the delay");
+        if (is_first_level(sim))
+                expect_down_in(sim, due - sim->now, "an acknowledgement before the first DOWN");
+        else
+                expect_down_in(sim, until - sim->now + rest, "an acknowledgement pauses a later level");
 }
 
 static void pause_in_window(Sim *sim) {

@@ -262,11 +262,14 @@ static void flip_as_older_master(usec_t when) {
         after->outages = before->outages;
         after->time_up = before->time_up;
         after->counted = before->counted;
+        *after->account = *before->account;
         fixture_put(&value, RECORD_INCIDENT, after);
 }
 
 static void test_outages_under_an_older_master(void) {
         for (unsigned older = 1; older <= 3; older++) {
+                g_autofree char *text = NULL;
+
                 start(1);
                 flip(0, CHECK_DOWN, WALL);
                 expect(WALL, "DOWN name-0");
@@ -279,7 +282,8 @@ static void test_outages_under_an_older_master(void) {
                 }
                 flip(0, CHECK_UP, WALL + 7 * MINUTE);
                 expect(WALL + 17 * MINUTE, "RECOVERED name-0");
-                g_assert_nonnull(strstr(last_text, "was down for at most 7 min in several outages\n"));
+                text = g_strdup_printf("was down for at most %u min in several outages\n", 4 + older);
+                g_assert_nonnull(strstr(last_text, text));
         }
 }
 

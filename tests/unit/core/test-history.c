@@ -102,7 +102,7 @@ static void test_outage(void) {
         cluster_play(10 * SEC);
 
         for (unsigned i = 0; i < 3; i++) {
-                g_assert_cmpuint(seconds_of(i, TIME_DOWN), ==, 30);
+                g_assert_cmpuint(seconds_of(i, TIME_DOWN), ==, 34); /* with the rounds at its start */
                 g_assert_cmpuint(seconds_of(i, TIME_BLIND), ==, 0);
                 g_assert_cmpstr(find_event(i, HISTORY_NOTIFIED)->name, ==, "ops");
                 event = find_event(i, HISTORY_ACKNOWLEDGED);

@@ -102,7 +102,7 @@ static void test_every_duration_counts_the_time_down(void) {
         assert_done(cluster_change(CHANGE_REMOVE, "check", "web", NULL));
         cluster_play(15 * SEC);
         assert_matches(mail_with("UNWATCHED web")->body,
-                        "^no longer watched, was down for 4 min in 2 outages\n");
+                        "^no longer watched, was down for 4 min or more in 2 outages\n");
         cluster_end();
 }
 

@@ -224,6 +224,47 @@ static void test_beat_that_waits_for_the_quorum(void) {
         cluster_end();
 }
 
+/* ---- a node that returns ---- */
+
+static void set_offline(bool is_offline) {
+        cluster.hosts[2].is_cut_off = cluster.hosts[2].sending_fails = is_offline;
+}
+
+/* The third node is offline for 8 minutes, and the master stops meanwhile. */
+static void return_after(usec_t without_master) {
+        assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'after':'1h'}"));
+        set_offline(true);
+        cluster_play(6 * MINUTE);
+        host_stop(0);
+        cluster_play(without_master);
+        host_start(0);
+        cluster_play(2 * MINUTE - without_master);
+        set_offline(false);
+}
+
+static void test_own_trouble_is_dropped(void) {
+        cluster_begin(3);
+        return_after(2 * SEC);
+        assert_mails(30 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_true_loss_arrives_late(void) {
+        cluster_begin(3);
+        return_after(90 * SEC);
+        assert_mails(MINUTE, "NO QUORUM c; QUORUM c");
+        assert_mail_says(0, "if the other nodes have no quorum either");
+        cluster_end();
+}
+
+static void test_older_nodes_do_not_count_losses(void) {
+        cluster_begin(3);
+        host_pose_as(1, LEVEL_THIRD_RELEASE);
+        return_after(2 * SEC);
+        assert_mails(MINUTE, "NO QUORUM c; QUORUM c");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/no-quorum/full-disk-alone", test_full_disk_alone);
@@ -243,5 +284,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/no-quorum/bounds", test_bounds);
         g_test_add_func("/core/no-quorum/beat-that-waits-for-the-quorum",
                         test_beat_that_waits_for_the_quorum);
+        g_test_add_func("/core/no-quorum/own-trouble-is-dropped", test_own_trouble_is_dropped);
+        g_test_add_func("/core/no-quorum/true-loss-arrives-late", test_true_loss_arrives_late);
+        g_test_add_func("/core/no-quorum/older-nodes-do-not-count-losses",
+                        test_older_nodes_do_not_count_losses);
         return g_test_run();
 }

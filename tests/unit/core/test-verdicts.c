@@ -317,7 +317,7 @@ static void test_gap_in_the_future(void) {
                                 holds_new(cluster_value(), &rule_timing_default, /* verdict= */ NULL, now);
                 _cleanup_(delta_freep) Delta *delta = delta_new();
 
-                incidents_on_gap(holds, /* from= */ 0, now + n_hours * USEC_PER_HOUR, delta);
+                incidents_on_gap(holds, now + n_hours * USEC_PER_HOUR, delta);
                 g_assert_cmpint(delta_is_empty(delta), ==, n_hours > 0);
         }
         cluster_end();

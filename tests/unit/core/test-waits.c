@@ -179,9 +179,12 @@ static void test_unconfirmed_down(void) {
         assert_sent(5 * MINUTE, "ops: DOWN web");
         g_assert_null(strstr(body(0), "not confirmed"));
         cluster.hosts[0].cannot_probe = true;
-        assert_sent(7 * MINUTE, "ops: STILL DOWN web; sms: DOWN web");
+        assert_sent(7 * MINUTE, "ops: STILL DOWN web");
         assert_matches(body(0), "\nnot confirmed: the check is not observed now\n");
-        assert_matches(body(1), "due after 10 min, not confirmed: ");
+        cluster.hosts[0].cannot_probe = false;
+        assert_sent(4 * MINUTE, "");
+        assert_sent(2 * MINUTE, "sms: DOWN web");
+        assert_matches(body(0), "\ndown for 10 min, due after 10 min\nnot observed from ");
         cluster_end();
 }
 
@@ -214,8 +217,130 @@ static void test_acknowledgement(void) {
         g_assert_cmpuint(e->ladder->len, ==, 3);
         g_assert_cmpuint(((LadderStep *) e->ladder->pdata[1])->sent_at, >=, outage()->since + 10 * MINUTE);
         g_assert_cmpstr(((LadderStep *) e->ladder->pdata[2])->held, ==, "acknowledged");
-        assert_sent(2 * MINUTE, "boss: DOWN web; ops: STILL DOWN web; sms: STILL DOWN web");
+        assert_sent(2 * MINUTE, "ops: STILL DOWN web; sms: STILL DOWN web");
+        assert_sent(17 * MINUTE, "");
+        assert_sent(2 * MINUTE, "boss: DOWN web");
         assert_matches(body(0), "due after 30 min, no longer acknowledged\n");
+        cluster_end();
+}
+
+static void test_acknowledgement_spares_the_first_level(void) {
+        begin_ladder(1);
+        edit("alert", "ops", "{'after':'5m'}");
+        set_failing(true);
+        assert_sent(MINUTE, "");
+        acknowledge(12 * HOUR);
+        assert_sent(5 * MINUTE, "ops: DOWN web");
+        add_alert("new", "");
+        assert_sent(HOUR, "");
+        cluster_end();
+}
+
+static void test_first_level_is_on_duty(void) {
+        begin_ladder(1);
+        edit("alert", "ops", "{'after':'1m'" NINE_TO_TEN "}");
+        set_failing(true);
+        assert_sent(MINUTE, "");
+        acknowledge(12 * HOUR);
+        assert_sent(2 * HOUR, "sms: DOWN web");
+        cluster_end();
+}
+
+static void test_later_levels_count_anew(void) {
+        begin_ladder(1);
+        for (unsigned i = 0; i < 2; i++) {
+                set_failing(true);
+                assert_sent(9 * MINUTE, "ops: DOWN web");
+                assert_sent(2 * MINUTE, "sms: DOWN web");
+                set_failing(false);
+                assert_sent(i == 0 ? MINUTE : 11 * MINUTE, "ops: RECOVERED web; sms: RECOVERED web");
+        }
+        cluster_end();
+}
+
+static void test_later_level_does_not_overtake(void) {
+        begin_ladder(1);
+        add_check("router", ""); /* only ops applies to it */
+        edit("check", "web", "{'depends_on':['router']}");
+        cluster_play(MINUTE);
+        set_failing(true);
+        assert_sent(40 * MINUTE, "ops: DOWN router");
+        cluster_end();
+}
+
+static void test_reported_failure_skips_the_first_delay(void) {
+        for (unsigned own_delay = 0; own_delay < 2; own_delay++) {
+                g_autofree char *beat = NULL;
+
+                begin_ladder(1);
+                edit("alert", "ops", "{'after':'5m'}");
+                assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                                "{'id':'job','name':'job','type':'beat','every':'24h','tags':['prod']}"));
+                if (own_delay)
+                        edit("check", "job", "{'after':'2m'}");
+                beat = g_strdup_printf("{'check_id':'job','failed':true,'at':%" G_GUINT64_FORMAT "}",
+                                cluster_now().realtime);
+                assert_done(cluster_change(CHANGE_BEAT, "", NULL, beat));
+                assert_sent(MINUTE, own_delay ? "" : "ops: DOWN job");
+                assert_sent(2 * MINUTE, own_delay ? "ops: DOWN job" : "");
+                assert_sent(8 * MINUTE, "sms: DOWN job");
+                cluster_end();
+        }
+}
+
+static void test_step_of_the_clock_is_no_time_down(void) {
+        for (int sign = -1; sign <= 1; sign += 2) {
+                begin_ladder(1);
+                set_failing(true);
+                assert_sent(5 * MINUTE, "ops: DOWN web");
+                cluster.hosts[0].clock_error = sign * (int64_t) (6 * HOUR);
+                assert_sent(4 * MINUTE, "");
+                assert_sent(150 * SEC, "sms: DOWN web");
+                set_failing(false);
+                assert_sent(MINUTE, "ops: RECOVERED web; sms: RECOVERED web");
+                assert_matches(body(0), "^was down for 11 min");
+                cluster_end();
+        }
+}
+
+static void test_crashing_host_is_not_mute(void) {
+        unsigned n_mails = 0;
+
+        begin(1);
+        edit("alert", "ops", "{'after':'2m'}");
+        set_failing(true);
+        for (unsigned i = 0; i < 6; i++) {
+                g_free(cluster_play_for_mails(40 * SEC));
+                n_mails += cluster.mails->len;
+                host_stop(0);
+                host_start(0);
+        }
+        g_assert_cmpuint(n_mails, ==, 1);
+        cluster_end();
+}
+
+static void test_planned_time_is_not_down(void) {
+        begin(1);
+        set_failing(true);
+        assert_sent(150 * SEC, "ops: DOWN web");
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'20m30s'}"));
+        assert_sent(25 * MINUTE + 30 * SEC, "");
+        set_failing(false);
+        assert_sent(MINUTE, "ops: RECOVERED web");
+        assert_matches(body(0), "^was down for 7 min\nweb:80\na further 20 min were planned\n");
+        cluster_end();
+}
+
+static void test_late_unwatched_says_what_is_true(void) {
+        begin(1);
+        edit("alert", "ops", "{'after':'0s'" NINE_TO_TEN "}");
+        set_failing(true);
+        assert_sent(until_hour(11), "ops: DOWN web");
+        edit("check", "web", "{'disabled':true}");
+        set_failing(false);
+        edit("check", "web", "{'disabled':false}");
+        assert_sent(until_hour(10), "ops: UNWATCHED web");
+        assert_matches(body(0), "enabled since, and is up\n");
         cluster_end();
 }
 
@@ -651,7 +776,7 @@ static void test_quote(void) {
                 assert_matches(body(0), "; body: disk is full\n");
                 assert_sent(10 * MINUTE, "ops: STILL DOWN shop; sms: DOWN shop");
                 g_assert_null(strstr(body(0), "disk is full"));
-                assert_matches(body(1), "; body 10 min ago: disk is full\n");
+                assert_matches(body(1), "; body 9 min ago: disk is full\n");
                 edit("check", "shop", edits[i]);
                 assert_sent(20 * MINUTE, "boss: DOWN shop");
                 g_assert_null(strstr(body(0), "disk is full"));
@@ -707,5 +832,18 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/texts", test_texts_survive_an_edit);
         g_test_add_func("/waits/quote", test_quote);
         g_test_add_func("/waits/descriptions", test_descriptions_leave_room);
+        g_test_add_func("/waits/delay/acknowledgement-spares-the-first-level",
+                        test_acknowledgement_spares_the_first_level);
+        g_test_add_func("/waits/delay/first-level-is-on-duty", test_first_level_is_on_duty);
+        g_test_add_func("/waits/delay/later-levels-count-anew", test_later_levels_count_anew);
+        g_test_add_func("/waits/delay/later-level-does-not-overtake", test_later_level_does_not_overtake);
+        g_test_add_func("/waits/delay/reported-failure-skips-the-first-delay",
+                        test_reported_failure_skips_the_first_delay);
+        g_test_add_func("/waits/delay/step-of-the-clock-is-no-time-down",
+                        test_step_of_the_clock_is_no_time_down);
+        g_test_add_func("/waits/delay/crashing-host-is-not-mute", test_crashing_host_is_not_mute);
+        g_test_add_func("/waits/delay/planned-time-is-not-down", test_planned_time_is_not_down);
+        g_test_add_func("/waits/delay/late-unwatched-says-what-is-true",
+                        test_late_unwatched_says_what_is_true);
         return g_test_run();
 }

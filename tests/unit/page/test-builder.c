@@ -1259,6 +1259,12 @@ static void assert_up_after_disabling_calms(const char *impact, bool is_withdraw
         g_assert_true(is_withdrawn || newest(&scene)->at_least);
 
         pass_minutes(&scene, 10);
+        toggle_disabled(&scene, A);
+        pass_minutes(&scene, 10);
+        g_assert_true(incident_is_monitoring(newest(&scene)));
+        toggle_disabled(&scene, A);
+
+        pass_minutes(&scene, 10);
         outage(&scene, A, scene.minute, OPEN);
         pass_minutes(&scene, 10);
         g_assert_cmpstr(headline(&scene), ==, "A is down");
@@ -1392,6 +1398,24 @@ static void play_sequence(unsigned seed) {
         scene_done(&scene, NULL);
 }
 
+/* The second outage is found later, but dated before the first. */
+static void test_dating_back_keeps_ids(void) {
+        g_autoptr(GHashTable) published = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        Scene scene = { .minute = -10 };
+
+        scene_init(&scene, NULL);
+        outage(&scene, 0, scene.minute, OPEN);
+        pass_minutes(&scene, 1);
+        assert_ids_stay(&scene, published);
+        outage(&scene, 1, scene.minute - 2, OPEN);
+        last_incident(&scene, 1)->found = AT(scene.minute);
+        pass_minutes(&scene, 1);
+        assert_ids_stay(&scene, published);
+        g_assert_cmpuint(g_hash_table_size(published), ==, 1);
+        g_assert_cmpuint(newest(&scene)->since, ==, USEC_AT(-11));
+        scene_done(&scene, NULL);
+}
+
 static void test_published_ids(void) {
         for (unsigned seed = 1; seed <= 300; seed++)
                 play_sequence(seed);
@@ -1467,5 +1491,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/page/notes/impact-of-a-withdrawn-note", test_impact_of_a_withdrawn_note);
         g_test_add_func("/page/incidents/published-ids", test_published_ids);
         g_test_add_func("/page/incidents/up-after-an-unobserved-end", test_up_after_an_unobserved_end);
+        g_test_add_func("/page/incidents/dating-back-keeps-ids", test_dating_back_keeps_ids);
         return g_test_run();
 }

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The window of a dependency also covers a check that is down, unless that dependency is steadily up. The
- * history records this, and pages show it. Instants are Unix seconds. */
+/* Beyond its own windows, the time of a check that is down counts as planned:
+ * - during the window of a dependency, unless that dependency is steadily up
+ * - after any of these windows, until a later probe fails
+ * The account, the history and pages all ask here. Instants are Unix seconds. */
 
 #include "cluster/value.h"
-#include "history/cluster-past.h"
+#include "model/availability.h"
+
+#define EXCUSE_AFTER_USEC (2 * USEC_PER_MINUTE) /* after a window, if no node can probe */
 
 typedef struct Excuse {
         const Period *period; /* NULL: there is none */

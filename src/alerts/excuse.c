@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "history/excuse.h"
+#include "alerts/excuse.h"
 
 #include "alerts/holds.h"
 
 /* A period begins without a commit, and the master commits at least once a minute. */
 #define AHEAD_SEC 120
 
+/* At most. */
 static Interval time_of(const Period *period) {
         return (Interval){ (int64_t) (period->start / USEC_PER_SEC),
-                (int64_t) (period->end / USEC_PER_SEC) };
+                (int64_t) (usec_add(period->end, EXCUSE_AFTER_USEC) / USEC_PER_SEC) };
 }
 
 static bool is_near(Interval time, int64_t at) {
@@ -25,10 +26,18 @@ bool excuse_is_possible(const Value *value, int64_t at) {
         return false;
 }
 
-static Excuse excuse_by(const Value *value, const Check *dependency, const Period *period) {
-        const CheckStatus *status = value_object(value, RECORD_STATUS, dependency->id);
+/* covered: the check itself, or a dependency. An older master asks for no probe after a window. */
+static Excuse excuse_by(const Value *value, const Check *check, const Check *covered, const Period *period) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, covered->id);
+        const Incident *incident = value_incident(value, check->id);
+        const Account *account = incident ? incident_account(incident) : NULL;
+        const int64_t end = (int64_t) (period->end / USEC_PER_SEC);
         Excuse excuse = { period, time_of(period) };
 
+        if (covered == check)
+                excuse.time.start = end;
+        if (!account || account->failed_at >= period->end || period->end <= period->start)
+                excuse.time.end = end;
         if (status && status->state == CHECK_UP) {
                 const usec_t steady_from = usec_add(status->since, rule_timing_default.grace);
 
@@ -45,20 +54,22 @@ static bool is_better(const Excuse *excuse, const Excuse *than, int64_t at) {
 }
 
 Excuse excuse_find(const Value *value, const Check *check, int64_t at) {
-        g_autoptr(GPtrArray) dependencies = dependencies_of(value, check);
+        g_autoptr(GPtrArray) covered = dependencies_of(value, check);
         Excuse best = {};
         size_t n;
         Record *const *periods = value_slice(value, RECORD_PERIOD, &n);
 
-        FOREACH (const Check, dependency, dependencies)
+        g_ptr_array_add(covered, (Check *) check);
+        FOREACH (const Check, one, covered)
                 for (size_t i = 0; i < n; i++) {
                         const Period *period = periods[i]->object;
+                        const bool ends_soon = (int64_t) (period->end / USEC_PER_SEC) <= at + AHEAD_SEC;
                         Excuse excuse;
 
-                        if (!is_near(time_of(period), at) ||
-                                        !period_covers(period, dependency->id, dependency->tags))
+                        if (!is_near(time_of(period), at) || (one == check && !ends_soon) ||
+                                        !period_covers(period, one->id, one->tags))
                                 continue;
-                        excuse = excuse_by(value, dependency, period);
+                        excuse = excuse_by(value, check, one, period);
                         if (is_near(excuse.time, at) && is_better(&excuse, &best, at))
                                 best = excuse;
                 }

@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "alerts/account.h"
+
+#include <assert.h>
+
+#include "alerts/excuse.h"
+
+/* An older master keeps no account. Its outages were down, unless the incident says otherwise. */
+static Account estimate(const Incident *incident, const Skipped *skipped) {
+        const Unwatched *unwatched = incident->unwatched;
+        Account account = { .number = incident->transition->number };
+        usec_t since = usec_add(incident->since, incident_is_counted(incident) ? incident->time_up : 0);
+
+        if (unwatched && incident_is_counted(incident))
+                since = usec_add(since, MIN(unwatched->total, usec_sub(unwatched->to, incident->since)));
+        if (incident->phase != INCIDENT_OPEN) {
+                account.down = usec_sub(incident->transition->when, since);
+                return account;
+        }
+        account.kind = TIME_DOWN;
+        account.since = since;
+        account.failed_at = incident->transition->when;
+        account.skipped = skipped->total;
+        account.repeated = skipped->repeated;
+        if (skipped->from >= incident->transition->when) /* probably the upgrade */
+                account.skipped = usec_sub(account.skipped, usec_sub(skipped->to, skipped->from));
+        return account;
+}
+
+static Account account_of(const Incident *incident, const Skipped *skipped) {
+        return incident_account(incident) ? *incident->account : estimate(incident, skipped);
+}
+
+/* When the present stretch would have begun if no time had been skipped since. */
+static usec_t stretch_start(const Account *account, const Skipped *skipped) {
+        const usec_t since = usec_add(account->since, usec_sub(skipped->total, account->skipped));
+
+        return usec_sub(since, usec_sub(skipped->repeated, account->repeated));
+}
+
+static void add_unobserved(Unwatched *sum, usec_t from, usec_t to, usec_t length) {
+        if (length == 0)
+                return;
+        sum->from = sum->total > 0 ? MIN(sum->from, from) : from;
+        sum->to = to;
+        sum->total = usec_add(sum->total, length);
+}
+
+static Balance balance_at(const Incident *incident, const Skipped *skipped, usec_t instant) {
+        const Account account = account_of(incident, skipped);
+        const usec_t length = usec_sub(
+                        usec_add(instant, usec_sub(skipped->repeated, account.repeated)), account.since);
+        Balance balance = { account.down, account.planned };
+
+        if (incident->unwatched)
+                balance.unobserved = *incident->unwatched;
+        if (account.kind == TIME_MAINTENANCE)
+                balance.planned = usec_add(
+                                balance.planned, usec_sub(instant, stretch_start(&account, skipped)));
+        else if (account.kind == TIME_BLIND)
+                add_unobserved(&balance.unobserved, usec_sub(instant, length), instant, length);
+        else if (account.kind == TIME_DOWN) {
+                const usec_t gaps = usec_sub(skipped->total, account.skipped);
+                const bool is_one_gap = gaps <= usec_sub(skipped->to, skipped->from);
+
+                balance.down = usec_add(balance.down, usec_sub(instant, stretch_start(&account, skipped)));
+                add_unobserved(&balance.unobserved, is_one_gap ? skipped->from : account.since, skipped->to,
+                                gaps);
+        }
+        return balance;
+}
+
+Balance account_balance(const Holds *holds, const Incident *incident) {
+        return balance_at(incident, &holds->skipped, holds->now);
+}
+
+usec_t account_reaches(const Holds *holds, const Incident *incident, usec_t down) {
+        const Account account = account_of(incident, &holds->skipped);
+
+        if (account.down >= down)
+                return MIN(account.since, holds->now);
+        if (account.kind != TIME_DOWN)
+                return USEC_INFINITY;
+        return usec_add(stretch_start(&account, &holds->skipped), down - account.down);
+}
+
+usec_t account_reaches_despite_gaps(const Holds *holds, const Incident *incident, usec_t down) {
+        const Skipped *skipped = &holds->skipped;
+        const usec_t gaps = usec_sub(skipped->total, account_of(incident, skipped).skipped);
+        const usec_t at = account_reaches(holds, incident, down);
+
+        return at == USEC_INFINITY ? at : usec_sub(at, usec_sub(gaps, usec_sub(skipped->to, skipped->from)));
+}
+
+/* ---- changes ---- */
+
+static void set_unobserved(Incident *incident, Unwatched unobserved) {
+        (void) unwatched_free(incident->unwatched);
+        incident->unwatched = unobserved.total > 0 ? unwatched_copy(&unobserved) : NULL;
+}
+
+static void begin_stretch(Incident *incident, TimeClass kind, const Skipped *skipped, usec_t since) {
+        Account account = {};
+
+        if (incident->transition) {
+                const Balance balance = balance_at(incident, skipped, since);
+
+                account = account_of(incident, skipped);
+                account.down = balance.down;
+                account.planned = balance.planned;
+                set_unobserved(incident, balance.unobserved);
+        }
+        account.kind = kind;
+        account.since = since;
+        account.skipped = skipped->total;
+        account.repeated = skipped->repeated;
+        (void) account_free(incident->account);
+        incident->account = account_copy(&account);
+}
+
+/* After the clock was set back, the history dates its records in the future. */
+static usec_t blind_since(const Value *value, const Blind *blind, usec_t now) {
+        const History *history = value_history(value);
+        const usec_t ahead = history ? history->ahead : 0;
+
+        return MIN(usec_sub(blind->since * USEC_PER_SEC, ahead), now);
+}
+
+/* If the check was not observed just before, the outage may have begun then. */
+void account_open(Incident *incident, const Value *value, const Transition *down) {
+        const Blind *blind = value_object(value, RECORD_BLIND, down->check->id);
+        const usec_t began = transition_began(down);
+        usec_t from = began;
+        Unwatched unobserved;
+
+        begin_stretch(incident, TIME_DOWN, &down->skipped, began);
+        incident->account->number = down->number;
+        incident->account->failed_at = began;
+
+        if (down->unknown_for > HISTORY_FIRST_RESULT_SEC * USEC_PER_SEC)
+                from = MIN(from, usec_sub(down->when, down->unknown_for));
+        if (blind)
+                from = MIN(from, blind_since(value, blind, down->when));
+        if (down->skipped.to > 0 && usec_distance(down->skipped.to, from) < HISTORY_BLIND_MIN_USEC)
+                from = MIN(from, down->skipped.from);
+        unobserved = incident->unwatched ? *incident->unwatched : (Unwatched){};
+        add_unobserved(&unobserved, from, began, usec_sub(began, from));
+        set_unobserved(incident, unobserved);
+}
+
+void account_close(Incident *incident, const Transition *end) {
+        Account *account;
+
+        assert(incident->phase == INCIDENT_OPEN);
+
+        begin_stretch(incident, TIME_UP, &end->skipped, end->when);
+        account = incident->account;
+        /* The rest would not fit beside a PastDown. */
+        *account = (Account){ .number = end->number,
+                .down = account->down,
+                .planned = account->planned,
+                .ladder_from = account->ladder_from };
+}
+
+/* Its period is NULL if none applies now. */
+static Excuse present_excuse(Holds *holds, const Check *check) {
+        const bool has_dependencies = check->depends_on && *check->depends_on;
+        Excuse excuse;
+
+        if (holds->periods->len == 0 ||
+                        (!has_dependencies && !holds_period(holds, check, EXCUSE_AFTER_USEC)))
+                return (Excuse){};
+        excuse = excuse_find(holds->value, check, (int64_t) (holds->now / USEC_PER_SEC));
+        if (!excuse.period || holds_before(holds, (usec_t) excuse.time.start * USEC_PER_SEC))
+                return (Excuse){};
+        (void) holds_before(holds, (usec_t) excuse.time.end * USEC_PER_SEC);
+        return excuse;
+}
+
+usec_t account_awaits_probe(Holds *holds, const Incident *incident, const Check *check) {
+        const Excuse excuse = present_excuse(holds, check);
+
+        if (!excuse.period || !incident_account(incident) || holds_before(holds, excuse.period->end))
+                return 0;
+        return incident->account->failed_at < excuse.period->end ? excuse.period->end : 0;
+}
+
+/* In the order of the history's classes. *ret_since: from when on the class applies, at the earliest. */
+static TimeClass present_class(
+                Holds *holds, const Incident *incident, const Check *check, usec_t *ret_since) {
+        const Period *period =
+                        holds_period(holds, check, /* longer= */ 0) ?: present_excuse(holds, check).period;
+        const Blind *blind = value_object(holds->value, RECORD_BLIND, check->id);
+        const usec_t age = usec_sub(holds->now, incident->transition->when);
+
+        *ret_since = holds->now;
+        if (period) {
+                if (age < HISTORY_BACKDATE_MAX_SEC *
+                                                USEC_PER_SEC) /* later, an edit may have added the check */
+                        *ret_since = period->start;
+                return TIME_MAINTENANCE;
+        }
+        if (!blind)
+                return TIME_DOWN;
+        if (account_of(incident, &holds->skipped).kind == TIME_DOWN)
+                *ret_since = blind_since(holds->value, blind, holds->now);
+        return TIME_BLIND;
+}
+
+/* A stretch that begins in the future has the date of a wrong clock, and would stop the delays. */
+bool account_is_current(Holds *holds, const Incident *incident, const Check *check) {
+        const Account *account = incident_account(incident);
+        usec_t since;
+
+        return account && account->kind == present_class(holds, incident, check, &since) &&
+               holds_has_happened(holds, stretch_start(account, &holds->skipped));
+}
+
+void account_update(Holds *holds, Incident *incident, const Check *check) {
+        const Account account = account_of(incident, &holds->skipped);
+        usec_t since;
+        const TimeClass kind = present_class(holds, incident, check, &since);
+
+        since = MIN(MAX(since, stretch_start(&account, &holds->skipped)), holds->now);
+        begin_stretch(incident, kind, &holds->skipped, since);
+}
