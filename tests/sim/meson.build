@@ -132,3 +132,11 @@ quptime_judge = executable(
         link_with: libquptime_api,
         dependencies: [pure_dep, libsystemd],
 )
+# A day of three nodes takes thirty times as long as a day of one. With QUPTIME_LONG=1, each test plays all of its days.
+foreach t : [
+        ['judge', ['both', 'basic'], ['--every', sanitized ? '769' : '97']],
+        ['judge-one-node', ['plain'], ['one*']],
+        ['judge-three-nodes', ['plain', 'background'], ['--every', '13', 'three*']],
+]
+        test(t[0], quptime_judge, suite: ['sim'] + t[1], args: t[2], timeout: 900)
+endforeach
