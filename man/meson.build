@@ -55,6 +55,7 @@ foreach page, name : {
         'jobs': 'quptime-jobs',
         'maintenance': 'quptime-maintenance',
         'notifications': 'quptime-notifications',
+        'notification-rules': 'quptime-notification-rules',
         'nodes': 'quptime-nodes',
         'operations': 'quptime-operations',
         'presets': 'quptime-presets',
