@@ -216,6 +216,25 @@ bool account_is_current(Holds *holds, const Incident *incident, const Check *che
                holds_has_happened(holds, stretch_start(account, &holds->skipped));
 }
 
+/* As in the history, a window outranks the time that was not observed within it, and only that. */
+static void divide_gap(Holds *holds, Incident *incident, const Check *check, const Account *before) {
+        const Period *last = holds_period(holds, check, /* longer= */ holds->now);
+        const Skipped *gap = &holds->skipped;
+        Unwatched unobserved = incident->unwatched ? *incident->unwatched : (Unwatched){};
+
+        if (!last)
+                return;
+        if (incident->account->kind == TIME_MAINTENANCE) {
+                if (unobserved.from >= last->start)
+                        unobserved = (Unwatched){};
+        } else if (before->kind == TIME_MAINTENANCE && gap->total > before->skipped) {
+                const usec_t from = MAX(gap->from, usec_add(last->end, EXCUSE_AFTER_USEC));
+
+                add_unobserved(&unobserved, from, gap->to, usec_sub(gap->to, from));
+        }
+        set_unobserved(incident, unobserved);
+}
+
 void account_update(Holds *holds, Incident *incident, const Check *check) {
         const Account account = account_of(incident, &holds->skipped);
         usec_t since;
@@ -223,4 +242,5 @@ void account_update(Holds *holds, Incident *incident, const Check *check) {
 
         since = MIN(MAX(since, stretch_start(&account, &holds->skipped)), holds->now);
         begin_stretch(incident, kind, &holds->skipped, since);
+        divide_gap(holds, incident, check, &account);
 }

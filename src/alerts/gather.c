@@ -11,6 +11,7 @@
 #include "alerts/opening.h"
 #include "alerts/texts.h"
 #include "alerts/time-text.h"
+#include "alerts/waits.h"
 #include "alerts/wording.h"
 #include "base/limits.h"
 #include "base/text.h"
@@ -195,7 +196,8 @@ static void note_doubts(const Holds *holds, const Due *due, NoticeItem *item) {
 
         if (item->event != NOTICE_DOWN && item->event != NOTICE_REMINDER)
                 return;
-        if (incident->phase == INCIDENT_OPEN && verdict_is_unprobed(holds->verdict, due->check->id))
+        if (incident->phase == INCIDENT_OPEN && verdict_is_unprobed(holds->verdict, due->check->id) &&
+                        !job_has_reported_failure(holds->value, due->check))
                 add_note(item, NOTE_UNCONFIRMED);
         if (holds->is_disputed)
                 add_note(item, "the clocks of the nodes disagree");

@@ -193,6 +193,10 @@ usec_t wait_delay(const Check *check, const Alert *alert) {
         return MAX(check->after_usec, alert ? alert->after_usec : 0);
 }
 
+bool down_may_wait(const Check *check, const Alert *alert) {
+        return wait_delay(check, alert) > 0 || text_is_set(alert->hours);
+}
+
 const GPtrArray *holds_alerts_of(Holds *holds, const Check *check) {
         if (holds->listed == check)
                 return holds->alerts_of_listed;

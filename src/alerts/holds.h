@@ -87,6 +87,7 @@ bool holds_is_off_duty(Holds *holds, const Alert *alert);
 
 /* The longer of the two delays. alert may be NULL. */
 usec_t wait_delay(const Check *check, const Alert *alert);
+bool down_may_wait(const Check *check, const Alert *alert); /* for a delay, or for its hours */
 /* Of Alert: those that apply to the check. Borrowed until a call for another check. */
 const GPtrArray *holds_alerts_of(Holds *holds, const Check *check);
 /* Whether `one` is on duty, and comes before `other` on the check's ladder. */

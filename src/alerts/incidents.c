@@ -172,15 +172,7 @@ static bool hides_next_outage(const Value *value, const Incident *incident, cons
         if (incident->ack_until == 0 || awaits_recovered(value, incident))
                 return false;
         for (size_t i = 0; i < n; i++)
-                if (alert_applies(alerts[i]->object, check) && wait_delay(check, alerts[i]->object) > 0)
-                        return true;
-        return false;
-}
-
-/* Since the check last came up. */
-static bool has_sent_recovered(const Incident *incident) {
-        FOREACH (const IncidentAlert, sent, incident->alerts)
-                if (sent->again && !sent->knows && sent->last_at >= incident->transition->when)
+                if (alert_applies(alerts[i]->object, check) && down_may_wait(check, alerts[i]->object))
                         return true;
         return false;
 }
@@ -194,8 +186,7 @@ static void went_down(const Value *value, const RuleTiming *timing, const Check 
                 if (hides_next_outage(value, incident, check))
                         incident_end_acknowledgement(incident);
                 account_open(incident, value, transition);
-                if (has_sent_recovered(incident))
-                        wait_anew(incident);
+                wait_anew(incident, /* all= */ !awaits_recovered(value, incident));
                 count_outage(incident, transition);
                 set_phase(incident, INCIDENT_OPEN, transition, check);
                 incident->reopened = true;
@@ -494,7 +485,9 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
                 const Unprobed *unprobed = &g_array_index(list, Unprobed, i);
                 const Check *check = unprobed->check;
                 usec_t since = usec_sub(holds->now, unprobed->duration);
-                usec_t wait = MAX(holds->timing->cannot_probe, 2 * check_interval(check));
+                const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
+                const bool is_down = status && status->state == CHECK_DOWN; /* its ladder stands still */
+                usec_t wait = MAX(holds->timing->cannot_probe, is_down ? 0 : 2 * check_interval(check));
 
                 if (g_hash_table_contains(open, check->id) ||
                                 holds_before(holds, usec_add(since, wait + unprobed->to_decide)) ||

@@ -60,7 +60,7 @@ static void note_wait(GString *note, Holds *holds, const Incident *incident, con
                 g_string_append_printf(note, ", due after %s%s", delay, incident->reopened ? " in all" : "");
         if (holds_hours_start(holds, alert, holds->now) > MAX(wait.due, incident->transition->when))
                 g_string_append(note, ", held back outside the alert's hours");
-        if (wait.delay > 0 && incident->ack_by && !wait.is_acknowledged)
+        if (wait.delay > 0 && incident->ack_by && incident->ack_until == 0)
                 g_string_append(note, ", no longer acknowledged");
 }
 
@@ -203,9 +203,9 @@ static NoticeItem *make_late_down(Holds *holds, const Incident *incident, const 
         open.ack_until = 0;
         item = make_item(holds, &open, check, alert, sent, NOTICE_DOWN, notice);
         g_free(item->note);
-        item->note = g_strdup(incident->phase == INCIDENT_CLOSED
-                                              ? "then no longer watched; delayed by a long queue"
-                                              : "then up again; delayed by a long queue");
+        item->note = g_strconcat(
+                        incident->phase == INCIDENT_CLOSED ? "then no longer watched" : "then up again",
+                        down.check->type == CHECK_BEAT ? "" : "; delayed by a long queue", NULL);
         item->transition->when = incident->transition->when;
         item->down = MAX(account_balance(holds, incident).down, 1);
         return item;

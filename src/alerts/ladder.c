@@ -77,13 +77,9 @@ static const char *find_undelivered(
         return NULL;
 }
 
-static bool may_wait(const Check *check, const Alert *alert) {
-        return wait_delay(check, alert) > 0 || text_is_set(alert->hours);
-}
-
 static bool has_ladder(const Holds *holds, const Check *check) {
         FOREACH (const Alert, alert, holds->alerts)
-                if (may_wait(check, alert) && alert_applies(alert, check))
+                if (down_may_wait(check, alert) && alert_applies(alert, check))
                         return true;
         return false;
 }
@@ -142,7 +138,7 @@ bool ladder_next(Holds *holds, const Check *check, HoldInfo *ret) {
                 if (!alert_applies(alert, check))
                         continue;
                 has_alert = true;
-                step = may_wait(check, alert) ? find_step(holds, check, alert) : (LadderStep){};
+                step = down_may_wait(check, alert) ? find_step(holds, check, alert) : (LadderStep){};
                 if (!step.next || (step.next_at > 0 && step.next_at <= incident->transition->when)) {
                         next.kind = HOLD_ESCALATING; /* this alert has its DOWN, or gets it at once */
                         continue;

@@ -494,17 +494,20 @@ static size_t gather_batch(Pass *pass, Batch *batch) {
         return n;
 }
 
-/* Marks each DOWN that waits behind other events, because its outage may end meanwhile. */
+/* Marks each DOWN that waits behind other events, because its outage may end meanwhile. The failure of a job
+ * must also survive the pause between two messages. */
 static void note_queued(Pass *pass, const Batch *batch) {
+        const bool is_crowded = g_hash_table_contains(pass->notifier->crowded, batch->alert->id);
+
         if (batch->due->len == 0)
                 (void) g_hash_table_remove(pass->notifier->crowded, batch->alert->id);
-        if (!g_hash_table_contains(pass->notifier->crowded, batch->alert->id))
-                return;
         for (unsigned i = 0; i < batch->due->len && has_room(pass); i++) {
                 const Due *due = &g_array_index(batch->due, Due, i);
                 const IncidentAlert *sent;
 
                 if (due->event != NOTICE_DOWN)
+                        continue;
+                if (!is_crowded && !(due->check && job_has_reported_failure(pass->holds->value, due->check)))
                         continue;
                 sent = incident_find_alert(due->record->object, batch->alert->id);
                 if (!sent || !sent->queued)

@@ -51,7 +51,7 @@ static usec_t waited_until(Holds *holds, const Incident *incident, const Alert *
 
         if (until > down)
                 return until;
-        return wait->delay > 0 && incident->ack_by ? down : 0; /* an acknowledgement has ended */
+        return wait->delay > 0 && incident->ack_by ? down : 0; /* an acknowledgement may have held it */
 }
 
 static RuleReason find_reason(Holds *holds, const RuleResult *down) {
@@ -116,7 +116,7 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
 
 /* Such an alert may have missed the earlier outages of the incident. alert may be NULL. */
 static bool has_seen_one_outage(const Check *check, const Alert *alert, const IncidentAlert *sent) {
-        return check && alert && !sent->again && (wait_delay(check, alert) > 0 || text_is_set(alert->hours));
+        return check && alert && !sent->again && down_may_wait(check, alert);
 }
 
 /* How long the check must have been up before RECOVERED is sent. alert and sent: NULL for the longest time

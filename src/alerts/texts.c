@@ -95,6 +95,11 @@ static char *description_text(const NoticeItem *item, const TemplateContext *var
         return item->event == NOTICE_DOWN && description.n > 0 ? g_strdup(description.bytes) : NULL;
 }
 
+/* What has become of a check since its outage was closed, or NULL. */
+static char *sequel_text(const NoticeItem *item) {
+        return item->event == NOTICE_CLOSED && item->down > 0 ? g_strdup(item->note) : NULL;
+}
+
 /* ---- one check ---- */
 
 static char *default_text(Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
@@ -119,6 +124,7 @@ static char *default_text(Writer *writer, const NoticeItem *item, const Template
                         g_string_append(separate(text, "\n"), line);
         }
         add_part(text, "\n", short_lateness(writer, item, variables));
+        add_part(text, "\n", sequel_text(item));
         add_part(text, "\n", unwatched_text(item, writer->zones));
         if (item->collapsed > 0)
                 g_string_append_printf(text,
@@ -266,6 +272,7 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
         add_part(remarks, ", ", writer->is_mail ? short_lateness(writer, item, v) : NULL);
         if (strstr(item->note ?: "", NOTE_UNCONFIRMED) && !strstr(remarks->str, NOTE_UNCONFIRMED))
                 add_part(remarks, ", ", g_strdup(NOTE_UNCONFIRMED));
+        add_part(remarks, ", ", sequel_text(item));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
         add_part(remarks, ", ",
                         item->event == NOTICE_RECOVERED && v->note.n > 0 ? g_strdup(v->note.bytes) : NULL);

@@ -17,14 +17,17 @@ static bool is_first_level(Holds *holds, const Check *check, const Alert *alert)
 static bool is_told(const Value *value, const Incident *incident) {
         FOREACH (const IncidentAlert, sent, incident->alerts) {
                 const Notice *down = value_object(value, RECORD_NOTICE, sent->notice_id);
+                const Alert *alert = value_object(value, RECORD_ALERT, sent->alert_id);
 
+                if (!alert || alert->disabled)
+                        continue;
                 if (sent->knows && !sent->repeat && (!down || notice_may_be_known(down)))
                         return true;
         }
         return false;
 }
 
-static bool has_reported_failure(const Value *value, const Check *check) {
+bool job_has_reported_failure(const Value *value, const Check *check) {
         const Beat *beat = value_object(value, RECORD_BEAT, check->id);
         const CheckStatus *status = beat ? value_object(value, RECORD_STATUS, check->id) : NULL;
 
@@ -36,7 +39,7 @@ static usec_t first_delay(
                 const Value *value, const Check *check, const Alert *alert, const IncidentAlert *sent) {
         if (sent && sent->again)
                 return 0;
-        return has_reported_failure(value, check) ? check->after_usec : wait_delay(check, alert);
+        return job_has_reported_failure(value, check) ? check->after_usec : wait_delay(check, alert);
 }
 
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
@@ -73,8 +76,18 @@ void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incide
         sent->held_from = 0;
 }
 
-void wait_anew(Incident *incident) {
-        incident->account->ladder_from = incident->account->down;
+void wait_anew(Incident *incident, bool all) {
+        Account *account = incident->account;
+        bool has_ended = false;
+
+        FOREACH (IncidentAlert, sent, incident->alerts)
+                if (sent->again && !sent->knows && sent->last_at >= incident->transition->when) {
+                        sent->time_held = usec_sub(account->down, account->ladder_from);
+                        has_ended = true;
+                }
+        if (!has_ended || !all)
+                return;
+        account->ladder_from = account->down;
         FOREACH (IncidentAlert, sent, incident->alerts)
                 sent->time_held = sent->held_from = 0;
 }

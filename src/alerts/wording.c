@@ -26,8 +26,7 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         .is_of_qu = true },
         [NOTICE_CLOSED] = { CLASS_RECOVERED, "UNWATCHED", "⚪ ",
                         "{{if and .Note (eq .From \"unknown\")}}{{.Note}}" /* not an outage */
-                        "{{else}}no longer watched, was down for {{.Downtime}}"
-                        "{{with .Note}}; {{.}}{{end}}{{end}}\n" TARGET,
+                        "{{else}}no longer watched, was down for {{.Downtime}}{{end}}\n" TARGET,
                         .is_of_qu = true },
         [NOTICE_UP] = { CLASS_UP, "UP", "🟢 ", "for the first time\n" TARGET, .is_of_qu = true },
         [NOTICE_EXPIRING] = { CLASS_EXPIRING, "EXPIRING", "🟡 ",

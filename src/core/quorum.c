@@ -17,18 +17,21 @@
 #define PENDING_MAX 1024
 #define SENDING_MAX 16
 #define NAMES_SHOWN_MAX 5
-#define LOOK_USEC (2 * USEC_PER_SEC)   /* between two looks at the failing checks */
-#define LEARN_USEC (75 * USEC_PER_SEC) /* by then, a master has committed its last gap */
+#define LOOK_USEC (2 * USEC_PER_SEC)       /* between two looks at the failing checks */
+#define LEARN_USEC (75 * USEC_PER_SEC)     /* by then, a master has committed its last gap */
+#define RECONNECT_USEC (30 * USEC_PER_SEC) /* from the return of the network until a master is heard */
 
 /* One notification to one recipient. After a restart it is due at once. */
 typedef struct Pending {
         Notice *notice; /* without recipients */
         Recipient *recipient;
-        /* Of NO QUORUM: Skipped.losses, if the cluster has lost its quorum too. 0: an older master may not
-         * count. */
+        /* Of NO QUORUM: Skipped.losses, if the cluster has lost its quorum too. 0: it is sent in any
+         * case. */
         uint64_t loss;
         uint64_t number; /* of the running attempt, or 0 */
         usec_t due;      /* CLOCK_BOOTTIME */
+        bool was_online; /* in this process, and no attempt has failed to connect since */
+        bool is_stopped; /* the running attempt may not send its last bytes */
 } Pending;
 
 struct Quorum {
@@ -226,7 +229,8 @@ static uint64_t count_losses(const Core *core) {
 static void enqueue(Core *core, Instant now, const Alert *alert, const Transition *transition,
                 NoticeEvent event) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
-        const bool is_counted = event == NOTICE_NO_QUORUM && !feature_is_lacked(core, FEATURE_ACCOUNTS);
+        const bool is_counted = event == NOTICE_NO_QUORUM && transition->total > 2 &&
+                                !feature_is_lacked(core, FEATURE_ACCOUNTS);
         const uint64_t loss = is_counted ? count_losses(core) + 1 : 0;
         Quorum *quorum = core->quorum;
         NoticeItem *item;
@@ -251,9 +255,12 @@ static void enqueue(Core *core, Instant now, const Alert *alert, const Transitio
                         drop_outdated(quorum, alert->id, recipient->address);
                 if (event == NOTICE_NO_QUORUM)
                         turns_note_loss(quorum->turns, now, alert->id, recipient->address);
-                if (quorum->pending->len < PENDING_MAX)
-                        g_ptr_array_add(quorum->pending,
-                                        object_copy(&pending_type, &(Pending){ &bare, recipient, loss }));
+                if (quorum->pending->len < PENDING_MAX) {
+                        Pending *pending = object_copy(&pending_type, &(Pending){ &bare, recipient, loss });
+
+                        pending->was_online = true;
+                        g_ptr_array_add(quorum->pending, pending);
+                }
         }
 }
 
@@ -576,10 +583,15 @@ static Pending *find(const Quorum *quorum, uint64_t number) {
         return NULL;
 }
 
-bool quorum_may_deliver(const Core *core, Instant now, uint64_t number) {
-        const Pending *pending = find(core->quorum, number);
+/* If the network has just returned, the service is reached sooner than the other nodes. */
+bool quorum_may_deliver(Core *core, Instant now, uint64_t number) {
+        Pending *pending = find(core->quorum, number);
 
-        return pending && !seems_own_trouble(core, now, pending);
+        if (!pending)
+                return false;
+        pending->is_stopped = count_losses(core) < pending->loss &&
+                              (!pending->was_online || quorum_exists(core, now));
+        return !pending->is_stopped;
 }
 
 bool quorum_is_sending(const Quorum *quorum, uint64_t number) {
@@ -593,6 +605,16 @@ void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOut
 
         if (!pending)
                 return;
+        pending->was_online = pending->is_stopped || outcome->result != ATTEMPT_UNREACHED;
+        if (pending->is_stopped) {
+                pending->is_stopped = false;
+                pending->number = 0;
+                pending->due = quorum_exists(core, now)
+                                               ? 0
+                                               : now.boottime + MIN(RECONNECT_USEC, core->timing.no_quorum);
+                core->quorum->send_at = 0;
+                return;
+        }
         recipient = pending->recipient;
         recipient->attempts++;
         if (outcome->result == ATTEMPT_UNKNOWN)

@@ -14,8 +14,8 @@ Quorum *quorum_free(Quorum *quorum);
 
 /* Whether this node has a master that can commit. A master keeps its lease while disks hang. */
 bool quorum_exists(const Core *core, Instant now);
-bool quorum_decide(Core *core, Instant now);                             /* true: it emitted an effect */
-bool quorum_may_deliver(const Core *core, Instant now, uint64_t number); /* its last bytes */
+bool quorum_decide(Core *core, Instant now);                       /* true: it emitted an effect */
+bool quorum_may_deliver(Core *core, Instant now, uint64_t number); /* its last bytes */
 bool quorum_is_sending(const Quorum *quorum, uint64_t number);
 void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOutcome *outcome);
 int quorum_receive(

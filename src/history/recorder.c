@@ -119,6 +119,21 @@ static void end_blind_of_new_outages(const Value *accepted, const Value *propose
                         delta_delete(delta, RECORD_BLIND, records[i]->id);
 }
 
+/* A window may have ended during the gap. Its old verdict must not count as down for even a moment. */
+static void doubt_planned_outages(const Value *value, usec_t at, Delta *delta) {
+        size_t n;
+        Record *const *statuses = value_index(value, RECORD_STATUS, VALUE_DOWN, &n);
+
+        for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
+                char *id = ((const CheckStatus *) statuses[i]->object)->check_id;
+                const Incident *incident = value_incident(value, id);
+                const Account *account = incident ? incident_account(incident) : NULL;
+
+                if (account && account->kind == TIME_MAINTENANCE && !value_find(value, RECORD_BLIND, id))
+                        delta_put_object(delta, RECORD_BLIND, blind_copy(&(Blind){ id, at / USEC_PER_SEC }));
+        }
+}
+
 static usec_t next_blind_look(const Recorder *recorder, const RecorderNow *now) {
         bool has_news = verdict_progress(now->verdict) != recorder->blind_progress;
 
@@ -234,14 +249,14 @@ Skipped recorder_skipped(const Recorder *recorder, const RecorderNow *now) {
                 watched = recorder->worked_clock +
                           (unled < HISTORY_BLIND_MIN_USEC ? usec_sub(now->boottime, recorder->clocked_at)
                                                           : 0);
-                if (watched >= usec_add(now->realtime, HISTORY_BLIND_MIN_USEC))
-                        skipped.repeated += watched - now->realtime;
         } else {
                 watched = usec_sub(MAX(recorder->watch.seen, history->until * USEC_PER_SEC), history->ahead);
                 unled = usec_sub(now->realtime, watched);
                 if (recorder->led_at > 0)
                         unled = MIN(unled, usec_sub(now->boottime, recorder->led_at));
         }
+        if (watched >= usec_add(now->realtime, HISTORY_BLIND_MIN_USEC))
+                skipped.repeated += watched - now->realtime;
         if (now->realtime >= usec_add(watched, HISTORY_BLIND_MIN_USEC)) {
                 skipped.total += now->realtime - watched;
                 skipped.from = watched;
@@ -481,6 +496,8 @@ Delta *recorder_complete(
         }
         if (recorder->blind_differs)
                 (void) plan_blind(now, proposed, watch->seen, delta);
+        else if (watch->gap_to > 0)
+                doubt_planned_outages(accepted, watch->seen, delta);
         else
                 end_blind_of_new_outages(accepted, proposed, delta);
         next = value_apply(proposed, delta);

@@ -584,7 +584,7 @@ MUTANTS = {
         "incident->account->failed_at = began;",
         "incident->account->failed_at = began; incident->account->down = usec_sub(began, incident->since);"),
     "each outage restarts a delay": (
-        "alerts/incidents.c", "if (has_sent_recovered(incident))", "if (true)"),
+        "alerts/waits.c", "if (!has_ended || !all)", "if (false)"),
     "a gap in the future ends an incident": (
         "alerts/incidents.c", "&& holds_has_happened(holds, end)", ""),
     "a delay runs on during a hold": (
@@ -672,9 +672,9 @@ MUTANTS = {
     "acknowledged time counts for a delay": (
         "alerts/notifier.c", "|| result->wait.is_acknowledged", ""),
     "later levels do not count anew": (
-        "alerts/incidents.c", "if (has_sent_recovered(incident))", "if (false)"),
+        "alerts/waits.c", "if (sent->again && !sent->knows &&", "if (false &&"),
     "a failed job waits for the first delay": (
-        "alerts/waits.c", "return has_reported_failure(value, check) ?", "return false ?"),
+        "alerts/waits.c", "return job_has_reported_failure(value, check) ?", "return false ?"),
     "a step of the clock is time down": (
         "history/recorder.c", "skipped.total += now->realtime - watched;", ""),
     "a node's own trouble is NO QUORUM": (

@@ -133,6 +133,10 @@ static bool may_wait(const Sim *sim, const Moment *at, const Outage *outage, con
 /* surely: an earlier DOWN has arrived. Otherwise any DOWN counts that has had no end. */
 static bool is_told(const Moment *at, const Outage *outage, bool surely) {
         FOREACH (const Pair, pair, outage->pairs) {
+                const Alert *alert = value_object(at->value, RECORD_ALERT, pair->alert_id);
+
+                if (!alert || alert->disabled)
+                        continue;
                 if (pair->knows && !surely)
                         return true;
                 if (pair->knows && !pair->may_forget && pair->down->created + at->slack < at->now &&
@@ -424,6 +428,19 @@ static bool keeps_acknowledgement(const Value *before, const Outage *outage) {
         return old && old->ack_until > 0 && old->ack_until == outage->ack_until;
 }
 
+/* It is sure for all levels only if no RECOVERED is left to make. */
+static void count_anew(const Sim *sim, Outage *outage) {
+        bool is_sure = sim->skew == 0;
+
+        FOREACH (const Pair, pair, outage->pairs)
+                is_sure &= !pair->knows && !pair->may_be_late;
+        if (is_sure)
+                outage->ladder_from += time_down(outage, outage->up_at);
+        outage->may_lack_time |= !is_sure;
+        FOREACH (Pair, pair, outage->pairs)
+                pair->delay = (Delay){};
+}
+
 /* An incident continues within the calm time, and for as long as a RECOVERED has not been made for an alert
  * without hours. */
 static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status, const Value *after) {
@@ -438,11 +455,8 @@ static void goes_down_again(Sim *sim, Outage *outage, const CheckStatus *status,
                 must_reopen |= pair->knows && !pair->may_forget && !had_hours && !has;
                 pair->waited_at = 0;
         }
-        if (outage->has_ended) {
-                outage->ladder_from += sim->skew == 0 ? time_down(outage, outage->up_at) : 0;
-                FOREACH (Pair, pair, outage->pairs)
-                        pair->delay = (Delay){ .may_have_paused = sim->skew > 0 };
-        }
+        if (outage->has_ended)
+                count_anew(sim, outage);
         outage->has_ended = false;
         outage->time_up += usec_sub(status->since, outage->up_at);
         outage->reopened = g_strcmp0(status->incident, outage->id) == 0;

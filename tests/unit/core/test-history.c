@@ -690,6 +690,21 @@ static void test_import(void) {
         end();
 }
 
+static void test_window_ends_in_a_gap(void) {
+        begin(1);
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'all':true,'duration':'5m'}"));
+        set_failing(true);
+        cluster_play(MINUTE);
+        host_stop_cleanly(0);
+        cluster.hosts[0].probes_fail = false;
+        cluster_play(10 * MINUTE);
+        host_start(0);
+        cluster_play(3 * MINUTE);
+        g_assert_cmpint(cluster_state("web"), ==, CHECK_UP);
+        g_assert_cmpuint(seconds_of(0, TIME_DOWN), ==, 0);
+        end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/history/outage", test_outage);
@@ -722,5 +737,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/history/bad-answers", test_bad_answers);
         g_test_add_func("/history/retention", test_retention);
         g_test_add_func("/history/import", test_import);
+        g_test_add_func("/core/history/window-ends-in-a-gap", test_window_ends_in_a_gap);
         return g_test_run();
 }

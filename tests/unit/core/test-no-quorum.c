@@ -249,6 +249,18 @@ static void test_own_trouble_is_dropped(void) {
         cluster_end();
 }
 
+static void test_mail_server_returns_before_the_nodes(void) {
+        cluster_begin(3);
+        return_after(2 * SEC);
+        cluster.hosts[2].is_cut_off = true;
+        host_stop(2);
+        host_start(2);
+        assert_mails(20 * SEC, "");
+        set_offline(false);
+        assert_mails(30 * MINUTE, "");
+        cluster_end();
+}
+
 static void test_true_loss_arrives_late(void) {
         cluster_begin(3);
         return_after(90 * SEC);
@@ -288,5 +300,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/no-quorum/true-loss-arrives-late", test_true_loss_arrives_late);
         g_test_add_func("/core/no-quorum/older-nodes-do-not-count-losses",
                         test_older_nodes_do_not_count_losses);
+        g_test_add_func("/core/no-quorum/mail-server-returns-before-the-nodes",
+                        test_mail_server_returns_before_the_nodes);
         return g_test_run();
 }

@@ -231,8 +231,11 @@ static void test_acknowledgement_spares_the_first_level(void) {
         assert_sent(MINUTE, "");
         acknowledge(12 * HOUR);
         assert_sent(5 * MINUTE, "ops: DOWN web");
+        assert_matches(body(0), "due after 5 min, acknowledged by ann\n");
         add_alert("new", "");
         assert_sent(HOUR, "");
+        edit("alert", "ops", "{'disabled':true}");
+        g_assert_nonnull(incident_find_alert(outage(), value_alert(cluster_value(), "new")->id));
         cluster_end();
 }
 
@@ -268,19 +271,73 @@ static void test_later_level_does_not_overtake(void) {
         cluster_end();
 }
 
+static void report_job(bool failed) {
+        g_autofree char *beat = g_strdup_printf("{'check_id':'job','failed':%s,'at':%" G_GUINT64_FORMAT "}",
+                        failed ? "true" : "false", cluster_now().realtime);
+
+        assert_done(cluster_change(CHANGE_BEAT, "", NULL, beat));
+}
+
+static void test_reported_failure_outlasts_gathering(void) {
+        begin(1);
+        assert_done(cluster_change(
+                        CHANGE_ADD, "check", NULL, "{'id':'job','name':'job','type':'beat','every':'24h'}"));
+        set_failing(true);
+        while (cluster_state("web") != CHECK_DOWN)
+                cluster_play(SEC / 10);
+        report_job(/* failed= */ true);
+        report_job(/* failed= */ false);
+        assert_sent(MINUTE, "ops: DOWN job; ops: RECOVERED job");
+        cluster_end();
+}
+
+static void test_unseen_outage_is_reported_soon(void) {
+        begin(1);
+        edit("alert", "ops", "{'after':'1m'}");
+        set_failing(true);
+        assert_sent(30 * SEC, "");
+        edit("check", "web", "{'interval':'24h'}");
+        cluster.hosts[0].cannot_probe = true;
+        core_hasten(cluster.hosts[0].core, cluster_now(), web()->id);
+        assert_sent(11 * MINUTE, "ops: CANNOT PROBE web");
+        cluster_end();
+}
+
+static void test_alert_off_duty_keeps_no_acknowledgement(void) {
+        begin(1);
+        add_alert("day", NINE_TO_TEN);
+        set_failing(true);
+        assert_sent(until_hour(10), "day: DOWN web; ops: DOWN web");
+        acknowledge(12 * HOUR);
+        set_failing(false);
+        assert_sent(5 * MINUTE, "ops: RECOVERED web");
+        set_failing(true);
+        assert_sent(MINUTE, "ops: DOWN web");
+        cluster_end();
+}
+
+/* RECOVERED to the second level does not restart the third, while the first has none. */
+static void test_flapping_climbs_the_ladder(void) {
+        begin_ladder(1);
+        for (unsigned i = 0; i < 9; i++) {
+                set_failing(true);
+                cluster_play(4 * MINUTE);
+                set_failing(false);
+                cluster_play(40 * SEC);
+        }
+        g_assert_nonnull(incident_find_alert(outage(), value_alert(cluster_value(), "boss")->id));
+        cluster_end();
+}
+
 static void test_reported_failure_skips_the_first_delay(void) {
         for (unsigned own_delay = 0; own_delay < 2; own_delay++) {
-                g_autofree char *beat = NULL;
-
                 begin_ladder(1);
                 edit("alert", "ops", "{'after':'5m'}");
                 assert_done(cluster_change(CHANGE_ADD, "check", NULL,
                                 "{'id':'job','name':'job','type':'beat','every':'24h','tags':['prod']}"));
                 if (own_delay)
                         edit("check", "job", "{'after':'2m'}");
-                beat = g_strdup_printf("{'check_id':'job','failed':true,'at':%" G_GUINT64_FORMAT "}",
-                                cluster_now().realtime);
-                assert_done(cluster_change(CHANGE_BEAT, "", NULL, beat));
+                report_job(/* failed= */ true);
                 assert_sent(MINUTE, own_delay ? "" : "ops: DOWN job");
                 assert_sent(2 * MINUTE, own_delay ? "ops: DOWN job" : "");
                 assert_sent(8 * MINUTE, "sms: DOWN job");
@@ -845,5 +902,11 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/delay/planned-time-is-not-down", test_planned_time_is_not_down);
         g_test_add_func("/waits/delay/late-unwatched-says-what-is-true",
                         test_late_unwatched_says_what_is_true);
+        g_test_add_func("/waits/delay/reported-failure-outlasts-gathering",
+                        test_reported_failure_outlasts_gathering);
+        g_test_add_func("/waits/delay/unseen-outage-is-reported-soon", test_unseen_outage_is_reported_soon);
+        g_test_add_func("/waits/delay/alert-off-duty-keeps-no-acknowledgement",
+                        test_alert_off_duty_keeps_no_acknowledgement);
+        g_test_add_func("/waits/delay/flapping-climbs-the-ladder", test_flapping_climbs_the_ladder);
         return g_test_run();
 }
