@@ -8,6 +8,7 @@
 #include "wire/codec.h"
 
 #define NAME_CACHED MINUTES(4) /* a resolver without an uplink still answers that long */
+#define CONNECTING 3           /* a node reaches the others that much later than the mail server */
 #define LOOK_EVERY 3
 
 typedef struct Probe {
@@ -232,7 +233,7 @@ static void follow_host(unsigned i) {
 
         if (holds(CLOCKS_JUMP))
                 host->clock_error += (int64_t) USEC_PER_HOUR;
-        host->is_cut_off = !is_online(host, world.t);
+        host->is_cut_off = !is_online(host, world.t) || !is_online(host, world.t - CONNECTING);
         if (host->core && !runs && holds(POWER_FAILS))
                 host_stop(i);
         else if (host->core && !runs)

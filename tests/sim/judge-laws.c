@@ -151,13 +151,18 @@ static bool has_node_trouble(const Trial *trial, int t) {
 
 /* ---- 1. No false alarm ---- */
 
+/* How old the cause of a message can be. */
+static int news_since(const Trial *trial, const Line *line) {
+        return count(trial, mail_fails, 0, line->at) > 0 ? 0 : line->at - PRECISION - TO_NOTIFY;
+}
+
 static char *no_false_alarm(const Trial *trial) {
         const Evidence *evidence = trial->evidence;
 
         EACH_LINE(line, evidence) {
                 if (line->what != trial->what)
                         continue;
-                if (says(line, "DOWN") && count(trial, has_failed, 0, line->at) == 0)
+                if (says(line, "DOWN") && count(trial, has_failed, news_since(trial, line), line->at) == 0)
                         return g_strdup_printf("DOWN at %d, and nothing had failed", line->at);
                 if (says(line, "NO QUORUM") && count(trial, lacks_quorum, 0, line->at) == 0)
                         return g_strdup_printf("NO QUORUM at %d, and the cluster always had one", line->at);
@@ -166,7 +171,9 @@ static char *no_false_alarm(const Trial *trial) {
                         return g_strdup_printf("a mail at %d shows dissent, and there was none", line->at);
         }
         for (int t = 0; t < PLAY_MAX; t++)
-                if (evidence->of[trial->what].shown_down[t] && count(trial, has_failed, 0, t) == 0)
+                if (evidence->of[trial->what].shown_down[t] &&
+                                count(trial, has_failed, t - TO_NORMAL, t) == 0 &&
+                                count(trial, has_node_trouble, t - PRECISION, t) == 0)
                         return g_strdup_printf("down on the page at %d, and nothing had failed", t);
         if (evidence->of[trial->what].page.down > 0 && count(trial, has_failed, 0, PLAY_MAX) == 0)
                 return g_strdup("an outage is published, and nothing had failed");
@@ -243,7 +250,13 @@ static bool is_held(const Trial *trial, int t) {
 
 /* The instant by which mail that is due now has arrived. A message that has failed waits for its retry. */
 static int arrives_by(const Trial *trial, int trouble_began, int due) {
-        return count(trial, mail_fails, trouble_began, due) > 0 ? PLAY_MAX : due;
+        int last_failure = trial->day->end;
+
+        if (count(trial, mail_fails, trouble_began, due) == 0)
+                return due;
+        while (!mail_fails(trial, last_failure) && !lacks_quorum(trial, last_failure))
+                last_failure--;
+        return MAX(due, last_failure + RETRY_PAUSE);
 }
 
 /* The first instant at which the trouble has lasted that long, and is not named. -1: there is none. */
@@ -268,6 +281,14 @@ static bool outage_is_told(const Trial *trial, int from, int to) {
         return is_named(trial->evidence, trial->what, "DOWN", ANY_LEVEL, from, to);
 }
 
+static bool is_escalated(const Trial *trial, int from, int to) {
+        for (int t = 0; t <= from; t++)
+                if (trial->evidence->of[trial->what].acknowledged[t])
+                        return true;
+        return trial->day->n_levels == 1 ||
+               is_named(trial->evidence, trial->what, "DOWN", /* level= */ 1, from, to);
+}
+
 static bool is_unwatched(const Trial *trial, int t) {
         return is_out_of_sight(trial, t) && !(trial->day->facts[t] & DISABLED);
 }
@@ -289,6 +310,10 @@ static char *no_silence(const Trial *trial) {
 
         if (t >= 0)
                 return g_strdup_printf("down for %d s at %d, and no mail has named it", patience, t);
+        t = find_silence(trial, is_visible_outage, patience - level_delays[0] + level_delays[1],
+                        is_escalated);
+        if (t >= 0)
+                return g_strdup_printf("not acknowledged at %d, and the second level has no mail", t);
         t = find_silence(trial, is_unwatched, WITHOUT_VERDICT + TO_NOTIFY, blindness_is_told);
         if (t >= 0)
                 return g_strdup_printf("not watched at %d, and no mail says so", t);

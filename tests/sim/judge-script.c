@@ -36,6 +36,8 @@ static const Event events[] = {
         { "failed-job", { { JOB_FAILED, 0, 30 } } },
         { "uplink", { { UPLINK_FAILS, 0, MINUTES(12) } } },
         { "reboot", { { FIRST_NODE_BOOTS, 90, 94 }, { FIRST_NODE_OFF, 0, 90 } } },
+        { "uplink-and-reboot",
+                        { { UPLINK_FAILS, 0, MINUTES(7) }, { LAST_NODE_OFF, MINUTES(6), MINUTES(7) } } },
         { "power-cut", { { POWER_FAILS, 0, MINUTES(6) } } },
         { "clock-step", { { CLOCKS_JUMP, 0, 1 } } },
         { "dead-mail", { { MAIL_FAILS, 0, MINUTES(7) }, { SITE_REFUSES, 0, MINUTES(2) } } },
@@ -58,7 +60,8 @@ static void add_event(Day *day, const Event *event, int start) {
 }
 
 static void postpone_commands(Day *day) {
-        const unsigned disturbances = UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | POWER_FAILS;
+        const unsigned disturbances =
+                        UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | LAST_NODE_OFF | POWER_FAILS;
         int disturbed_at = -ELECTION;
 
         for (int t = 1; t + 1 < PLAY_MAX; t++) {
@@ -99,6 +102,8 @@ void day_write(Day *day, unsigned number) {
 
 bool day_node_runs(const Day *day, int node, int t) {
         if (node == 0 && (day->facts[t] & FIRST_NODE_OFF))
+                return false;
+        if (node == day->n_nodes - 1 && (day->facts[t] & LAST_NODE_OFF))
                 return false;
         return node == 2 || !(day->facts[t] & POWER_FAILS);
 }

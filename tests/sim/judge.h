@@ -37,11 +37,12 @@ typedef enum Fact {
         FIRST_NODE_BOOTS = 1 << 6, /* its daemon runs, but it has no network yet */
         POWER_FAILS = 1 << 7,      /* of a majority */
         CLOCKS_JUMP = 1 << 8,      /* ahead, by an hour */
+        LAST_NODE_OFF = 1 << 9,
         /* These are commands, so they wait for a cluster that can take them. */
-        IN_WINDOW = 1 << 9, /* the website */
-        DISABLED = 1 << 10, /* likewise */
-        JOB_FAILED = 1 << 11,
-        ACKNOWLEDGING = 1 << 12, /* "quctl ack --all" */
+        IN_WINDOW = 1 << 10, /* the website */
+        DISABLED = 1 << 11,  /* likewise */
+        JOB_FAILED = 1 << 12,
+        ACKNOWLEDGING = 1 << 13, /* "quctl ack --all" */
 } Fact;
 
 /* The hourly check and the website have public names. Only the last node probes the printer. */
