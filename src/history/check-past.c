@@ -67,9 +67,10 @@ static unsigned find_incident(const Reader *reader, const HistoryIncident *key) 
 
 /* Of the state that the current step sets. */
 static int64_t state_start(const Reader *reader) {
-        const bool goes_down = reader->now.state == CHECK_DOWN && reader->before.state != CHECK_DOWN;
+        /* The entry that ended the previous outage may be lost. */
+        const bool is_new = reader->before.state != CHECK_DOWN || reader->down_since > reader->state_since;
 
-        return goes_down ? reader->down_since : reader->at;
+        return reader->now.state == CHECK_DOWN && is_new ? reader->down_since : reader->at;
 }
 
 static unsigned add_incident(Reader *reader, const HistoryEvent *event) {
@@ -111,7 +112,7 @@ static void read_state(Reader *reader, const HistoryEvent *event) {
         reader->now.excused = (Interval){};
         if (event->state != CHECK_DOWN)
                 return;
-        if (reader->before.state != CHECK_DOWN)
+        if (reader->before.state != CHECK_DOWN || event->lead > 0)
                 reader->down_since = MAX(reader->at - (int64_t) MIN(event->lead, (uint64_t) G_MAXINT),
                                 reader->state_since);
         reader->now.excused = (Interval){ MAX((int64_t) event->since, reader->down_since),

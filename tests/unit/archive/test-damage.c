@@ -343,16 +343,19 @@ static void restart_damaged(unsigned i, unsigned seed, Damage *ret) {
 
 static void assert_outages_are_listed(const HistoryText *text, const char *view) {
         _cleanup_(history_entry_freep) HistoryEntry *entry = NULL;
-        g_autofree char *time = NULL, *start = NULL;
 
         g_assert_cmpint(codec_decode(&history_entry_type, text->body, strlen(text->body), (void **) &entry,
                                         NULL),
                         ==, 0);
-        time = usec_to_rfc3339(entry->at * SEC, /* without_fraction= */ true);
-        start = g_strdup_printf("\"start\":\"%s\"", time);
-        FOREACH (const HistoryEvent, event, entry->events)
-                if (event->kind == HISTORY_STATE && event->state == CHECK_DOWN)
-                        g_assert_cmpstr(strstr(view, start) ? start : view, ==, start);
+        FOREACH (const HistoryEvent, event, entry->events) {
+                g_autofree char *time = NULL, *start = NULL;
+
+                if (event->kind != HISTORY_STATE || event->state != CHECK_DOWN)
+                        continue;
+                time = usec_to_rfc3339((entry->at - event->lead) * SEC, /* without_fraction= */ true);
+                start = g_strdup_printf("\"start\":\"%s\"", time);
+                g_assert_cmpstr(strstr(view, start) ? start : view, ==, start);
+        }
 }
 
 /* Returns whether an entry is lost. */
