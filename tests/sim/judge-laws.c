@@ -10,10 +10,12 @@
 #define ROUNDING 2 /* the history counts whole seconds, at both ends of an outage */
 #define ANY_LEVEL (-1)
 
+/* NOLINTBEGIN(bugprone-macro-parentheses): it declares a variable */
 #define EACH_LINE(line, evidence)                                                                           \
         for (const Line *line = (const Line *) (void *) (evidence)->lines->data,                            \
                         *end_##line = line + (evidence)->lines->len;                                        \
                         line < end_##line; line++)
+/* NOLINTEND(bugprone-macro-parentheses) */
 
 /* The laws are applied to one check or node at a time. */
 typedef struct Trial {
