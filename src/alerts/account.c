@@ -86,10 +86,15 @@ usec_t account_reaches(const Holds *holds, const Incident *incident, usec_t down
 
 usec_t account_reaches_despite_gaps(const Holds *holds, const Incident *incident, usec_t down) {
         const Skipped *skipped = &holds->skipped;
-        const usec_t gaps = usec_sub(skipped->total, account_of(incident, skipped).skipped);
-        const usec_t at = account_reaches(holds, incident, down);
+        const Account account = account_of(incident, skipped);
+        const usec_t gaps = usec_sub(skipped->total, account.skipped);
+        usec_t at = account_reaches(holds, incident, down);
 
-        return at == USEC_INFINITY ? at : usec_sub(at, usec_sub(gaps, usec_sub(skipped->to, skipped->from)));
+        if (at == USEC_INFINITY)
+                return at;
+        if (account.failed_at > 0) /* a gap may lie between the failed probe and the outage's date */
+                at = usec_sub(at, usec_sub(transition_began(incident->transition), account.failed_at));
+        return usec_sub(at, usec_sub(gaps, usec_sub(skipped->to, skipped->from)));
 }
 
 /* ---- changes ---- */
@@ -135,7 +140,7 @@ void account_open(Incident *incident, const Value *value, const Transition *down
 
         begin_stretch(incident, TIME_DOWN, &down->skipped, began);
         incident->account->number = down->number;
-        incident->account->failed_at = began;
+        incident->account->failed_at = usec_sub(began, down->cut_lead);
 
         if (down->unknown_for > HISTORY_FIRST_RESULT_SEC * USEC_PER_SEC)
                 from = MIN(from, usec_sub(down->when, down->unknown_for));

@@ -242,8 +242,10 @@ static void limit_lead(Transition *down, const CheckStatus *old) {
 
         if (down->lead == 0)
                 return;
-        if (gap_end <= down->when && transition_began(down) < usec_add(gap_end, HISTORY_BLIND_MIN_USEC))
+        if (gap_end <= down->when && transition_began(down) < usec_add(gap_end, HISTORY_BLIND_MIN_USEC)) {
+                down->cut_lead = usec_sub(gap_end, transition_began(down));
                 down->lead = down->when - gap_end;
+        }
         if (old && old->since <= down->when)
                 down->lead = MIN(down->lead, down->when - old->since);
 }

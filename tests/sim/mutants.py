@@ -581,8 +581,8 @@ MUTANTS = {
         "check->after_usec + (alert ? alert->after_usec : 0)"),
     "time up counts for a delay": (
         "alerts/account.c",
-        "incident->account->failed_at = began;",
-        "incident->account->failed_at = began; incident->account->down = usec_sub(began, incident->since);"),
+        "incident->account->number = down->number;",
+        "incident->account->number = down->number; incident->account->down = usec_sub(began, incident->since);"),
     "each outage restarts a delay": (
         "alerts/waits.c", "if (!has_ended || !all)", "if (false)"),
     "a gap in the future ends an incident": (
