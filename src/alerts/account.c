@@ -92,7 +92,7 @@ usec_t account_reaches_despite_gaps(const Holds *holds, const Incident *incident
 
         if (at == USEC_INFINITY)
                 return at;
-        if (account.failed_at > 0) /* a gap may lie between the failed probe and the outage's date */
+        if (account.failed_at > 0) /* the clock may have stepped between the failed probe and the verdict */
                 at = usec_sub(at, usec_sub(transition_began(incident->transition), account.failed_at));
         return usec_sub(at, usec_sub(gaps, usec_sub(skipped->to, skipped->from)));
 }

@@ -243,7 +243,7 @@ static void limit_lead(Transition *down, const CheckStatus *old) {
         if (down->lead == 0)
                 return;
         if (gap_end <= down->when && transition_began(down) < usec_add(gap_end, HISTORY_BLIND_MIN_USEC)) {
-                down->cut_lead = usec_sub(gap_end, transition_began(down));
+                down->cut_lead = down->skipped.was_step ? usec_sub(gap_end, transition_began(down)) : 0;
                 down->lead = down->when - gap_end;
         }
         if (old && old->since <= down->when)

@@ -261,6 +261,7 @@ Skipped recorder_skipped(const Recorder *recorder, const RecorderNow *now) {
                 skipped.total += now->realtime - watched;
                 skipped.from = watched;
                 skipped.to = now->realtime;
+                skipped.was_step = has_worked && unled < HISTORY_BLIND_MIN_USEC;
                 skipped.losses += unled >= now->failover_max;
         }
         return skipped;

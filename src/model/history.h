@@ -142,6 +142,8 @@ typedef struct Skipped {
         usec_t from, to; /* the last one */
         usec_t repeated; /* by how much the clock was set back */
         uint64_t losses; /* how often no master could decide for longer than a failover takes */
+
+        bool was_step; /* not stored: this master has worked throughout the last gap */
 } Skipped;
 DECLARE_OBJECT(Skipped, skipped);
 

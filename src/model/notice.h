@@ -50,7 +50,7 @@ typedef struct Transition {
 
         /* For the account of the incident. These are neither stored nor copied. */
         Skipped skipped;    /* until `when` */
-        usec_t cut_lead;    /* the part of the lead that lay before the end of a gap */
+        usec_t cut_lead;    /* the part of the lead that lay before a step of the clock */
         usec_t unknown_for; /* from the state unknown: how long the check has had no verdict */
 } Transition;
 DECLARE_OBJECT(Transition, transition);
