@@ -3,6 +3,8 @@
 
 #include <errno.h>
 
+#include "base/text.h"
+
 DEFINE_STRTAB(event_class, EventClass, "down", "reminder", "expiring", "acknowledged", "recovered", "up",
                 "test");
 
@@ -56,8 +58,10 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
 };
 
 const char *wording_text(const NoticeItem *item) {
+        const bool is_of_older_release = item->wording <= 2 || !text_is_set(item->note);
+
         /* The node cannot know whether the others have a majority without it. */
-        if (item->event == NOTICE_NO_QUORUM && item->wording > 2 && item->transition->total > 2)
+        if (item->event == NOTICE_NO_QUORUM && !is_of_older_release && item->transition->total > 2)
                 return "{{.Snapshot.Detail}}\n{{.Note}}\n"
                        "if the other nodes have no quorum either, outages are not reported as DOWN until "
                        "this ends";
