@@ -1372,7 +1372,7 @@ static unsigned count_listings(const PageData *data, const PageOutage *down) {
 static void assert_ids_stay(Scene *scene, GHashTable *published) {
         g_autoptr(GHashTable) shown = g_hash_table_new(g_str_hash, g_str_equal);
 
-        g_test_message("%d: %s", scene->minute, incidents(scene));
+        g_test_message("%d: %u incidents", scene->minute, build(scene)->incidents->len);
         FOREACH (const PageIncident, incident, scene->data->incidents) {
                 g_assert_true(g_hash_table_add(shown, incident->id));
                 FOREACH (const PageOutage, down, incident->outages)
