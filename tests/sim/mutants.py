@@ -754,7 +754,7 @@ def try_unit_test(build, name, *selection):
                          capture_output=True, text=True, errors="replace")
     if run.returncode == 0:
         return None
-    paths = selection[1:] or re.findall(r"^/\S+", subprocess.check_output([original, "-l"], text=True), re.M)
+    paths = selection[1:] or re.findall(r"^(?:# )?(/\S+)", subprocess.check_output([original, "-l"], text=True), re.M)
     path = paths[len(re.findall(r"^ok ", run.stdout, re.M))]
     subprocess.run([original, "-p", path], capture_output=True, check=True)
     return name, path
