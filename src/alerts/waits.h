@@ -21,8 +21,8 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
 
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident);
 void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incident);
-/* The check goes down again. The alerts that have been sent RECOVERED since it came up count anew. all: if
- * there is such an alert, the others do too. */
+/* The check goes down again. Restarts the delay of each alert that was sent RECOVERED since it came up.
+ * all: if there is such an alert, the delays of the others restart too. */
 void wait_anew(Incident *incident, bool all);
 
 /* Whether the check, which is down, is a job that has reported its failure. That is no short blip. */
