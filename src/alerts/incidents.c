@@ -487,8 +487,7 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
                 const Unprobed *unprobed = &g_array_index(list, Unprobed, i);
                 const Check *check = unprobed->check;
                 usec_t since = usec_sub(holds->now, unprobed->duration);
-                const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
-                const bool is_down = status && status->state == CHECK_DOWN; /* its ladder stands still */
+                const bool is_down = value_is_down(holds->value, check->id); /* its ladder stands still */
                 usec_t wait = MAX(holds->timing->cannot_probe, is_down ? 0 : 2 * check_interval(check));
 
                 if (g_hash_table_contains(open, check->id) ||

@@ -264,6 +264,12 @@ const Incident *value_incident(const Value *value, const char *check_id) {
         return status ? value_object(value, RECORD_INCIDENT, status->incident) : NULL;
 }
 
+bool value_is_down(const Value *value, const char *check_id) {
+        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
+
+        return status && status->state == CHECK_DOWN;
+}
+
 const Peer *value_peer(const Value *value, const char *node_id) {
         return value_object(value, RECORD_PEER, node_id);
 }

@@ -77,6 +77,7 @@ char *value_name_nodes(const Value *value, const char *text);
 const char *value_node_id(const Value *value, const char *id_or_name);
 const Peer *value_peer_by_fingerprint(const Value *value, const char *fingerprint);
 const Incident *value_incident(const Value *value, const char *check_id); /* its latest outage */
+bool value_is_down(const Value *value, const char *check_id);
 /* The first record of the kind that this version does not fully understand, or NULL. */
 const Record *value_first_newer(const Value *value, RecordKind kind, size_t *ret_n);
 const Invitation *value_invitation(const Value *value, const char *id, usec_t now); /* NULL if expired */

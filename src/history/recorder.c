@@ -103,19 +103,13 @@ static usec_t plan_blind(const RecorderNow *now, const Value *value, usec_t at, 
         return due;
 }
 
-static bool is_down(const Value *value, const char *check_id) {
-        const CheckStatus *status = value_object(value, RECORD_STATUS, check_id);
-
-        return status && status->state == CHECK_DOWN;
-}
-
 /* Such a check has been observed since its outage began, so both events need the same entry. */
 static void end_blind_of_new_outages(const Value *accepted, const Value *proposed, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(proposed, RECORD_BLIND, &n);
 
         for (size_t i = 0; i < n; i++)
-                if (is_down(proposed, records[i]->id) && !is_down(accepted, records[i]->id))
+                if (value_is_down(proposed, records[i]->id) && !value_is_down(accepted, records[i]->id))
                         delta_delete(delta, RECORD_BLIND, records[i]->id);
 }
 
