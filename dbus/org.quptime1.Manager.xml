@@ -506,6 +506,7 @@
       - waiting (b): the state is unknown, but the first result is not overdue
       - up, down, maintenance, blind, longest (t): seconds in 90 days; blind is the time that was not observed
       - incidents (t): their number
+      - at_least (b): down and longest are lower bounds
       - days (aa{sv}): runs of equal days, with count (t), up (b), and the seconds of one day in down, maintenance
         and blind (t)
       - hours (aa{sv}): the start as at (t), in microseconds since 1970, and the average (t) response time in
@@ -621,6 +622,7 @@
         observed; percentages such as "99.950", rounded down, or empty if there is no figure
       - incidents (t): how many incidents have a second of the class down in the range
       - longest (t): the most such seconds of one incident
+      - at_least (b): one of them was not fully observed, so down and longest are lower bounds
       - withdrawn (t): the part of blind that belongs to withdrawn outages
       - node, removed (b): whether it is the check of a node, and whether the cluster no longer has it
       - days, hours (as): one text each, such as "2026-11-03 86340 60 0 0 0 0". It has the date, or the start of the
@@ -658,6 +660,7 @@
       - down (t): the seconds that count as down, so without maintenance and time that was not observed
       - at_least (b): a part of the outage was not observed, so down is a lower bound
       - unobserved (b): the check was still down when it was disabled or removed
+      - planned (b): the check was down only in maintenance
       - outages (t): how often the check went down during the incident
       - cause (s): why the check first went down
       - notified (as): the alerts for which a DOWN was created; the journal shows whether it was delivered

@@ -54,6 +54,7 @@ typedef struct ReportRow {
         char *coverage;
         uint64_t incidents;
         uint64_t longest;
+        bool at_least;      /* the seconds down and `longest` are lower bounds */
         uint64_t withdrawn; /* the blind seconds that belong to withdrawn outages */
         bool node;          /* the built-in check of a node */
         bool removed;       /* the cluster no longer has it */
@@ -97,6 +98,7 @@ typedef struct IncidentRow {
         uint64_t down;    /* seconds of the class down */
         bool at_least;    /* a part of the outage was not observed */
         bool unobserved;  /* the check was still down when it was disabled or removed */
+        bool planned;     /* it was down only in maintenance, so it is no incident of a report */
         uint64_t outages; /* how often the check went down */
         char *cause;
         char **notified; /* the alerts for which a DOWN was created */

@@ -66,6 +66,7 @@ ReportRow *report_row_of(const Subject *subject, const CheckPast *past, const In
                 .coverage = seconds_coverage(&figures.seconds),
                 .incidents = figures.incidents,
                 .longest = figures.longest,
+                .at_least = figures_have_lower_bound(past, segments),
                 .withdrawn = figures.withdrawn,
                 .node = past->is_node,
                 .days = format_slots(days, segments),
@@ -106,35 +107,28 @@ GPtrArray *incident_rows_of_gaps(const HistoryReader *reader) {
                         reader, INCIDENT_ROW_GAP, /* subject= */ NULL, history_reader_cluster(reader)->gaps);
 }
 
-static bool is_unobserved(const Segment *segment) {
-        return segment->kind == TIME_BLIND && !segment->is_withdrawn;
-}
-
-static bool is_amid_uptime(const GArray *segments, unsigned i) {
-        return i > 0 && i + 1 < segments->len && g_array_index(segments, Segment, i - 1).kind == TIME_UP &&
-               g_array_index(segments, Segment, i + 1).kind == TIME_UP;
-}
-
-/* The outage may have begun in the blind time before it. *next: the first segment that may touch it. */
-static bool touches_blind_time(const GArray *segments, unsigned *next, const Interval *time) {
-        while (*next < segments->len && g_array_index(segments, Segment, *next).end < time->start)
-                (*next)++;
-        for (unsigned i = *next; i < segments->len && g_array_index(segments, Segment, i).start < time->end;
-                        i++)
-                if (is_unobserved(&g_array_index(segments, Segment, i)) && !is_amid_uptime(segments, i))
-                        return true;
-        return false;
-}
-
-/* If the time ends in a gap, the monitoring stopped at its start. first: as *next above */
+/* If the time ends in a gap, the monitoring stopped at its start. first: the first segment that may touch
+ * it */
 static int64_t last_observed(const GArray *segments, unsigned first, const Interval *time) {
         for (unsigned i = first; i < segments->len; i++) {
                 const Segment *segment = &g_array_index(segments, Segment, i);
 
                 if (segment->end >= time->end)
-                        return is_unobserved(segment) ? MAX(segment->start, time->start) : time->end;
+                        return segment_is_unobserved(segment) ? MAX(segment->start, time->start) : time->end;
         }
         return time->end;
+}
+
+static bool touches_maintenance(const GArray *segments, unsigned first, const Interval *time) {
+        for (unsigned i = first; i < segments->len; i++) {
+                const Segment *segment = &g_array_index(segments, Segment, i);
+
+                if (segment->start >= time->end)
+                        break;
+                if (segment->kind == TIME_MAINTENANCE && segment->end > time->start)
+                        return true;
+        }
+        return false;
 }
 
 GPtrArray *incident_rows_of_check(
@@ -156,8 +150,7 @@ GPtrArray *incident_rows_of_check(
                 row->id = incident->key ? g_strdup(incident->key->id) : NULL;
                 row->down = i < down->len ? g_array_index(down, uint64_t, i) : 0;
                 row->unobserved = incident->time.end != TIME_OPEN && !incident->has_recovered;
-                row->at_least = touches_blind_time(segments, &next, &incident->time) || row->unobserved ||
-                                past->is_node;
+                row->at_least = figures_is_lower_bound(past, incident, segments, &next);
                 if (row->unobserved)
                         row->end = usec_of(last_observed(segments, next, &incident->time));
                 row->outages = incident->outages;
@@ -167,6 +160,8 @@ GPtrArray *incident_rows_of_check(
                 row->acknowledged_by = g_strdup(incident->acknowledged_by);
                 row->acknowledged_reason = g_strdup(incident->acknowledged_reason);
                 row->withdrawn = i < withdrawn->len ? g_array_index(withdrawn, uint64_t, i) : 0;
+                row->planned = row->down == 0 && !incident->withdrawn_by &&
+                               touches_maintenance(segments, next, &incident->time);
                 row->withdrawn_by = g_strdup(incident->withdrawn_by);
                 row->withdrawn_reason = g_strdup(incident->withdrawn_reason);
         }

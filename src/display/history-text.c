@@ -23,6 +23,12 @@ char *text_seconds(uint64_t seconds) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
+char *text_time_down(uint64_t seconds, bool at_least) {
+        g_autofree char *text = text_seconds(seconds);
+
+        return g_strconcat(at_least ? ">=" : "", text, NULL);
+}
+
 char *text_percent(const char *figure) {
         return text_is_set(figure) ? g_strconcat(figure, "%", NULL) : g_strdup("-");
 }
@@ -91,9 +97,7 @@ char *incident_end_text(const IncidentRow *row, GTimeZone *zone) {
 }
 
 char *incident_down_text(const IncidentRow *row) {
-        g_autofree char *seconds = text_seconds(row->down);
-
-        return g_strconcat(row->at_least ? ">=" : "", seconds, NULL);
+        return row->planned ? g_strdup("-") : text_time_down(row->down, row->at_least);
 }
 
 char *incident_cause_text(const IncidentRow *row, usec_t until) {
@@ -107,7 +111,7 @@ char *incident_cause_text(const IncidentRow *row, usec_t until) {
                 return g_strdup_printf("not observed for %s: %s", length,
                                 row->kind == INCIDENT_ROW_GAP ? "gap in the record" : "too few votes");
 
-        text = g_string_new(NULL);
+        text = g_string_new(row->planned ? "(planned) " : "");
         if (text_is_set(row->withdrawn_by))
                 g_string_printf(text, "(%s withdrawn by %s: %s) ", withdrawn, row->withdrawn_by,
                                 row->withdrawn_reason ?: "");

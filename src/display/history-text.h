@@ -10,9 +10,10 @@
         "This node lacks a part of the history, which counts as not observed. Run \"quctl doctor\" "        \
         "for the remedy."
 
-char *text_seconds(uint64_t seconds);   /* exact: "0s", "2m5s", "3d4h" */
-char *text_percent(const char *figure); /* "99.950%", or "-" if it is empty */
-char *text_response_time(usec_t usec);  /* "0.4ms", "12ms", "1.25s" */
+char *text_seconds(uint64_t seconds);                  /* exact: "0s", "2m5s", "3d4h" */
+char *text_time_down(uint64_t seconds, bool at_least); /* ">=3m4s" */
+char *text_percent(const char *figure);                /* "99.950%", or "-" if it is empty */
+char *text_response_time(usec_t usec);                 /* "0.4ms", "12ms", "1.25s" */
 /* "availability 99.950%, observed 99.990%". The one figure means little without the other. */
 char *text_figures(const ReportRow *row);
 /* "mean 12ms, min 9.1ms, max 1.25s" of all ResponseTime; NULL if they have no probe. */

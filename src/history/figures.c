@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "history/figures.h"
 
+#include "base/list.h"
 #include "base/zone.h"
 
 static GArray *sum_by_incident(const GArray *segments, bool of_withdrawn) {
@@ -43,6 +44,45 @@ Figures figures_of(const GArray *segments) {
                 figures.longest = MAX(figures.longest, g_array_index(down, uint64_t, i));
         }
         return figures;
+}
+
+bool segment_is_unobserved(const Segment *segment) {
+        return segment->kind == TIME_BLIND && !segment->is_withdrawn;
+}
+
+static bool is_amid_uptime(const GArray *segments, unsigned i) {
+        return i > 0 && i + 1 < segments->len && g_array_index(segments, Segment, i - 1).kind == TIME_UP &&
+               g_array_index(segments, Segment, i + 1).kind == TIME_UP;
+}
+
+/* The outage may have begun in the blind time before it. */
+static bool touches_blind_time(const GArray *segments, unsigned *next, const Interval *time) {
+        while (*next < segments->len && g_array_index(segments, Segment, *next).end < time->start)
+                (*next)++;
+        for (unsigned i = *next; i < segments->len && g_array_index(segments, Segment, i).start < time->end;
+                        i++)
+                if (segment_is_unobserved(&g_array_index(segments, Segment, i)) &&
+                                !is_amid_uptime(segments, i))
+                        return true;
+        return false;
+}
+
+bool figures_is_lower_bound(const CheckPast *past, const PastIncident *incident, const GArray *segments,
+                unsigned *next) {
+        const bool was_left_down = incident->time.end != TIME_OPEN && !incident->has_recovered;
+
+        return touches_blind_time(segments, next, &incident->time) || was_left_down || past->is_node;
+}
+
+bool figures_have_lower_bound(const CheckPast *past, const GArray *segments) {
+        g_autoptr(GArray) down = figures_down_seconds(segments);
+        unsigned next = 0;
+
+        for (unsigned i = 0; i < MIN(down->len, list_length(past->incidents)); i++)
+                if (g_array_index(down, uint64_t, i) > 0 &&
+                                figures_is_lower_bound(past, past->incidents->pdata[i], segments, &next))
+                        return true;
+        return false;
 }
 
 GArray *slots_of_days(GTimeZone *zone, int64_t from, int64_t to) {

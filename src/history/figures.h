@@ -3,7 +3,7 @@
 
 /* Sums of the segments of a timeline: for a whole range, for each incident, and for each day or hour. */
 
-#include "history/timeline.h"
+#include "history/check-past.h"
 
 typedef struct Figures {
         Seconds seconds;
@@ -16,6 +16,14 @@ Figures figures_of(const GArray *segments);
 /* Of uint64_t, by the number of the incident. Incidents past its end have none. The caller frees it. */
 GArray *figures_down_seconds(const GArray *segments);
 GArray *figures_withdrawn_seconds(const GArray *segments); /* likewise */
+
+bool segment_is_unobserved(const Segment *segment); /* and not withdrawn */
+/* Whether the incident may have been longer than its seconds. Ask oldest first, beginning with *next = 0.
+ * *next becomes the first segment that may touch the incident. */
+bool figures_is_lower_bound(
+                const CheckPast *past, const PastIncident *incident, const GArray *segments, unsigned *next);
+/* Whether that is true of an incident that counts in these segments. */
+bool figures_have_lower_bound(const CheckPast *past, const GArray *segments);
 
 /* A local day or hour, cut to the range. */
 typedef struct Slot {

@@ -35,6 +35,7 @@ static const Field service_fields[] = {
         FIELD(PageService, blind, FIELD_UINT),
         FIELD(PageService, incidents, FIELD_UINT),
         FIELD(PageService, longest, FIELD_UINT),
+        FIELD(PageService, at_least, FIELD_BOOL),
         FIELD(PageService, days, FIELD_LIST, .object = &page_days_type),
         FIELD(PageService, hours, FIELD_LIST, .object = &page_hour_type),
 };

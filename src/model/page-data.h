@@ -58,6 +58,7 @@ typedef struct PageService {
         uint64_t blind;
         uint64_t incidents;
         uint64_t longest;
+        bool at_least;    /* `down` and `longest` are lower bounds */
         GPtrArray *days;  /* of PageDays: PAGE_DAYS days that end with the local day of PageData.at */
         GPtrArray *hours; /* of PageHour, oldest first; hours without a successful probe are missing */
 } PageService;

@@ -482,6 +482,7 @@ void page_builder_set_past(PageBuilder *builder, unsigned index, const CheckPast
         service->blind = figures.seconds.of[TIME_BLIND];
         service->incidents = figures.incidents;
         service->longest = figures.longest;
+        service->at_least = figures_have_lower_bound(past, segments);
         set_days(builder, service, segments);
         if (builder->outages_from < builder->range.start) {
                 g_array_unref(segments);

@@ -202,8 +202,8 @@ static void put_figures(Writer *out, View *view, const PageService *service) {
                                         ? view_text(view, "%u", (unsigned) service->incidents)
                                         : "no data");
         if (service->up + service->down > 0) {
-                put_figure(out, view, "Longest", service->longest);
-                put_figure(out, view, "Down", service->down);
+                put_figure(out, view, service->at_least ? "Longest, at least" : "Longest", service->longest);
+                put_figure(out, view, service->at_least ? "Down, at least" : "Down", service->down);
         }
         if (service->days) {
                 put_figure(out, view, "Maintenance", service->maintenance);

@@ -22,13 +22,17 @@ static unsigned count_outages(const GPtrArray *rows) {
 
 static char *summary_of(const GPtrArray *rows) {
         GString *text = g_string_new("No incidents");
-        unsigned n = count_outages(rows), n_withdrawn = 0;
+        unsigned n = count_outages(rows), n_withdrawn = 0, n_planned = 0;
 
-        FOREACH (const IncidentRow, row, rows)
+        FOREACH (const IncidentRow, row, rows) {
                 n_withdrawn += incident_is_withdrawn(row);
-        n -= MIN(n, n_withdrawn);
+                n_planned += row->planned;
+        }
+        n -= MIN(n, n_withdrawn + n_planned);
         if (n > 0)
                 g_string_printf(text, "%u incident%s", n, n == 1 ? "" : "s");
+        if (n_planned > 0)
+                g_string_append_printf(text, " (and %u planned)", n_planned);
         if (n_withdrawn > 0)
                 g_string_append_printf(text, ", and %u withdrawn,", n_withdrawn);
         return g_string_free(text, /* free_segment= */ FALSE);
@@ -36,7 +40,8 @@ static char *summary_of(const GPtrArray *rows) {
 
 static void add_row(Table *table, const IncidentRow *row, const ReportRange *range, GTimeZone *zone) {
         const bool is_outage = is_outage_row(row);
-        const Color color = is_outage && !incident_is_withdrawn(row) ? COLOR_NONE : COLOR_DIM;
+        const Color color =
+                        is_outage && !row->planned && !incident_is_withdrawn(row) ? COLOR_NONE : COLOR_DIM;
         g_autofree char *start = text_in_zone(row->start, zone, "%F %T"),
                         *end = incident_end_text(row, zone), *down = incident_down_text(row),
                         *cause = incident_cause_text(row, range->until),

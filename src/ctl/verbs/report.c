@@ -23,6 +23,12 @@ static void add_seconds(Table *table, uint64_t seconds) {
         table_add(table, text);
 }
 
+static void add_time_down(Table *table, uint64_t seconds, bool at_least) {
+        g_autofree char *text = text_time_down(seconds, at_least);
+
+        table_add(table, text);
+}
+
 /* Right-aligned below the header, so that the decimal points line up. */
 static void add_percent(Table *table, const char *figure, int width) {
         g_autofree char *text = text_percent(figure), *padded = g_strdup_printf("%*s", width, text);
@@ -37,8 +43,8 @@ static void add_row(Table *table, const char *label, const ReportRow *row, bool 
         add_percent(table, row->availability, strlen("AVAILABILITY"));
         add_percent(table, row->coverage, strlen("OBSERVED"));
         table_add(table, incidents);
-        add_seconds(table, row->seconds.of[TIME_DOWN]);
-        add_seconds(table, row->longest);
+        add_time_down(table, row->seconds.of[TIME_DOWN], row->at_least);
+        add_time_down(table, row->longest, row->at_least);
         add_seconds(table, row->seconds.of[TIME_BLIND]);
         add_seconds(table, row->seconds.of[TIME_MAINTENANCE]);
         if (with_withdrawn)
@@ -90,6 +96,7 @@ static void print_table(
                         continue;
                 seconds_add(&total->seconds, &row->seconds);
                 total->incidents += row->incidents;
+                total->at_least |= row->at_least;
                 total->withdrawn += row->withdrawn;
                 total->longest = MAX(total->longest, row->longest);
         }

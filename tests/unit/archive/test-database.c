@@ -245,6 +245,7 @@ static usec_t assert_outage(Fixture *f, const char *events, bool at_least, bool 
         _cleanup_(history_reader_freep) HistoryReader *reader = NULL;
         _cleanup_(check_past_freep) CheckPast *past = NULL;
         g_autoptr(GPtrArray) rows = NULL;
+        _cleanup_(report_row_freep) ReportRow *report = NULL;
         const IncidentRow *row;
 
         store(f, 3, START + 200, events);
@@ -253,6 +254,11 @@ static usec_t assert_outage(Fixture *f, const char *events, bool at_least, bool 
         rows = incident_rows_of_check(reader, &(Subject){ (char *) "web", (char *) "web" }, past);
         row = rows->pdata[rows->len - 1];
         g_assert_true(row->at_least == at_least && row->unobserved == unobserved);
+        g_assert_cmpint(row->planned, ==, row->down == 0);
+        report = report_row_of(&(Subject){}, past, &(Interval){ START, START + 1000 }, &(SlotLabels){},
+                        &(SlotLabels){});
+        g_assert_cmpint(report->at_least, ==, at_least);
+        g_assert_cmpuint(report->incidents, ==, !row->planned);
         return row->end;
 }
 
@@ -270,6 +276,12 @@ static void test_lower_bounds(Fixture *f, const void *data) {
                         "{'kind':'check','check':'web','name':'web','disabled':true}",
                         /* at_least= */ true, /* unobserved= */ true);
         g_assert_cmpuint(end, ==, (START + 150) * USEC_PER_SEC);
+
+        /* The whole outage is planned. */
+        store(f, 2, START + 100,
+                        "{'kind':'state','check':'web','state':'down','since':1728000100,'until':"
+                        "1728000200}");
+        assert_outage(f, UP("web"), /* at_least= */ false, /* unobserved= */ false);
 }
 
 /* After --recover, the cluster uses numbers again. */
