@@ -68,6 +68,8 @@ char *holds_text(const GPtrArray *holds, usec_t now_realtime) {
 static char *next_text(const LadderStep *step, usec_t now_realtime) {
         g_autofree char *at = local_time_text(step->next_at, now_realtime);
 
+        if (text_is_set(step->held) && step->next_at > 0)
+                return g_strdup_printf("%s is held back (%s) until %s", step->next, step->held, at);
         if (text_is_set(step->held))
                 return g_strdup_printf("%s is held back (%s)", step->next, step->held);
         if (step->next_at == 0)
