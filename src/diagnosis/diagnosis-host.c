@@ -249,6 +249,16 @@ static void check_rejected_edit(const LocalNode *local, GPtrArray *findings) {
                                 "an edit of " FILE_CLUSTER " was rejected");
 }
 
+/* An open note has a finding of its own. */
+static void add_quorum(const ManagerStatus *status, GPtrArray *findings) {
+        g_autofree char *hint = g_strndup(status->hint, status->cluster_hint_length);
+
+        finding_add(findings, "cluster", *hint ? GRADE_WARN : GRADE_OK,
+                        *hint ? "run \"quctl status\" for details" : NULL,
+                        "%s%s%u of %u nodes live, master elected", hint, *hint ? "; " : "", status->live,
+                        status->n_voters);
+}
+
 static void check_cluster(LocalNode *local, GPtrArray *findings) {
         ManagerStatus status;
 
@@ -278,10 +288,7 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
                                 status.live < status.need ? "no quorum" : "no master", status.live,
                                 status.n_voters, status.need);
         else
-                finding_add(findings, "cluster", *status.hint ? GRADE_WARN : GRADE_OK,
-                                *status.hint ? "run \"quctl status\" for details" : NULL,
-                                "%s%s%u of %u nodes live, master elected", status.hint,
-                                *status.hint ? "; " : "", status.live, status.n_voters);
+                add_quorum(&status, findings);
 }
 
 void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArray *findings) {

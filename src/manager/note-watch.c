@@ -8,7 +8,7 @@
 #include "loop/timer.h"
 #include "page/notes.h"
 
-/* Notes also arrive by an import or from another node's file, and tags move checks on and off pages. */
+/* Notes also arrive by an import or from another node's file. */
 #define AGAIN_USEC USEC_PER_MINUTE
 
 struct NoteWatch {
@@ -95,8 +95,9 @@ static bool announce_notes(const LocalNode *local, const DeltaOp *op) {
         return found;
 }
 
+/* A change of a check can move it, with its notes, on or off a page. */
 void note_watch_committed(NoteWatch *watch, const Delta *delta) {
         FOREACH (const DeltaOp, op, delta->ops)
-                if (op->kind == RECORD_PAGE || announce_notes(watch->local, op))
+                if (op->kind == RECORD_PAGE || op->kind == RECORD_CHECK || announce_notes(watch->local, op))
                         ask_in(watch, 0);
 }

@@ -67,7 +67,7 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
 }
 
 /* Appends the alerts that lack a credential or a live sender, and an open note. */
-static const char *add_hints(Manager *m, const char *hint) {
+static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_length) {
         g_autofree char *note = open_notes_reminder(core_open_notes(m->local.core), /* check_id= */ NULL);
         g_autoptr(GString) text = g_string_new(hint);
         unsigned n_hints = 0, n_live = 0;
@@ -104,6 +104,7 @@ static const char *add_hints(Manager *m, const char *hint) {
         }
         if (n_hints > HINT_ALERTS_MAX)
                 g_string_append_printf(text, "; and %u more alerts", n_hints - HINT_ALERTS_MAX);
+        *ret_cluster_length = text->len;
         if (note && text->len + strlen(note) + 2 <= DETAIL_MAX_BYTES)
                 g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", note);
         if (g_strcmp0(m->hint, text->str) != 0) {
@@ -140,7 +141,7 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
         if (strcmp(status->master, status->node_id) == 0 && !local_is_master(&m->local))
                 status->master = ""; /* it leads, but has no lease now */
         status->quorum = status->live >= status->need && *status->master;
-        status->hint = add_hints(m, find_hint(m, status, uncounted));
+        status->hint = add_hints(m, find_hint(m, status, uncounted), &status->cluster_hint_length);
 }
 
 void manager_status(Manager *m, ManagerStatus *ret) {

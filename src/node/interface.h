@@ -41,7 +41,8 @@ typedef struct ManagerStatus {
         unsigned n_voters;
         uint64_t version; /* of the cluster configuration */
         uint64_t notes_version;
-        const char *hint; /* a warning for the administrator, or "" */
+        const char *hint;           /* a warning for the administrator, or "" */
+        size_t cluster_hint_length; /* the rest of the hint is about an open note */
 } ManagerStatus;
 
 typedef struct PeerView {

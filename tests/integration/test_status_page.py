@@ -69,7 +69,7 @@ def test_an_outage_with_notes_is_on_every_node_and_nothing_private_is():
 
         hint = wait_for("the open note", lambda: re.search(r'"Payments fail" is still open.*run: quctl (.*)',
                                                            first.quctl("status", check=False).stdout))
-        assert hint[1] in first.quctl("doctor", check=False).stdout and "private" not in hint[0]
+        assert first.quctl("doctor", check=False).stdout.count(hint[1]) == 1 and "private" not in hint[0]
         first.quctl(*hint[1].split())
         wait_for("no open note", lambda: "still open" not in third.quctl("status", check=False).stdout)
 
