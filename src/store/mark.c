@@ -3,9 +3,13 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <glib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
+#include "base/cleanup.h"
 #include "base/limits.h"
 #include "store/error.h"
 #include "store/file.h"
@@ -106,4 +110,17 @@ int mark_write(const char *path, const char *state_id, uint64_t generation) {
 
         text = mark_text(state_id, generation);
         return file_replace(path, text, strlen(text), 0600);
+}
+
+/* The text fits into one sector, so a power cut leaves the old one or the new one. */
+int mark_advance(const char *path, const char *state_id, uint64_t generation) {
+        g_autofree char *text = mark_text(state_id, generation);
+        _cleanup_(closep) int fd = open(path, O_WRONLY | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+        const ssize_t size = (ssize_t) strlen(text);
+        struct stat st;
+
+        if (fd >= 0 && fstat(fd, &st) >= 0 && st.st_size == size &&
+                        pwrite(fd, text, (size_t) size, 0) == size)
+                return 0;
+        return mark_write(path, state_id, generation);
 }

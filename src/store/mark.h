@@ -14,3 +14,5 @@
 int mark_check(const char *path, const char *database_path, const char *state_id, uint64_t generation,
                 char **reterr_text);
 int mark_write(const char *path, const char *state_id, uint64_t generation); /* atomic and durable */
+/* The same, but in place if possible. The kernel writes it to the disk later. */
+int mark_advance(const char *path, const char *state_id, uint64_t generation);

@@ -20,8 +20,8 @@
  *
  * Queued writes share one transaction. If it fails, they are retried one by one to get exact results. */
 
-#define GROUP_MAX 64 /* jobs in one transaction */
-#define MARK_DELAY_USEC USEC_PER_SEC
+#define GROUP_MAX 64                 /* jobs in one transaction */
+#define MARK_DELAY_USEC USEC_PER_SEC /* after a failure */
 
 typedef enum JobKind {
         JOB_BATCH,
@@ -164,11 +164,22 @@ static usec_t now_monotonic(void) {
         return (usec_t) g_get_monotonic_time();
 }
 
-static void write_mark(Store *store) {
+/* store->marked is empty until the first mark is written. */
+static bool mark_lacks_vote(const Store *store) {
         const Meta *meta = database_meta(store->database);
 
+        return meta->term != store->marked.term || g_strcmp0(meta->vote, store->marked.vote) != 0 ||
+               g_strcmp0(meta->state_id, store->marked.state_id) != 0;
+}
+
+static void write_mark(Store *store) {
+        const Meta *meta = database_meta(store->database);
+        const int r = mark_lacks_vote(store)
+                                      ? mark_write(store->mark_path, meta->state_id, meta->generation)
+                                      : mark_advance(store->mark_path, meta->state_id, meta->generation);
+
         store->mark_due = 0;
-        if (mark_write(store->mark_path, meta->state_id, meta->generation) >= 0)
+        if (r >= 0)
                 meta_copy(&store->marked, meta);
         else
                 store->mark_due = now_monotonic() + MARK_DELAY_USEC;
@@ -176,16 +187,8 @@ static void write_mark(Store *store) {
 
 /* Runs before the results are reported, so that a vote is in the mark before it is sent. */
 static void follow_mark(Store *store) {
-        const Meta *meta = database_meta(store->database);
-
-        if (!store->mark_path || meta->generation == store->marked.generation)
-                return;
-        /* store->marked is empty until the first mark is written. */
-        if (meta->term != store->marked.term || g_strcmp0(meta->vote, store->marked.vote) != 0 ||
-                        g_strcmp0(meta->state_id, store->marked.state_id) != 0)
+        if (store->mark_path && database_meta(store->database)->generation != store->marked.generation)
                 write_mark(store);
-        else if (store->mark_due == 0)
-                store->mark_due = now_monotonic() + MARK_DELAY_USEC;
 }
 
 static void keep_mark(Store *store, Job *job) {

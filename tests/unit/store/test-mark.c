@@ -2,6 +2,7 @@
 #include "store/mark.h"
 
 #include <errno.h>
+#include <sys/stat.h>
 
 #include "fixture.h"
 
@@ -37,6 +38,23 @@ static void test_check(void) {
                 text[i] ^= 1;
                 g_assert_true(g_file_set_contents(path, text, (gssize) i, NULL));
                 g_assert_cmpint(check(path, STATE_ID, 9), ==, -EBADMSG);
+        }
+}
+
+static void test_advance(void) {
+        _cleanup_(fixture_directory_freep) char *directory = fixture_directory_new();
+        g_autofree char *path = g_build_filename(directory, "mark", NULL);
+        struct stat before = {}, after;
+
+        for (uint64_t generation = 8; generation < 12; generation++) {
+                const bool has_same_length = generation == 9 || generation == 11;
+
+                g_assert_cmpint(mark_advance(path, STATE_ID, generation), ==, 0);
+                g_assert_cmpint(check(path, STATE_ID, generation - 1), ==, -ESTALE);
+                g_assert_cmpint(check(path, STATE_ID, generation), ==, 0);
+                g_assert_cmpint(stat(path, &after), ==, 0);
+                g_assert_cmpint(after.st_ino == before.st_ino, ==, has_same_length);
+                before = after;
         }
 }
 
@@ -98,6 +116,7 @@ static void test_cannot_be_written(void) {
 
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/store/mark/advance", test_advance);
         g_test_add_func("/store/mark/check", test_check);
         g_test_add_func("/store/mark/comment-does-not-matter", test_comment_does_not_matter);
         g_test_add_func("/store/mark/released-file", test_released_file);
