@@ -139,7 +139,7 @@ bool period_covers(const Period *period, const char *check_id, char *const *tags
 typedef struct Certificate {
         char *check_id;
         usec_t expires;
-        usec_t lifetime; /* how long the latest renewal was valid when it was noticed; 0: none was noticed */
+        usec_t lifetime; /* as Observation.certificate_lifetime */
         bool shortened;  /* it replaced one that ends later: the target may serve both */
         char *name;      /* as Observation.certificate_name */
 } Certificate;

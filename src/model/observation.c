@@ -25,6 +25,7 @@ static const Field observation_fields[] = {
         FIELD(Observation, tls, FIELD_USEC),
         FIELD(Observation, first_byte, FIELD_USEC),
         FIELD(Observation, certificate_end, FIELD_USEC),
+        FIELD(Observation, certificate_lifetime, FIELD_USEC),
         FIELD(Observation, certificate_name, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Observation, http_status, FIELD_UINT),
         FIELD(Observation, http_version, FIELD_UINT),

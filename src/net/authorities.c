@@ -146,14 +146,16 @@ TrustResult authorities_verify(Authorities *authorities, const char *ca, const T
         return trust.result;
 }
 
-usec_t tls_peer_certificate_end(const TlsPeer *peer) {
+Trust tls_peer_trust_blindly(const TlsPeer *peer) {
+        Trust trust = { .result = TRUST_GOOD };
         gnutls_x509_crt_t certificate;
-        time_t end = 0;
 
         if (peer->n_sent == 0 || gnutls_x509_crt_init(&certificate) < 0)
-                return 0;
-        if (gnutls_x509_crt_import(certificate, peer->sent, GNUTLS_X509_FMT_DER) >= 0)
-                end = gnutls_x509_crt_get_expiration_time(certificate);
+                return trust;
+        if (gnutls_x509_crt_import(certificate, peer->sent, GNUTLS_X509_FMT_DER) >= 0) {
+                trust.end = (usec_t) MAX(gnutls_x509_crt_get_expiration_time(certificate), 0) * USEC_PER_SEC;
+                trust.lifetime = chain_lifetime_of(certificate);
+        }
         gnutls_x509_crt_deinit(certificate);
-        return end > 0 ? (usec_t) end * USEC_PER_SEC : 0;
+        return trust;
 }

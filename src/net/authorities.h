@@ -37,5 +37,5 @@ Trust authorities_trust(Authorities *authorities, const char *ca, const TlsPeer 
 Trust authorities_trust_chain(
                 Authorities *authorities, const char *ca, const ServerChain *chain, time_t now);
 
-/* When the server's certificate ends, in CLOCK_REALTIME; 0: unknown. Verifies nothing. */
-usec_t tls_peer_certificate_end(const TlsPeer *peer);
+/* TRUST_GOOD, with the end and lifetime of the server's certificate if it is readable. */
+Trust tls_peer_trust_blindly(const TlsPeer *peer);

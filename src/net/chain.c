@@ -66,6 +66,12 @@ static time_t end_of(gnutls_x509_crt_t certificate) {
         return gnutls_x509_crt_get_expiration_time(certificate);
 }
 
+usec_t chain_lifetime_of(gnutls_x509_crt_t certificate) {
+        const time_t start = gnutls_x509_crt_get_activation_time(certificate), end = end_of(certificate);
+
+        return start >= 0 && end > start ? (usec_t) (end - start) * USEC_PER_SEC : 0;
+}
+
 static char *name_of(gnutls_x509_crt_t certificate, bool of_issuer) {
         static const char *const parts[] = { GNUTLS_OID_X520_COMMON_NAME, GNUTLS_OID_X520_ORGANIZATION_NAME,
                 GNUTLS_OID_X520_ORGANIZATIONAL_UNIT_NAME };
@@ -317,7 +323,7 @@ static char *untrusted(const Path *path) {
         gnutls_x509_crt_t last = path->certificates[path->n - 1];
         g_autofree char *issuer = name_of(last, /* of_issuer= */ true);
 
-        if (path->n > 1)
+        if (path->n > 1 && gnutls_x509_crt_check_issuer(last, last))
                 return g_strdup_printf("TLS: certificate issuer is not trusted: \"%s\"", issuer);
         if (gnutls_x509_crt_check_issuer(last, last))
                 return g_strdup("TLS: certificate issuer is not trusted: the certificate is self-signed");
@@ -389,6 +395,7 @@ static Trust search_result(const Search *search) {
                 .result = search->rank == PATH_VALID ? TRUST_GOOD : TRUST_EXPIRED,
                 .problem = search->rank == PATH_VALID ? NULL : fault_of(search, first, "has expired"),
                 .end = (usec_t) MAX(path_end(path), 0) * USEC_PER_SEC,
+                .lifetime = chain_lifetime_of(path->certificates[first]),
                 .end_name = first > 0 ? name_of(path->certificates[first], /* of_issuer= */ false) : NULL,
         };
 }

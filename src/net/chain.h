@@ -25,10 +25,12 @@ typedef struct Trust {
         /* With TRUST_GOOD and TRUST_EXPIRED: the earliest end in the path, as CLOCK_REALTIME. Of several
          * paths, the one that lasts longest counts. */
         usec_t end;
-        char *end_name; /* of the CA that ends then; NULL: the server's own certificate does */
+        usec_t lifetime; /* of the certificate that ends then */
+        char *end_name;  /* of the CA that ends then; NULL: the server's own certificate does */
 } Trust;
 
 void trust_clear(Trust *trust);
+usec_t chain_lifetime_of(gnutls_x509_crt_t certificate); /* 0: unknown */
 
 typedef struct ServerChain {
         const gnutls_datum_t *sent; /* DER, the server's own first */

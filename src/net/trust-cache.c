@@ -11,7 +11,7 @@
 typedef struct Entry {
         TrustKey key; /* first, so that an entry is its own key */
         time_t verified;
-        usec_t end;
+        usec_t end, lifetime;
         char *end_name;
 } Entry;
 
@@ -84,7 +84,7 @@ void trust_cache_add(TrustCache *cache, const TrustKey *key, const Trust *trust,
                 trust_cache_clear(cache);
 
         entry = g_new(Entry, 1);
-        *entry = (Entry){ *key, now, trust->end, g_strdup(trust->end_name) };
+        *entry = (Entry){ *key, now, trust->end, trust->lifetime, g_strdup(trust->end_name) };
         (void) g_hash_table_add(cache->entries, entry);
 }
 
@@ -94,6 +94,9 @@ bool trust_cache_find(const TrustCache *cache, const TrustKey *key, time_t now, 
         if (!entry || now < entry->verified || now - entry->verified >= KEEP_SECONDS ||
                         (usec_t) now * USEC_PER_SEC > entry->end)
                 return false;
-        *ret = (Trust){ .result = TRUST_GOOD, .end = entry->end, .end_name = g_strdup(entry->end_name) };
+        *ret = (Trust){ .result = TRUST_GOOD,
+                .end = entry->end,
+                .lifetime = entry->lifetime,
+                .end_name = g_strdup(entry->end_name) };
         return true;
 }

@@ -78,7 +78,7 @@ ObservationResult probe_verify(Probe *probe, const TlsPeer *peer, const char *ho
         _cleanup_(trust_clear) Trust trust = {};
 
         if (probe->check->insecure)
-                trust.end = tls_peer_certificate_end(peer);
+                trust = tls_peer_trust_blindly(peer);
         else
                 trust = authorities_trust(
                                 probe->context->network->authorities, probe->check->ca, peer, host);
@@ -86,6 +86,7 @@ ObservationResult probe_verify(Probe *probe, const TlsPeer *peer, const char *ho
         if (trust.end > 0 && (earlier == 0 || trust.end < earlier) && !probe->check->ignore_expiry) {
                 g_free(probe->observation->certificate_name);
                 probe->observation->certificate_end = trust.end;
+                probe->observation->certificate_lifetime = trust.lifetime;
                 probe->observation->certificate_name = TAKE_PTR(trust.end_name);
         }
 

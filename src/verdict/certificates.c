@@ -87,6 +87,34 @@ static usec_t agreed_end(const Verdict *verdict, CheckVotes *votes, usec_t now_u
         return votes->incomplete_since + MISSING_VOTES_USEC < fresh_after ? end : committed_end(votes);
 }
 
+/* 0: the voter has seen another certificate, or is of an older version */
+static usec_t voted_lifetime(const BallotSlot *slot, usec_t end) {
+        return slot->observation && slot->observation->certificate_end == end
+                               ? slot->observation->certificate_lifetime
+                               : 0;
+}
+
+/* The longest, so that no single voter can delay the warnings. */
+static usec_t lifetime_of(const CheckVotes *votes, usec_t end) {
+        usec_t longest = 0;
+
+        for (size_t i = 0; i < votes->ballot.n; i++)
+                longest = MAX(longest, voted_lifetime(&votes->ballot.slots[i], end));
+        return longest;
+}
+
+/* An older master has stored a guess, or no voter knew the lifetime then. */
+static bool corrects_lifetime(const CheckVotes *votes) {
+        const usec_t end = committed_end(votes), lifetime = lifetime_of(votes, end);
+        size_t n = 0;
+
+        if (!committed(votes) || lifetime == 0 || lifetime == committed(votes)->lifetime)
+                return false;
+        for (size_t i = 0; i < votes->ballot.n; i++)
+                n += voted_lifetime(&votes->ballot.slots[i], end) == lifetime;
+        return n >= majority_of(votes->ballot.n);
+}
+
 void certificates_configure(CheckVotes *votes, Record *record) {
         usec_t before = committed_end(votes);
 
@@ -110,7 +138,7 @@ void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, u
                 return;
         slot->later_end = slot->n_later > 0 ? MIN(slot->later_end, end) : end;
         slot->n_later = end > committed_end(votes) ? slot->n_later + 1 : 0;
-        if (agreed_end(verdict, votes, now_usec) != committed_end(votes))
+        if (agreed_end(verdict, votes, now_usec) != committed_end(votes) || corrects_lifetime(votes))
                 verdict->certificates_differ = true;
 }
 
@@ -126,16 +154,16 @@ static const char *name_of(const CheckVotes *votes, usec_t end) {
         return NULL;
 }
 
-static void put_certificate(Delta *delta, const CheckVotes *votes, usec_t end, usec_t realtime_usec) {
+static void put_certificate(Delta *delta, const CheckVotes *votes, usec_t end) {
         Certificate *certificate = certificate_new();
 
         certificate->check_id = g_strdup(votes->record->id);
         certificate->expires = end;
         certificate->name = name_of(votes, end) ? text_clean(name_of(votes, end), NAME_MAX_BYTES) : NULL;
-        certificate->shortened = committed(votes) && end < committed_end(votes);
         if (committed(votes))
-                certificate->lifetime = certificate->shortened ? committed(votes)->lifetime
-                                                               : usec_sub(end, realtime_usec);
+                certificate->shortened = end == committed_end(votes) ? committed(votes)->shortened
+                                                                     : end < committed_end(votes);
+        certificate->lifetime = lifetime_of(votes, end);
         delta_put_object(delta, RECORD_CERTIFICATE, certificate);
 }
 
@@ -144,7 +172,7 @@ usec_t verdict_certificates_deadline(const Verdict *verdict) {
         return verdict->leading && verdict->certificates_differ ? verdict->certificates_at : USEC_INFINITY;
 }
 
-Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec, usec_t realtime_usec) {
+Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec) {
         _cleanup_(delta_freep) Delta *delta = NULL;
 
         if (now_usec < verdict_certificates_deadline(verdict))
@@ -155,12 +183,12 @@ Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec, usec_t realt
                 CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
                 usec_t end = agreed_end(verdict, votes, now_usec);
 
-                if (end == committed_end(votes))
+                if (end == committed_end(votes) && !corrects_lifetime(votes))
                         continue;
                 if (end == NO_CERTIFICATE)
                         delta_delete(delta, RECORD_CERTIFICATE, votes->record->id);
                 else
-                        put_certificate(delta, votes, end, realtime_usec);
+                        put_certificate(delta, votes, end);
         }
         verdict->certificates_at = now_usec + COMMIT_EVERY_USEC;
         verdict->certificates_differ = !delta_is_empty(delta);

@@ -336,8 +336,7 @@ static void forget_decided(Coordinator *coordinator, const CoordinatorNow *now) 
 }
 
 static void commit_certificates(Coordinator *coordinator, const CoordinatorNow *now) {
-        _cleanup_(delta_freep) Delta *delta =
-                        verdict_take_certificates(coordinator->verdict, now->now_usec, now->realtime_usec);
+        _cleanup_(delta_freep) Delta *delta = verdict_take_certificates(coordinator->verdict, now->now_usec);
         CoordinatorEffect *effect;
 
         if (!delta || !now->is_master)

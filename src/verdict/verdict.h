@@ -78,7 +78,7 @@ void verdict_tick(Verdict *verdict, usec_t now_usec);
 /* The new effects (VerdictEffect), in order. The caller frees the array. */
 GPtrArray *verdict_take_effects(Verdict *verdict);
 /* Master: the Certificate records to commit, or NULL. Repeats them every second until they are committed. */
-Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec, usec_t realtime_usec);
+Delta *verdict_take_certificates(Verdict *verdict, usec_t now_usec);
 usec_t verdict_certificates_deadline(const Verdict *verdict);
 
 /* questions */

@@ -12,6 +12,8 @@ static usec_t now;
 static unsigned n_commits;
 static ObservationResult served_result = OBSERVATION_OK; /* the result of a probe that gets a certificate */
 
+static usec_t served_lifetimes[PEERS_MAX];
+
 static void begin(unsigned n_voters, usec_t interval) {
         value = fixture_value(n_voters, 1, interval);
         verdict = verdict_new("node-0", &verdict_timing_default);
@@ -32,6 +34,7 @@ static void vote(size_t voter, int end) {
         observation->revision = 1;
         observation->result = end == FAILS ? OBSERVATION_FAILED : served_result;
         observation->certificate_end = (usec_t) MAX(end, 0);
+        observation->certificate_lifetime = served_lifetimes[voter];
         verdict_observe(verdict, value_voter(value, voter), observation, now);
 }
 
@@ -46,7 +49,7 @@ static usec_t serve(unsigned n, const int *ends) {
                         now += 10 * USEC_PER_SEC;
                         if (ends[i] != SILENT)
                                 vote(i, ends[i]);
-                        delta = verdict_take_certificates(verdict, now, WALL);
+                        delta = verdict_take_certificates(verdict, now);
                         if (!delta)
                                 continue;
                         n_commits++;
@@ -85,14 +88,19 @@ static void test_failed_http_probe_renews_nothing(void) {
 }
 
 static void test_lifetime(void) {
-        begin(1, 0);
-        (void) SERVE(1, 100);
+        begin(3, 0);
+        (void) SERVE(1, 100, 100, 100); /* older nodes */
         g_assert_cmpuint(lifetime(), ==, 0);
-        (void) SERVE(20, 200);
-        g_assert_cmpuint(lifetime(), ==, 200 - WALL);
-        /* An old certificate that returns must not look short-lived. */
-        g_assert_cmpuint(SERVE(1, 100), ==, 100);
-        g_assert_cmpuint(lifetime(), ==, 200 - WALL);
+        served_lifetimes[0] = 1;
+        (void) SERVE(1, 100, 100, 100);
+        g_assert_cmpuint(lifetime(), ==, 0);
+        served_lifetimes[1] = served_lifetimes[2] = 90;
+        (void) SERVE(1, 100, 100, 100);
+        g_assert_cmpuint(lifetime(), ==, 90);
+        g_assert_cmpuint(SERVE(20, 101, 101, 101), ==, 101);
+        g_assert_cmpuint(lifetime(), ==, 90);
+        g_assert_cmpuint(n_commits, ==, 3);
+        memset(served_lifetimes, 0, sizeof served_lifetimes);
         finish();
 }
 
@@ -195,13 +203,13 @@ static void test_proposed_until_committed(void) {
         begin(1, 0);
         vote(0, 100);
         for (unsigned i = 0; i < 3; i++, now += USEC_PER_SEC) {
-                _cleanup_(delta_freep) Delta *delta = verdict_take_certificates(verdict, now, WALL);
+                _cleanup_(delta_freep) Delta *delta = verdict_take_certificates(verdict, now);
 
                 g_assert_nonnull(delta);
-                g_assert_null(verdict_take_certificates(verdict, now, WALL));
+                g_assert_null(verdict_take_certificates(verdict, now));
         }
         verdict_follow(verdict, now);
-        g_assert_null(verdict_take_certificates(verdict, now, WALL));
+        g_assert_null(verdict_take_certificates(verdict, now));
         finish();
 }
 
