@@ -82,9 +82,10 @@ static bool skips_pause(AttemptResult result) {
 static void recipient_fail(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 usec_t realtime_usec) {
         uint64_t pause = recipient->pauses + !outcome->is_early;
+        const bool is_last_repeat = outcome->may_have_arrived && recipient->refused && *recipient->refused;
 
         add_tried(recipient, outcome);
-        if (all_refused(recipient, outcome)) {
+        if (is_last_repeat || all_refused(recipient, outcome)) {
                 recipient->state = DELIVERY_REFUSED;
                 g_clear_pointer(&recipient->tried, g_strfreev);
                 return;

@@ -68,6 +68,7 @@ typedef struct DeliveredParams {
         usec_t retry_after;
         char *answer; /* secrets removed */
         bool skipped;
+        bool may_have_arrived;
 } DeliveredParams;
 DECLARE_OBJECT(DeliveredParams, delivered_params);
 /* Also true for the sentence that released nodes send instead of the member. */

@@ -23,6 +23,7 @@ void requests_answer(Core *core, const Delivery *delivery, const AttemptOutcome 
                                         .retry_after = outcome->retry_after_usec,
                                         .answer = (char *) outcome->answer,
                                         .skipped = outcome->skipped,
+                                        .may_have_arrived = outcome->may_have_arrived,
                         });
 }
 
