@@ -119,6 +119,9 @@
     <!-- Ip: The IP version that probes use: 4 or 6, or 0 for both. -->
     <property name="Ip" type="t" access="read"/>
 
+    <!-- AllAddresses: Whether each address of the target's name must pass the probe. -->
+    <property name="AllAddresses" type="b" access="read"/>
+
     <!-- Invert: Whether the check is up if its probe fails, and down if the probe succeeds. -->
     <property name="Invert" type="b" access="read"/>
 

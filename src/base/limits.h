@@ -73,7 +73,7 @@
 #define ADDRESSES_MAX 16                        /* of one name; the rest is not tried */
 #define RESOLVER_TRY_USEC (500 * USEC_PER_MSEC) /* the first wait for one resolver; doubled in each round */
 #define RESOLVER_ROUNDS 4
-#define DIAL_ATTEMPT_MIN_USEC (250 * USEC_PER_MSEC) /* the least share of one of several addresses */
+#define DIAL_ATTEMPT_MIN_USEC (250 * USEC_PER_MSEC) /* until the next address is tried too */
 #define PROBE_LATE_MAX_USEC (1 * USEC_PER_SEC)      /* a later start turns a failure into an abstention */
 #define LOOP_STALL_USEC (500 * USEC_PER_MSEC)       /* a longer loop iteration does the same */
 /* Probes in flight, by cost: 1 for ICMP and TCP, 2 for HTTP, 8 for HTTPS. Those that began within the last

@@ -10,6 +10,7 @@ room_sources = files(
         'strtab.c',
         'text.c',
         'timestamp.c',
+        'url-login.c',
         'usec.c',
         'uuid.c',
         'western.c',

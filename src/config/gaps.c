@@ -5,6 +5,7 @@
 
 #include "base/list.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "config/ended-services.h"
 #include "config/endless-windows.h"
 #include "config/json-entries.h"
@@ -40,6 +41,8 @@ typedef enum GapKind {
         GAP_DISABLED_DEPENDENCY,
         GAP_DELAYED_DEPENDENCY,
         GAP_STAR_KEY,
+        GAP_DATABASE_PORT,
+        GAP_UNCLEAR_LOGIN,
         GAP_BEAT_NEVER_DUE,
         GAP_UNUSED_TAG,
         GAP_IDLE_WINDOW,
@@ -77,6 +80,11 @@ static const Gap kinds[_GAP_KIND_MAX] = {
         [GAP_DELAYED_DEPENDENCY] = { .remedy = "give both checks the same --after, or remove it from the "
                                                "dependency" },
         [GAP_STAR_KEY] = { .remedy = "for every element of an array write [*], and for the key write \\*" },
+        [GAP_DATABASE_PORT] = { .is_transient = true,
+                        .remedy = "raise max_connect_errors on the server to 4294967295, or use an exec "
+                                  "check with check_mysql" },
+        [GAP_UNCLEAR_LOGIN] = { .is_transient = true,
+                        .remedy = "if it ends a password, use --user and --password" },
         [GAP_BEAT_NEVER_DUE] = { .is_failure = true, .remedy = "correct --schedule, --every or --grace" },
         [GAP_UNUSED_TAG] = { .remedy = "correct the tag, or run \"quctl check edit CHECK --tags TAG\"" },
         [GAP_IDLE_WINDOW] = { .remedy = "enable the checks, or remove the window" },
@@ -510,6 +518,36 @@ static void survey_json(Survey *survey, const Check *check) {
                                         "check %s looks for a key named * in '%s'", check->name, *entry);
 }
 
+/* These servers count each connection that ends before a login. */
+static bool may_be_mysql(const Check *check) {
+        g_autofree char *words = g_strjoin(" ", check->target ?: "", check->name ?: "", check->match, NULL);
+        g_autofree char *lower = g_ascii_strdown(words, -1);
+
+        return strstr(lower, "3306 ") || strstr(lower, ":3307 ") || strstr(lower, "mysql") ||
+               strstr(lower, "mariadb");
+}
+
+static bool has_unclear_login(const char *url) {
+        const char *scheme = strstr(url, "://"), *login = scheme ? scheme + strlen("://") : "";
+        const size_t n = strlen(login);
+
+        return url_login_end(login, n, LOGIN_POSSIBLE) != url_login_end(login, n, LOGIN_LIKELY);
+}
+
+static void survey_target(Survey *survey, const Check *check) {
+        if ((check->type == CHECK_TCP || check->type == CHECK_TLS) && may_be_mysql(check) &&
+                        is_new(survey, GAP_DATABASE_PORT, check->id, check->target))
+                report(survey, GAP_DATABASE_PORT, "check", check->name,
+                                "check %s does not log in, so MariaDB or MySQL blocks a node's host after "
+                                "100 probes",
+                                check->name);
+        if (check->type == CHECK_HTTP && has_unclear_login(check->target ?: "") &&
+                        is_new(survey, GAP_UNCLEAR_LOGIN, check->id, check->target))
+                report(survey, GAP_UNCLEAR_LOGIN, "check", check->name,
+                                "the URL of check %s has an @ in its path or query, which messages show",
+                                check->name);
+}
+
 /* other may be NULL. It holds the check back as soon as it is down, not only after its delay. */
 static void survey_dependency(Survey *survey, const Check *check, const Check *other) {
         if (!other)
@@ -533,6 +571,7 @@ static void survey_checks(Survey *survey) {
                 survey_nodes(survey, GAP_NO_PROBER, check->id, check->name, check->nodes);
                 survey_probes(survey, check->id, "check", check->name, check->probes);
                 survey_json(survey, check);
+                survey_target(survey, check);
                 if (check->type == CHECK_BEAT)
                         survey_beat(survey, check);
                 for (char **p = check->depends_on; p && *p; p++)

@@ -14,7 +14,7 @@ typedef struct Gap {
         char *text;
         char *remedy;
         bool is_failure;   /* a check or alert cannot work at all */
-        bool is_transient; /* the cluster removes the setting by itself */
+        bool is_transient; /* only a change warns of it, since it may need no edit */
 } Gap;
 
 /* Of Gap: those that `before` does not have. before may be NULL. A list that is NULL counts as unknown, as

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/url-login.h"
 #include "config/extra-fields.h"
 #include "config/settings.h"
 #include "model/check.h"
@@ -55,15 +56,13 @@ void secret_mask(const ObjectType *type, void *object) {
 /* A URL's user information: "https://[user:password]@host"; false when there is none. */
 static bool user_information(const char *target, size_t *ret_begin, size_t *ret_length) {
         const char *scheme = target ? strstr(target, "://") : NULL;
-        const char *at = NULL;
+        const char *at;
         size_t begin;
 
         if (!scheme)
                 return false;
         begin = (size_t) (scheme - target) + strlen("://");
-        for (const char *p = target + begin; *p && !strchr("/?#", *p); p++)
-                if (*p == '@')
-                        at = p;
+        at = url_login_end(target + begin, strlen(target + begin), LOGIN_LIKELY);
         if (!at)
                 return false;
 

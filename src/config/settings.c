@@ -7,6 +7,7 @@
 #include "base/list.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "config/host.h"
 #include "config/newer.h"
 #include "config/secrets.h"
@@ -34,9 +35,9 @@ static char *origin_of(const char *url) {
         if (!start)
                 return NULL;
         start += strlen("://");
-        end = start + strcspn(start, "/?#");
-        host = memrchr(start, '@', (size_t) (end - start));
+        host = url_login_end(start, strlen(start), LOGIN_STRICT);
         host = host ? host + 1 : start;
+        end = host + strcspn(host, "/?#");
         return g_strdup_printf("%.*s%.*s", (int) (start - url), url, (int) (end - host), host);
 }
 

@@ -223,6 +223,12 @@ static Diagnostic *validate_connection(const Check *check) {
                 return REFUSE("server_name", "not a host name; for example www.example.com");
         if (check->ip != 0 && proxy_is_set(check->proxy))
                 return REFUSE("ip", "the proxy chooses the IP version; remove ip or proxy");
+        if (check->all_addresses && proxy_is_set(check->proxy))
+                return REFUSE("all_addresses",
+                                "the proxy chooses the address; remove all_addresses or proxy");
+        if (check->all_addresses && check->invert)
+                return REFUSE("all_addresses",
+                                "with invert, one closed address would hide the open ones; remove one");
         if (check->ip != 0 && check->ip != 4 && check->ip != 6)
                 return REFUSE("ip", "not an IP version; use 4 or 6, or 0 for both");
         if (check->slower_than >= check_timeout(check))

@@ -8,6 +8,7 @@
 #include "base/boolean.h"
 #include "base/limits.h"
 #include "base/secret.h"
+#include "base/url-login.h"
 #include "model/field.h"
 #include "model/invitation.h"
 
@@ -504,10 +505,9 @@ static void blank(char *text, size_t n) {
 
 /* https://user:password@host, with or without the scheme */
 static void blank_user_information(char *word) {
-        char *scheme = strstr(word, "://"), *start = scheme ? scheme + strlen("://") : word, *at;
+        char *scheme = strstr(word, "://"), *start = scheme ? scheme + strlen("://") : word;
+        const char *at = url_login_end(start, strlen(start), scheme ? LOGIN_POSSIBLE : LOGIN_LIKELY);
 
-        /* In a command, a password may contain any character. */
-        at = memrchr(start, '@', scheme && strchr(word, ' ') ? strlen(start) : strcspn(start, "/?#"));
         if (at && (scheme || memchr(start, ':', (size_t) (at - start))))
                 blank(start, (size_t) (at - start));
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "base/url-login.h"
 #include "config/yaml.h"
 
 #define MASK "***"
@@ -41,32 +42,17 @@ static const char *find_query_end(const char *word, const char *query, const cha
         return end;
 }
 
-/* The "@" that ends the login, or NULL. A colon without a port begins a password, which may contain any
- * character. */
-static const char *find_login_end(const char *host, const char *end, const char *word_end) {
-        const char *slash = memchr(host, '/', (size_t) (end - host));
-        const size_t n = (size_t) ((slash ?: end) - host);
-        const char *at = memrchr(host, '@', n), *colon = memchr(host, ':', n), *after_port;
-
-        if (at || !colon || *host == '[')
-                return at;
-        after_port = colon + 1 + strspn(colon + 1, G_CSET_DIGITS);
-        if (after_port > colon + 1 && !g_ascii_isalpha(*after_port))
-                return NULL;
-        at = memrchr(host, '@', (size_t) (word_end - host));
-        return at ? MIN(at, end - 1) : NULL; /* the rest is hidden as a query */
-}
-
 static void append_without_login(GString *masked, const char *word, const char *end, const char *word_end) {
         const char *scheme;
 
         while ((scheme = g_strstr_len(word, end - word, "://"))) {
-                const char *host = scheme + strlen("://"), *at = find_login_end(host, end, word_end);
+                const char *host = scheme + strlen("://"),
+                           *at = url_login_end(host, (size_t) (word_end - host), LOGIN_LIKELY);
 
                 g_string_append_len(masked, word, host - word);
                 if (at)
                         g_string_append(masked, MASK);
-                word = at ?: host;
+                word = at ? MIN(at, end - 1) : host; /* the rest is hidden as a query */
         }
         g_string_append_len(masked, word, end - word);
 }

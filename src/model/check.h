@@ -85,7 +85,8 @@ typedef struct Check {
         char **resolvers; /* empty: those of the cluster, or else of the node */
 
         uint64_t ip; /* 4 or 6; 0: both */
-        char *ca;    /* PEM; replaces the CA certificates of the node */
+        bool all_addresses;
+        char *ca; /* PEM; replaces the CA certificates of the node */
         bool insecure;
         bool ignore_expiry;
         char *client_cert; /* PEM */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/secret.h"
+#include "base/url-login.h"
 #include "model/run.h"
 
 #define MASK "***"
@@ -39,10 +40,10 @@ static bool is_port(const char *text) {
 /* The "@" that ends the login, or NULL. login: the text after "://". end: of its word. */
 static const char *find_at(const char *login, const char *end) {
         const size_t n = (size_t) (end - login), n_authority = MIN(n, strcspn(login, "/?#"));
-        const char *at = memrchr(login, '@', n), *colon = memchr(login, ':', n);
+        const char *at = url_login_end(login, n, LOGIN_POSSIBLE), *colon = memchr(login, ':', n);
 
-        if (at)
-                return colon && colon < at ? at : memrchr(login, '@', n_authority);
+        if (memchr(login, '@', n))
+                return at;
         /* a password with a space that is not quoted */
         if (!colon || colon > login + n_authority || *login == '[' || is_port(colon + 1))
                 return NULL;

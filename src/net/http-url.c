@@ -6,6 +6,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "base/url-login.h"
 #include "model/peer.h"
 #include "net/dns-name.h"
 
@@ -133,7 +134,7 @@ static void append_encoded(GString *text, const char *resource) {
 static char *encode_absolute(const char *url) {
         const char *slashes = strstr(url, "://"), *authority = slashes ? slashes + strlen("://") : url;
         const char *resource = authority + strcspn(authority, "/?#");
-        const char *login_end = memrchr(authority, '@', (size_t) (resource - authority));
+        const char *login_end = url_login_end(authority, strlen(authority), LOGIN_STRICT);
         GString *text = g_string_new_len(url, authority - url);
 
         for (const char *p = authority; p < resource; p++)

@@ -17,6 +17,7 @@ static void test_mask(void) {
                 { "via http://ann:S@S@a.example/x@y", "via http://***@a.example/x@y" },
                 { "https://ann:S/S@a.example/x", "https://***@a.example/x" },
                 { "https://ann:S#S@a.example/x", "https://***#***" },
+                { "https://ann:2024#S@a.example/x", "https://***#***" },
                 { "https://ann:S/S?S@a.example/x", "https://***?***" },
                 { "http://a:80/@b?c=d@S&S http://[::1]/@b", "http://a:80/@b?*** http://[::1]/@b" },
                 { "check_http -u /p?a=S\\ S\\ S\\&b=S -v", "check_http -u /p?*** -v" },

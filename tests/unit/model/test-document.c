@@ -99,6 +99,13 @@ static void test_target_masked(void) {
         assert_masked("https://h#a@b", "https://h#a@b");
         assert_masked("https://u:p@h/", "https://***@h/");
         assert_masked("https://u:p@ss@h:8443/x@y", "https://***@h:8443/x@y");
+        assert_masked("https://u:2024#x@h/", "https://***@h/");
+        assert_masked("https://u:2024?x@h/", "https://***@h/");
+        assert_masked("https://u:2024/x@h/", "https://***@h/");
+        assert_masked("https://u:p@s#s@h/", "https://***@h/");
+        assert_masked("https://h:80/@a", "https://h:80/@a");
+        assert_masked("https://h:80?to=a@b", "https://h:80?to=a@b");
+        assert_masked("https://h.test:80/a@2x.png", "https://h.test:80/a@2x.png");
         assert_masked("https://@h", "https://***@h");
 }
 

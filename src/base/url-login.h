@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Where the user and password of a URL end. By RFC 3986 they contain no "/", "?" or "#". But people paste
+ * passwords as they are, and those must be hidden too. */
+
+#include <stddef.h>
+
+typedef enum LoginReading {
+        LOGIN_STRICT,   /* as HTTP clients read it */
+        LOGIN_LIKELY,   /* as it was meant: also "admin:2024#x@host", but not "host:8080/@ann" */
+        LOGIN_POSSIBLE, /* both of these */
+} LoginReading;
+
+/* text: the n bytes after "://". Returns the "@" after the login, or NULL. */
+const char *url_login_end(const char *text, size_t n, LoginReading reading);
