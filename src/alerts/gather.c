@@ -203,6 +203,23 @@ static void note_doubts(const Holds *holds, const Due *due, NoticeItem *item) {
                 add_note(item, "the clocks of the nodes disagree");
 }
 
+/* The end of an outage points out an open note, once in a message. */
+static void remind_of_note(const Holds *holds, const Notice *notice, NoticeItem *item) {
+        const bool ends_outage =
+                        item->event == NOTICE_RECOVERED || (item->event == NOTICE_CLOSED && !item->note);
+        g_autofree char *reminder = ends_outage ? open_notes_reminder(holds->open_notes, holds->value,
+                                                                  notice_item_check_id(item))
+                                                : NULL;
+
+        if (!reminder)
+                return;
+        FOREACH (const NoticeItem, earlier, notice->items)
+                if (g_strcmp0(earlier->note, reminder) == 0)
+                        return;
+        g_free(item->note); /* the reminder has a command, so it needs the whole line */
+        item->note = TAKE_PTR(reminder);
+}
+
 static NoticeItem *take(
                 Holds *holds, const Alert *alert, const Due *due, const Notice *notice, Draft *draft) {
         IncidentAlert *sent;
@@ -218,15 +235,7 @@ static NoticeItem *take(
         update_reason(holds, due, item);
         update_quote(holds, due, item);
         note_doubts(holds, due, item);
-        if (due->event == NOTICE_RECOVERED) {
-                g_autofree char *reminder =
-                                open_notes_reminder(holds->open_notes, notice_item_check_id(item));
-
-                if (reminder) { /* it has a command, so it needs the whole line */
-                        g_free(item->note);
-                        item->note = TAKE_PTR(reminder);
-                }
-        }
+        remind_of_note(holds, notice, item);
         opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
         return item;
 }

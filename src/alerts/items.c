@@ -55,9 +55,12 @@ static void note_wait(GString *note, Holds *holds, const Incident *incident, con
                 const Alert *alert, const IncidentAlert *sent) {
         const Wait wait = wait_find(holds, incident, check, alert, sent);
         g_autofree char *delay = exact_span_text(wait.delay);
+        g_autofree char *total = full_span_text(account_balance(holds, incident).down);
 
-        if (wait.delay > 0)
-                g_string_append_printf(note, ", due after %s%s", delay, incident->reopened ? " in all" : "");
+        if (wait.delay > 0 && incident->reopened)
+                g_string_append_printf(note, ", %s down in total", total);
+        else if (wait.delay > 0)
+                g_string_append_printf(note, ", due after %s", delay);
         if (holds_hours_start(holds, alert, holds->now) > MAX(wait.due, incident->transition->when))
                 g_string_append(note, ", held back outside the alert's hours");
         if (wait.delay > 0 && incident->ack_by && incident->ack_until == 0)
@@ -133,7 +136,7 @@ static void describe_outages(const Holds *holds, NoticeItem *item, const Inciden
         item->down = MAX(balance.down, 1);
         item->unwatched = balance.unobserved.total > 0 ? unwatched_copy(&balance.unobserved) : NULL;
         if (item->event == NOTICE_RECOVERED && balance.planned >= USEC_PER_MINUTE) {
-                g_autofree char *planned = span_text(balance.planned);
+                g_autofree char *planned = full_span_text(balance.planned);
 
                 item->note = g_strdup_printf("a further %s were planned", planned);
         }

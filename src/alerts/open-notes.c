@@ -26,13 +26,22 @@ char *open_note_remedy(const StatusNote *note) {
                         g_uuid_string_is_valid(thread) ? thread : "ID");
 }
 
-char *open_notes_reminder(const GPtrArray *notes, const char *check_id) {
+/* A note leaves the pages with the last of its checks. The list of notes follows a moment later. */
+static bool has_subject(const StatusNote *note, const Value *value) {
+        for (char **id = note->checks; id && *id; id++)
+                if (value_find(value, RECORD_CHECK, *id))
+                        return true;
+        return note->all;
+}
+
+char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char *check_id) {
         g_autofree char *text = NULL, *remedy = NULL, *more = NULL;
         const StatusNote *newest = NULL;
         unsigned n = 0;
 
         FOREACH (const StatusNote, note, notes)
-                if (!note_is_notice(note) && (!check_id || note->all || strv_has(note->checks, check_id))) {
+                if (!note_is_notice(note) && (!check_id || note->all || strv_has(note->checks, check_id)) &&
+                                has_subject(note, value)) {
                         newest = note;
                         n++;
                 }

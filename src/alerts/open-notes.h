@@ -4,6 +4,7 @@
 /* A note stays on its status pages until a user resolves it. This is how status, doctor and RECOVERED point
  * that out. The notes are the last ones of their threads. The caller frees the texts. */
 
+#include "cluster/value.h"
 #include "model/status-note.h"
 
 /* 'the note "Payments fail" is still open on a status page' */
@@ -12,4 +13,4 @@ char *open_note_text(const StatusNote *note);
 char *open_note_remedy(const StatusNote *note);
 /* Both, for the newest note about the check. check_id: NULL for any. Returns NULL if there is none.
  * A notice is meant to stay, so it gets no reminder. */
-char *open_notes_reminder(const GPtrArray *notes, const char *check_id);
+char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char *check_id);

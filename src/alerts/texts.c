@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "alerts/holds.h"
 #include "alerts/mail-text.h"
 #include "alerts/notices.h"
 #include "alerts/template-rules.h"
@@ -18,6 +19,7 @@ enum {
         LINE_UNITS = 200,              /* of a title, and of a line of a default text */
         DESCRIBED_IN_CHAT_MAX = 3,     /* events in the message */
         DESCRIBED_IN_CHAT_BYTES = 600, /* of the text so far; Pushover cuts at 1,024 */
+        NAMED_IN_SUBJECT_MAX = 3,      /* checks with one verb */
         GATHERED_LINE_UNITS = 100
 };
 
@@ -96,8 +98,20 @@ static char *description_text(const NoticeItem *item, const TemplateContext *var
 }
 
 /* What has become of a check since its outage was closed, or NULL. */
-static char *sequel_text(const NoticeItem *item) {
-        return item->event == NOTICE_CLOSED && item->down > 0 ? g_strdup(item->note) : NULL;
+static char *sequel_text(const NoticeItem *item, const TemplateContext *variables) {
+        const bool has_sequel = item->event == NOTICE_CLOSED && item->down > 0 && variables->note.n > 0;
+
+        return has_sequel ? g_strdup(variables->note.bytes) : NULL;
+}
+
+/* After a second DOWN, the reader would wait for RECOVERED. NULL: the item is none. */
+static char *calm_text(const NoticeItem *item) {
+        g_autofree char *calm = NULL;
+
+        if (item->event != NOTICE_DOWN || item->down == 0 || !g_str_has_prefix(item->note ?: "", "again"))
+                return NULL;
+        calm = span_text(rule_timing_default.calm);
+        return g_strconcat("the all-clear follows once it has been up for ", calm, NULL);
 }
 
 /* ---- one check ---- */
@@ -124,7 +138,8 @@ static char *default_text(Writer *writer, const NoticeItem *item, const Template
                         g_string_append(separate(text, "\n"), line);
         }
         add_part(text, "\n", short_lateness(writer, item, variables));
-        add_part(text, "\n", sequel_text(item));
+        add_part(text, "\n", calm_text(item));
+        add_part(text, "\n", sequel_text(item, variables));
         add_part(text, "\n", unwatched_text(item, writer->zones));
         if (item->collapsed > 0)
                 g_string_append_printf(text,
@@ -140,7 +155,9 @@ static MessageContext *describe(Writer *writer, const NoticeItem *item) {
         TemplateContext *v = message_context_get(context);
         g_autofree char *title = NULL;
 
-        if (item->event == NOTICE_TEST)
+        if (item->event == NOTICE_TEST && writer->is_mail)
+                title = g_strdup_printf("TEST quptime alert %s", v->alert.bytes);
+        else if (item->event == NOTICE_TEST)
                 title = g_strdup_printf("TEST %s", v->check->name.bytes);
         else
                 title = g_strdup_printf("%s%s %s", item->is_test ? "TEST " : "", v->verb.bytes,
@@ -228,6 +245,14 @@ static int compare_items(gconstpointer p, gconstpointer q) {
         return a->wording > 0 && b->wording > 0 ? (int) a->event - (int) b->event : 0;
 }
 
+static void add_names(GString *title, const GPtrArray *items, unsigned from, unsigned end) {
+        for (unsigned i = from; i < end; i++) {
+                const NoticeItem *item = items->pdata[i];
+
+                add_part(title, ", ", text_clean(item->transition->check->name ?: "", NAME_MAX_BYTES));
+        }
+}
+
 /* "DOWN db and 4 more, RECOVERED web" */
 static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_template) {
         GString *title = g_string_new(NULL);
@@ -242,7 +267,9 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
                 while (end < items->len && is_same_group(items->pdata[end], item))
                         end++;
                 g_string_append(separate(title, ", "), own ?: message_context_get(context)->title.bytes);
-                if (end - i > 1)
+                if (writer->is_mail && item->wording > 2 && !own && end - i <= NAMED_IN_SUBJECT_MAX)
+                        add_names(title, items, i + 1, end);
+                else if (end - i > 1)
                         g_string_append_printf(title, " and %u more", end - i - 1);
         }
         return g_string_free(title, /* free_segment= */ FALSE);
@@ -272,7 +299,8 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
         add_part(remarks, ", ", writer->is_mail ? short_lateness(writer, item, v) : NULL);
         if (strstr(item->note ?: "", NOTE_UNCONFIRMED) && !strstr(remarks->str, NOTE_UNCONFIRMED))
                 add_part(remarks, ", ", g_strdup(NOTE_UNCONFIRMED));
-        add_part(remarks, ", ", sequel_text(item));
+        add_part(remarks, ", ", writer->is_mail ? calm_text(item) : NULL);
+        add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
         add_part(remarks, ", ",
                         item->event == NOTICE_RECOVERED && v->note.n > 0 ? g_strdup(v->note.bytes) : NULL);

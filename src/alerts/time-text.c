@@ -12,10 +12,11 @@ typedef struct Unit {
         const char *name;
 } Unit;
 
+static const Unit units[] = { { USEC_PER_SEC, "s" }, { USEC_PER_MINUTE, "min" }, { USEC_PER_HOUR, "h" },
+        { USEC_PER_DAY, "days" } };
+
 /* Each unit is used up to twice the next one. */
 static const Unit *unit_for(usec_t span) {
-        static const Unit units[] = { { USEC_PER_SEC, "s" }, { USEC_PER_MINUTE, "min" },
-                { USEC_PER_HOUR, "h" }, { USEC_PER_DAY, "days" } };
         size_t i = 0;
 
         while (i + 1 < G_N_ELEMENTS(units) && span >= 2 * units[i + 1].size)
@@ -27,6 +28,21 @@ char *span_text(usec_t span) {
         const Unit *unit = unit_for(span);
 
         return g_strdup_printf("%" G_GUINT64_FORMAT " %s", span / unit->size, unit->name);
+}
+
+char *full_span_text(usec_t span) {
+        const Unit *unit = unit_for(span);
+        g_autofree char *start = span_text(span);
+        GString *text = g_string_new(start);
+
+        while (unit > units) {
+                span %= unit->size;
+                unit--;
+                if (span >= unit->size)
+                        g_string_append_printf(
+                                        text, " %" G_GUINT64_FORMAT " %s", span / unit->size, unit->name);
+        }
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
 char *exact_span_text(usec_t span) {
@@ -106,7 +122,8 @@ static usec_t observed_part(const NoticeItem *item, usec_t downtime) {
 char *downtime_text(const NoticeItem *item) {
         usec_t downtime = usec_sub(time_until_event(item, item->since), item->time_up);
         const char *more = is_lower_bound(item, downtime) ? " or more" : "";
-        g_autofree char *span = span_text(item->down ?: observed_part(item, downtime));
+        g_autofree char *span = item->down > 0 ? full_span_text(item->down)
+                                               : span_text(observed_part(item, downtime));
 
         if (item->is_uncounted)
                 return g_strdup_printf("at most %s in several outages", span);
@@ -123,10 +140,9 @@ static char *count_text(const NoticeItem *item) {
         return g_strdup_printf("%" G_GUINT64_FORMAT " times", item->outages);
 }
 
-char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
-        const bool is_whole = item->down > 0 && item->changed == 0;
-        g_autofree char *span = span_text(
-                        is_whole ? item->down : time_until_event(item, item->changed ?: item->since));
+/* For an item without an account. */
+static char *older_lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
+        g_autofree char *span = span_text(time_until_event(item, item->changed ?: item->since));
         g_autofree char *count = NULL, *since = NULL;
 
         if (item->outages <= 1 && !item->is_uncounted)
@@ -139,6 +155,33 @@ char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *z
         if (g_str_has_prefix(note, "again, "))
                 note += strlen("again, ");
         return g_strdup_printf("down again for %s, %s since %s, %s", span, count, since, note);
+}
+
+static char *outages_text(const NoticeItem *item) {
+        if (item->is_uncounted)
+                return g_strdup("several outages");
+        if (item->outages <= 3)
+                return g_strdup(item->outages == 2 ? "second outage" : "third outage");
+        return g_strdup_printf("%" G_GUINT64_FORMAT " outages", item->outages);
+}
+
+char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
+        g_autofree char *span = NULL, *outages = NULL, *since = NULL;
+
+        if (item->down == 0)
+                return older_lateness_text(item, note, zones);
+
+        span = full_span_text(item->changed > 0 ? time_until_event(item, item->changed) : item->down);
+        if (item->outages <= 1 && !item->is_uncounted)
+                return text_is_set(note) ? g_strdup_printf("down for %s, %s", span, note) : NULL;
+
+        outages = outages_text(item);
+        since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
+        if (!text_is_set(note) || g_str_equal(note, "again"))
+                return g_strdup_printf("%s since %s", outages, since);
+        if (g_str_has_prefix(note, "again, "))
+                note += strlen("again, ");
+        return g_strdup_printf("down for %s; %s since %s, %s", span, outages, since, note);
 }
 
 char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {

@@ -7,6 +7,7 @@
 #include "model/notice.h"
 
 char *span_text(usec_t span);                           /* "92 s", "12 min", "4 h", "3 days" */
+char *full_span_text(usec_t span);                      /* to the second: "92 s", "4 h 12 min 5 s" */
 char *exact_span_text(usec_t span);                     /* of a setting: "20 min", "2h30m" */
 char *moment_text(usec_t when, const GPtrArray *zones); /* "2026-05-12 18:23:05 UTC" */
 
@@ -15,7 +16,7 @@ char *moment_text(usec_t when, const GPtrArray *zones); /* "2026-05-12 18:23:05 
 bool outage_was_found_late(const NoticeItem *item);
 /* How long the check was down in the incident: "12 min", "16 s or more", "92 s in 2 outages". */
 char *downtime_text(const NoticeItem *item);
-/* The last line of a DOWN: "down again, second time since 18:23 UTC". note: NoticeItem.note as it is to be
+/* The last line of a DOWN: "second outage since 18:23 UTC". note: NoticeItem.note as it is to be
  * shown. NULL: the outage is new, and the message is not late. */
 char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones);
 /* "not observed from 18:36 to 18:41 UTC". NULL: there was no such time. */

@@ -68,7 +68,8 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
 
 /* Appends the alerts that lack a credential or a live sender, and an open note. */
 static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_length) {
-        g_autofree char *note = open_notes_reminder(core_open_notes(m->local.core), /* check_id= */ NULL);
+        g_autofree char *note = open_notes_reminder(
+                        core_open_notes(m->local.core), m->local.value, /* check_id= */ NULL);
         g_autoptr(GString) text = g_string_new(hint);
         unsigned n_hints = 0, n_live = 0;
         size_t n;

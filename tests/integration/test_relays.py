@@ -56,7 +56,7 @@ def test_a_master_whose_port_is_blocked_has_others_send():
             tested = master.quctl("alert", "test", "ops")
             assert f"not reached from node {master.name}" in tested.stdout, tested
             wait_for("nothing is owed", lambda: not owed(master))
-            assert smtp.subjects() == ["DOWN homepage", "TEST sample-check"], smtp.subjects()
+            assert smtp.subjects() == ["DOWN homepage", "TEST quptime alert ops"], smtp.subjects()
             named = next(n for n in cluster.nodes if f"sent by {n.name}" in smtp.mails[1].text)
             assert named.address == smtp.mails[1].peer, smtp.mails[1].text
             # only one node may send: what the others reach does not matter

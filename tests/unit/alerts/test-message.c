@@ -184,14 +184,13 @@ static void test_each_verb_counts_its_own(void) {
         (void) add_event(notice, NOTICE_RECOVERED, "web", "second");
         (void) add_event(notice, NOTICE_RECOVERED, "shop", "second");
         ends = mail_of(notice, NULL);
-        g_assert_cmpstr(ends->subject, ==, "RECOVERED web and 1 more, UNWATCHED typo, UP new");
+        g_assert_cmpstr(ends->subject, ==, "RECOVERED web, shop, UNWATCHED typo, UP new");
         g_assert_cmpuint(g_strv_length(ends->replies_to), ==, 2);
 
         (void) add_event(notice, NOTICE_ALERT_FAILING, "chat", NULL);
         (void) add_event(notice, NOTICE_DOWN, "db", NULL);
         all = mail_of(notice, NULL);
-        g_assert_true(g_str_has_prefix(
-                        all->subject, "DOWN db, ALERT FAILING chat, RECOVERED web and 1 more"));
+        g_assert_true(g_str_has_prefix(all->subject, "DOWN db, ALERT FAILING chat, RECOVERED web, shop"));
         g_assert_null(all->replies_to);
 }
 
@@ -212,6 +211,13 @@ static void test_down_again(void) {
         assert_says(notice, "\ndown again for 3 min, 4 times since 2026-05-11 15:01 UTC, held back by "
                             "maintenance\n"
                             "\ndown since 2026-05-12 14:58:32 UTC\n" WHY "-- '-it'\\''s $(db)'\n");
+
+        item->down = 3 * USEC_PER_HOUR + 59 * USEC_PER_SEC;
+        assert_says(notice,
+                        "\ndown for 3 min; 4 outages since 2026-05-11 15:01 UTC, held back by maintenance\n"
+                        "the all-clear follows once it has been up for 10 min\n");
+        item->event = NOTICE_RECOVERED;
+        assert_says(notice, "was down for 3 h 59 s in 4 outages\n");
 }
 
 /* A notification that was pending at an upgrade may have arrived already. */
@@ -442,7 +448,7 @@ static void test_the_test_message(void) {
         start();
         mail = alerts_test_notice(value, value_alert(value, "ops"), "uuid-1", "node-1", 3, WALL);
         g_assert_cmpint(message_render(value, mail, &message, &flags, NULL), ==, 0);
-        g_assert_cmpstr(message->subject, ==, "TEST sample-check");
+        g_assert_cmpstr(message->subject, ==, "TEST quptime alert ops-name");
         g_assert_cmpstr(message->body, ==,
                         "only a test, nothing is down\nalert ops-name, sent by node-1\n\nat " AT_WALL "\n");
         webhook = alerts_test_notice(value, value_alert(value, "oncall"), "uuid-2", "node-1", 3, WALL);

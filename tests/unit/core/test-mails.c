@@ -76,7 +76,8 @@ static void test_time_up_is_not_counted(void) {
         g_assert_cmpuint(held_recovery(), ==, 0);
 
         play_targets(/* fail= */ true, MINUTE);
-        assert_matches(mail_with("DOWN web")->body, "agree\ndown again, second time since " CLOCK " UTC\n");
+        assert_matches(mail_with("DOWN web")->body,
+                        "agree\nsecond outage since " CLOCK " UTC\nthe all-clear .* up for 10 min\n");
         assert_replies(mail_with("DOWN web"), first);
         g_assert_cmpuint(held_recovery(), ==, 0);
 
@@ -94,15 +95,15 @@ static void test_every_duration_counts_the_time_down(void) {
         play_targets(/* fail= */ true, MINUTE);
         play_targets(/* fail= */ false, 8 * MINUTE);
         play_targets(/* fail= */ true, 200 * SEC);
-        assert_matches(mail_with("STILL DOWN web")->body, "^for 4 min in 2 outages, ");
+        assert_matches(mail_with("STILL DOWN web")->body, "^for 4 min \\d+ s in 2 outages, ");
         assert_done(cluster_change(
                         CHANGE_ACKNOWLEDGE, NULL, NULL, "{'all':true,'by':'ann','until':1800010000000000}"));
         cluster_play(15 * SEC);
-        assert_matches(mail_with("ACKNOWLEDGED web")->body, "\ndown for 4 min in 2 outages, ");
+        assert_matches(mail_with("ACKNOWLEDGED web")->body, "\ndown for 4 min \\d+ s in 2 outages, ");
         assert_done(cluster_change(CHANGE_REMOVE, "check", "web", NULL));
         cluster_play(15 * SEC);
         assert_matches(mail_with("UNWATCHED web")->body,
-                        "^no longer watched, was down for 4 min or more in 2 outages\n");
+                        "^no longer watched, was down for 4 min \\d+ s or more in 2 outages\n");
         cluster_end();
 }
 
@@ -297,8 +298,8 @@ static void test_each_line_says_if_it_is_down_again(void) {
         play_targets(/* fail= */ false, MINUTE);
         play_targets(/* fail= */ true, MINUTE);
         assert_matches(mail_with("DOWN")->body,
-                        "^(DOWN \\w+: .* \\(down since " MOMENT ", down again, second time since " CLOCK
-                        " UTC\\)\n){2,3}\n");
+                        "^(DOWN \\w+: .* \\(down since " MOMENT ", second outage since " CLOCK
+                        " UTC, the all-clear .*\\)\n){2,3}\n");
         cluster_end();
 }
 
@@ -349,6 +350,24 @@ static void test_recovered_points_out_an_open_note(void) {
         cluster_end();
 }
 
+static void test_unwatched_points_out_an_open_note(void) {
+        for (int is_removed = 0; is_removed <= 1; is_removed++) {
+                GPtrArray *notes = g_ptr_array_new_with_free_func(status_note_free_item);
+                char *checks[2] = {};
+
+                begin(1);
+                checks[0] = value_check(cluster_value(), "web")->id;
+                g_ptr_array_add(notes, status_note_copy(&(StatusNote){ .checks = checks }));
+                core_set_open_notes(cluster.hosts[0].core, notes);
+                play_targets(/* fail= */ true, MINUTE);
+                assert_done(is_removed ? cluster_change(CHANGE_REMOVE, "check", "web", NULL)
+                                       : cluster_change(CHANGE_EDIT, "check", "web", "{'disabled':true}"));
+                cluster_play(15 * SEC);
+                g_assert_cmpint(!strstr(mail_with("UNWATCHED")->body, "still open"), ==, is_removed);
+                cluster_end();
+        }
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/mails/durations/time-up", test_time_up_is_not_counted);
@@ -367,5 +386,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/open-note", test_recovered_points_out_an_open_note);
         g_test_add_func("/mails/host", test_the_host_of_a_unit);
         g_test_add_func("/mails/skipped/released-words", test_a_released_node_skips_in_words);
+        g_test_add_func("/mails/unwatched-with-an-open-note", test_unwatched_points_out_an_open_note);
         return g_test_run();
 }

@@ -149,7 +149,7 @@ static void test_outages_add_up(void) {
         set_failing(true);
         assert_sent(30 * SEC, "");
         assert_sent(90 * SEC, "ops: DOWN web");
-        assert_matches(body(0), "third time since .*, due after 5 min in all\n");
+        assert_matches(body(0), "third outage since .*, 5 min down in total\n");
         set_failing(false);
         assert_sent(30 * SEC, "ops: RECOVERED web");
         set_failing(true);
@@ -384,7 +384,7 @@ static void test_planned_time_is_not_down(void) {
         assert_sent(25 * MINUTE + 30 * SEC, "");
         set_failing(false);
         assert_sent(MINUTE, "ops: RECOVERED web");
-        assert_matches(body(0), "^was down for 7 min\nweb:80\na further 20 min were planned\n");
+        assert_matches(body(0), "^was down for 7 min \\d+ s\nweb:80\na further 20 min [23]\\d s were planned\n");
         cluster_end();
 }
 
@@ -852,7 +852,7 @@ static void test_descriptions_leave_room(void) {
         add_alert("day", NINE_TO_TEN);
         edit("alert", "ops", "{'disabled':true}");
         set_failing(true);
-        assert_sent(until_hour(9) + MINUTE, "day: DOWN api and 2 more");
+        assert_sent(until_hour(9) + MINUTE, "day: DOWN api, db, web");
         assert_matches(body(0), "x{400}\nDOWN db: .*\n  x{400}\nDOWN web: ");
         context = texts_render(cluster.mails->pdata[0], &(TextOptions){}); /* as for a chat */
         assert_matches(message_context_get(context)->text.bytes, "x{400}\nDOWN db: .*\nDOWN web: ");
