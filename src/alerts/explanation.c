@@ -65,6 +65,8 @@ static void fill_beat(Explanation *e, const ExplanationSources *from) {
         e->beat_message = g_strdup(beat->message);
         e->running_since = beat->started_at;
         e->next_beat = beat_expected_after(from->check, calendar, beat, beat->at);
+        if (e->next_beat < beat->rescheduled_at)
+                e->next_beat = beat_expected(from->check, calendar, beat->rescheduled_at);
         if (e->next_beat == USEC_INFINITY)
                 e->next_beat = 0;
 }

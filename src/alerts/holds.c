@@ -189,12 +189,12 @@ bool holds_is_off_duty(Holds *holds, const Alert *alert) {
         return holds_surely_before(holds, holds_hours_start(holds, alert, holds->now));
 }
 
-usec_t wait_delay(const Check *check, const Alert *alert) {
+usec_t down_delay(const Check *check, const Alert *alert) {
         return MAX(check->after_usec, alert ? alert->after_usec : 0);
 }
 
 bool down_may_wait(const Check *check, const Alert *alert) {
-        return wait_delay(check, alert) > 0 || text_is_set(alert->hours);
+        return down_delay(check, alert) > 0 || text_is_set(alert->hours);
 }
 
 const GPtrArray *holds_alerts_of(Holds *holds, const Check *check) {
@@ -209,7 +209,7 @@ const GPtrArray *holds_alerts_of(Holds *holds, const Check *check) {
 }
 
 bool holds_is_earlier_level(Holds *holds, const Check *check, const Alert *one, const Alert *other) {
-        return wait_delay(check, one) < wait_delay(check, other) && !holds_is_off_duty(holds, one);
+        return down_delay(check, one) < down_delay(check, other) && !holds_is_off_duty(holds, one);
 }
 
 /* A dependency holds back the alerts that apply to it. Later levels do not overtake these. */
@@ -271,12 +271,32 @@ static bool has_any_delay(const Check *check, const Alert *alert, const GPtrArra
         return check->after_usec > 0 || alert->after_usec > 0;
 }
 
+/* period may be NULL. status: of the dependency that it covers, or NULL. */
+static void add_maintenance(Holds *holds, Hold *hold, const Period *period, const CheckStatus *status) {
+        usec_t end;
+
+        if (!period)
+                return;
+        end = status && status->state == CHECK_UP ? MIN(period->end, status->since) : period->end;
+        hold->maintenance = hold->maintenance ?: period;
+        hold->pauses_delay |= holds_surely_before(holds, period->end);
+        hold->until = MAX(hold->until, usec_add(end, holds->timing->grace));
+}
+
+/* When a dependency that explains an outage stops to do so. */
+static usec_t explains_until(const Holds *holds, const CheckStatus *status) {
+        const usec_t until = usec_add(status->down_end, holds->timing->grace);
+
+        return status->state == CHECK_UP && until > holds->now ? until : USEC_INFINITY;
+}
+
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since) {
         g_autoptr(GPtrArray) dependencies = dependencies_of(holds->value, check);
         const bool has_delay = has_any_delay(check, alert, dependencies);
         usec_t grace = holds->timing->grace;
-        Hold hold = { .maintenance = holds_period(holds, check, grace) };
+        Hold hold = {};
 
+        add_maintenance(holds, &hold, holds_period(holds, check, grace), /* status= */ NULL);
         FOREACH (const Check, other, dependencies) {
                 const CheckStatus *status = value_object(holds->value, RECORD_STATUS, other->id);
                 bool is_steady = status && status->state == CHECK_UP &&
@@ -284,17 +304,17 @@ Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t sin
                 /* An outage that was too short for the delay must not hide a longer one. */
                 bool counts = !has_delay || (!is_steady && is_reported(holds, other, check));
 
-                if (!hold.maintenance && !is_steady)
-                        hold.maintenance = holds_period(holds, other, grace);
+                if (!is_steady)
+                        add_maintenance(holds, &hold, holds_period(holds, other, grace), status);
                 /* The farthest dependency is the most likely cause. */
                 if (can_hold(holds, other, check, alert) &&
                                 holds_within(holds, since, holds->timing->behind) &&
                                 explains(holds, status, counts, &hold.is_probing)) {
                         hold.behind = other;
-                        hold.pauses_delay |= counts;
+                        hold.pauses_delay |= counts && status->state == CHECK_DOWN;
+                        hold.until = MAX(hold.until, explains_until(holds, status));
                 }
         }
-        hold.pauses_delay |= hold.maintenance != NULL;
         return hold;
 }
 

@@ -26,6 +26,11 @@ typedef struct RuleTiming {
 } RuleTiming;
 extern const RuleTiming rule_timing_default;
 
+/* One cause makes checks lose their verdicts, and regain them, within an interval and a timeout: 40 s. */
+static inline usec_t rule_timing_spread(const RuleTiming *timing) {
+        return timing->cannot_probe / 15;
+}
+
 typedef struct Holds {
         const Value *value;
         const RuleTiming *timing;
@@ -86,7 +91,7 @@ usec_t holds_hours_start(Holds *holds, const Alert *alert, usec_t instant);
 bool holds_is_off_duty(Holds *holds, const Alert *alert);
 
 /* The longer of the two delays. alert may be NULL. */
-usec_t wait_delay(const Check *check, const Alert *alert);
+usec_t down_delay(const Check *check, const Alert *alert);
 bool down_may_wait(const Check *check, const Alert *alert); /* for a delay, or for its hours */
 /* Of Alert: those that apply to the check. Borrowed until a call for another check. */
 const GPtrArray *holds_alerts_of(Holds *holds, const Check *check);
@@ -97,7 +102,8 @@ typedef struct Hold {
         const Period *maintenance; /* of the check or of a dependency */
         const Check *behind;
         bool is_probing;   /* a dependency is being probed, and has not failed so far */
-        bool pauses_delay; /* the cause is maintenance, or an outage that was reported */
+        bool pauses_delay; /* the cause lasts, and is maintenance or an outage that was reported */
+        usec_t until;      /* if no state changes; USEC_INFINITY: that is not known */
 } Hold;
 /* What holds back a DOWN to this alert. since: when the incident began. */
 Hold holds_find(Holds *holds, const Check *check, const Alert *alert, usec_t since);

@@ -186,7 +186,7 @@ static void went_down(const Value *value, const RuleTiming *timing, const Check 
                 if (hides_next_outage(value, incident, check))
                         incident_end_acknowledgement(incident);
                 account_open(incident, value, transition);
-                wait_anew(incident, /* all= */ !awaits_recovered(value, incident));
+                wait_restart(incident, /* all= */ !awaits_recovered(value, incident));
                 count_outage(incident, transition);
                 set_phase(incident, INCIDENT_OPEN, transition, check);
                 incident->reopened = true;
@@ -476,10 +476,38 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
         }
 }
 
+static usec_t unprobed_due(const Holds *holds, const Unprobed *unprobed) {
+        const Check *check = unprobed->check;
+        const bool is_down = value_is_down(holds->value, check->id); /* its ladder stands still */
+        const usec_t wait = MAX(holds->timing->cannot_probe, is_down ? 0 : 2 * check_interval(check));
+
+        return usec_add(usec_sub(holds->now, unprobed->duration), wait + unprobed->to_decide);
+}
+
+/* The check that is due next waits for those that follow closely, so that one message names them all. */
+static usec_t unprobed_due_together(const Holds *holds, const GArray *list, GHashTable *open) {
+        usec_t first = USEC_INFINITY, last = 0;
+
+        for (unsigned i = 0; i < list->len; i++) {
+                const Unprobed *unprobed = &g_array_index(list, Unprobed, i);
+
+                if (!g_hash_table_contains(open, unprobed->check->id))
+                        first = MIN(first, unprobed_due(holds, unprobed));
+        }
+        for (unsigned i = 0; i < list->len; i++) {
+                const usec_t due = unprobed_due(holds, &g_array_index(list, Unprobed, i));
+
+                if (due <= usec_add(first, rule_timing_spread(holds->timing)))
+                        last = MAX(last, due);
+        }
+        return last;
+}
+
 /* Every check that has had no verdict for long is reported, whatever the reason. A single failed attempt is
  * not, even if the interval is long. */
 static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
         g_autoptr(GArray) list = verdict_unprobed(holds->verdict, holds->boottime);
+        const usec_t together = unprobed_due_together(holds, list, open);
         GHashTableIter iter;
         Incident *incident;
 
@@ -487,11 +515,9 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
                 const Unprobed *unprobed = &g_array_index(list, Unprobed, i);
                 const Check *check = unprobed->check;
                 usec_t since = usec_sub(holds->now, unprobed->duration);
-                const bool is_down = value_is_down(holds->value, check->id); /* its ladder stands still */
-                usec_t wait = MAX(holds->timing->cannot_probe, is_down ? 0 : 2 * check_interval(check));
 
                 if (g_hash_table_contains(open, check->id) ||
-                                holds_before(holds, usec_add(since, wait + unprobed->to_decide)) ||
+                                holds_before(holds, MAX(unprobed_due(holds, unprobed), together)) ||
                                 !holds_lacks_verdict(holds, check))
                         continue;
                 incident = open_incident(holds->value, INCIDENT_UNPROBED, check, by, since / USEC_PER_SEC);

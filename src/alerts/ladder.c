@@ -28,7 +28,7 @@ static LadderStep find_step(Holds *holds, const Check *check, const Alert *alert
         const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
         LadderStep step = {
                 .alert = alert->name,
-                .after = wait_delay(check, alert),
+                .after = down_delay(check, alert),
                 .hours = alert->hours,
                 .hours_for = alert->hours_for_usec,
         };

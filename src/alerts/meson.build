@@ -19,6 +19,7 @@ room_sources = files(
         'mentions.c',
         'message-zone.c',
         'message.c',
+        'missed-beats.c',
         'notices.c',
         'notifier.c',
         'open-notes.c',

@@ -8,6 +8,7 @@
 #include "alerts/causes.h"
 #include "alerts/gather.h"
 #include "alerts/incidents.h"
+#include "alerts/missed-beats.h"
 #include "alerts/rules.h"
 #include "base/limits.h"
 #include "base/text.h"
@@ -78,6 +79,7 @@ typedef struct Pass {
         GHashTable *by_id;
         GHashTable *by_name;
         GHashTable *by_tag; /* -> GPtrArray of them */
+        bool has_unprobed;  /* such an incident is open */
 } Pass;
 
 Notifier *notifier_new(
@@ -259,6 +261,12 @@ static bool needs_stand_in(const Pass *pass, const Incident *failing) {
         return true;
 }
 
+/* The other checks may be about to get their verdicts too, and one message should name them all. */
+static bool awaits_other_verdicts(const Pass *pass, const Incident *ended) {
+        return pass->has_unprobed &&
+               holds_within(pass->holds, ended->transition->when, rule_timing_spread(pass->holds->timing));
+}
+
 /* Only the first call for an incident and a batch counts. batch may be NULL. */
 static void collect_for_alert(Pass *pass, const Record *record, const Check *check, Batch *batch,
                 const IncidentAlert *sent) {
@@ -291,6 +299,8 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
         if (result.event == NOTICE_CANNOT_PROBE &&
                         (!holds_lacks_verdict(pass->holds, check) ||
                                         alert_knows_cause(pass->holds, batch->alert, check)))
+                return;
+        if (result.event == NOTICE_PROBED_AGAIN && awaits_other_verdicts(pass, incident))
                 return;
         if (result.held_until > 0 && check && !is_recovery_confirmed(pass, check, result.held_until, batch))
                 return;
@@ -402,6 +412,12 @@ static void collect(Pass *pass) {
         size_t n;
         Record *const *records = value_slice(value, RECORD_INCIDENT, &n);
 
+        for (size_t i = 0; i < n; i++) {
+                const Incident *incident = records[i]->object;
+
+                pass->has_unprobed |=
+                                incident->kind == INCIDENT_UNPROBED && incident->phase == INCIDENT_OPEN;
+        }
         for (size_t i = 0; i < n && draft_length(pass->draft) < 2 * TRANSITION_OPS_MAX; i++)
                 if (!is_newer(records[i]))
                         collect_incident(pass, records[i]);
@@ -535,9 +551,10 @@ static void run_pass(Pass *pass) {
         };
 
         incidents_on_gap(pass->holds, pass->notifier->resumed, pass->delta);
+        missed_beats_excuse(pass->holds, pass->delta);
         incidents_update(pass->holds, &by, pass->delta);
         if (!delta_is_empty(pass->delta))
-                return; /* the next pass sees these incidents */
+                return; /* the next pass sees these records */
 
         FOREACH (const Alert, alert, pass->holds->alerts)
                 add_batch(pass, alert);

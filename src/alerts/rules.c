@@ -81,13 +81,14 @@ RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check 
                 .hold = holds_find(holds, check, alert, incident->since),
                 .wait = wait_find(holds, incident, check, alert, sent),
         };
+        usec_t due;
 
         result.reason = find_reason(holds, &result);
         result.action = result.reason == RULE_DUE ? RULE_SEND : RULE_HOLD;
         result.waited_until = waited_until(holds, incident, alert, &result.wait);
-        if (result.reason < RULE_MAINTENANCE)
-                result.at = rules_on_duty_from(
-                                holds, alert, MAX(result.wait.due, incident->transition->when));
+        due = MAX(result.wait.due, result.hold.until);
+        if (due != USEC_INFINITY && !result.wait.is_acknowledged)
+                result.at = rules_on_duty_from(holds, alert, MAX(due, incident->transition->when));
         return result;
 }
 
@@ -100,8 +101,10 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
                 return send_if(!knows && g_strcmp0(alert->id, incident->transition->check->id) != 0,
                                 result.event);
         /* In stored format 0, a check that is disabled keeps its outage. */
-        if (!check || check->disabled || !alert_applies(alert, check) ||
-                        (knows && incident->kind == INCIDENT_UNPROBED))
+        if (!check || check->disabled || !alert_applies(alert, check))
+                return (RuleResult){};
+        if (incident->kind == INCIDENT_UNPROBED &&
+                        (knows || wait_delays_cannot_probe(holds, incident, check, alert)))
                 return (RuleResult){};
         if (knows && incident->kind == INCIDENT_OUTAGE)
                 return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);

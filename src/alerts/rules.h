@@ -21,7 +21,6 @@ typedef enum RuleReason {
         RULE_DUE,
         RULE_DELAY,
         RULE_PROBING, /* a dependency */
-        /* The end of these is not known. */
         RULE_MAINTENANCE,
         RULE_BEHIND,
         RULE_ACKNOWLEDGED,

@@ -5,7 +5,7 @@
 #include "model/beat.h"
 
 static bool is_first_level(Holds *holds, const Check *check, const Alert *alert) {
-        const GPtrArray *others = wait_delay(check, alert) > 0 ? holds_alerts_of(holds, check) : NULL;
+        const GPtrArray *others = down_delay(check, alert) > 0 ? holds_alerts_of(holds, check) : NULL;
 
         FOREACH (const Alert, other, others)
                 if (holds_is_earlier_level(holds, check, other, alert))
@@ -39,7 +39,7 @@ static usec_t first_delay(
                 const Value *value, const Check *check, const Alert *alert, const IncidentAlert *sent) {
         if (sent && sent->again)
                 return 0;
-        return job_has_reported_failure(value, check) ? check->after_usec : wait_delay(check, alert);
+        return job_has_reported_failure(value, check) ? check->after_usec : down_delay(check, alert);
 }
 
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
@@ -52,7 +52,7 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
         if (incident->kind != INCIDENT_OUTAGE || (sent && sent->knows))
                 return wait;
         is_first = is_first_level(holds, check, alert);
-        wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : wait_delay(check, alert);
+        wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : down_delay(check, alert);
         wait.is_acknowledged = holds_surely_before(holds, incident->ack_until) &&
                                (!is_first || is_told(holds->value, incident));
         if (wait.delay == 0)
@@ -66,6 +66,14 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
         return wait;
 }
 
+bool wait_delays_cannot_probe(
+                Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
+        /* Incidents that were opened together stay together. */
+        const usec_t rest = usec_sub(down_delay(check, alert), holds->timing->cannot_probe);
+
+        return !is_first_level(holds, check, alert) && holds_within(holds, incident->transition->when, rest);
+}
+
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident) {
         sent->held_from = MAX(account_balance(holds, incident).down, 1);
 }
@@ -76,7 +84,7 @@ void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incide
         sent->held_from = 0;
 }
 
-void wait_anew(Incident *incident, bool all) {
+void wait_restart(Incident *incident, bool all) {
         Account *account = incident->account;
         bool has_ended = false;
 

@@ -19,11 +19,15 @@ typedef struct Wait {
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 
+/* A check without a verdict wakes a later level no sooner than its outage would. */
+bool wait_delays_cannot_probe(
+                Holds *holds, const Incident *incident, const Check *check, const Alert *alert);
+
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident);
 void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incident);
 /* The check goes down again. Restarts the delay of each alert that was sent RECOVERED since it came up.
  * all: if there is such an alert, the delays of the others restart too. */
-void wait_anew(Incident *incident, bool all);
+void wait_restart(Incident *incident, bool all);
 
 /* Whether the check, which is down, is a job that has reported its failure. That is no short blip. */
 bool job_has_reported_failure(const Value *value, const Check *check);

@@ -41,7 +41,8 @@ static bool has_owner(Plan *plan, const Record *record) {
 
                 return check && !check->disabled;
         }
-        if (record->kind == RECORD_STATUS || record->kind == RECORD_CERTIFICATE)
+        if (record->kind == RECORD_STATUS || record->kind == RECORD_CERTIFICATE ||
+                        record->kind == RECORD_BEAT)
                 return value_find(plan->value, RECORD_CHECK, record->id);
         if (record->kind == RECORD_NOTICE)
                 return has_recipients(plan->value, record->object);
@@ -56,7 +57,7 @@ static bool plan_op(Plan *plan, const ChangeOp *op) {
 
         if (kind != RECORD_STATUS && kind != RECORD_NOTICE && kind != RECORD_TEMPLATE &&
                         kind != RECORD_INCIDENT && kind != RECORD_PERIOD && kind != RECORD_CERTIFICATE &&
-                        kind != RECORD_PROBERS)
+                        kind != RECORD_PROBERS && kind != RECORD_BEAT)
                 return plan_refuse(plan, CHANGE_INVALID,
                                 "Records of kind \"%s\" cannot be changed directly.", op->kind ?: "");
         if (plan->change->base_version > 0 && plan->change->base_version != plan->current->version)

@@ -200,11 +200,11 @@ MUTANTS = {
         "cluster/plan-records.c", "if (!alert || value_find(value, RECORD_NOTICE, notice->id))", "if (true)"),
     # alerts: rules
     "a window holds nothing back": (
-        "alerts/holds.c", ".maintenance = holds_period(holds, check, grace)", ""),
+        "alerts/holds.c", "&hold, holds_period(holds, check, grace),", "&hold, NULL,"),
     "a window holds only until its end": (
         "alerts/holds.c", "usec_add(last->end, longer)", "last->end"),
     "the window of a dependency holds nothing back": (
-        "alerts/holds.c", "if (!hold.maintenance && !is_steady)", "if (false)"),
+        "alerts/holds.c", "holds_period(holds, other, grace)", "NULL"),
     "a dependency holds nothing back": (
         "alerts/holds.c", "hold.behind = other;", ";"),
     "a dependency holds forever": (
@@ -592,7 +592,7 @@ MUTANTS = {
     "a paused delay never resumes": (
         "alerts/notifier.c", "is_held == is_paused ||", "is_held == is_paused || is_paused ||"),
     "an unreported dependency pauses a delay": (
-        "alerts/holds.c", "hold.pauses_delay |= counts;", "hold.pauses_delay = true;"),
+        "alerts/holds.c", "hold.pauses_delay |= counts &&", "hold.pauses_delay |="),
     "an unreported dependency holds after its recovery": (
         "alerts/holds.c", "has_grace && status->down_end", "status->down_end"),
     "the delay of a dependency hides its dependents": (

@@ -91,13 +91,18 @@ static bool is_in_the_way(
                 const Moment *at, const CheckStatus *status, const Check *held, const Alert *alert) {
         const bool counts = !chain_has_delay(at, held, alert) || was_reported(at, status, held);
 
-        if (at->pauses_only && !counts)
+        if (at->pauses_only && (!counts || status->state != CHECK_DOWN))
                 return false;
         if (status->state == CHECK_DOWN)
                 return moment_is_within(at, status->since, at->rules->behind);
         return status->state == CHECK_UP &&
                ((counts && moment_is_within(at, status->down_end, at->rules->grace)) ||
                                (at->verdict && verdict_is_deciding(at->verdict, status->check_id)));
+}
+
+/* For so long a window still holds. The delays run meanwhile. */
+static usec_t after_window(const Moment *at) {
+        return at->pauses_only ? 0 : at->rules->grace;
 }
 
 /* check: `held`, or one of its dependencies. Validation rejects cycles. */
@@ -111,7 +116,7 @@ static const char *hold_of_dependencies(
 
                 if (!other)
                         continue;
-                if (moment_in_window(at, other, at->rules->grace) &&
+                if (moment_in_window(at, other, after_window(at)) &&
                                 (!status || status->state != CHECK_UP ||
                                                 moment_is_within(at, status->since, at->rules->grace)))
                         return "a window covers a dependency";
@@ -130,7 +135,7 @@ static const char *hold_of_dependencies(
 const char *moment_hold(const Moment *at, const Check *check, const Alert *alert, usec_t since) {
         if (!check || !oracle_applies(alert, check))
                 return "the alert does not apply to the check";
-        if (moment_in_window(at, check, at->rules->grace))
+        if (moment_in_window(at, check, after_window(at)))
                 return "a window covers the check";
         if (at->verdict && verdict_is_deciding(at->verdict, check->id))
                 return "a round may be confirming it";

@@ -104,6 +104,15 @@ static bool is_told(Sim *sim, const Silence *silence, const Alert *alert) {
         return incident && incident->phase == INCIDENT_OPEN;
 }
 
+static bool waits_as_later_level(
+                const Moment *at, const Silence *silence, const Check *check, const Alert *alert) {
+        return moment_has_earlier_level(at, check, alert, check) &&
+               silence->without <=
+                               delay_of(check, alert) * 11 / 10 +
+                                               usec_sub(2 * check_interval(check), at->rules->cannot_probe) +
+                                               NOTICE_USEC;
+}
+
 static void expect_messages(
                 Sim *sim, const SimNode *master, const Check *check, Silence *silence, usec_t passed) {
         const Moment at = moment_now(sim, master);
@@ -112,8 +121,9 @@ static void expect_messages(
         FOREACH (const Alert, alert, alerts) {
                 usec_t *overdue = g_hash_table_lookup(silence->overdue, alert->id);
 
-                if (is_told(sim, silence, alert) || knows_cause(sim, check, alert) ||
-                                moment_hold(&at, check, alert, at.now) || moment_is_off_duty(&at, alert)) {
+                if (is_told(sim, silence, alert) || waits_as_later_level(&at, silence, check, alert) ||
+                                knows_cause(sim, check, alert) || moment_hold(&at, check, alert, at.now) ||
+                                moment_is_off_duty(&at, alert)) {
                         g_hash_table_remove(silence->overdue, alert->id);
                         continue;
                 }

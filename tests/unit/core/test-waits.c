@@ -384,7 +384,8 @@ static void test_planned_time_is_not_down(void) {
         assert_sent(25 * MINUTE + 30 * SEC, "");
         set_failing(false);
         assert_sent(MINUTE, "ops: RECOVERED web");
-        assert_matches(body(0), "^was down for 7 min \\d+ s\nweb:80\na further 20 min [23]\\d s were planned\n");
+        assert_matches(body(0),
+                        "^was down for 7 min \\d+ s\nweb:80\na further 20 min [23]\\d s were planned\n");
         cluster_end();
 }
 
@@ -514,14 +515,14 @@ static void test_delayed_dependency(void) {
         }
 }
 
-/* The dependency holds for 20 minutes, and for 2 more. */
+/* The dependency holds for 20 minutes, and for 2 more in which the delays run. */
 static void test_another_hold_pauses(void) {
         begin_ladder(1);
         fail_behind_router();
         assert_sent(20 * MINUTE, "ops: DOWN router; sms: DOWN router");
         recover_router();
         assert_sent(MINUTE, "ops: RECOVERED router; sms: RECOVERED router");
-        assert_sent(10 * MINUTE, "ops: DOWN web");
+        assert_sent(8 * MINUTE, "ops: DOWN web");
         assert_sent(2 * MINUTE, "sms: DOWN web");
         assert_sent(18 * MINUTE, "");
         assert_sent(2 * MINUTE, "boss: DOWN web");
@@ -600,7 +601,7 @@ static void test_delay_ends_off_duty(void) {
                         assert_done(cluster_change(
                                         CHANGE_ADD, "window", NULL, "{'all':true,'duration':'3m'}"));
                 set_failing(has_window);
-                assert_sent(5 * MINUTE, "");
+                assert_sent(3 * MINUTE, "");
                 set_failing(true);
                 assert_sent(MINUTE, "");
                 g_assert_false(waits_only_for_hours());
@@ -859,6 +860,82 @@ static void test_descriptions_leave_room(void) {
         cluster_end();
 }
 
+/* ---- after a window, and without a verdict ---- */
+
+static void start_window(const char *duration) {
+        g_autofree char *json = g_strdup_printf("{'all':true,'duration':'%s'}", duration);
+
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, json));
+}
+
+static void test_delay_runs_after_a_window(void) {
+        _cleanup_(holds_freep) Holds *holds = NULL;
+        const Alert *ops;
+        usec_t end;
+
+        begin_ladder(1);
+        edit("alert", "ops", "{'after':'1m'}");
+        end = cluster_now().realtime + 5 * MINUTE;
+        start_window("5m");
+        set_failing(true);
+        assert_sent(6 * MINUTE + 50 * SEC, "");
+        holds = holds_now();
+        ops = holds->alerts->pdata[0];
+        g_assert_cmpuint(usec_distance(rules_plan_first(holds, outage(), web(), ops,
+                                                       incident_find_alert(outage(), ops->id))
+                                                         .at,
+                                         end + 2 * MINUTE),
+                        <=, SEC);
+        assert_sent(20 * SEC, "ops: DOWN web");
+        assert_sent(7 * MINUTE + 40 * SEC, "");
+        assert_sent(20 * SEC, "sms: DOWN web");
+        cluster_end();
+}
+
+static void begin_job(unsigned n_nodes) {
+        cluster_begin(n_nodes);
+        assert_done(cluster_change(CHANGE_ADD, "check", NULL,
+                        "{'id':'job','name':'job','type':'beat','every':'5m','grace':'1m'}"));
+        report_job(/* failed= */ false);
+        cluster_play(MINUTE);
+}
+
+static void test_window_excuses_a_missed_beat_once(void) {
+        for (unsigned n_nodes = 1; n_nodes <= 3; n_nodes += 2) {
+                begin_job(n_nodes);
+                start_window("7m");
+                assert_sent(10 * MINUTE, "");
+                g_assert_cmpint(cluster_state("job"), ==, CHECK_UP);
+                g_assert_cmpuint(value_incident(cluster_value(), "job")->account->down, ==, 0);
+                start_window("4m");
+                assert_sent(7 * MINUTE, "ops: DOWN job");
+                cluster_end();
+        }
+}
+
+static void test_window_excuses_no_earlier_beat(void) {
+        begin_job(1);
+        assert_sent(7 * MINUTE, "ops: DOWN job");
+        start_window("7m");
+        assert_sent(10 * MINUTE, "");
+        g_assert_cmpint(cluster_state("job"), ==, CHECK_DOWN);
+        cluster_end();
+}
+
+static void test_cannot_probe_is_gathered_and_climbs(void) {
+        begin_ladder(1);
+        add_check("db", ",'tags':['prod']");
+        edit("check", "db", "{'interval':'30s'}");
+        cluster_play(MINUTE);
+        cluster.hosts[0].cannot_probe = true;
+        assert_sent(29 * MINUTE, "ops: CANNOT PROBE db, web; sms: CANNOT PROBE db, web");
+        assert_sent(2 * MINUTE, "boss: CANNOT PROBE db, web");
+        cluster.hosts[0].cannot_probe = false;
+        assert_sent(MINUTE,
+                        "boss: PROBED AGAIN db, web; ops: PROBED AGAIN db, web; sms: PROBED AGAIN db, web");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/waits/delay/short-outage", test_short_outage);
@@ -908,5 +985,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/delay/alert-off-duty-keeps-no-acknowledgement",
                         test_alert_off_duty_keeps_no_acknowledgement);
         g_test_add_func("/waits/delay/flapping-climbs-the-ladder", test_flapping_climbs_the_ladder);
+        g_test_add_func("/waits/window/delay-runs-after-it", test_delay_runs_after_a_window);
+        g_test_add_func("/waits/window/missed-beat", test_window_excuses_a_missed_beat_once);
+        g_test_add_func("/waits/window/earlier-beat", test_window_excuses_no_earlier_beat);
+        g_test_add_func("/waits/cannot-probe", test_cannot_probe_is_gathered_and_climbs);
         return g_test_run();
 }
