@@ -3,39 +3,16 @@
 
 #include <errno.h>
 #include <glib.h>
-#include <gnutls/abstract.h>
+#include <gnutls/gnutls.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/un.h>
 
 #include "net/curl-loop.h"
-#include "net/guards.h"
 #include "transport/identity.h"
 
 #define TURNS_MAX 200
 #define TURN_USEC (5 * USEC_PER_MSEC)
-
-/* Any signature will do: GnuTLS must calculate before it can find it wrong. */
-static const char *check_key_cost(void) {
-        const uint64_t before = key_cost_n_calls();
-        uint8_t modulus[256], signature[sizeof(modulus)], exponent[] = { 1, 0, 1 };
-        gnutls_pubkey_t key;
-
-        gnutls_memset(modulus, 0xff, sizeof(modulus));
-        gnutls_memset(signature, 0x01, sizeof(signature));
-        if (gnutls_pubkey_init(&key) >= 0) {
-                const gnutls_datum_t m = { modulus, sizeof(modulus) }, e = { exponent, sizeof(exponent) };
-                const gnutls_datum_t s = { signature, sizeof(signature) };
-
-                if (gnutls_pubkey_import_rsa_raw(key, &m, &e) >= 0)
-                        (void) gnutls_pubkey_verify_data2(key, GNUTLS_SIGN_RSA_SHA256, 0, &e, &s);
-                gnutls_pubkey_deinit(key);
-        }
-        if (key_cost_n_calls() > before)
-                return NULL;
-        return "the limit on the cost of TLS keys is not in effect, so a server with a huge key can stall "
-               "this node";
-}
 
 /* ---- libcurl talks to a TLS server over a local socket ---- */
 
@@ -205,7 +182,7 @@ static const char *check_smtp(void) {
 }
 
 const char **guard_check(void) {
-        const char *results[] = { check_key_cost(), check_handshake(), check_renegotiation(), check_smtp() };
+        const char *results[] = { check_handshake(), check_renegotiation(), check_smtp() };
         const char **problems = g_new0(const char *, G_N_ELEMENTS(results) + 1);
 
         for (size_t i = 0, n = 0; i < G_N_ELEMENTS(results); i++)

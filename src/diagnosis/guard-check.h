@@ -4,7 +4,7 @@
 /* Tries out what the daemon needs of its libraries, above all the guards of net/guards.h. A library that is
  * linked differently bypasses them without a sign. Takes some milliseconds, and uses no network. */
 
-#define GUARD_REMEDY "use shared libraries of GnuTLS, Nettle and GMP, and the full libcurl"
+#define GUARD_REMEDY "use the shared library of GnuTLS, and the full libcurl"
 
 /* Returns a sentence for users for each problem, without a full stop, and NULL at the end. The caller frees
  * only the array. */

@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "net/anchor.h"
 #include "net/chain-limits.h"
+#include "net/key-cost.h"
 
 #define NAMES_SHOWN 3
 
@@ -38,7 +39,8 @@ typedef struct Search {
         time_t now;
         unsigned n_steps;
         unsigned n_paths;
-        bool is_incomplete; /* a limit has hidden certificates or paths */
+        bool is_incomplete;  /* a limit has hidden certificates or paths */
+        bool has_costly_key; /* that limit was one of them */
 
         Path best; /* ends with the anchor, unless it is untrusted */
         PathRank rank;
@@ -136,6 +138,14 @@ static bool path_has(const Path *path, gnutls_x509_crt_t certificate) {
         return false;
 }
 
+/* The key of the server's own certificate verifies none of the others. */
+static bool path_is_costly(const Path *path, gnutls_x509_crt_t anchor) {
+        for (unsigned i = 1; i < path->n; i++)
+                if (key_is_costly(path->certificates[i]))
+                        return true;
+        return key_is_costly(anchor);
+}
+
 /* Everything but the name and the times. Returns the status of GnuTLS. */
 static unsigned path_verify(Path *path, gnutls_x509_crt_t anchor, unsigned flags) {
         gnutls_typed_vdata_st purpose = { .type = GNUTLS_DT_KEY_PURPOSE_OID,
@@ -228,6 +238,10 @@ static void try_anchor(Search *search, Path path, gnutls_x509_crt_t anchor) {
 
         if (search->n_paths++ >= CHAIN_PATHS_MAX) {
                 search->is_incomplete = true;
+                return;
+        }
+        if (path_is_costly(&path, anchor)) {
+                search->is_incomplete = search->has_costly_key = true;
                 return;
         }
         status = path_verify(&path, anchor, /* flags= */ 0);
@@ -381,7 +395,9 @@ static Trust search_result(const Search *search) {
         const unsigned first = first_to_end(path);
 
         if (search->rank != PATH_VALID && search->is_incomplete && !search_is_done(search))
-                return over_limit();
+                return search->has_costly_key ? (Trust){ TRUST_UNABLE,
+                        g_strdup("TLS: the key of a CA is larger than quptime accepts") }
+                                              : over_limit();
         if (search->rank == PATH_UNTRUSTED)
                 return (Trust){ TRUST_BAD, untrusted(path) };
         if (search->rank == PATH_INVALID)

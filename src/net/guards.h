@@ -11,7 +11,6 @@
 
 #include <dlfcn.h>
 #include <glib.h>
-#include <stdint.h>
 
 #define REPLACED(name)                                                                                      \
         __extension__({                                                                                     \
@@ -20,7 +19,3 @@
                         g_atomic_pointer_set(&_replaced_, dlsym(RTLD_NEXT, G_STRINGIFY(name)));             \
                 (__typeof__(&(name))) g_atomic_pointer_get(&_replaced_);                                    \
         })
-
-/* How often this thread has calculated with a key, and how often it has refused to. */
-uint64_t key_cost_n_calls(void);
-uint64_t key_cost_n_refused(void);

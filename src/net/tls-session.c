@@ -1,24 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "net/tls-session.h"
 
+#include <glib.h>
 #include <string.h>
-
-#include "net/guards.h"
 
 /* Added to the host's defaults. OpenSSL accepts these hashes for CBC ciphers, and GnuTLS by default does
  * not. */
 #define PRIORITIES "-VERS-TLS1.0:-VERS-TLS1.1:+SHA256:+SHA384"
 #define NO_MESSAGE ((gnutls_handshake_description_t) -1)
 
-static _Thread_local uint64_t n_refused; /* keys, before the present step of a handshake */
-
-/* Whether the cost of a large group exceeds the limit would depend on the version of GnuTLS. */
-static bool has_refused_key(gnutls_session_t session) {
-        return key_cost_n_refused() != n_refused || gnutls_dh_get_prime_bits(session) > TLS_GROUP_MAX_BITS;
-}
-
 static TlsCause cause_of(int error) {
         switch (error) {
+        case KEY_COST_ERROR:
+                return TLS_COSTLY_KEY;
         case GNUTLS_E_FATAL_ALERT_RECEIVED:
                 return TLS_ALERT;
         case GNUTLS_E_PREMATURE_TERMINATION:
@@ -75,7 +69,7 @@ static int on_message(gnutls_session_t session, unsigned type, unsigned when, un
         if (type == GNUTLS_HANDSHAKE_CERTIFICATE_PKT)
                 gnutls_session_enable_compatibility_mode(session);
         /* Stops before GnuTLS would wait for a reply. After such a wait, libcurl 8 ignores any error. */
-        return has_refused_key(session) ? GNUTLS_E_PK_INVALID_PUBKEY : 0;
+        return key_cost_hook(session, type, when, is_incoming, message);
 }
 
 /* The host's groups, with X25519 first if it is among them. Servers follow this order, and P-256 costs
@@ -143,20 +137,13 @@ static int set_priorities(gnutls_session_t session) {
 int tls_session_shake(gnutls_session_t session, int (*handshake)(gnutls_session_t), TlsFault *reterr_fault) {
         int r = 0;
 
-        n_refused = key_cost_n_refused();
         if (gnutls_handshake_get_last_out(session) == NO_MESSAGE) {
                 gnutls_handshake_set_hook_function(
-                                session, GNUTLS_HANDSHAKE_ANY, GNUTLS_HOOK_PRE, on_message);
+                                session, GNUTLS_HANDSHAKE_ANY, GNUTLS_HOOK_BOTH, on_message);
                 r = set_priorities(session);
         }
         if (r >= 0)
                 r = handshake(session);
-        if (r >= 0) /* tickets come later, when n_refused is that of another session */
-                gnutls_handshake_set_hook_function(session, GNUTLS_HANDSHAKE_ANY, GNUTLS_HOOK_PRE, NULL);
-        if (has_refused_key(session)) {
-                *reterr_fault = (TlsFault){ .cause = TLS_COSTLY_KEY, .in_handshake = true };
-                return GNUTLS_E_PK_INVALID_PUBKEY;
-        }
         if (r < 0)
                 *reterr_fault = tls_session_fault(session, r, /* in_handshake= */ true);
         return r;

@@ -5,9 +5,8 @@
 
 #include <gnutls/gnutls.h>
 
+#include "net/key-cost.h"
 #include "net/tls-fault.h"
-
-#define TLS_GROUP_MAX_BITS 4096 /* of Diffie-Hellman; what POWER_COST_MAX allows with any exponent */
 
 /* What the server has shown in its handshake. */
 typedef struct TlsPeer {

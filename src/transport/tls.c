@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "net/key-cost.h"
 #include "transport/identity-internal.h"
 
 struct Tls {
@@ -56,6 +57,7 @@ int tls_new(const TransportIdentity *identity, int fd, bool is_server, Tls **ret
         if (is_server)
                 gnutls_certificate_server_set_request(session, GNUTLS_CERT_REQUIRE);
         gnutls_handshake_set_max_packet_length(session, HANDSHAKE_MAX_BYTES);
+        gnutls_handshake_set_hook_function(session, GNUTLS_HANDSHAKE_ANY, GNUTLS_HOOK_BOTH, key_cost_hook);
         gnutls_handshake_set_timeout(session, 0); /* the connection's own deadline holds */
         gnutls_transport_set_int(session, fd);
 
@@ -84,7 +86,8 @@ static int translate(Tls *tls, ssize_t error) {
                 tls->error = gnutls_alert_get_name(gnutls_alert_get(tls->session)) ?: "unknown TLS alert";
                 return -EPROTO;
         }
-        tls->error = gnutls_strerror((int) error);
+        tls->error = error == KEY_COST_ERROR ? "the key is too large to verify its signature"
+                                             : gnutls_strerror((int) error);
         return -EPROTO;
 }
 

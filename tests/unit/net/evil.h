@@ -39,6 +39,7 @@ static const Evil evil_servers[] = {
         { .name = "key exchange by RSA",
                         .priority = "NORMAL:-VERS-ALL:+VERS-TLS1.2:-KX-ALL:+RSA",
                         .key.rsa_bits = 32768 },
+        { .name = "exponent", .priority = "NORMAL", .key.rsa_bits = 16384 },
         { .name = "purposes in TLS 1.3",
                         .priority = "NORMAL:-VERS-ALL:+VERS-TLS1.3",
                         .key.n_purposes = 10000 },

@@ -7,7 +7,7 @@
 #include <glib/gstdio.h>
 #include <string.h>
 
-#include "certs.h"
+#include "costly-key.h"
 #include "net/authorities.h"
 
 #define HOST "shop.test"
@@ -350,6 +350,24 @@ static void test_count(Fixture *f, const void *unused) {
         expect_after(f, 0, NULL); /* the old ones still serve */
 }
 
+static void test_costly_intermediate(Fixture *f, const void *unused) {
+        Authority middle = authority_new("Middle");
+        _cleanup_(trust_clear) Trust trust = {};
+        CostlyKey costly = { .rsa_bits = 8192 };
+        gnutls_privkey_t key;
+
+        serve(f, &middle, f->now + 100);
+        must(gnutls_privkey_init(&key));
+        costly_use_rsa(&costly, middle.certificate, key);
+        must(gnutls_x509_crt_sign2(middle.certificate, f->ca.certificate, f->ca.key, GNUTLS_DIG_SHA256, 0));
+        put_der(f->sent + 1, middle.certificate);
+        trust = authorities_trust(f->authorities, /* ca= */ NULL, &(TlsPeer){ f->sent, 2 }, HOST);
+        g_assert_cmpstr(trust.problem, ==, "TLS: the key of a CA is larger than quptime accepts");
+        g_assert_cmpuint(n_verified, ==, 0);
+        gnutls_privkey_deinit(key);
+        authority_done(&middle);
+}
+
 int main(int argc, char *argv[]) {
         g_test_init(&argc, &argv, NULL);
         g_test_add("/net/authorities/once", Fixture, NULL, set_up, test_once, tear_down);
@@ -369,5 +387,7 @@ int main(int argc, char *argv[]) {
                         test_unreadable_constraint, tear_down);
         g_test_add("/net/authorities/odd-names", Fixture, NULL, set_up, test_odd_names, tear_down);
         g_test_add("/net/authorities/count", Fixture, NULL, set_up, test_count, tear_down);
+        g_test_add("/net/authorities/costly-intermediate", Fixture, NULL, set_up, test_costly_intermediate,
+                        tear_down);
         return g_test_run();
 }
