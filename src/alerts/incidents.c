@@ -395,7 +395,7 @@ static void put_as(const Incident *old, IncidentPhase phase, usec_t expires, con
         set_phase(incident, phase, by, /* check= */ NULL);
         incident->expires = expires;
         FOREACH (IncidentAlert, sent, incident->alerts)
-                sent->repeat = phase == INCIDENT_OPEN; /* the certificate now expires earlier */
+                sent->repeat = phase == INCIDENT_OPEN; /* the certificate has another end */
         delta_put_object(delta, RECORD_INCIDENT, incident);
 }
 
@@ -437,9 +437,12 @@ static void update_certificates(Holds *holds, GHashTable *open, const Transition
 
                         incident->expires = expires;
                         delta_put_object(delta, RECORD_INCIDENT, incident);
-                } else if (expires != old->expires)
-                        put_as(old, expires > old->expires ? INCIDENT_RECOVERED : INCIDENT_OPEN, expires, by,
-                                        delta);
+                } else if (expires != old->expires) {
+                        const bool is_renewed = expires > old->expires &&
+                                                certificate_warning(holds, records[i]->object) == 0;
+
+                        put_as(old, is_renewed ? INCIDENT_RECOVERED : INCIDENT_OPEN, expires, by, delta);
+                }
         }
 }
 

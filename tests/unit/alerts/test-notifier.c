@@ -430,6 +430,23 @@ static void test_short_lived_certificate(void) {
         expect(WALL + 14 * hour, "EXPIRING name-0");
 }
 
+static void put_certificate_for(unsigned days) {
+        fixture_put(&value, RECORD_CERTIFICATE,
+                        certificate_copy(&(Certificate){ .check_id = (char *) CHECK,
+                                        .expires = WALL + days * USEC_PER_DAY,
+                                        .lifetime = 90 * USEC_PER_DAY }));
+}
+
+static void test_renewed_only_without_warning(void) {
+        start(1);
+        put_certificate_for(5);
+        expect(WALL, "EXPIRING name-0");
+        put_certificate_for(6);
+        expect(WALL + USEC_PER_HOUR, "EXPIRING name-0");
+        put_certificate_for(90);
+        expect(WALL + 2 * USEC_PER_HOUR, "RENEWED name-0");
+}
+
 static void test_edit_is_no_delivery(void) {
         for (int is_final = 0; is_final <= 1; is_final++) {
                 _cleanup_(value_unrefp) Value *before = NULL;
@@ -759,6 +776,7 @@ static void test_outage_behind_a_full_message(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
 
+        g_test_add_func("/alerts/notifier/renewed-only-without-warning", test_renewed_only_without_warning);
         g_test_add_func("/notifier/newer-version", test_newer_version);
         g_test_add_func("/alerts/notifier/certificate", test_certificate);
         g_test_add_func("/alerts/notifier/certificate-held", test_certificate_held);
