@@ -21,7 +21,7 @@ build_suites = {
 }
 
 # The tests of probes and senders with real daemons. tools/check-port runs them and the unit tests on other systems.
-port_tests = ['channels', 'conditions', 'doctor', 'endpoints', 'redirects', 'relays', 'silent_targets', 'web']
+port_tests = ['channels', 'conditions', 'doctor', 'endpoints', 'redirects', 'relays', 'silent_targets', 'visitor', 'web']
 foreach name : port_tests + ['oauth', 'tls', 'tls_groups']
         build_suites += {name: build_suites.get(name, []) + ['port']}
 endforeach

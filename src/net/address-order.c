@@ -72,6 +72,22 @@ bool address_is_public(const Address *address) {
         return !address_key_equal(&key, &own);
 }
 
+void addresses_interleave(Address *addresses, size_t n) {
+        for (size_t i = 1; i < n; i++) {
+                size_t at = i;
+                Address other;
+
+                while (at < n && addresses[at].sa.sa_family == addresses[i - 1].sa.sa_family)
+                        at++;
+                if (at == n)
+                        return;
+                other = addresses[at];
+                for (; at > i; at--)
+                        addresses[at] = addresses[at - 1];
+                addresses[i] = other;
+        }
+}
+
 void addresses_sort(Address *addresses, size_t n) {
         unsigned ranks[2 * ADDRESSES_MAX];
 

@@ -291,6 +291,18 @@ bool transfer_wants_another_connection(const Transfer *transfer) {
         return transfer->wants_another_connection;
 }
 
+/* A stream that the server has aborted has the same code, but another error. */
+bool transfer_rejects_http2(const Transfer *transfer, CURLcode code) {
+        return code == CURLE_HTTP2 ||
+               (code == CURLE_HTTP2_STREAM && strstr(transfer->error, "PROTOCOL_ERROR"));
+}
+
+bool transfer_rejects_header(const Transfer *transfer, CURLcode code, const HttpHead *head) {
+        return head->status >= 200 && !head->is_complete && transfer->tls_fault.cause == TLS_NO_FAULT &&
+               (code == CURLE_WEIRD_SERVER_REPLY || code == CURLE_BAD_CONTENT_ENCODING ||
+                               code == CURLE_BAD_FUNCTION_ARGUMENT);
+}
+
 void transfer_connect_only(Transfer *transfer) {
         assert(transfer);
 

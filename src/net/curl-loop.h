@@ -10,6 +10,7 @@
 #include "base/cleanup.h"
 #include "model/proxy.h"
 #include "net/curl-tls.h"
+#include "net/http-head.h"
 #include "net/http-url.h"
 #include "net/poller.h"
 
@@ -52,6 +53,11 @@ CURLcode transfer_receive(Transfer *transfer, void *bytes, size_t size, size_t *
 /* Within the done function: libcurl would have repeated the request on a new connection. It does so if a
  * server refuses a request over HTTP/2 without processing it, as with HTTP_1_1_REQUIRED. */
 bool transfer_wants_another_connection(const Transfer *transfer);
+
+/* Within the done function: libcurl found a response of HTTP/2 invalid. Browsers are more lenient. */
+bool transfer_rejects_http2(const Transfer *transfer, CURLcode code);
+/* Likewise: the status line of the head is valid, and libcurl cannot read a header after it. */
+bool transfer_rejects_header(const Transfer *transfer, CURLcode code, const HttpHead *head);
 
 /* Within the done function: what TLS reported, and the error for users. The caller frees the text. */
 const TlsFault *transfer_tls_fault(const Transfer *transfer);

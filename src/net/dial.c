@@ -11,6 +11,13 @@
 #include "net/clock.h"
 #include "net/detail.h"
 
+typedef struct Attempt {
+        Dial *dial;
+        Address address;
+        int fd;
+        usec_t began_usec;
+} Attempt;
+
 struct Dial {
         DialOptions options;
         usec_t deadline_usec;
@@ -18,18 +25,15 @@ struct Dial {
         void *userdata;
 
         Resolve *resolve;
-        Address *addresses;
-        size_t n_addresses;
-        size_t next;
-
-        int fd;
-        sd_event_source *timer; /* of one address among several */
+        Attempt *attempts;
+        size_t n_attempts, n_begun, n_open;
+        sd_event_source *timer; /* for the next attempt */
 
         usec_t began_usec;
         usec_t resolved_usec;
         usec_t own_delay;
         char *address;
-        AddressScope scope; /* of the present address */
+        AddressScope scope; /* of that address */
         char *failure;      /* the target's first error; takes precedence over `unable` */
         char *unable;
         bool is_refused;
@@ -74,15 +78,26 @@ char *dial_error_text(int error) {
         }
 }
 
+usec_t dial_head_start(usec_t deadline_usec, size_t n_untried) {
+        const usec_t share = usec_sub(deadline_usec, now_boottime()) / (n_untried + 1);
+
+        return CLAMP(share, 10 * USEC_PER_MSEC, DIAL_ATTEMPT_MIN_USEC); /* RFC 8305 section 5 */
+}
+
+static void attempt_close(Attempt *attempt) {
+        poller_forget(attempt->dial->options.poller, attempt->fd);
+        attempt->fd = close_fd(attempt->fd);
+}
+
 static Dial *dial_free(Dial *dial) {
         if (!dial)
                 return NULL;
 
         (void) resolve_cancel(dial->resolve);
-        poller_forget(dial->options.poller, dial->fd);
         (void) sd_event_source_disable_unref(dial->timer);
-        (void) close_fd(dial->fd);
-        g_free(dial->addresses);
+        for (size_t i = 0; i < dial->n_begun; i++)
+                attempt_close(&dial->attempts[i]);
+        g_free(dial->attempts);
         g_free(dial->address);
         g_free(dial->failure);
         g_free(dial->unable);
@@ -90,114 +105,121 @@ static Dial *dial_free(Dial *dial) {
         return NULL;
 }
 
-static void dial_finish(Dial *dial, DialResult result, const char *detail) {
+/* winner: NULL unless it has connected */
+static void dial_report(Dial *dial, Attempt *winner, DialResult result, const char *detail) {
+        _cleanup_(closep) int fd = winner ? TAKE_FD(winner->fd) : -1;
         usec_t now = now_boottime();
         usec_t resolved = dial->resolved_usec ?: now;
+        usec_t detour = winner ? winner->began_usec - dial->attempts[0].began_usec : 0;
         DialOutcome outcome = {
                 .result = result,
-                .fd = &dial->fd,
+                .fd = &fd,
                 .scope = dial->scope,
                 .detail = detail,
                 .address = dial->address ?: "",
                 .resolve = resolved - dial->began_usec,
-                .connect = now - resolved,
+                .connect = now - resolved - detour,
+                .detour = detour,
                 .own_delay = dial->own_delay,
                 .is_refused = dial->is_refused,
         };
 
-        poller_forget(dial->options.poller, dial->fd); /* before another owns the descriptor */
+        poller_forget(dial->options.poller, fd); /* before another owns the descriptor */
         dial->done(dial->userdata, &outcome);
         (void) dial_free(dial);
 }
 
+static void dial_finish(Dial *dial, DialResult result, const char *detail) {
+        dial_report(dial, /* winner= */ NULL, result, detail);
+}
+
 static void dial_next(Dial *dial);
 
-/* Records the error and tries the next address. */
-static void dial_drop_address(Dial *dial, int error, bool at_once) {
+static void dial_note_address(Dial *dial, const Address *address) {
+        g_free(dial->address);
+        dial->address = address_to_string(address);
+        dial->scope = address_scope(address);
+}
+
+static void attempt_fail(Attempt *attempt, int error, bool at_once) {
+        Dial *dial = attempt->dial;
+
         dial->is_refused |= error == ECONNREFUSED || error == ECONNRESET;
         if (at_once && dial_error_is_local(error)) {
                 if (!dial->unable)
                         dial->unable = dial_error_text(error);
         } else if (!dial->failure)
                 dial->failure = error == ETIMEDOUT ? g_strdup("dial timeout") : detail_from_errno(error);
-
-        poller_forget(dial->options.poller, dial->fd);
-        dial->timer = sd_event_source_disable_unref(dial->timer);
-        dial->fd = close_fd(dial->fd);
-        dial_next(dial);
+        attempt_close(attempt);
 }
 
 static void on_connected(void *userdata, int fd, uint32_t events) {
-        Dial *dial = userdata;
+        Attempt *attempt = userdata;
+        Dial *dial = attempt->dial;
         int error = 0;
         socklen_t length = sizeof(error);
 
         if (events != EPOLLOUT && getsockopt(fd, SOL_SOCKET, SO_ERROR, &error, &length) < 0)
                 error = errno;
-        if (error != 0)
-                dial_drop_address(dial, error, /* at_once= */ false);
-        else
-                dial_finish(dial, DIAL_CONNECTED, "");
+        if (dial->n_begun > 1)
+                dial_note_address(dial, &attempt->address);
+        if (error == 0)
+                return dial_report(dial, attempt, DIAL_CONNECTED, "");
+        attempt_fail(attempt, error, /* at_once= */ false);
+        dial->n_open--;
+        dial_next(dial);
 }
 
-static int on_address_timeout(sd_event_source *source, uint64_t usec, void *userdata) {
-        dial_drop_address(userdata, ETIMEDOUT, /* at_once= */ false);
+static int on_head_start_over(sd_event_source *source, uint64_t usec, void *userdata) {
+        dial_next(userdata);
         return 0;
 }
 
-/* Divides the remaining time, so that an unresponsive address leaves time for the next ones. */
-static int dial_arm_share(Dial *dial) {
-        usec_t left = usec_sub(dial->deadline_usec, now_boottime());
-        size_t n = dial->n_addresses - dial->next;
+static int attempt_connect(Attempt *attempt) {
+        const Address *address = &attempt->address;
+        Dial *dial = attempt->dial;
+        const size_t n_untried = dial->n_attempts - dial->n_begun;
+        int r;
 
-        if (n == 0)
-                return 0; /* the last one has all that is left: the caller's deadline */
+        attempt->fd = dial->options.make_socket(
+                        address->sa.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_TCP);
+        if (attempt->fd < 0)
+                return -errno;
+
+        if (connect(attempt->fd, &address->sa, address->length) < 0 && errno != EINPROGRESS)
+                return -errno;
+
+        r = poller_add(dial->options.poller, attempt->fd, EPOLLOUT | EPOLLONESHOT, on_connected, attempt);
+        if (r < 0 || n_untried == 0)
+                return r;
         return sd_event_add_time_relative(dial->options.event, &dial->timer, CLOCK_BOOTTIME,
-                        MAX(left / (n + 1), DIAL_ATTEMPT_MIN_USEC), 10 * USEC_PER_MSEC, on_address_timeout,
+                        dial_head_start(dial->deadline_usec, n_untried), USEC_PER_MSEC, on_head_start_over,
                         dial);
 }
 
-static int dial_connect(Dial *dial, const Address *address) {
-        int r;
-
-        dial->fd = dial->options.make_socket(
-                        address->sa.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, IPPROTO_TCP);
-        if (dial->fd < 0)
-                return -errno;
-
-        if (connect(dial->fd, &address->sa, address->length) < 0 && errno != EINPROGRESS)
-                return -errno;
-
-        r = poller_add(dial->options.poller, dial->fd, EPOLLOUT | EPOLLONESHOT, on_connected, dial);
-        if (r < 0)
-                return r;
-        return dial_arm_share(dial);
-}
-
 static void dial_next(Dial *dial) {
-        Address *address;
-        int r;
+        dial->timer = sd_event_source_disable_unref(dial->timer);
+        while (dial->n_begun < dial->n_attempts) {
+                Attempt *attempt = &dial->attempts[dial->n_begun++];
+                int r;
 
-        if (dial->next == dial->n_addresses) {
+                attempt->began_usec = now_boottime();
+                dial_note_address(dial, &attempt->address);
+                if (dial->scope < dial->options.redirected) {
+                        if (!dial->failure)
+                                dial->failure = g_strdup_printf(DIAL_REFUSED_FORMAT, dial->address);
+                        continue;
+                }
+                r = attempt_connect(attempt);
+                if (r >= 0) {
+                        dial->n_open++;
+                        return;
+                }
+                attempt_fail(attempt, -r, /* at_once= */ true);
+        }
+        if (dial->n_open == 0)
                 dial_finish(dial, dial->failure ? DIAL_FAILED : DIAL_UNABLE,
                                 dial->failure ?: (dial->unable ?: "no address"));
-                return;
-        }
-
-        address = dial->addresses + dial->next++;
-        g_free(dial->address);
-        dial->address = address_to_string(address);
-        dial->scope = address_scope(address);
-        if (dial->scope < dial->options.redirected) {
-                if (!dial->failure)
-                        dial->failure = g_strdup_printf(DIAL_REFUSED_FORMAT, dial->address);
-                dial_next(dial);
-                return;
-        }
-
-        r = dial_connect(dial, address);
-        if (r < 0)
-                dial_drop_address(dial, -r, /* at_once= */ true);
 }
 
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {
@@ -214,8 +236,10 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
                 return;
         }
 
-        dial->addresses = g_memdup2(answer->addresses, answer->n_addresses * sizeof(*answer->addresses));
-        dial->n_addresses = answer->n_addresses;
+        dial->n_attempts = answer->n_addresses;
+        dial->attempts = g_new(Attempt, dial->n_attempts);
+        for (size_t i = 0; i < dial->n_attempts; i++)
+                dial->attempts[i] = (Attempt){ .dial = dial, .address = answer->addresses[i], .fd = -1 };
         dial_next(dial);
 }
 
@@ -232,8 +256,9 @@ Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, us
         dial->deadline_usec = deadline_usec;
         dial->done = done;
         dial->userdata = userdata;
-        dial->fd = -1;
         dial->began_usec = now_boottime();
+        if (options->pinned_host && g_ascii_strcasecmp(host, options->pinned_host) == 0)
+                host = options->pinned_address;
         dial->resolve = resolve_start_in(
                         options->resolver, options->family, host, port, patience_usec, on_resolved, dial);
         return dial;
@@ -248,6 +273,9 @@ void dial_expire(Dial *dial, dial_done_t done) {
 
         dial->done = done;
         if (!dial->resolve) {
+                for (size_t i = 0; i < dial->n_begun; i++)
+                        if (dial->attempts[i].fd >= 0)
+                                dial_note_address(dial, &dial->attempts[i].address);
                 dial_finish(dial, DIAL_FAILED, dial->failure ?: "dial timeout");
                 return;
         }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Resolves a host and tries each address in order, until a TCP socket is connected.
+/* Resolves a host and connects to it as in RFC 8305: if an address is slow, the next one is tried beside it.
  *
  * DIAL_UNABLE is a local problem: no descriptors, no permission, or an immediate error about the route or
  * address family. If the target itself failed on any address, the result is DIAL_FAILED. */
@@ -23,6 +23,7 @@ typedef struct DialOutcome {
         const char *address; /* the last one tried, numeric, "" for none */
         usec_t resolve;      /* how long both took */
         usec_t connect;
+        usec_t detour;    /* between the two, before the address that connected was tried */
         usec_t own_delay; /* the part of `resolve` that the resolver may have caused */
         bool is_refused;  /* by one of the addresses */
 } DialOutcome;
@@ -41,15 +42,20 @@ typedef struct DialOptions {
         int family;              /* AF_UNSPEC: any */
         resolve_done_t resolved; /* sees the lookup before the dial connects; may be NULL */
         void *resolved_userdata;
+        const char *pinned_host; /* is not resolved, but has pinned_address; may be NULL */
+        const char *pinned_address;
 } DialOptions;
 
-/* deadline_usec: CLOCK_BOOTTIME; only divides the time among several addresses, the caller ends a dial by
+/* deadline_usec: CLOCK_BOOTTIME; only hastens the attempts with several addresses, the caller ends a dial by
  * dial_expire(). patience_usec: as for resolve_start(). done is never called from within. */
 Dial *dial_start(const DialOptions *options, const char *host, uint16_t port, usec_t deadline_usec,
                 usec_t patience_usec, dial_done_t done, void *userdata);
 /* Ends the dial at the caller's deadline. Calls this `done` synchronously, then frees the dial. */
 void dial_expire(Dial *dial, dial_done_t done);
 Dial *dial_cancel(Dial *dial); /* no call-back follows; returns NULL */
+
+/* How long an address is tried alone, if n_untried others remain. */
+usec_t dial_head_start(usec_t deadline_usec, size_t n_untried);
 
 /* whether errno, from a socket or a connect that failed at once, is about this node and not the target */
 bool dial_error_is_local(int error);

@@ -89,7 +89,8 @@ void dns_config_parse(DnsConfig *config, const char *text) {
         if (*domains)
                 set_search(config, domains);
         set_options(config, options);
-        if (config->n_servers == 0)
+        config->names_no_server = config->n_servers == 0;
+        if (config->names_no_server)
                 (void) add_server(config, "127.0.0.1");
 }
 

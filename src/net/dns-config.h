@@ -13,7 +13,8 @@
 
 typedef struct DnsConfig {
         Address servers[RESOLVERS_MAX];
-        size_t n_servers; /* at least one */
+        size_t n_servers;     /* at least one */
+        bool names_no_server; /* so that one is the default */
         char **search;
         unsigned ndots;
         unsigned generation; /* grows each time the file is read */

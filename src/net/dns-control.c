@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "net/dns-control.h"
 
+#include <arpa/nameser.h>
 #include <assert.h>
 #include <errno.h>
 #include <glib.h>
@@ -8,12 +9,14 @@
 #include <sys/epoll.h>
 
 #include "net/clock.h"
+#include "net/dns-name.h"
 
 /* A resolver cannot derive a denial in this zone from its cache, because the zone uses the opt-out of NSEC3
  * (RFC 5155 section 9.2). */
 #define FRESH_DOMAIN "com"
 #define KNOWN_NAME "a.root-servers.net"
 
+#define SHARED_NAMES_MAX 32768
 #define SENDS_MAX 3
 #define WAIT_USEC (2500 * USEC_PER_MSEC) /* for replies; less than DIAGNOSIS_USEC */
 #define SURVEY_PAUSE_USEC (5 * USEC_PER_MINUTE)
@@ -25,7 +28,8 @@ struct DnsControls {
         Address servers[RESOLVERS_MAX];
         LookupReach reach[RESOLVERS_MAX];
         size_t n_servers;
-        char *found[2]; /* the last two names that had an IPv4 address, the latest first */
+        char *found[2];     /* the last two names that had an IPv4 address, the latest first */
+        GHashTable *shared; /* names; see LookupEvidence.is_shared */
 
         DnsControl *survey;   /* learns `reach` while the servers work */
         usec_t surveyed_usec; /* 0: never */
@@ -76,10 +80,6 @@ static void add_question(DnsControl *control, size_t question, char *name_consum
                 control->evidence.servers[i].replies[question] = LOOKUP_SILENT;
 }
 
-static char *random_name(const char *domain) {
-        return g_strdup_printf("quptime-%08x%08x.%s", g_random_int(), g_random_int(), domain);
-}
-
 /* Only when needed, because these questions reach the name servers of the target. */
 static void add_siblings(DnsControl *control) {
         const char *dot = strchr(control->names[LOOKUP_NAME], '.');
@@ -99,7 +99,7 @@ static void add_siblings(DnsControl *control) {
         }
         for (size_t question = LOOKUP_SIBLING; is_needed && dot && question <= LOOKUP_SIBLING_LAST;
                         question++, dot = strchr(dot + 1, '.'))
-                add_question(control, question, random_name(dot + 1));
+                add_question(control, question, dns_name_random(dot + 1));
 }
 
 static void add_questions_for_denial(DnsControl *control) {
@@ -158,6 +158,9 @@ static LookupReply read_reply(const DnsControl *control, size_t question, const 
         if (size < 0 || !dns_reply_is_for(packet, n, query, (size_t) size) ||
                         dns_message_parse(packet, n, &message) < 0)
                 return LOOKUP_GARBAGE;
+        if (message.rcode == ns_r_refused && question == LOOKUP_NAME &&
+                        dns_name_is_local(control->names[question]))
+                return LOOKUP_DECLINED;
         if (message.rcode != DNS_NOERROR && message.rcode != DNS_NXDOMAIN)
                 return message.rcode == DNS_SERVFAIL ? LOOKUP_SERVFAIL : LOOKUP_REFUSED;
         if (message.is_malformed)
@@ -263,6 +266,7 @@ static void follow_servers(DnsControls *controls) {
                 controls->reach[i] = LOOKUP_REACH_UNKNOWN;
         }
         controls->surveyed_usec = 0;
+        g_hash_table_remove_all(controls->shared);
 }
 
 static void open_servers(DnsControl *control) {
@@ -271,6 +275,7 @@ static void open_servers(DnsControl *control) {
         follow_servers(controls);
         control->first_id = (uint16_t) g_random_int();
         control->evidence.n_servers = controls->n_servers;
+        control->evidence.is_shared = g_hash_table_contains(controls->shared, control->names[LOOKUP_NAME]);
         for (size_t i = 0; i < controls->n_servers; i++) {
                 control->servers[i] = (Server){ .control = control, .address = controls->servers[i] };
                 control->evidence.servers[i].reach = controls->reach[i];
@@ -286,7 +291,7 @@ static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
 
         if (control->asked_usec == 0) {
                 open_servers(control);
-                add_question(control, LOOKUP_FRESH, random_name(FRESH_DOMAIN));
+                add_question(control, LOOKUP_FRESH, dns_name_random(FRESH_DOMAIN));
         }
         if (control->n_sends++ < SENDS_MAX)
                 send_questions(control, LOOKUP_NAME);
@@ -335,6 +340,21 @@ DnsControl *dns_control_free(DnsControl *control) {
         return NULL;
 }
 
+void dns_control_note_found(DnsControl *control, const DnsQuery *query) {
+        DnsControls *controls = control->controls;
+
+        if (is_same_server(&dns_query_progress(query)->last_server, controls->client->config->servers))
+                return;
+        follow_servers(controls);
+        if (g_hash_table_size(controls->shared) >= SHARED_NAMES_MAX)
+                g_hash_table_remove_all(controls->shared);
+        (void) g_hash_table_add(controls->shared, g_strdup(control->names[LOOKUP_NAME]));
+}
+
+bool dns_control_misses_first_server(const DnsControl *control) {
+        return lookup_server_is_unheard(&control->evidence.servers[0]);
+}
+
 void dns_control_note_denial(DnsControl *control) {
         assert(control);
 
@@ -377,6 +397,7 @@ DnsControls *dns_controls_new(const DnsClient *client) {
         DnsControls *controls = g_new0(DnsControls, 1);
 
         controls->client = client;
+        controls->shared = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
         return controls;
 }
 
@@ -386,6 +407,7 @@ DnsControls *dns_controls_free(DnsControls *controls) {
 
         (void) dns_control_free(controls->survey);
         (void) dns_control_free(controls->uplink);
+        g_hash_table_unref(controls->shared);
         g_free(controls->found[0]);
         g_free(controls->found[1]);
         g_free(controls);
@@ -443,7 +465,7 @@ static void start_uplink_test(DnsControls *controls) {
         open_servers(control);
         for (size_t i = 0; i < control->evidence.n_servers; i++)
                 control->evidence.servers[i].replies[LOOKUP_NAME] = LOOKUP_NOT_ASKED;
-        add_question(control, LOOKUP_FRESH, random_name(FRESH_DOMAIN));
+        add_question(control, LOOKUP_FRESH, dns_name_random(FRESH_DOMAIN));
         arm(control, 0);
         controls->uplink = control;
 }

@@ -31,6 +31,9 @@ typedef void (*dns_control_done_t)(void *userdata, LookupBlame blame);
 DnsControl *dns_control_new(DnsControls *controls, const char *name, unsigned type, usec_t patience_usec);
 DnsControl *dns_control_free(DnsControl *control); /* NULL is fine */
 
+/* The query has found the name. If a later server had it, its denial will count while the first is dead. */
+void dns_control_note_found(DnsControl *control, const DnsQuery *query);
+bool dns_control_misses_first_server(const DnsControl *control);
 /* The name was denied. Sends the questions for that, while the lookup may continue. */
 void dns_control_note_denial(DnsControl *control);
 /* The lookup has ended badly. done is called once, within seconds, and never from within. */

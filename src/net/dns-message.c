@@ -51,6 +51,8 @@ static bool add_address(DnsMessage *message, const uint8_t *data, size_t length)
                 return false;
         if (message->n_addresses < ADDRESSES_MAX)
                 message->addresses[message->n_addresses++] = address;
+        else
+                message->has_more_addresses = true;
         return true;
 }
 

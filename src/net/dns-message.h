@@ -31,6 +31,7 @@ typedef struct DnsMessage {
         bool is_validated;                /* by DNSSEC, says the resolver */
         Address addresses[ADDRESSES_MAX]; /* the first ones, if the type is A or AAAA */
         size_t n_addresses;
+        bool has_more_addresses;
 } DnsMessage;
 
 /* -EBADMSG: not an answer, or cut off */

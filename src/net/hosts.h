@@ -12,3 +12,6 @@
  * cannot be read now. */
 int hosts_find(const char *file, const char *host, int family, Address ret[static ADDRESSES_MAX]);
 size_t hosts_search(FILE *file, const char *host, int family, Address ret[static ADDRESSES_MAX]);
+/* The first name in the line that has this name, or whose address has it for PTR records. NULL: there is
+ * none. The caller frees. */
+char *hosts_canonical_name(const char *file, const char *name);

@@ -186,6 +186,35 @@ bool http_head_line(HttpHead *head, const char *line, size_t n) {
         return true;
 }
 
+const char *http_head_challenger(const HttpHead *head) {
+        static const struct {
+                const char *service, *header;
+                const char *value; /* NULL: any */
+        } marks[] = {
+                { "AWS WAF", "x-amzn-waf-action", "captcha" },
+                { "AWS WAF", "x-amzn-waf-action", "challenge" },
+                { "Bunny", "cdn-challenge", "true" },
+                { "Cloudflare", "cf-mitigated", "challenge" },
+                { "DataDome", "x-dd-b" },
+                { "SiteGround", "sg-captcha", "challenge" },
+                { "Vercel", "x-vercel-mitigated", "challenge" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(marks); i++) {
+                const char *value = http_head_value(head, marks[i].header);
+
+                if (value && (!marks[i].value || g_ascii_strcasecmp(value, marks[i].value) == 0))
+                        return marks[i].service;
+        }
+        return NULL;
+}
+
+char *http_head_challenge_text(const HttpHead *head) {
+        return g_strdup_printf("%s answers with a challenge for bots; allow the addresses of the nodes in "
+                               "its firewall",
+                        http_head_challenger(head));
+}
+
 char *http_head_status_text(const HttpHead *head) {
         assert(head);
         return g_strchomp(g_strdup_printf("status %u %s", head->status,

@@ -32,5 +32,9 @@ const char *http_head_value(const HttpHead *head, const char *name);
 char *http_head_values(const HttpHead *head, const char *name);
 /* Whether two headers of that name have different values, and neither is empty. */
 bool http_head_contradicts(const HttpHead *head, const char *name);
+/* If the response is a challenge for bots, the name of the service that has marked it so; or NULL. */
+const char *http_head_challenger(const HttpHead *head);
+/* What happened, and the remedy. The caller frees. */
+char *http_head_challenge_text(const HttpHead *head);
 /* "status 503 Service Unavailable"; caller frees */
 char *http_head_status_text(const HttpHead *head);

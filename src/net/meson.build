@@ -16,11 +16,13 @@ room_sources = files(
         'dns-name.c',
         'dns-query.c',
         'dns-servers.c',
+        'dns-stub.c',
         'hosts.c',
         'http-head.c',
         'http-url.c',
         'key-cost.c',
         'network.c',
+        'nss.c',
         'poller.c',
         'resolver.c',
         'route.c',
@@ -33,9 +35,9 @@ room_sources = files(
 )
 
 # The functions of libraries that this folder replaces; see guards.h.
-guard_functions = ['__gmpz_powm']
-replaced_functions = guard_functions
+guard_functions = []
+replaced_functions = []
 if curl_tls == 'gnutls'
-        guard_functions += ['gnutls_handshake', 'gnutls_record_recv']
+        guard_functions = ['gnutls_handshake', 'gnutls_record_recv']
         replaced_functions = guard_functions + ['gnutls_init']
 endif

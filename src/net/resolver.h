@@ -4,6 +4,9 @@
 /* Asynchronous name resolution. Honours /etc/hosts, and repeats pending queries when the configuration
  * changes. Names may be international. If the query for one family gets no reply, the other family is used.
  *
+ * If the servers of resolv.conf have no address for a local name, the C library is asked (net/nss.h). Only
+ * its addresses count, because its errors do not say who is to blame.
+ *
  * A resolver that refuses the query is a local problem. For all other failures, control questions decide
  * (net/dns-control.h). Without them, NXDOMAIN, SERVFAIL and a name without addresses count against the name,
  * and silence does not. */
@@ -20,6 +23,8 @@
 #define RESOLVER_FAILS_ALL "this node's resolver fails"
 #define RESOLVER_IS_SLOW "this node's resolver is slow"
 #define RESOLVER_BLOCKS "the name resolves to 0.0.0.0 or ::, so a resolver may block it"
+/* why a denial was blamed on the resolvers */
+const char *resolver_denial_doubt(const DnsControl *control);
 
 typedef struct Resolver Resolver;
 typedef struct Resolve Resolve; /* one look-up in flight */
@@ -47,11 +52,13 @@ typedef enum ResolveResult {
 typedef struct ResolveAnswer {
         ResolveResult result;
         const char *detail;       /* in words, "" when found */
-        const Address *addresses; /* in the order of RFC 6724, at most ADDRESSES_MAX */
+        const Address *addresses; /* in the order of RFC 8305, at most ADDRESSES_MAX */
         size_t n_addresses;
-        usec_t own_delay; /* see dns_control_own_delay() */
-        bool is_blocked;  /* the name has an unspecified address, which is left out */
-        bool is_literal;  /* the host is an address */
+        usec_t own_delay;  /* see dns_control_own_delay() */
+        bool is_blocked;   /* the name has an unspecified address, which is left out */
+        bool is_literal;   /* the host is an address */
+        bool has_more;     /* than ADDRESSES_MAX */
+        bool lacks_family; /* the question for one family got no answer */
 } ResolveAnswer;
 
 /* Whether a name was found, and has no address in the local network. */
@@ -67,6 +74,8 @@ Resolve *resolve_start(Resolver *resolver, const char *host, uint16_t port, usec
 /* The same, for addresses of one family, or AF_UNSPEC. */
 Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint16_t port,
                 usec_t patience_usec, resolve_done_t done, void *userdata);
+/* Call it right after the start. The lookup then waits longer for the second family. */
+void resolve_want_all(Resolve *resolve);
 /* Ends the lookup at the caller's deadline and frees it, without calling done. *ret_detail is static. */
 ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail);
 Resolve *resolve_cancel(Resolve *resolve); /* no call-back follows; NULL is fine; returns NULL */

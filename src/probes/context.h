@@ -70,6 +70,10 @@ struct Probe {
         usec_t patience;    /* of a lookup, see resolve_start() */
         usec_t own_delay;   /* of all its lookups, see dns_control_own_delay() */
 
+        /* In a probe of one address for all_addresses. All three are borrowed. */
+        Probe *parent;
+        const char *pinned_host, *pinned_address;
+
         bool is_lone_voter;
         bool has_reached;      /* see probe_note_reached() */
         UplinkControl *uplink; /* while a lone voter waits for a public name to answer */
@@ -78,6 +82,11 @@ struct Probe {
         HttpReply *reply; /* borrowed; if it is set, an http probe leaves its last response there */
         void *work;       /* private to the kind */
 };
+
+/* probe.c. The parent must cancel the probe before it ends itself. */
+Probe *probe_start_pinned(
+                Probe *parent, const char *host, const char *address, probe_done_t done, void *userdata);
+extern const ProbeVTable each_address_probe;
 
 /* probe-progress.c */
 Probe *probe_context_next(const ProbeContext *context); /* the probe to begin next; NULL: none waits */

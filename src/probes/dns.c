@@ -10,6 +10,7 @@
 #include "net/dns-control.h"
 #include "net/dns-message.h"
 #include "net/dns-name.h"
+#include "net/dns-stub.h"
 #include "probes/context.h"
 #include "probes/dns-reply.h"
 
@@ -23,23 +24,11 @@ typedef struct Dns {
         char *mismatch;
 } Dns;
 
-/* An address becomes its name for PTR records: RFC 1035 section 3.5, RFC 3596 section 2.5. */
 static char *name_to_query(const char *target) {
-        const uint8_t *bytes;
         Address address;
-        GString *s;
 
-        if (address_from_string(target, &address) < 0)
-                return dns_name_to_ascii(target);
-        if (address.sa.sa_family == AF_INET) {
-                bytes = (const uint8_t *) &address.in.sin_addr;
-                return g_strdup_printf("%u.%u.%u.%u.in-addr.arpa", bytes[3], bytes[2], bytes[1], bytes[0]);
-        }
-        bytes = address.in6.sin6_addr.s6_addr;
-        s = g_string_new(NULL);
-        for (int i = 15; i >= 0; i--)
-                g_string_append_printf(s, "%x.%x.", bytes[i] & 15, bytes[i] >> 4);
-        return g_string_free(g_string_append(s, "ip6.arpa"), /* free_segment= */ FALSE);
+        return address_from_string(target, &address) < 0 ? dns_name_to_ascii(target)
+                                                         : dns_name_of_address(&address);
 }
 
 /* Whether the query has failed in a way that a broken resolver can cause. */
@@ -75,7 +64,7 @@ static void dns_finish(Probe *probe, LookupBlame blame) {
         if (dns->exceeds_limit)
                 return probe_finish(probe, OBSERVATION_ABSTAINED, dns->mismatch);
         if (blame == LOOKUP_BLAME_RESOLVER && is_denied(dns))
-                detail = g_strdup(RESOLVER_DENIES_ALL);
+                detail = g_strdup(resolver_denial_doubt(dns->control));
         else if (blame == LOOKUP_BLAME_RESOLVER &&
                         (progress->rcode == DNS_SERVFAIL || dns->reply.rcode == DNS_SERVFAIL))
                 detail = g_strdup(RESOLVER_FAILS_ALL);
@@ -111,6 +100,8 @@ static void on_reply(void *userdata, const uint8_t *packet, size_t size) {
                 dns->exceeds_limit = dns_reply_exceeds_limit(packet, size);
                 if (dns_message_parse(packet, size, &dns->reply) < 0)
                         dns->reply.is_malformed = true;
+                if (dns->control && dns->reply.has_answer)
+                        dns_control_note_found(dns->control, dns->query);
                 if (dns->control)
                         dns_controls_note(resolver_controls(probe->resolver), &dns->reply);
         }
@@ -121,16 +112,34 @@ static void on_reply(void *userdata, const uint8_t *packet, size_t size) {
                 dns_finish(probe, LOOKUP_BLAME_NAME);
 }
 
+static bool bypass_stub(Probe *probe) {
+        g_autofree char *servers = dns_stub_servers();
+        Resolver *stub = probe->resolver;
+
+        if (!servers || network_resolver(probe->context->network, servers, &probe->resolver) < 0)
+                return false;
+        (void) resolver_release(stub);
+        return true;
+}
+
 static int dns_start(Probe *probe) {
         const DnsRecordType *type = dns_record_type(probe->check->dns_record);
         const int rcode = dns_rcode(probe->check->dns_rcode);
         const bool expects_error = rcode != DNS_NOERROR && rcode != DNS_NXDOMAIN;
+        const bool names_servers = probe->check->resolvers && *probe->check->resolvers;
         Dns *dns = probe->work = g_new0(Dns, 1);
         int r;
 
         dns->name = name_to_query(probe->check->target);
         if (!type || rcode < 0)
                 return -EINVAL;
+        if (!names_servers && dns_stub_hides(resolver_client(probe->resolver)->config, dns->name) &&
+                        !bypass_stub(probe)) {
+                probe_finish(probe, OBSERVATION_ABSTAINED,
+                                "systemd-resolved answers this name by itself, as from /etc/hosts; set "
+                                "--resolver");
+                return 0;
+        }
         r = dns_query_start(resolver_client(probe->resolver), dns->name, type->number,
                         DNS_QUERY_EDNS | (expects_error ? DNS_QUERY_ANY_RCODE : 0), on_reply, probe,
                         &dns->query);
@@ -140,7 +149,7 @@ static int dns_start(Probe *probe) {
         }
         if (r < 0)
                 return r;
-        if (!probe->check->resolvers || !*probe->check->resolvers)
+        if (!names_servers)
                 dns->control = dns_control_new(resolver_controls(probe->resolver), dns->name, type->number,
                                 probe->patience);
         return 0;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/pattern.h"
+#include "base/text.h"
 #include "config/condition.h"
 #include "wire/json-path.h"
 
@@ -79,6 +80,23 @@ bool expectations_only_search(const Check *check) {
         return !has_comparisons(check);
 }
 
+static bool is_search(const Comparison *comparison) {
+        return comparison->op == OPERATOR_CONTAINS || comparison->op == OPERATOR_MATCHES;
+}
+
+bool expectations_identify_page(const Check *check) {
+        g_autoptr(GArray) conditions = conditions_about(check, SUBJECT_BODY);
+
+        for (unsigned i = 0; i < conditions->len; i++) {
+                const Comparison *comparison = &g_array_index(conditions, Condition, i).comparison;
+
+                if (!comparison->of_length && !comparison->is_negated && comparison->op != OPERATOR_EXISTS)
+                        return true;
+        }
+        return text_is_set(check->body_match) || text_is_set(check->body_regex) ||
+               (check->json && *check->json) || has_comparisons(check);
+}
+
 static bool names_bytes(const Comparison *comparison) {
         return comparison->op == OPERATOR_MATCHES && pattern_names_bytes(comparison->value);
 }
@@ -96,20 +114,25 @@ bool expectations_name_bytes(const Check *check) {
 static bool is_final(const Comparison *comparison, size_t size, bool holds) {
         if (comparison->of_length)
                 return g_ascii_strtoull(comparison->value, NULL, 10) < size;
-        if (comparison->op == OPERATOR_CONTAINS || comparison->op == OPERATOR_MATCHES)
+        if (is_search(comparison))
                 return holds != comparison->is_negated;
         return size > strlen(comparison->value);
 }
 
-static ObservationResult judge_body(const Check *check, const Comparison *comparison, const GString *body,
-                const GString *bytes, const SearchLimit *limit, char **ret_detail) {
+static ObservationResult judge_body(const Check *check, const Comparison *comparison, const BodyForms *forms,
+                const SearchLimit *limit, char **ret_detail) {
+        const GString *body = forms->text, *bytes = forms->bytes, *shown = forms->shown;
         g_autofree char *trimmed = NULL;
 
-        /* A match in either form counts, so the text decides only if the bytes have none. */
+        /* A match in any form counts, so the text decides only if the others have none. */
         if (bytes && names_bytes(comparison) &&
                         pattern_search(comparison->value, bytes->str, bytes->len, limit->is_late,
                                         limit->userdata) != 0)
                 body = bytes;
+        else if (shown && is_search(comparison) &&
+                        comparison_holds(comparison, shown->str, shown->len, limit) !=
+                                        comparison->is_negated)
+                body = shown;
         if (comparison->of_length || comparison->op > OPERATOR_AT_LEAST || strlen(body->str) != body->len)
                 return judge_text(comparison, body->str, body->len, /* is_quotable= */ false, limit,
                                 ret_detail);
@@ -118,8 +141,8 @@ static ObservationResult judge_body(const Check *check, const Comparison *compar
                         ret_detail);
 }
 
-ObservationResult expectations_judge_body(const Check *check, const GString *body, const GString *bytes,
-                bool is_cut, const SearchLimit *limit, char **ret_detail) {
+ObservationResult expectations_judge_body(const Check *check, const BodyForms *body, bool is_cut,
+                const SearchLimit *limit, char **ret_detail) {
         g_autoptr(GArray) conditions = conditions_about(check, SUBJECT_BODY);
         bool is_open = is_cut && has_comparisons(check), is_costly = false;
         int r;
@@ -128,21 +151,22 @@ ObservationResult expectations_judge_body(const Check *check, const GString *bod
         for (unsigned i = 0; i < conditions->len; i++) {
                 const Comparison *comparison = &g_array_index(conditions, Condition, i).comparison;
                 g_autofree char *detail = NULL;
-                const ObservationResult result = judge_body(check, comparison, body, bytes, limit, &detail);
+                const ObservationResult result = judge_body(check, comparison, body, limit, &detail);
 
                 if (result == OBSERVATION_ABSTAINED)
                         is_costly = true;
-                else if (is_cut && !is_final(comparison, body->len, result == OBSERVATION_OK))
+                else if (is_cut && !is_final(comparison, body->text->len, result == OBSERVATION_OK))
                         is_open = true;
                 else if (result == OBSERVATION_FAILED)
                         return because(result, TAKE_PTR(detail), ret_detail);
         }
         r = is_cut || !has_comparisons(check)
                             ? 1
-                            : json_compare(check->json_comparisons, body->str, body->len,
+                            : json_compare(check->json_comparisons, body->text->str, body->text->len,
                                               expectations_may_quote(check), limit, ret_detail);
         if (r == 0)
-                return json_is_too_deep(body->str, body->len) ? OBSERVATION_ABSTAINED : OBSERVATION_FAILED;
+                return json_is_too_deep(body->text->str, body->text->len) ? OBSERVATION_ABSTAINED
+                                                                          : OBSERVATION_FAILED;
         if (r < 0 || is_costly)
                 return search_is_too_costly(ret_detail);
         if (is_open)

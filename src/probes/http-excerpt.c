@@ -7,6 +7,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "net/detail.h"
+#include "probes/html-text.h"
 #include "probes/http-charset.h"
 
 #define ELLIPSIS "…"
@@ -18,40 +19,6 @@ struct HttpExcerpt {
 };
 
 /* ---- HTML ---- */
-
-/* p: at "&#". Returns the length of the reference, or 0 if it is none. */
-static size_t append_numbered(GString *text, const char *p) {
-        const bool is_hex = g_ascii_tolower(p[2]) == 'x';
-        const char *digits = p + (is_hex ? 3 : 2);
-        char *end;
-        const guint64 c = g_ascii_strtoull(digits, &end, is_hex ? 16 : 10);
-
-        if (*end != ';' || c == 0 || c > G_MAXUINT32 || !g_unichar_validate((gunichar) c))
-                return 0;
-        g_string_append_unichar(text, (gunichar) c);
-        return (size_t) (end + 1 - p);
-}
-
-/* Appends one byte or one character reference. Returns how many bytes that were. */
-static size_t append_next(GString *text, const char *p) {
-        static const char *const named[][2] = { { "&amp;", "&" }, { "&lt;", "<" }, { "&gt;", ">" },
-                { "&quot;", "\"" }, { "&apos;", "'" }, { "&nbsp;", " " }, { "&lsaquo;", "‹" },
-                { "&rsaquo;", "›" }, { "&laquo;", "«" }, { "&raquo;", "»" }, { "&lsquo;", "‘" },
-                { "&rsquo;", "’" }, { "&ldquo;", "“" }, { "&rdquo;", "”" }, { "&ndash;", "–" },
-                { "&mdash;", "—" }, { "&hellip;", "…" }, { "&middot;", "·" }, { "&bull;", "•" },
-                { "&copy;", "©" } };
-        const size_t n = p[0] == '&' && p[1] == '#' ? append_numbered(text, p) : 0;
-
-        if (n > 0)
-                return n;
-        for (size_t i = 0; i < G_N_ELEMENTS(named); i++)
-                if (strncmp(p, named[i][0], strlen(named[i][0])) == 0) {
-                        g_string_append(text, named[i][1]);
-                        return strlen(named[i][0]);
-                }
-        g_string_append_c(text, *p);
-        return 1;
-}
 
 static bool opens(const char *p, const char *tag) {
         return g_ascii_strncasecmp(p, tag, strlen(tag)) == 0;
@@ -86,7 +53,7 @@ static char *text_of_html(const char *html) {
                 const char *next = skip_markup(p);
 
                 if (next == p) {
-                        p += append_next(text, p);
+                        p += html_decode(p, 1 + strcspn(p + 1, "<"), /* is_last= */ true, text);
                         continue;
                 }
                 if (is_title && opens(p, "</title") && text->str[strspn(text->str, SPACES)])

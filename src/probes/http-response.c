@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "net/clock.h"
 #include "probes/expectations.h"
+#include "probes/html-text.h"
 #include "probes/http-charset.h"
 #include "probes/stream-search.h"
 #include "wire/json-path.h"
@@ -28,6 +29,8 @@ struct HttpResponse {
         HttpCharset *charset; /* only if something is expected of the body */
         size_t body_bytes;    /* before that conversion */
         StreamSearch *match;
+        StreamSearch *shown_match; /* the same after html_decode(); only in markup */
+        GString *undecoded;        /* for it: the beginning of a reference */
         bool found;
         GString *body;  /* only for body_regex, json and conditions */
         GString *bytes; /* the body before the conversion; only if an expression names bytes */
@@ -72,6 +75,9 @@ HttpResponse *http_response_free(HttpResponse *response) {
         http_head_clear(&response->head);
         (void) http_charset_free(response->charset);
         (void) stream_search_free(response->match);
+        (void) stream_search_free(response->shown_match);
+        if (response->undecoded)
+                (void) g_string_free(response->undecoded, /* free_segment= */ TRUE);
         (void) stream_search_free(response->refusal);
         release(response, response->body);
         release(response, response->bytes);
@@ -195,6 +201,12 @@ static bool expects_unicode(const Check *check) {
                expects_json(check) || (check->json_comparisons && *check->json_comparisons);
 }
 
+static bool may_be_markup(const HttpResponse *response) {
+        const char *type = http_head_value(&response->head, "content-type");
+
+        return !type || strcasestr(type, "html") || strcasestr(type, "xml");
+}
+
 static void prepare_body(HttpResponse *response) {
         const HttpHead *head = &response->head;
 
@@ -205,6 +217,12 @@ static void prepare_body(HttpResponse *response) {
         response->is_layered =
                         count_codings(head, "content-encoding") + count_codings(head, "transfer-encoding") >
                         1;
+        if (response->match && may_be_markup(response)) {
+                g_autofree char *plain = html_plain_spaces(response->check->body_match);
+
+                response->shown_match = stream_search_new(plain);
+                response->undecoded = g_string_new(NULL);
+        }
         if (response->match || response->body)
                 response->charset = http_charset_new(http_head_value(head, "content-type"));
         if (response->charset && expects_unicode(response->check))
@@ -266,12 +284,27 @@ static const GString *original_bytes(const HttpResponse *response) {
         return response->bytes && !g_string_equal(response->bytes, response->body) ? response->bytes : NULL;
 }
 
-/* The expression may also be written for the bytes that the server sent. */
+/* NULL: the body has no character references. */
+static GString *shown_body(const HttpResponse *response, bool may_continue) {
+        const GString *body = response->body;
+        GString *shown;
+
+        if (!may_be_markup(response) || !memchr(body->str, '&', body->len))
+                return NULL;
+        shown = g_string_sized_new(body->len);
+        (void) html_decode(body->str, body->len, /* is_last= */ !may_continue, shown);
+        return shown;
+}
+
+/* The expression may also be written for the bytes that the server sent, or for what a browser shows. */
 static int search(const HttpResponse *response, bool may_continue) {
         const GString *bytes =
                         pattern_names_bytes(response->check->body_regex) ? original_bytes(response) : NULL;
-        const int r = search_in(response, response->body, may_continue);
+        int r = search_in(response, response->body, may_continue);
+        g_autoptr(GString) shown = r == 0 ? shown_body(response, may_continue) : NULL;
 
+        if (shown)
+                r = search_in(response, shown, may_continue);
         return r == 0 && bytes ? search_in(response, bytes, may_continue) : r;
 }
 
@@ -289,11 +322,13 @@ static ResponseVerdict judge_headers(const HttpResponse *response, char **ret_de
 }
 
 static ResponseVerdict judge_conditions(const HttpResponse *response, bool may_continue, char **ret_detail) {
+        g_autoptr(GString) shown = shown_body(response, may_continue);
+        const BodyForms forms = { response->body, original_bytes(response), shown };
         const SearchLimit limit = { is_spent,
                 &(Budget){ read_clock(CLOCK_THREAD_CPUTIME_ID) + REGEX_MAX_USEC } };
 
-        return verdict_of(expectations_judge_body(response->check, response->body, original_bytes(response),
-                        may_continue, &limit, ret_detail));
+        return verdict_of(
+                        expectations_judge_body(response->check, &forms, may_continue, &limit, ret_detail));
 }
 
 /* A body without a length may be a stream that never ends. Its beginning can settle a search for texts. */
@@ -337,11 +372,21 @@ static void keep(HttpResponse *response, GString *kept, const char *piece, size_
         *response->kept_bytes += n;
 }
 
+static bool find_in_shown(HttpResponse *response, const GString *text, bool is_last) {
+        GString *source = g_string_append_len(response->undecoded, text->str, (gssize) text->len);
+        g_autoptr(GString) shown = g_string_sized_new(source->len);
+
+        g_string_erase(source, 0, (gssize) html_decode(source->str, source->len, is_last, shown));
+        return stream_search_feed(response->shown_match, shown->str, shown->len);
+}
+
 static void read_text(HttpResponse *response, const char *piece, size_t n, bool is_last) {
         g_autoptr(GString) text = g_string_new(NULL);
 
         http_charset_convert(response->charset, piece, n, is_last, text);
         response->found = response->match && stream_search_feed(response->match, text->str, text->len);
+        if (!response->found && response->shown_match)
+                response->found = find_in_shown(response, text, is_last);
         keep(response, response->body, text->str, text->len);
         keep(response, response->bytes, piece, n);
 }

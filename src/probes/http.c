@@ -13,8 +13,10 @@
 #include "net/http-url.h"
 #include "net/route.h"
 #include "probes/context.h"
+#include "probes/expectations.h"
 #include "probes/http-excerpt.h"
 #include "probes/http-response.h"
+#include "probes/http-vote.h"
 #include "probes/probe-request.h"
 #include "probes/proxy-control.h"
 
@@ -24,7 +26,7 @@
 
 /* What a probe has measured up to a moment. */
 typedef struct Times {
-        usec_t now, resolve, connect, tls, first_byte, own_delay;
+        usec_t now, began, resolve, connect, tls, first_byte, own_delay;
 } Times;
 
 typedef struct Http {
@@ -37,9 +39,9 @@ typedef struct Http {
         ProxyControl *proxy_control;
         ProbeRequest *request;
         GPtrArray *visited;      /* the URLs that redirected, without their queries */
-        bool avoids_http2;       /* a server has refused a request over it */
+        bool avoids_http2;       /* the server or libcurl has refused it */
         bool avoids_decoding;    /* libcurl has refused a Content-Encoding that browsers ignore */
-        usec_t discarded;        /* the time of that request */
+        usec_t discarded;        /* the time of the requests that failed for these two */
         Times before;            /* when the present request began */
         AddressScope scope;      /* of the address that answered last */
         AddressScope redirected; /* of the present request: see DialOptions */
@@ -94,20 +96,6 @@ static void http_finish(Http *http, ObservationResult result, const char *detail
         if (origin && !g_str_equal(origin, http->origin))
                 located = g_strdup_printf("%.*s (after a redirect to %s)", CAUSE_MAX_BYTES, detail, origin);
         probe_finish(http->probe, result, located ?: detail);
-}
-
-static void blame_proxy(Http *http, const char *text) {
-        g_autofree char *detail = proxy_text(http->proxy, text);
-
-        http->probe->has_reached = false;
-        http_finish(http, OBSERVATION_ABSTAINED, detail);
-}
-
-/* Also if the check expects that status, because the target has not sent it. */
-static void fail_by_proxy(Http *http, const HttpHead *head) {
-        g_autofree char *status = http_head_status_text(head), *detail = proxy_text(http->proxy, status);
-
-        http_finish(http, OBSERVATION_FAILED, detail);
 }
 
 static char *place_of(const HttpUrl *url) {
@@ -173,35 +161,109 @@ static void http_redirect(Http *http, const char *location) {
         http_ask(http, http->proxy && same_host ? SCOPE_HOST : http->scope);
 }
 
-/* Returns whether the response was a challenge that has been dealt with. */
-static bool answer_challenge(Http *http) {
-        const HttpHead *head = http_response_head(http->response);
-        g_autofree char *challenges = http_head_values(head, "www-authenticate");
-        const int r = head->status == 401 && check_expects(http->probe->check, 401) <= 0
-                                      ? probe_request_challenge(http->request, http->url, challenges)
-                                      : 0;
+/* A browser needs only one request, so the time of the first is not the target's. */
+static void http_repeat(Http *http) {
+        Probe *probe = http->probe;
+        const usec_t lost = now_boottime() - http->before.now;
 
-        if (r > 0)
-                http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
-        else if (r < 0)
-                http_finish(http, OBSERVATION_ABSTAINED,
-                                "the digest login needs an algorithm that quptime lacks; it has MD5 and "
+        http->discarded += lost;
+        http->stream_timer = sd_event_source_disable_unref(http->stream_timer);
+        probe->began_usec = http->before.began + lost;
+        probe->answered_usec = 0;
+        probe->own_delay = http->before.own_delay;
+        probe->observation->resolve = http->before.resolve;
+        probe->observation->connect = http->before.connect;
+        probe->observation->tls = http->before.tls;
+        probe->observation->first_byte = http->before.first_byte;
+        http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
+}
+
+/* finding: of http_response_judge(). ending: how the transfer ended. */
+static char *reason_text(const Http *http, HttpReason reason, const HttpFacts *facts, const char *finding,
+                const char *ending) {
+        g_autofree char *status = reason == HTTP_UP ? NULL : http_head_status_text(facts->head);
+
+        switch (reason) {
+        case HTTP_UP:
+                return g_strdup(facts->withholds_secret ? WITHHELD : "");
+        case HTTP_DOWN_CERTIFICATE:
+                return g_strdup(http->failure);
+        case HTTP_ABSTAIN_UNABLE:
+                return g_strdup(http->unable);
+        case HTTP_DOWN_BY_PROXY:
+        case HTTP_ABSTAIN_PROXY_REFUSES:
+                return proxy_text(http->proxy, status);
+        case HTTP_ABSTAIN_PROXY_FAILS:
+                return proxy_text(http->proxy, facts->end == HTTP_END_TIMEOUT ? "no answer" : ending);
+        case HTTP_DOWN_STATUS: /* without the server's words, which may repeat a secret */
+                return http_head_status_text(&(HttpHead){ .status = facts->head->status });
+        case HTTP_DOWN_RESPONSE:
+        case HTTP_ABSTAIN_RESPONSE:
+                return g_strdup(finding);
+        case HTTP_ABSTAIN_CHALLENGE:
+                return http_head_challenge_text(facts->head);
+        case HTTP_ABSTAIN_WITHOUT_LOGIN:
+                return g_strconcat(finding ?: "this may be a login page",
+                                "; " WITHHELD "; renew the secret, or enter the final URL", NULL);
+        case HTTP_ABSTAIN_DIGEST:
+                return g_strdup("the digest login needs an algorithm that quptime lacks; it has MD5 and "
                                 "SHA-256");
-        return r != 0;
+        case HTTP_ABSTAIN_HEADER:
+                return g_strdup_printf(
+                                "status %u, but quptime cannot read the headers: %s; use a tcp or tls check",
+                                facts->head->status, ending);
+        case HTTP_ABSTAIN_LOST_TIME:
+                return g_strconcat(
+                                http->avoids_decoding ? "an unknown Content-Encoding" : "a fault of HTTP/2",
+                                " needs a second request, for which the timeout is too short", NULL);
+        default:
+                return g_strdup(ending);
+        }
 }
 
-/* Says if a missing login is quptime's doing. */
-static void fail_response(Http *http, const char *detail) {
-        const unsigned status = http_response_status(http->response);
-        g_autofree char *explained = NULL;
+static HttpFacts facts_of(const Http *http, HttpEnd end, const HttpHead *head) {
+        const bool forwards = is_forwarded(http), withholds = probe_request_withholds_secret(http->request);
 
-        if ((status == 401 || status == 403) && probe_request_withholds_secret(http->request))
-                explained = g_strconcat(detail, "; " WITHHELD, NULL);
-        http_finish(http, OBSERVATION_FAILED, explained ?: detail);
+        return (HttpFacts){
+                .end = end,
+                .head = head,
+                .verdict = RESPONSE_BROKEN,
+                .expects_status = check_expects(http->probe->check, head->status) > 0,
+                .expects_content = withholds && expectations_identify_page(http->probe->check),
+                .withholds_secret = withholds,
+                .awaits_proxy = http->route || (forwards && !http->head_seen),
+                .proxy_is_alive = http->proxy_control && proxy_control_is_answered(http->proxy_control),
+                .proxy_has_refused = forwards && proxy_has_refused(head),
+                .proxy_has_not_reached = forwards && proxy_has_not_reached(head),
+                .has_lost_time = http->discarded > http->probe->timeout / 10,
+        };
 }
 
-static void pass_response(Http *http) {
-        http_finish(http, OBSERVATION_OK, probe_request_withholds_secret(http->request) ? WITHHELD : "");
+/* May free http. */
+static void http_conclude(Http *http, const HttpFacts *facts, const char *finding, const char *ending) {
+        const HttpReason reason = http_vote(facts);
+        g_autofree char *detail = NULL;
+
+        switch (reason) {
+        case HTTP_AGAIN_REDIRECTED:
+                return http_redirect(http, finding);
+        case HTTP_AGAIN_WITH_DIGEST:
+                return http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
+        case HTTP_AGAIN_WITHOUT_HTTP2:
+                http->avoids_http2 = true;
+                return http_repeat(http);
+        case HTTP_AGAIN_WITHOUT_DECODING:
+                http->avoids_decoding = true;
+                return http_repeat(http);
+        case HTTP_ABSTAIN_PROXY_REFUSES:
+        case HTTP_ABSTAIN_PROXY_FAILS:
+                http->probe->has_reached = false;
+                break;
+        default:
+                break;
+        }
+        detail = reason_text(http, reason, facts, finding, ending);
+        http_finish(http, http_reason_result(reason), detail);
 }
 
 /* ---- one transfer ---- */
@@ -218,10 +280,6 @@ static bool is_cut_off(CURLcode code) {
                code != CURLE_BAD_CONTENT_ENCODING;
 }
 
-static bool is_garbled(const Http *http, CURLcode code) {
-        return code == CURLE_BAD_CONTENT_ENCODING && http_response_is_compressed(http->response);
-}
-
 /* Says in terms of HTTP why a transfer broke off. NULL: libcurl's error says it better. */
 static char *incompleteness(const Http *http, const TlsFault *fault, CURLcode code) {
         const bool is_closed = code == CURLE_OK || code == CURLE_PARTIAL_FILE ||
@@ -235,28 +293,43 @@ static char *incompleteness(const Http *http, const TlsFault *fault, CURLcode co
                         http_response_head(http->response)->is_complete ? "body" : "headers", NULL);
 }
 
-static void fail_transfer(Http *http, const Transfer *transfer, CURLcode code) {
+static HttpEnd end_of(const Http *http, const Transfer *transfer, CURLcode code) {
+        const HttpHead *head = http_response_head(http->response);
+
+        if (http->unable)
+                return HTTP_END_UNABLE;
+        if (http->failure)
+                return HTTP_END_BAD_CERTIFICATE;
+        if (!http->avoids_http2 && (transfer_wants_another_connection(transfer) ||
+                                                   transfer_rejects_http2(transfer, code)))
+                return HTTP_END_HTTP2_REJECTED;
+        if (transfer_rejects_header(transfer, code, head))
+                return HTTP_END_HEADER_REJECTED;
+        if (tls_fault_is_own_limit(transfer_tls_fault(transfer), http->probe->check->insecure) ||
+                        code == CURLE_OUT_OF_MEMORY || (int) code == CODE_TOO_LARGE)
+                return HTTP_END_LIMIT;
+        if (code == CURLE_BAD_CONTENT_ENCODING && http_response_is_compressed(http->response))
+                return HTTP_END_CUT_OFF;
+        if (code == CURLE_BAD_CONTENT_ENCODING && head->is_complete && !http->avoids_decoding)
+                return HTTP_END_UNKNOWN_CODING;
+        if (code == CURLE_WRITE_ERROR && http_response_is_compressed(http->response))
+                return HTTP_END_EXTRA_DATA;
+        return is_cut_off(code) ? HTTP_END_CUT_OFF : HTTP_END_ORDERLY;
+}
+
+static char *ending_text(const Http *http, const HttpFacts *facts, const Transfer *transfer, CURLcode code) {
         const TlsFault *fault = transfer_tls_fault(transfer);
-        g_autofree char *text = transfer_error_text(transfer, code), *detail = NULL;
+        g_autofree char *text = transfer_error_text(transfer, code);
 
-        if (is_forwarded(http) && !http->head_seen)
-                return blame_proxy(http, code == CURLE_GOT_NOTHING ? "the proxy or the target closed the "
-                                                                     "connection without a response"
-                                                                   : text);
-        if (tls_fault_is_own_limit(fault, http->probe->check->insecure) || code == CURLE_OUT_OF_MEMORY ||
-                        (int) code == CODE_TOO_LARGE)
-                return http_finish(http, OBSERVATION_ABSTAINED, text);
-
-        detail = fault->cause == TLS_NOT_TLS ? g_strconcat(text, "; the URL may need http://", NULL)
-                                             : incompleteness(http, fault, code);
-        if (!detail && http_response_head(http->response)->is_complete)
-                detail = g_strconcat("incomplete response: ", text, NULL);
-        /* libcurl stops if data follows the end of a compressed stream. That may be a second one. */
-        http_finish(http,
-                        code == CURLE_WRITE_ERROR && http_response_is_compressed(http->response)
-                                        ? OBSERVATION_ABSTAINED
-                                        : OBSERVATION_FAILED,
-                        detail ?: text);
+        if (facts->awaits_proxy && code == CURLE_GOT_NOTHING)
+                return g_strdup("the proxy or the target closed the connection without a response");
+        if (facts->awaits_proxy || facts->end == HTTP_END_LIMIT)
+                return TAKE_PTR(text);
+        if (fault->cause == TLS_NOT_TLS)
+                return g_strconcat(text, "; the URL may need http://", NULL);
+        return incompleteness(http, fault, code)
+                               ?: g_strconcat(facts->head->is_complete ? "incomplete response: " : "", text,
+                                                  NULL);
 }
 
 /* The code for a client key that libcurl cannot use depends on its version and on its TLS library. */
@@ -272,68 +345,31 @@ static char *key_problem(const Http *http, CURLcode code, const char *error) {
         return problem;
 }
 
-/* A browser needs only one request, so the time of the first is not the target's. */
-static void repeat_without_decoding(Http *http) {
-        Probe *probe = http->probe;
-
-        http->avoids_decoding = true;
-        http->discarded = now_boottime() - http->before.now;
-        probe->began_usec += http->discarded;
-        probe->own_delay = http->before.own_delay;
-        probe->observation->resolve = http->before.resolve;
-        probe->observation->connect = http->before.connect;
-        probe->observation->tls = http->before.tls;
-        probe->observation->first_byte = http->before.first_byte;
-        http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
-}
-
 static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
         Http *http = userdata;
         const Transfer *transfer = TAKE_PTR(http->transfer);
         const HttpHead *head = http_response_head(http->response);
-        g_autofree char *detail = NULL;
+        g_autofree char *finding = NULL, *ending = NULL;
+        HttpFacts facts;
 
-        if (transfer_wants_another_connection(transfer) && !http->avoids_http2) {
-                http->avoids_http2 = true;
-                return http_ask(http, http->proxy ? SCOPE_HOST : http->scope);
-        }
         if (!http->unable)
                 http->unable = key_problem(http, code, error);
         if (!http->unable && http->avoids_decoding && http_response_is_compressed(http->response))
                 http->unable = http_response_coding_problem(http->response);
-        if (http->unable)
-                return http_finish(http, OBSERVATION_ABSTAINED, http->unable);
-        if (http->failure)
-                return http_finish(http, OBSERVATION_FAILED, http->failure);
-        if (is_forwarded(http) && proxy_has_refused(head)) {
-                detail = http_head_status_text(head);
-                return blame_proxy(http, detail);
-        }
-        if (is_forwarded(http) && proxy_has_not_reached(head))
-                return fail_by_proxy(http, head);
         if (head->status >= 300) /* another request may follow */
                 probe_request_keep_cookies(http->request, easy);
-        if (head->is_complete && answer_challenge(http))
-                return;
 
-        switch (http_response_judge(http->response, is_whole(http, transfer, code), &detail)) {
-        case RESPONSE_OK:
-                if ((is_cut_off(code) || is_garbled(http, code)) && http_response_is_short(http->response))
-                        break;
-                return pass_response(http);
-        case RESPONSE_FAILED:
-                return fail_response(http, detail);
-        case RESPONSE_UNABLE:
-                return http_finish(http, OBSERVATION_ABSTAINED, detail);
-        case RESPONSE_REDIRECTED:
-                return http_redirect(http, detail);
-        case RESPONSE_BROKEN:
-                break;
+        facts = facts_of(http, end_of(http, transfer, code), head);
+        facts.verdict = http_response_judge(http->response, is_whole(http, transfer, code), &finding);
+        facts.needs_whole_body = http_response_is_short(http->response);
+        if (head->is_complete && head->status == 401 && !facts.expects_status) {
+                g_autofree char *challenges = http_head_values(head, "www-authenticate");
+
+                facts.digest = probe_request_challenge(http->request, http->url, challenges);
         }
-        if (code == CURLE_BAD_CONTENT_ENCODING && head->is_complete && !http->avoids_decoding &&
-                        !http_response_is_compressed(http->response))
-                return repeat_without_decoding(http);
-        fail_transfer(http, transfer, code);
+        if (code != CURLE_OK || facts.verdict != RESPONSE_OK)
+                ending = ending_text(http, &facts, transfer, code);
+        http_conclude(http, &facts, finding, ending);
 }
 
 /* Called after the handshake and before the request is sent. */
@@ -519,6 +555,7 @@ static void http_ask(Http *http, AddressScope redirected) {
 
         http->before = (Times){
                 .now = now_boottime(),
+                .began = probe->began_usec,
                 .resolve = probe->observation->resolve,
                 .connect = probe->observation->connect,
                 .tls = probe->observation->tls,
@@ -532,15 +569,22 @@ static void http_ask(Http *http, AddressScope redirected) {
 
 /* ---- the timeout ---- */
 
-static void time_out(Http *http, const char *phase) {
-        g_autofree char *limit = usec_to_duration(http->probe->timeout);
-        g_autofree char *detail = g_strdup_printf("timeout after %s%s", limit, phase);
+static void time_out(Http *http) {
+        const HttpHead none = {}, *head = http->transfer ? http_response_head(http->response) : &none;
+        g_autofree char *limit = usec_to_duration(http->probe->timeout), *finding = NULL, *ending = NULL;
+        HttpFacts facts = facts_of(http, HTTP_END_TIMEOUT, head);
+        const char *phase = "";
 
-        if (http->discarded > http->probe->timeout / 10)
-                return http_finish(http, OBSERVATION_ABSTAINED,
-                                "an unknown Content-Encoding needs a second request, for which the timeout "
-                                "is too short");
-        http_finish(http, OBSERVATION_FAILED, detail);
+        if (http->transfer && http->url->tls && !http->verified)
+                phase = " in the TLS handshake";
+        if (head->is_complete) {
+                phase = ": the body has not ended, and is not as expected so far";
+                facts.verdict = http_response_judge(http->response, /* whole= */ false, &finding);
+        }
+        if (facts.verdict == RESPONSE_REDIRECTED) /* there is no time for that */
+                facts.verdict = RESPONSE_BROKEN;
+        ending = g_strdup_printf("timeout after %s%s", limit, phase);
+        http_conclude(http, &facts, finding, ending);
 }
 
 /* Reports a timeout while connecting like any later timeout. The dial classifies a timeout while
@@ -551,34 +595,16 @@ static void on_dial_expired(void *userdata, const DialOutcome *outcome) {
         http->route = NULL;
         probe_note_dial(http->probe, outcome);
         if (*outcome->address && outcome->result == DIAL_FAILED)
-                return time_out(http, "");
+                return time_out(http);
         http_finish(http, probe_result_of_dial(outcome->result), outcome->detail);
 }
 
 static void http_expired(Probe *probe) {
         Http *http = probe->work;
-        g_autofree char *detail = NULL;
 
         if (http->route && !route_awaits_tunnel(http->route))
                 return route_expire(http->route, on_dial_expired);
-        if (http->route || (is_forwarded(http) && !http->head_seen))
-                return proxy_control_is_answered(http->proxy_control) ? time_out(http, "")
-                                                                      : blame_proxy(http, "no answer");
-        if (http->url->tls && !http->verified)
-                return time_out(http, " in the TLS handshake");
-        if (!http_response_head(http->response)->is_complete)
-                return time_out(http, "");
-
-        switch (http_response_judge(http->response, /* whole= */ false, &detail)) {
-        case RESPONSE_OK:
-                return pass_response(http);
-        case RESPONSE_FAILED:
-                return http_finish(http, OBSERVATION_FAILED, detail);
-        case RESPONSE_UNABLE:
-                return http_finish(http, OBSERVATION_ABSTAINED, detail);
-        default:
-                return time_out(http, ": the body has not ended, and is not as expected so far");
-        }
+        time_out(http);
 }
 
 /* ---- the probe ---- */

@@ -3,12 +3,15 @@ room_sources = files(
         'dns-reply.c',
         'dns.c',
         'domain.c',
+        'each-address.c',
         'exec.c',
         'expectations.c',
+        'html-text.c',
         'http-charset.c',
         'http-digest.c',
         'http-excerpt.c',
         'http-response.c',
+        'http-vote.c',
         'http.c',
         'icmp-packet.c',
         'icmp-socket.c',
@@ -28,4 +31,9 @@ room_sources = files(
         'unit-state.c',
         'unit.c',
         'uplink-control.c',
+)
+room_sources += custom_target(
+        output: 'html-entities.c',
+        command: [find_program('/usr/bin/python3'), files('html-entities.py')],
+        capture: true,
 )

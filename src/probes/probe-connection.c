@@ -32,6 +32,8 @@ DialOptions probe_dial_options(Probe *probe) {
         DialOptions options = probe->context->network->dial;
 
         options.resolver = probe->resolver;
+        options.pinned_host = probe->pinned_host;
+        options.pinned_address = probe->pinned_address;
         options.resolved = on_resolved;
         options.resolved_userdata = probe;
         options.family = probe->check->ip == 4 ? AF_INET : probe->check->ip == 6 ? AF_INET6 : AF_UNSPEC;
@@ -49,6 +51,7 @@ void probe_note_dial(Probe *probe, const DialOutcome *outcome) {
 
         observation->resolve += outcome->resolve;
         observation->connect += outcome->connect;
+        probe->began_usec += outcome->detour; /* which is no response time */
         probe->own_delay += outcome->own_delay;
         if (outcome->result == DIAL_CONNECTED || (outcome->result == DIAL_FAILED && outcome->is_refused))
                 probe_note_reached(probe);

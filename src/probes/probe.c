@@ -106,7 +106,7 @@ static void make_target_ascii(Probe *probe) {
  * or the name servers of a check. */
 static bool uses_proxy_of_cluster(const Check *check) {
         return check->type == CHECK_HTTP && !text_is_set(check->proxy) && check->ip == 0 &&
-               !(check->resolvers && *check->resolvers) &&
+               !check->all_addresses && !(check->resolvers && *check->resolvers) &&
                !proxy_changes_meaning(check->target, FILE_HOSTS) &&
                (!check_has_secret(check, /* or_credential= */ true) ||
                                (!check->insecure && g_ascii_strncasecmp(check->target,
@@ -185,8 +185,10 @@ static int probe_begin(Probe *probe) {
         probe->began_usec = now_boottime();
         if (probe->began_usec > usec_add(asked_usec, most_late))
                 probe->context->overloaded_usec = probe->began_usec;
-        probe->deadline_usec = usec_add(probe->began_usec, probe->timeout);
         probe->late = probe->began_usec > usec_add(probe->due_usec, most_late);
+        if (probe->parent)
+                probe->began_usec -= probe->parent->observation->resolve;
+        probe->deadline_usec = usec_add(probe->began_usec, probe->timeout);
         probe_move(probe, &probe->context->young);
 
         r = sd_event_add_time(probe->context->network->event, &probe->timer, CLOCK_BOOTTIME,
@@ -199,7 +201,7 @@ static int probe_begin(Probe *probe) {
         r = network_resolver(probe->context->network, probe->dns_servers, &probe->resolver);
         if (r < 0)
                 return r;
-        if (!resolvers_have_name(probe->check->resolvers))
+        if (probe->parent || !resolvers_have_name(probe->check->resolvers))
                 return probe->vtable->start(probe);
         probe->search = dns_servers_find(probe->context->network->event, probe->resolver,
                         probe->check->resolvers, probe->patience, on_servers_found, probe);
@@ -243,7 +245,7 @@ static void begin_next(ProbeContext *context) {
                 probe_finish(probe, OBSERVATION_ABSTAINED, "this node cannot keep up with its checks");
                 return;
         }
-        detail = read_credentials(probe);
+        detail = probe->parent ? NULL : read_credentials(probe);
         if (detail)
                 return probe_finish(probe, OBSERVATION_ABSTAINED, detail);
         r = probe_begin(probe);
@@ -288,9 +290,30 @@ Probe *probe_start(ProbeContext *context, const Check *check, uint64_t round, us
         assert(done);
 
         probe = probe_new(context, check, round, due_usec);
+        if (check->all_addresses) {
+                probe->vtable = &each_address_probe;
+                probe->cost = 1;
+        }
         probe->done = done;
         probe->userdata = userdata;
         probe_move(probe, round != 0 ? &context->asked : &context->waiting);
+        return probe;
+}
+
+Probe *probe_start_pinned(
+                Probe *parent, const char *host, const char *address, probe_done_t done, void *userdata) {
+        ProbeContext *context = parent->context;
+        Probe *probe = probe_new(context, parent->check, parent->observation->round, now_boottime());
+
+        probe->parent = parent;
+        probe->pinned_host = host;
+        probe->pinned_address = address;
+        probe->own_delay = parent->own_delay;
+        g_free(probe->dns_servers);
+        probe->dns_servers = g_strdup(parent->dns_servers);
+        probe->done = done;
+        probe->userdata = userdata;
+        probe_move(probe, &context->asked); /* the parent has waited for its turn */
         return probe;
 }
 
@@ -402,8 +425,11 @@ ProbeContext *probe_context_free(ProbeContext *context) {
                 return NULL;
 
         for (size_t i = 0; i < G_N_ELEMENTS(queues); i++)
-                while (queues[i]->head)
-                        (void) probe_free(queues[i]->head->data);
+                while (queues[i]->head) {
+                        Probe *probe = queues[i]->head->data;
+
+                        (void) probe_free(probe->parent ?: probe);
+                }
 
         (void) icmp_sockets_free(context->icmp);
         (void) unit_watches_free(context->units);

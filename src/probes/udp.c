@@ -18,6 +18,7 @@ typedef struct Destination {
         Address address;
         int fd; /* connected, so it receives only from this address, and learns of ICMP errors */
         sd_event_source *io;
+        usec_t began_usec, sent_usec; /* of its first and its last datagram */
         bool has_failed;
 } Destination;
 
@@ -26,7 +27,7 @@ typedef struct Udp {
         Destination destinations[ADDRESSES_MAX];
         size_t n_destinations, next;
         sd_event_source *timer;
-        usec_t period_usec, sent_usec;
+        usec_t period_usec;
         char *send, *match;
         size_t send_size, match_size;
         unsigned n_replies;
@@ -72,7 +73,8 @@ static void take_reply(Destination *destination, const char *reply, size_t size)
         note_address(destination);
         probe_note_reached(probe);
         if (memmem(reply, size, udp->match, udp->match_size)) {
-                probe->observation->first_byte = now_boottime() - udp->sent_usec;
+                probe->observation->first_byte = now_boottime() - destination->sent_usec;
+                probe->began_usec += destination->began_usec - udp->destinations[0].began_usec;
                 return probe_finish(probe, OBSERVATION_OK, "");
         }
         if (!udp->wrong_reply) {
@@ -129,9 +131,10 @@ static void send_next(Probe *probe) {
                 if (destination->has_failed)
                         continue;
                 note_address(destination);
+                destination->began_usec = destination->began_usec ?: now_boottime();
                 r = send_to(destination);
                 if (r >= 0) {
-                        udp->sent_usec = now_boottime();
+                        destination->sent_usec = now_boottime();
                         return;
                 }
                 note_error(destination, -r, /* is_local= */ r != -ECONNREFUSED);
@@ -139,12 +142,21 @@ static void send_next(Probe *probe) {
         give_up(probe, /* is_timeout= */ false);
 }
 
-static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
-        Probe *probe = userdata;
+/* After the datagram that is sent next. The addresses race as in net/dial.h. */
+static usec_t next_pause(const Probe *probe) {
         const Udp *udp = probe->work;
 
-        if (usec + udp->period_usec * 3 / 2 < probe->deadline_usec) {
-                (void) sd_event_source_set_time(source, usec + udp->period_usec);
+        if (udp->next + 1 < udp->n_destinations)
+                return dial_head_start(probe->deadline_usec, udp->n_destinations - udp->next - 1);
+        return udp->period_usec;
+}
+
+static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
+        Probe *probe = userdata;
+        const usec_t pause = next_pause(probe);
+
+        if (usec + pause * 3 / 2 < probe->deadline_usec) {
+                (void) sd_event_source_set_time(source, usec + pause);
                 (void) sd_event_source_set_enabled(source, SD_EVENT_ONESHOT);
         }
         send_next(probe);
@@ -169,7 +181,7 @@ static void on_resolved(void *userdata, const ResolveAnswer *answer) {
                                 (Destination){ .probe = probe, .address = answer->addresses[i], .fd = -1 };
         udp->period_usec = usec_sub(probe->deadline_usec, now) / MAX(udp->n_destinations, UDP_PACKETS);
         if (sd_event_add_time(probe->context->network->event, &udp->timer, CLOCK_BOOTTIME,
-                            now + udp->period_usec, 10 * USEC_PER_MSEC, on_timer, probe) < 0)
+                            now + next_pause(probe), 10 * USEC_PER_MSEC, on_timer, probe) < 0)
                 return probe_finish(probe, OBSERVATION_ABSTAINED, "this node cannot create a timer");
         send_next(probe);
 }

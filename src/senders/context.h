@@ -39,6 +39,7 @@ struct Sending {
         AttemptResult result;
         usec_t retry_after_usec;
         bool skipped;
+        bool may_have_arrived;
         char *answer;
         void *work; /* private to the kind */
 };

@@ -25,9 +25,14 @@ struct HttpPost {
         bool reached;        /* connected, and the certificate is valid */
         bool forbidden;      /* to send the content */
         char *tls_error;     /* what is wrong with the certificate */
+        /* HTTP/1.1 comes first. If libcurl rejected a response of HTTP/2, each message would arrive
+         * twice. */
+        bool offers_http2;
         HttpHead head;
         GString *body; /* of the answer, at most RELAY_ANSWER_MAX_BYTES */
 };
+
+static void post_connect(HttpPost *post);
 
 /* ---- the result ---- */
 
@@ -53,6 +58,16 @@ static void post_answered(HttpPost *post) {
         post->options.done(post->options.userdata, &outcome);
 }
 
+/* Each of these shows that the server has not read the request. */
+static bool needs_http2(const HttpPost *post, const Transfer *transfer, CURLcode code) {
+        const TlsFault *fault = transfer_tls_fault(transfer);
+
+        if (!post->url->tls || post->offers_http2)
+                return false;
+        return (fault->cause == TLS_ALERT && fault->alert == GNUTLS_A_NO_APPLICATION_PROTOCOL) ||
+               code == CURLE_UNSUPPORTED_PROTOCOL || post->head.status == 426 || post->head.status == 505;
+}
+
 static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char *error) {
         HttpPost *post = userdata;
         const Transfer *transfer = TAKE_PTR(post->transfer);
@@ -70,7 +85,16 @@ static void on_transferred(void *userdata, CURL *easy, CURLcode code, const char
                 text = proxy_text(post->proxy, status);
                 return post_end(post, ATTEMPT_UNREACHED, text);
         }
-        if (post->head.is_complete) /* the status counts, whatever becomes of the body */
+        if (http_head_challenger(&post->head)) {
+                text = http_head_challenge_text(&post->head);
+                return post_end(post, ATTEMPT_UNREACHED, text);
+        }
+        if (needs_http2(post, transfer, code)) {
+                post->offers_http2 = true;
+                return post_connect(post);
+        }
+        /* The status counts, whatever becomes of the rest. */
+        if (post->head.is_complete || transfer_rejects_header(transfer, code, &post->head))
                 return post_answered(post);
 
         text = transfer_error_text(transfer, code);
@@ -118,10 +142,13 @@ static size_t on_body(char *piece, size_t size, size_t n, void *userdata) {
 }
 
 static void set_options(HttpPost *post, CURL *easy) {
+        curl_slist_free_all(post->headers);
         post->headers = curl_slist_append(NULL, "Expect:");
         for (unsigned i = 0; i < post->options.request->headers->len; i++)
                 post->headers = curl_slist_append(post->headers, post->options.request->headers->pdata[i]);
 
+        if (!post->offers_http2)
+                (void) curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, (long) CURL_HTTP_VERSION_1_1);
         (void) curl_easy_setopt(easy, CURLOPT_POST, 1L);
         (void) curl_easy_setopt(easy, CURLOPT_CUSTOMREQUEST, post->options.request->method);
         (void) curl_easy_setopt(easy, CURLOPT_POSTFIELDSIZE, (long) post->n_left);
@@ -159,6 +186,25 @@ static void on_dialled(void *userdata, const DialOutcome *outcome) {
                 post_end(post, ATTEMPT_UNREACHED, "this node has no memory left for a connection");
 }
 
+static usec_t connect_deadline(const HttpPost *post) {
+        return post->began_usec + MIN(SERVER_CONNECT_USEC, post->options.limit_usec);
+}
+
+static void post_connect(HttpPost *post) {
+        const RouteOptions route = {
+                .network = post->options.network,
+                .dial = post->options.network->dial,
+                .proxy = post->proxy,
+                .forwards = proxy_forwards(post->proxy, post->url),
+                .deadline_usec = connect_deadline(post),
+        };
+
+        http_head_clear(&post->head);
+        g_string_truncate(post->body, 0);
+        post->n_left = post->content ? strlen(post->content) : 0;
+        post->route = route_start(&route, post->url->host, post->url->port, on_dialled, post);
+}
+
 /* Once for the connection, and once more for the answer. */
 static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
         HttpPost *post = userdata;
@@ -182,7 +228,6 @@ static int on_expired(sd_event_source *source, uint64_t usec, void *userdata) {
 int http_post_new(const HttpPostOptions *options, HttpPost **ret) {
         _cleanup_(http_post_freep) HttpPost *post = g_new0(HttpPost, 1);
         const char *proxy = options->alert->proxy;
-        RouteOptions route = { .network = options->network, .dial = options->network->dial };
         int r;
 
         post->options = *options;
@@ -190,17 +235,13 @@ int http_post_new(const HttpPostOptions *options, HttpPost **ret) {
         post->head.wanted = "retry-after";
         post->body = g_string_new(NULL);
         post->content = options->only_connects ? NULL : options->request->body;
-        post->n_left = post->content ? strlen(post->content) : 0;
         if (http_url_new(options->request->url, &post->url) < 0)
                 return -EINVAL;
         if (proxy_is_set(proxy) && proxy_new(proxy, &post->proxy, &(const char *){ NULL }) < 0)
                 return -EDESTADDRREQ;
 
-        route.proxy = post->proxy;
-        route.forwards = proxy_forwards(post->proxy, post->url);
-        route.deadline_usec = post->began_usec + MIN(SERVER_CONNECT_USEC, options->limit_usec);
-        post->route = route_start(&route, post->url->host, post->url->port, on_dialled, post);
-        r = sd_event_add_time(options->network->event, &post->timer, CLOCK_BOOTTIME, route.deadline_usec,
+        post_connect(post);
+        r = sd_event_add_time(options->network->event, &post->timer, CLOCK_BOOTTIME, connect_deadline(post),
                         10 * USEC_PER_MSEC, on_expired, post);
         if (r < 0)
                 return r;

@@ -119,6 +119,7 @@ static int on_deliver(sd_event_source *source, void *userdata) {
                         .result = sending->result,
                         .retry_after_usec = sending->retry_after_usec,
                         .skipped = sending->skipped,
+                        .may_have_arrived = sending->may_have_arrived,
                         .answer = sending->answer,
                 };
 

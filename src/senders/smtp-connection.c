@@ -9,9 +9,11 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/names.h"
 #include "base/text.h"
 #include "model/peer.h"
 #include "net/clock.h"
+#include "net/hosts.h"
 #include "net/route.h"
 #include "senders/relay-reply.h"
 #include "senders/smtp-offer.h"
@@ -257,14 +259,16 @@ static char *make_url(const SmtpConnection *connection) {
         const Alert *alert = connection->options.alert;
         const uint16_t port = (uint16_t) alert_smtp_port(alert);
         g_autofree char *server = address_join(alert->smtp_host, port);
-        g_autofree char *address = NULL, *name = NULL, *path = NULL;
+        g_autofree char *address = NULL, *full_name = NULL, *name = NULL, *path = NULL;
         Address own = { .length = sizeof(own.in6) };
         char host_name[HOST_NAME_MAX + 1] = "";
 
         (void) gethostname(host_name, sizeof(host_name));
         if (getsockname(connection->fd, &own.sa, &own.length) >= 0)
                 address = address_to_string(&own);
-        name = smtp_client_name(host_name, address ?: "127.0.0.1");
+        if (!strchr(host_name, '.')) /* as "hostname --fqdn" finds it */
+                full_name = hosts_canonical_name(FILE_HOSTS, host_name);
+        name = smtp_client_name(full_name ?: host_name, address ?: "127.0.0.1");
         path = g_uri_escape_string(name, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
         return g_strdup_printf(
                         "%s://%s/%s", alert_smtp_is_implicit_tls(alert) ? "smtps" : "smtp", server, path);

@@ -120,12 +120,20 @@ static usec_t asked_to_wait(const HttpHead *head, JsonNode *json, usec_t now_rea
         return MAX(by_header, by_body);
 }
 
-static AttemptResult result_of_status(unsigned status) {
-        if (status >= 200 && status < 300)
+/* Google Apps Script serves the output of a script there. Any other redirect may lead to a login page. */
+static bool redirects_to_output(const HttpHead *head) {
+        return head->status / 100 == 3 && g_str_has_prefix(http_head_value(head, "location") ?: "",
+                                                          "https://script.googleusercontent.com/");
+}
+
+static AttemptResult result_of_head(const HttpHead *head) {
+        const unsigned status = head->status;
+
+        if (status / 100 == 2 || redirects_to_output(head))
                 return ATTEMPT_DELIVERED;
         if (status == 401 || status == 403 || status == 404)
                 return ATTEMPT_NEEDS_EDIT;
-        if (status >= 400 && status < 500 && status != 408 && status != 425 && status != 429)
+        if (status >= 300 && status < 500 && status != 408 && status != 425 && status != 429)
                 return ATTEMPT_REFUSED;
         return ATTEMPT_RETRY;
 }
@@ -174,8 +182,11 @@ static char *reason_of(const HttpRequest *request, JsonNode *json, const char *b
                                                                             : whole,
                         REASON_READ_BYTES);
         g_autofree char *redacted = redact_parts(g_strstrip(line), request->secrets);
+        g_autofree char *reason = text_shorten(redacted, REASON_UNITS);
+        const double new_chat =
+                        number(member(member(json, "parameters"), "migrate_to_chat_id")); /* of Telegram */
 
-        return text_shorten(redacted, REASON_UNITS);
+        return new_chat < 0 ? g_strdup_printf("%s; set --to %.0f", reason, new_chat) : TAKE_PTR(reason);
 }
 
 AttemptResult webhook_judge(const HttpRequest *request, const HttpHead *head, const char *body,
@@ -184,7 +195,7 @@ AttemptResult webhook_judge(const HttpRequest *request, const HttpHead *head, co
         JsonNode *json = parse_body(body, body_size, parser);
         const Tree *wanted = tree_get(request->preset->tree, "answer");
         const Tree *rule = find_rule(request, head->status, json, body, body_size);
-        AttemptResult result = rule ? result_of_rule(rule) : result_of_status(head->status);
+        AttemptResult result = rule ? result_of_rule(rule) : result_of_head(head);
         g_autofree char *reason = NULL;
 
         if (!rule && result == ATTEMPT_DELIVERED && wanted && !contains(json, wanted))

@@ -32,8 +32,10 @@ static void on_posted(void *userdata, const HttpPostOutcome *outcome) {
         /* after a 5xx (RFC 9110 section 15.6), the message may still have been delivered */
         if (result == ATTEMPT_RETRY && outcome->head->status >= 500 && outcome->is_released)
                 result = ATTEMPT_UNKNOWN;
-        if (result != ATTEMPT_DELIVERED && outcome->head->status / 100 == 3)
+        if (result != ATTEMPT_DELIVERED && outcome->head->status / 100 == 3) {
+                webhook->sending->may_have_arrived = result == ATTEMPT_REFUSED;
                 advice = g_strconcat(text, "; redirects are not followed, so enter the final URL", NULL);
+        }
         webhook_finish(webhook, result, retry_after_usec, advice ?: text);
 }
 

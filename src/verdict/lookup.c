@@ -45,6 +45,12 @@ bool lookup_server_works(const LookupServer *server) {
         return false;
 }
 
+bool lookup_server_is_unheard(const LookupServer *server) {
+        const LookupReply name = server->replies[LOOKUP_NAME];
+
+        return name == LOOKUP_SILENT || name == LOOKUP_SERVFAIL || name == LOOKUP_REFUSED;
+}
+
 bool lookup_uplink_is_dead(const LookupEvidence *evidence) {
         bool is_dead = false;
 
@@ -88,6 +94,9 @@ static bool is_credible(const LookupServer *server, bool is_final) {
 
         if (replies[LOOKUP_ROOT] == LOOKUP_FOUND || replies[LOOKUP_OTHER] == LOOKUP_FOUND)
                 return true;
+        if (replies[LOOKUP_NAME] == LOOKUP_DECLINED)
+                return replies[LOOKUP_KNOWN] == LOOKUP_FOUND ||
+                       (server->reach == LOOKUP_REACH_CLOSED && is_denial(replies[LOOKUP_KNOWN]));
         if (server->reach == LOOKUP_REACH_CLOSED && replies[LOOKUP_OTHER] == LOOKUP_NOT_ASKED)
                 return true;
         if (replies[LOOKUP_KNOWN] == LOOKUP_SILENT)
@@ -96,7 +105,7 @@ static bool is_credible(const LookupServer *server, bool is_final) {
 }
 
 /* A denial is an answer, so it counts unless the control questions discredit it. An earlier server that
- * is slow may know names that the later ones do not. */
+ * is slow or dead may know names that the later ones do not. */
 static LookupBlame blame_denial(const LookupEvidence *evidence, bool is_final) {
         LookupBlame blame = LOOKUP_BLAME_NAME;
         bool is_discredited = false;
@@ -105,13 +114,16 @@ static LookupBlame blame_denial(const LookupEvidence *evidence, bool is_final) {
                 const LookupServer *server = &evidence->servers[i];
                 LookupReply name = server->replies[LOOKUP_NAME];
 
-                if (is_denial(name) && is_credible(server, is_final))
+                if ((is_denial(name) || name == LOOKUP_DECLINED) && is_credible(server, is_final))
                         return blame;
                 if (name == LOOKUP_FOUND)
                         blame = LOOKUP_BLAME_RESOLVER;
                 else if (name == LOOKUP_SILENT && !is_final)
                         blame = LOOKUP_BLAME_OPEN;
-                is_discredited = is_discredited || is_answer(name) || name == LOOKUP_GARBAGE;
+                else if (lookup_server_is_unheard(server) && !evidence->is_shared)
+                        blame = LOOKUP_BLAME_RESOLVER;
+                is_discredited = is_discredited || is_answer(name) || name == LOOKUP_GARBAGE ||
+                                 name == LOOKUP_DECLINED;
         }
         if (!is_final)
                 return LOOKUP_BLAME_OPEN;

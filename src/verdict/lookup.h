@@ -31,7 +31,8 @@ typedef enum LookupReply {
         LOOKUP_NO_DATA,
         LOOKUP_SERVFAIL,
         LOOKUP_GARBAGE,
-        LOOKUP_REFUSED /* any other error, a closed port, or a denial that the resolver may have derived */
+        LOOKUP_DECLINED, /* REFUSED for a local name, as from systemd-resolved if nothing has it */
+        LOOKUP_REFUSED   /* any other error, a closed port, or a denial that the resolver may have derived */
 } LookupReply;
 
 /* What a resolver did with names on the internet while it worked. */
@@ -49,6 +50,7 @@ typedef struct LookupServer {
 typedef struct LookupEvidence {
         LookupServer servers[RESOLVERS_MAX];
         size_t n_servers;
+        bool is_shared; /* a server other than the first has had the name */
 } LookupEvidence;
 
 typedef enum LookupSymptom {
@@ -60,6 +62,8 @@ typedef enum LookupBlame { LOOKUP_BLAME_OPEN, LOOKUP_BLAME_NAME, LOOKUP_BLAME_RE
 
 /* is_final: no further reply is awaited. Then the result is never LOOKUP_BLAME_OPEN. */
 LookupBlame lookup_blame(const LookupEvidence *evidence, LookupSymptom symptom, bool is_final);
+/* Whether the resolver has said nothing about the name. */
+bool lookup_server_is_unheard(const LookupServer *server);
 /* Whether the resolver has shown that it resolves names which are not in its cache. */
 bool lookup_server_works(const LookupServer *server);
 /* Whether the replies to LOOKUP_FRESH prove that this node has lost the internet. Silence is final. */

@@ -54,7 +54,7 @@ static void try_webhook(Input *input) {
         PROMISE(wait <= RETRY_AFTER_MAX_USEC);
         PROMISE((result == ATTEMPT_DELIVERED) == (head.status / 100 == 2));
         PROMISE(result != ATTEMPT_UNKNOWN);
-        PROMISE(result != ATTEMPT_REFUSED || head.status / 100 == 4);
+        PROMISE(result != ATTEMPT_REFUSED || head.status / 100 == 3 || head.status / 100 == 4);
         PROMISE(words && *words);
         check_told(words);
 }

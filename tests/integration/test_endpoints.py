@@ -179,7 +179,7 @@ def test_secrets_stay_with_their_server():
             "http https://{mutual}/307?/echo --body-regex 'hush.*hush.*CN=client' " + secrets: UP,
             "http https://{mutual}/307?https://{other}/echo " + secrets: "ok: *secrets do not follow a redirect *",
             "http http://{web}/302?https://{other}/302?http://{web}/login --insecure --user joe --password " + SECRET:
-                "failed: status 401 *",
+                "abstained: status 401 *",
             "http http://{web}/307?https://{other}/echo --insecure --secret-data " + SECRET:
                 "abstained: *secrets do not follow a redirect *; enter the final URL *",
         })

@@ -177,6 +177,10 @@ static inline size_t fake_dns_answer(FakeDns *dns, uint8_t *packet, size_t n) {
                 label = "refused";
         if (memmem(packet, at, "\7failing", 8)) /* likewise */
                 label = "broken";
+        if (memmem(packet, at, "\4wild", 5))
+                label = "four";
+        if (memmem(packet, at, "\6silent", 7))
+                label = "mute";
         (void) n;
 
 #define RECORD(the_type, data)                                                                              \

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "net/resolver.h"
 
+#include <dlfcn.h>
 #include <errno.h>
 #include <glib/gstdio.h>
+#include <netdb.h>
 
 #include "base/limits.h"
 #include "net/dns-message.h"
@@ -199,6 +201,86 @@ static void test_search_after_error(void) {
         check_answer(&f, "broken.dc1", RESOLVE_FAILED, "resolve: server failure", 0);
         fixture_close(&f);
         g_unsetenv("LOCALDOMAIN");
+}
+
+static void test_wildcard_after_error(void) {
+        Fixture f;
+
+        g_assert_true(g_setenv("LOCALDOMAIN", "wild", TRUE));
+        fixture_open(&f);
+        check_answer(&f, "broken.test", RESOLVE_FAILED, "resolve: server failure", 0);
+        check_answer(&f, "any", RESOLVE_FOUND, "", 1);
+        fixture_close(&f);
+        g_unsetenv("LOCALDOMAIN");
+}
+
+static void test_silent_search_domain(void) {
+        Fixture f;
+
+        g_assert_true(g_setenv("LOCALDOMAIN", "silent", TRUE) && g_setenv("RES_OPTIONS", "ndots:5", TRUE));
+        fixture_open(&f);
+        check_answer(&f, "four.test", RESOLVE_FOUND, "", 1);
+        fixture_close(&f);
+        g_unsetenv("LOCALDOMAIN");
+        g_unsetenv("RES_OPTIONS");
+}
+
+static void test_refused_local_name(void) {
+        Fixture f;
+
+        g_assert_true(g_setenv("LOCALDOMAIN", ".", TRUE));
+        fixture_open(&f);
+        check_answer(&f, "refused", RESOLVE_FAILED, "resolve: no such host", 0);
+        f.dns.fault = FAKE_DNS_REFUSES;
+        check_answer(&f, "refused", RESOLVE_UNABLE, RESOLVER_DENIES_ALL, 0);
+        fixture_close(&f);
+        g_unsetenv("LOCALDOMAIN");
+}
+
+static int n_hanging;
+
+/* Replaces the C library's. It finds "printer.local", and hangs for other names. */
+int getaddrinfo(const char *name, const char *service, const struct addrinfo *hints, struct addrinfo **ret) {
+        __typeof__(getaddrinfo) *next = dlsym(RTLD_NEXT, __func__);
+
+        if (g_str_equal(name, "printer.local"))
+                return next("127.0.0.1", service, hints, ret);
+        g_atomic_int_inc(&n_hanging);
+        g_usleep(USEC_PER_HOUR);
+        return EAI_AGAIN;
+}
+
+static void test_hanging_c_library(void) {
+        g_autofree char *path = NULL;
+        _cleanup_(closep) int fd = g_file_open_tmp(NULL, &path, NULL);
+        Resolve *hanging[200];
+        Heard heard = {};
+        const char *detail;
+        Fixture f, alerts;
+
+        fixture_open(&f);
+        g_assert_cmpint(dprintf(fd, "nameserver %s\nsearch .\n", f.dns.servers), >, 0);
+        f.resolver = resolver_free(f.resolver);
+        alerts = f;
+        g_assert_cmpint(resolver_new(f.event, &(ResolverOptions){ .resolv_conf = path }, &f.resolver), ==,
+                        0);
+        g_assert_cmpint(resolver_new(f.event, &(ResolverOptions){ .resolv_conf = path }, &alerts.resolver),
+                        ==, 0);
+        check_answer(&f, "printer.local", RESOLVE_FOUND, "", 1);
+        for (size_t i = 0; i < G_N_ELEMENTS(hanging); i++) {
+                g_autofree char *host = g_strdup_printf("n%zu.local", i);
+
+                hanging[i] = resolve_start(f.resolver, host, 0, 0, on_done, &heard);
+                check_answer(&f, "four", RESOLVE_FOUND, "", 1);
+        }
+        check_answer(&f, "printer.local", RESOLVE_FOUND, "", 1);
+        check_answer(&alerts, "printer.local", RESOLVE_FOUND, "", 1);
+        g_assert_cmpint(g_atomic_int_get(&n_hanging), <=, 4);
+        g_assert_cmpint(resolve_expire(hanging[0], &detail), ==, RESOLVE_FAILED);
+        g_assert_cmpint(resolve_expire(hanging[100], &detail), ==, RESOLVE_UNABLE);
+        (void) resolver_free(alerts.resolver);
+        fixture_close(&f);
+        (void) g_unlink(path);
 }
 
 static void test_no_data(void) {
@@ -479,5 +561,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/net/resolver/international", test_international);
         g_test_add_func("/net/resolver/lost-family", test_lost_family);
         g_test_add_func("/net/resolver/late-family", test_late_family);
+        g_test_add_func("/net/resolver/wildcard-after-error", test_wildcard_after_error);
+        g_test_add_func("/net/resolver/silent-search-domain", test_silent_search_domain);
+        g_test_add_func("/net/resolver/refused-local-name", test_refused_local_name);
+        g_test_add_func("/net/resolver/hanging-c-library", test_hanging_c_library);
         return g_test_run();
 }

@@ -137,7 +137,7 @@ async def answer(path, fields, writer):
         given = fields.get("authorization", "")
         writer.write(full(b"") if given == right else full(b"", 401, "Unauthorized"))
     elif verb == "noauth":
-        writer.write(full(b"") if "authorization" not in fields else full(b"", 400, "Leaked"))
+        writer.write(full(b"", 400 if "authorization" in fields else 200, "", "Content-Type: text/plain"))
     else:
         writer.write(full(b"", 404, "Not Found"))
 

@@ -23,7 +23,7 @@ static void assert_result(
 static void assert_body(const Check *check, const char *text, bool is_cut, const char *pattern) {
         g_autoptr(GString) body = g_string_new(text);
         char *detail = NULL;
-        const ObservationResult result = expectations_judge_body(check, body, /* bytes= */ NULL, is_cut,
+        const ObservationResult result = expectations_judge_body(check, &(BodyForms){ body }, is_cut,
                         &(SearchLimit){ is_late, &(unsigned){ 0 } }, &detail);
 
         g_assert_true(expectations_need_body(check));

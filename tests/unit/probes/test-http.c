@@ -9,6 +9,7 @@
 #include "fixture.h"
 #include "net/authorities.h"
 #include "net/route.h"
+#include "probes/html-text.h"
 #include "probes/http-excerpt.h"
 #include "probes/stream-search.h"
 
@@ -245,6 +246,89 @@ static void expect_bytes(Fixture *f, const Check *check, const char *verb, const
                 g_error("%s: %s: %s", bytes, observation_result_to_string(o->result), o->detail);
 }
 
+static void test_challenges(void) {
+        Check check = make_check(CHECK_HTTP, "");
+        Fixture f;
+
+        fixture_open(&f, &options);
+        check.expect_status = (char *) "200-299";
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 503 \r\nCF-Mitigated: challenge\r\n\r\n",
+                        OBSERVATION_ABSTAINED, "Cloudflare * bots; allow *");
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 202 \r\nx-amzn-waf-action: challenge\r\n\r\n",
+                        OBSERVATION_ABSTAINED, "AWS WAF *");
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 503 \r\nServer: cloudflare\r\n\r\n", OBSERVATION_FAILED,
+                        "status 503 *");
+        fixture_close(&f);
+}
+
+static void test_unreadable_header(void) {
+        Check check = make_check(CHECK_HTTP, "");
+        Fixture f;
+
+        fixture_open(&f, &options);
+        expect_bytes(&f, &check, "raw", OK_HEAD "Pragma no-cache\r\n\r\n", OBSERVATION_ABSTAINED,
+                        "status 200, but *");
+        expect_bytes(&f, &check, "raw", "HTTP/1.1 502 \r\nPragma no-cache\r\n\r\n", OBSERVATION_FAILED,
+                        "status 502 *");
+        fixture_close(&f);
+}
+
+static void test_without_login(void) {
+        static const struct {
+                unsigned status;
+                ObservationResult result;
+                const char *type, *text;
+        } pages[] = {
+                { 200, OBSERVATION_ABSTAINED, "text/html" },
+                { 200, OBSERVATION_ABSTAINED, "text/html", "Cart" },
+                { 200, OBSERVATION_OK, "text/html", "Hello" },
+                { 200, OBSERVATION_OK, "image/png" },
+                { 403, OBSERVATION_ABSTAINED, "text/xml" },
+                { 404, OBSERVATION_FAILED, "text/xml" },
+                { 502, OBSERVATION_FAILED, "text/html" },
+        };
+        Fixture f;
+
+        fixture_open(&f, &options);
+        for (size_t i = 0; i < G_N_ELEMENTS(pages); i++) {
+                g_autofree char *path = g_strdup_printf("to/http://four.test:%u/raw/HTTP/"
+                                                        "1.1%%20%u%%20%%0AContent-Type:%s%%0A%%0AHello",
+                                helper_port(&server, "http"), pages[i].status, pages[i].type);
+                g_autofree char *target = url("http", "127.0.0.1", "http", path);
+                Check check = make_check(CHECK_HTTP, target);
+
+                check.bearer = (char *) "secret";
+                check.body_match = (char *) pages[i].text;
+                expect_like(&f, &check, pages[i].result, "*");
+        }
+        fixture_close(&f);
+}
+
+static void test_entities(void) {
+        static const char source[] = "M&uuml;ller&nbsp;&amp; S&#xF6;h&shy;ne&#146;s &none; &#0; &&lt";
+        static const char shown[] = "Müller & Söhne’s &none; &#0; &<";
+        g_autofree char *page = g_strconcat(OK_HEAD "Content-Type: text/html\r\n\r\n", source, NULL);
+        Check check = make_check(CHECK_HTTP, "");
+        Fixture f;
+
+        for (size_t cut = 0; cut < sizeof source; cut++) {
+                g_autoptr(GString) text = g_string_new(NULL);
+                const char *rest = source + html_decode(source, cut, /* is_last= */ false, text);
+
+                (void) html_decode(rest, strlen(rest), /* is_last= */ true, text);
+                g_assert_cmpstr(text->str, ==, shown);
+        }
+        fixture_open(&f, &options);
+        check.body_match = (char *) shown;
+        check.body_regex = (char *) "ler & S";
+        check.conditions =
+                        (char *[]){ (char *) "body contains Müller", (char *) "body contains &amp;", NULL };
+        expect_bytes(&f, &check, "raw", page, OBSERVATION_OK, "");
+        check.conditions = (char *[]){ (char *) "body !contains Müller", NULL };
+        expect_bytes(&f, &check, "raw", page, OBSERVATION_FAILED, "*Müller*");
+        fixture_close(&f);
+}
+
 static void test_framing(void) {
         Check check = make_check(CHECK_HTTP, "");
         Fixture f;
@@ -253,8 +337,8 @@ static void test_framing(void) {
         expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: 65536\r\n\r\n", OBSERVATION_FAILED,
                         CUT_SHORT);
         expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: 65537\r\n\r\n", OBSERVATION_OK, "");
-        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: x\r\n\r\n", OBSERVATION_FAILED,
-                        "invalid response (*Content-Length*)");
+        expect_bytes(&f, &check, "raw", OK_HEAD "Content-Length: x\r\n\r\n", OBSERVATION_ABSTAINED,
+                        "status 200, but * (*Content-Length*)*");
         expect_bytes(&f, &check, "raw", "HTTP/1.1 300\r\nLocation:\r\n /ok\r\nLocation: /ok\r\n\r\n",
                         OBSERVATION_OK, "");
         expect_bytes(&f, &check, "raw", "HTTP/1.1 300\r\nLocation: /ok\r\nLocation: /no\r\n\r\n",
@@ -589,8 +673,10 @@ static void test_user(void) {
                         helper_port(&server, "http"), helper_port(&server, "http"));
         g_autofree char *withheld = g_strdup_printf(
                         "status 401 Unauthorized; the check's secrets do not follow a redirect to another "
-                        "server (after a redirect to http://four.test:%u)",
+                        "server; renew the secret, or enter the final URL (after a redirect to "
+                        "http://four.test:%u)",
                         helper_port(&server, "http"));
+        const Check leaking = make_check(CHECK_HTTP, leak);
         Fixture f;
 
         fixture_open(&f, &options);
@@ -598,8 +684,8 @@ static void test_user(void) {
         expect_url(&f, bare, OBSERVATION_OK, "");
         expect_url(&f, wrong, OBSERVATION_FAILED, "status 401 Unauthorized");
         expect_url(&f, moved, OBSERVATION_OK, "");
-        expect_url(&f, leak, OBSERVATION_OK, strchr(withheld, ';') + strlen("; "));
-        expect_url(&f, away, OBSERVATION_FAILED, withheld);
+        expect_like(&f, &leaking, OBSERVATION_OK, WITHHELD " (after *");
+        expect_url(&f, away, OBSERVATION_ABSTAINED, withheld);
         fixture_close(&f);
 }
 
@@ -619,6 +705,8 @@ static void test_moved_with_secret(void) {
         check.headers = (char *[]){ (char *) "X-Append: /", NULL };
         expect_like(&f, &check, OBSERVATION_ABSTAINED, advice);
         check.headers = (char *[]){ (char *) "X-Append: ?signature=1", NULL };
+        expect_like(&f, &check, OBSERVATION_ABSTAINED, "this may be a login page; *");
+        check.body_regex = (char *) "^$";
         expect_like(&f, &check, OBSERVATION_OK, WITHHELD " (after a redirect to http://four.test:*)");
         check.headers = NULL;
         check.target = with_query;
@@ -1068,6 +1156,10 @@ int main(int argc, char **argv) {
         g_test_add_func("/probes/http/probed-again", test_probed_again);
         g_test_add_func("/probes/http/silent-targets", test_silent_targets);
         g_test_add_func("/probes/http/excerpt-text", test_excerpt_text);
+        g_test_add_func("/probes/http/challenges", test_challenges);
+        g_test_add_func("/probes/http/unreadable-header", test_unreadable_header);
+        g_test_add_func("/probes/http/without-login", test_without_login);
+        g_test_add_func("/probes/http/entities", test_entities);
         g_test_add_func("/probes/http/quote-body", test_quote_body);
         g_test_add_func("/probes/http/cancel", test_cancel);
         g_test_add_func("/probes/http/many", test_many);

@@ -144,6 +144,7 @@ static void test_failing_search_domain(void) {
 }
 
 static void test_several(void) {
+        const Check shared = make_check(CHECK_DNS, "db.corp");
         FakeDns first;
         Fixture f;
 
@@ -158,7 +159,12 @@ static void test_several(void) {
         first.silent = true; /* and the timeout ends before the second is asked */
         expect_all(&f, "four.test", SHORT_USEC / 2, OBSERVATION_ABSTAINED);
         expect_all(&f, "mute.test", SHORT_USEC, OBSERVATION_FAILED);
-        expect_all(&f, "nowhere.test", 2 * USEC_PER_SEC, OBSERVATION_FAILED);
+        /* Only the first may know the name, unless the second has had it. */
+        expect_all(&f, "db.corp", 2 * USEC_PER_SEC, OBSERVATION_ABSTAINED);
+        f.dns.fault = FAKE_DNS_INTERNAL;
+        expect(&f, &shared, OBSERVATION_OK, "");
+        f.dns.fault = FAKE_DNS_WORKS;
+        expect_all(&f, "db.corp", 2 * USEC_PER_SEC, OBSERVATION_FAILED);
         fake_dns_stop(&first);
         fixture_close(&f);
 }

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "probes/http-vote.h"
+
+#include <string.h>
+
+/* Neither a missing login nor a limit of the client excuses that. */
+static bool is_server_error(const HttpFacts *facts) {
+        return facts->head->status / 100 == 5 && !facts->expects_status;
+}
+
+/* A redirect to another server leads to a login page, or to a download with a signed link. */
+static bool may_be_login_page(const HttpFacts *facts) {
+        const char *type = http_head_value(facts->head, "content-type");
+        const unsigned status = facts->head->status;
+
+        if (!facts->withholds_secret || is_server_error(facts) ||
+                        (facts->verdict == RESPONSE_OK && facts->expects_content))
+                return false;
+        return status == 401 || status == 403 || !type || strcasestr(type, "html");
+}
+
+static HttpReason vote_on_broken(const HttpFacts *facts) {
+        if (facts->awaits_proxy && !(facts->end == HTTP_END_TIMEOUT && facts->proxy_is_alive))
+                return HTTP_ABSTAIN_PROXY_FAILS;
+
+        switch (facts->end) {
+        case HTTP_END_TIMEOUT:
+                return facts->has_lost_time ? HTTP_ABSTAIN_LOST_TIME : HTTP_DOWN_TIMEOUT;
+        case HTTP_END_HTTP2_REJECTED:
+                return HTTP_AGAIN_WITHOUT_HTTP2;
+        case HTTP_END_UNKNOWN_CODING:
+                return HTTP_AGAIN_WITHOUT_DECODING;
+        case HTTP_END_HEADER_REJECTED:
+                return is_server_error(facts) ? HTTP_DOWN_STATUS : HTTP_ABSTAIN_HEADER;
+        case HTTP_END_LIMIT:
+        case HTTP_END_EXTRA_DATA:
+                return is_server_error(facts) ? HTTP_DOWN_STATUS : HTTP_ABSTAIN_TRANSFER;
+        default:
+                return HTTP_DOWN_TRANSFER;
+        }
+}
+
+static HttpReason vote_on_response(const HttpFacts *facts) {
+        const bool is_cut_off = facts->end == HTTP_END_CUT_OFF || facts->end == HTTP_END_LIMIT ||
+                                facts->end == HTTP_END_HTTP2_REJECTED;
+
+        switch (facts->verdict) {
+        case RESPONSE_OK:
+                if (is_cut_off && facts->needs_whole_body)
+                        return vote_on_broken(facts);
+                return may_be_login_page(facts) ? HTTP_ABSTAIN_WITHOUT_LOGIN : HTTP_UP;
+        case RESPONSE_FAILED:
+                return may_be_login_page(facts) ? HTTP_ABSTAIN_WITHOUT_LOGIN : HTTP_DOWN_RESPONSE;
+        case RESPONSE_UNABLE:
+                return HTTP_ABSTAIN_RESPONSE;
+        case RESPONSE_REDIRECTED:
+                return HTTP_AGAIN_REDIRECTED;
+        default:
+                return vote_on_broken(facts);
+        }
+}
+
+/* In the order in which a request meets them: this node, the proxy, a gatekeeper, the target. */
+HttpReason http_vote(const HttpFacts *facts) {
+        if (facts->end == HTTP_END_UNABLE)
+                return HTTP_ABSTAIN_UNABLE;
+        if (facts->end == HTTP_END_BAD_CERTIFICATE)
+                return HTTP_DOWN_CERTIFICATE;
+        if (facts->proxy_has_refused)
+                return HTTP_ABSTAIN_PROXY_REFUSES;
+        if (facts->proxy_has_not_reached) /* also if the check expects that status */
+                return HTTP_DOWN_BY_PROXY;
+        if (http_head_challenger(facts->head))
+                return HTTP_ABSTAIN_CHALLENGE;
+        if (facts->digest != 0)
+                return facts->digest > 0 ? HTTP_AGAIN_WITH_DIGEST : HTTP_ABSTAIN_DIGEST;
+        return vote_on_response(facts);
+}
+
+ObservationResult http_reason_result(HttpReason reason) {
+        if (reason == HTTP_UP)
+                return OBSERVATION_OK;
+        return reason < HTTP_ABSTAIN_UNABLE ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;
+}

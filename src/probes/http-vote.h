@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Turns what happened to one request into a vote, or into another request. No I/O. */
+
+#include "model/observation.h"
+#include "probes/http-response.h"
+
+typedef enum HttpEnd {
+        HTTP_END_ORDERLY, /* or the probe had read enough */
+        HTTP_END_TIMEOUT,
+        HTTP_END_CUT_OFF,
+        HTTP_END_BAD_CERTIFICATE,
+        HTTP_END_UNABLE, /* this node lacks something */
+        HTTP_END_LIMIT,  /* of TLS or libcurl */
+        HTTP_END_HTTP2_REJECTED,
+        HTTP_END_HEADER_REJECTED,
+        HTTP_END_UNKNOWN_CODING,
+        HTTP_END_EXTRA_DATA, /* after a compressed stream; it may be a second one */
+} HttpEnd;
+
+typedef struct HttpFacts {
+        HttpEnd end;
+        const HttpHead *head; /* as far as it has arrived */
+        ResponseVerdict verdict;
+        bool expects_status;  /* that of the head */
+        bool expects_content; /* which a login page would not have */
+        bool needs_whole_body;
+        bool withholds_secret;
+        bool awaits_proxy; /* the proxy has the request, and nothing has come back */
+        bool proxy_is_alive;
+        bool proxy_has_refused, proxy_has_not_reached;
+        int digest;         /* of probe_request_challenge() */
+        bool has_lost_time; /* much of the timeout, to a request that had to be repeated */
+} HttpFacts;
+
+typedef enum HttpReason {
+        HTTP_UP,
+
+        HTTP_DOWN_CERTIFICATE,
+        HTTP_DOWN_BY_PROXY,
+        HTTP_DOWN_STATUS, /* and the headers are unreadable */
+        HTTP_DOWN_RESPONSE,
+        HTTP_DOWN_TRANSFER,
+        HTTP_DOWN_TIMEOUT,
+
+        HTTP_ABSTAIN_UNABLE,
+        HTTP_ABSTAIN_PROXY_REFUSES,
+        HTTP_ABSTAIN_PROXY_FAILS,
+        HTTP_ABSTAIN_CHALLENGE,
+        HTTP_ABSTAIN_WITHOUT_LOGIN,
+        HTTP_ABSTAIN_DIGEST,
+        HTTP_ABSTAIN_HEADER,
+        HTTP_ABSTAIN_RESPONSE,
+        HTTP_ABSTAIN_TRANSFER,
+        HTTP_ABSTAIN_LOST_TIME,
+
+        HTTP_AGAIN_REDIRECTED,
+        HTTP_AGAIN_WITH_DIGEST,
+        HTTP_AGAIN_WITHOUT_HTTP2,
+        HTTP_AGAIN_WITHOUT_DECODING,
+} HttpReason;
+
+HttpReason http_vote(const HttpFacts *facts);
+ObservationResult http_reason_result(HttpReason reason); /* not for HTTP_AGAIN_* */

@@ -1,0 +1,130 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Names with several addresses, and servers that browsers reach although libcurl alone would not."""
+
+import json
+import socket
+
+import harness
+import netns
+from harness import Cluster, Webhook, wait_for
+from test_endpoints import UP, World
+
+
+def nginx(world: World, *servers: str) -> None:
+    paths = "".join(f"{kind}_temp_path {world.dir};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    blocks = "".join(f"server {{ {server} }}" for server in servers)
+    world.run("web", "/usr/sbin/nginx", "-e", "stderr", "-c", world.write("nginx.conf", f"""
+        daemon off; master_process off; pid {world.dir}/nginx.pid; events {{}}
+        http {{ access_log off; {paths} ssl_certificate good.crt; ssl_certificate_key good.key; {blocks} }}"""))
+
+
+def dnsmasq(world: World, names: dict[str, str]) -> None:
+    records = [f"--host-record={name}.site.test,{address}" for name in names for address in names[name].split()]
+    world.run("dns", "/usr/sbin/dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--no-resolv", "--no-hosts",
+              "--local=/#/", "--bind-interfaces", "--listen-address=127.0.0.1", f"--port={world.port('dns')}", *records)
+    world.quctl("cluster edit --resolver {dns}")
+
+
+def test_each_failing_address_gives_one_down():
+    with World() as world:
+        hook = Webhook().start()
+        world.callback(hook.stop)
+        world.quctl(f"alert add discord ops --default --url {hook.url}")
+        world.issue("good", "*.site.test")
+        world.issue("old", "*.site.test", end=-1)
+        soon = world.issue("soon", "*.site.test", end=40)
+        port = world.port("web")
+        moved = "location = / { return 302 /page; }"  # the redirect must stay on the address
+        nginx(world, f"listen {world['web']} ssl; return 200;",
+              f"listen 127.0.0.2:{port} ssl; ssl_certificate old.crt; ssl_certificate_key old.key; return 200;",
+              f"listen 127.0.0.4:{port} ssl; ssl_certificate soon.crt; ssl_certificate_key soon.key; return 200;",
+              f"listen 127.0.0.5:{port} ssl; {moved} location /page {{ return 503; }}")
+        dnsmasq(world, {"six": "127.0.0.1 ::1", "expired": "127.0.0.1 127.0.0.2", "closed": "127.0.0.1 127.0.0.3",
+                        "busy": "127.0.0.1 127.0.0.4 127.0.0.5", "good": "127.0.0.1 127.0.0.4",
+                        "many": " ".join(f"127.0.1.{i}" for i in range(1, 18))})
+        reasons = {"six": "2 addresses fails: ::1: connection refused",
+                   "expired": "2 addresses fails: 127.0.0.2: TLS: certificate has expired",
+                   "closed": "2 addresses fails: 127.0.0.3: connection refused",
+                   "busy": "3 addresses fails: 127.0.0.5: status 503"}
+        for name in reasons:
+            world.add(f"http https://{name}.site.test:{port}/ --ca {world.ca} --all-addresses")
+
+        def counts() -> list[int]:
+            texts = [request[2]["content"] for request in hook.requests]
+            return [sum(reason in text for text in texts) for reason in reasons.values()]
+        wait_for("four DOWN", lambda: all(counts()))
+        good = world.add(f"tls good.site.test:{port} --ca {world.ca} --all-addresses")
+        world.votes(good, UP)
+        assert soon.expires in world.quctl(f"--json=short why {good}").stdout
+        world.expect({
+            f"tcp closed.site.test:{port}": UP,
+            f"tcp many.site.test:{port} --all-addresses": "failed: 16 of 16 * has more than 16 addresses*",
+        })
+        assert counts() == [1] * 4
+        for option in "--invert", "--proxy {web}":
+            refusal = world.quctl(f"check add http x http://{{web}}/ --all-addresses {option}", check=False)
+            assert "remove" in refusal.stderr
+
+
+def test_silent_and_unreachable_addresses():
+    with netns.Network(1) as network, harness.in_namespace(network.names[0]), World() as world, \
+            socket.create_server(("127.0.0.1", world.port("tcp"))):
+        netns.run("nft", "add table ip6 t; add chain ip6 t i { type filter hook input priority 0; policy drop; }")
+        dnsmasq(world, {"silent": "::1 127.0.0.1", "far": "2001:db8:9::1 127.0.0.1"})
+        port = world.port("tcp")
+        query = r"'\x00\x01\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00\x01a\x00\x00\x01\x00\x01'"
+        world.expect({
+            f"tcp silent.site.test:{port} --slower-than 200ms": UP,
+            f"udp silent.site.test:{world.port('dns')} --send {query} --slower-than 200ms": UP,
+            "icmp silent.site.test": UP,
+            "icmp silent.site.test --condition 'loss <= 0%'": UP,
+            "icmp silent.site.test --all-addresses": "failed: 1 of 2 addresses fails: ::1: no reply",
+            f"tcp far.site.test:{port} --all-addresses": "abstained: 1 of 2 * 2001:db8:9::1: *; use --nodes or --ip",
+            "tcp far.site.test:1 --all-addresses": "failed: 1 of 2 addresses fails: 127.0.0.1: connection refused",
+        })
+
+
+def test_nginx_before_apache():
+    with World() as world:
+        world.issue("good")
+        world.apache("good", ("origin", "Protocols h2 h2c http/1.1\nH2Upgrade on"))
+        nginx(world, f"listen {world['web']} ssl http2; location / {{ proxy_pass https://{world['origin']}; }}")
+        world.expect({"http https://{web}/ --insecure --body-match welcome": UP,
+                      "http https://{web}/denied --insecure": "failed: status 403 Forbidden"})
+        world.quctl(f"alert add webhook ops --url https://localhost:{world.port('web')}/ --ca {world.ca}")
+        world.quctl("alert test ops")
+
+
+def test_large_groups_are_refused():
+    with World() as world:
+        netns.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=a",
+                  "-keyout", str(world.write("good.key", "")), "-out", str(world.write("good.crt", "")))
+        netns.run("openssl", "genpkey", "-genparam", "-algorithm", "DH", "-pkeyopt", "group:modp_8192",
+                  "-out", str(world.write("dh.pem", "")))
+        nginx(world, f"listen {world['web']} ssl; ssl_protocols TLSv1.2; ssl_dhparam dh.pem; "
+              "ssl_ciphers DHE-RSA-AES128-GCM-SHA256;",
+              f"listen {world['new']} ssl; ssl_protocols TLSv1.3; ssl_ecdh_curve ffdhe8192;")
+        world.expect({f"{target} --insecure": "abstained: TLS: * larger than quptime accepts"
+                      for target in ("tls {web}", "tls {new}", "http https://{web}/")})
+
+
+def test_a_redirecting_webhook_gets_a_message_twice_at_most():
+    with Cluster(3) as cluster:
+        node, hook = cluster.up().nodes[0], Webhook().start()
+        cluster.cleanup.callback(hook.stop)
+        hook.script = [(302, {"Location": "/result"})] * 99
+        node.quctl("alert", "add", "discord", "ops", "--url", hook.url)
+        node.quctl("check", "add", "tcp", "db", "127.0.0.1:1", "--interval", "1s", "--alerts", "ops")
+        wait_for("the failure", lambda: '"refused"' in node.quctl("--json=short", "why", "db").stdout, every=0.3)
+        assert 1 <= len(hook.requests) <= 2, json.dumps(hook.requests)
+
+
+def test_harmful_targets_are_named():
+    with World() as world:
+        assert "max_connect_errors" in world.quctl("check add tcp mariadb {dead}").stderr
+        refusal = world.quctl("check add http web 'http://localhost:2024#winter@{dead}/'", check=False)
+        assert refusal.returncode != 0 and "--password" in refusal.stderr and "winter" not in refusal.stderr
+
+
+if __name__ == "__main__":
+    harness.main(globals())
