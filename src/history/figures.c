@@ -69,7 +69,8 @@ static bool touches_blind_time(const GArray *segments, unsigned *next, const Int
 
 bool figures_is_lower_bound(const CheckPast *past, const PastIncident *incident, const GArray *segments,
                 unsigned *next) {
-        const bool was_left_down = incident->time.end != TIME_OPEN && !incident->has_recovered;
+        const int64_t end = g_array_index(segments, Segment, segments->len - 1).end;
+        const bool was_left_down = incident->time.end < end && !incident->has_recovered;
 
         return touches_blind_time(segments, next, &incident->time) || was_left_down || past->is_node;
 }

@@ -19,7 +19,7 @@ GArray *figures_withdrawn_seconds(const GArray *segments); /* likewise */
 
 bool segment_is_unobserved(const Segment *segment); /* and not withdrawn */
 /* Whether the incident may have been longer than its seconds. Ask oldest first, beginning with *next = 0.
- * *next becomes the first segment that may touch the incident. */
+ * *next becomes the first segment that may touch the incident. There must be a segment. */
 bool figures_is_lower_bound(
                 const CheckPast *past, const PastIncident *incident, const GArray *segments, unsigned *next);
 /* Whether that is true of an incident that counts in these segments. */

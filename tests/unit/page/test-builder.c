@@ -273,9 +273,11 @@ static void test_end_of_an_outage(Scene *scene, const void *unused) {
         timeline_cover(scene->pasts[A].timeline, TIME_MAINTENANCE, AT(-50), AT(-10));
         assert_incidents(scene, "-60..-20 A");
         g_assert_true(!newest_outage(scene)->unobserved && !newest(scene)->at_least);
+        g_assert_false(service(scene, A)->at_least);
 
         timeline_cover(scene->pasts[A].timeline, TIME_BLIND, AT(-58), AT(-55));
         g_assert_true(!newest_outage(scene)->unobserved && newest(scene)->at_least);
+        g_assert_true(service(scene, A)->at_least);
         ((PastIncident *) scene->pasts[A].incidents->pdata[0])->has_recovered = false;
         g_assert_true(newest_outage(scene)->unobserved);
 }
