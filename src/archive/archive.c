@@ -4,6 +4,7 @@
 #include <errno.h>
 
 #include "archive/entry-table.h"
+#include "archive/extent.h"
 #include "archive/listing.h"
 #include "archive/repair.h"
 #include "archive/response-table.h"
@@ -336,10 +337,12 @@ static usec_t rest_of_hour(void) {
 }
 
 static int run_save_ended(HistoryDb *db, const History *history, void *userdata) {
+        (void) extent_save(db, history);
         return response_table_save(db, /* spared= */ now_realtime());
 }
 
 static int run_save_all(HistoryDb *db, const History *history, void *userdata) {
+        (void) extent_save(db, history);
         return response_table_save(db, /* spared= */ USEC_INFINITY);
 }
 

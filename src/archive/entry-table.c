@@ -572,3 +572,14 @@ int entry_table_read_notes(HistoryDb *db, const History *history, GArray **ret) 
                 withdrawals_apply(db->withdrawals, db->held, *ret);
         return r;
 }
+
+int entry_table_first_date(HistoryDb *db, int64_t subject, const HistoryRange *numbers, int64_t *ret) {
+        int r = 0;
+
+        for (uint64_t block = BLOCK_OF(numbers->first); r == 0 && block <= BLOCK_OF(numbers->last); block++)
+                r = history_db_run(db, ret,
+                                "SELECT at FROM event WHERE block = ? AND subject = ? AND number BETWEEN ? "
+                                "AND ? ORDER BY number LIMIT 1",
+                                "iiii", block, subject, numbers->first, numbers->last);
+        return r;
+}

@@ -36,3 +36,6 @@ int entry_table_read_events(HistoryDb *db, int64_t subject, const HistoryRange *
 int entry_table_read_notes(HistoryDb *db, const History *history, GArray **ret);
 /* The subject of a check ID, which is added if necessary. */
 int entry_table_add_subject(HistoryDb *db, const char *check_id, int64_t *ret);
+
+/* Returns 1 and the date of the subject's first event in these entries, or 0 if it has none. */
+int entry_table_first_date(HistoryDb *db, int64_t subject, const HistoryRange *numbers, int64_t *ret);

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "archive/entry-table.h"
+#include "archive/overlap.h"
 #include "archive/refill.h"
 #include "base/limits.h"
 #include "store/error.h"
@@ -77,8 +78,10 @@ static void note_snapshot(Import *import, uint64_t number, const HistoryEvent *s
 
         if (change->months->len == HISTORY_MONTHS)
                 return; /* the rest would expire at once */
-        change->first = number;
-        change->since = import->at;
+        if (import->at <= import->history->since) {
+                change->first = number;
+                change->since = import->at;
+        }
         if (snapshot->monthly)
                 g_ptr_array_insert(change->months, 0, history_month_copy(&(HistoryMonth){ number }));
 }
@@ -89,14 +92,6 @@ static int take_earlier(Import *import, HistoryDb *db, const HistoryEntry *entry
         uint64_t number;
         int r;
 
-        if (import->gap == 0) {
-                import->gap = import->previous;
-                r = stage(db, history->first - 1,
-                                imported_gap_text(history->first - 1, history->since, import->end,
-                                                history->since));
-                if (r < 0)
-                        return r;
-        }
         if (import->gap - entry->number >= history->first - 1)
                 return -ERANGE;
         number = history->first - 1 - (import->gap - entry->number);
@@ -104,23 +99,66 @@ static int take_earlier(Import *import, HistoryDb *db, const HistoryEntry *entry
         r = stage(db, number, imported_entry_text(number, import->at, entry->events));
         if (r >= 0 && snapshot && entry->number + MAX(snapshot->entries, 1) - 1 <= import->run_last)
                 note_snapshot(import, number, snapshot);
+        import->at = MAX(import->at, overlap_until(entry));
         return r;
 }
 
-static int take_entry(Import *import, HistoryDb *db, const HistoryEntry *entry, const char *line) {
-        int r;
-
+static void follow_numbers(Import *import, const HistoryEntry *entry) {
         if (entry->number + 1 < import->previous)
                 import->run_last = entry->number;
-        if (import->gap > 0 || (entry->at < import->history->since && !refill_is_own(import->refill)))
-                r = take_earlier(import, db, entry);
-        else {
-                /* This cluster has its own record of that time. */
-                import->end = MIN(import->end, imported_blind_since(entry));
-                r = refill_stage(import->refill, db, entry, line);
-        }
         import->previous = entry->number;
+}
+
+/* The lines so far went to the refill, because they could have been those of an earlier import. */
+static int take_overlap(Import *import, HistoryDb *db) {
+        _cleanup_(history_rows_releasep) HistoryRows *rows = NULL;
+        const History *history = import->history;
+        int r;
+
+        (void) refill_free(import->refill);
+        import->refill = refill_new(history, import->header, db->cluster_id);
+        import->gap = import->previous = import->header->next;
+        import->run_last = import->header->next - 1;
+        import->at = import->header->until;
+        r = stage(db, history->first - 1,
+                        overlap_entry_text(history->first - 1, history->since, import->at));
+        if (r >= 0)
+                r = history_db_select(db, &rows, "SELECT body FROM upload ORDER BY number DESC", "");
+        while (r >= 0 && (r = history_rows_next(rows)) > 0) {
+                _cleanup_(history_entry_freep) HistoryEntry *entry = NULL;
+                const char *body = history_rows_text(rows, 0);
+
+                if (codec_decode(&history_entry_type, body, strlen(body), (void **) &entry, NULL) < 0)
+                        return -EBADMSG;
+                follow_numbers(import, entry);
+                r = take_earlier(import, db, entry);
+        }
         return r;
+}
+
+/* Stages what lies between the earlier entries and the history. */
+static int begin_earlier(Import *import, HistoryDb *db) {
+        const History *history = import->history;
+
+        if (import->header->until > history->since && !refill_is_known(import->refill))
+                return take_overlap(import, db);
+        import->gap = import->previous;
+        return stage(db, history->first - 1,
+                        imported_gap_text(history->first - 1, history->since, import->end, history->since));
+}
+
+static int take_entry(Import *import, HistoryDb *db, const HistoryEntry *entry, const char *line) {
+        if (import->gap == 0 && entry->at < import->history->since && !refill_is_own(import->refill)) {
+                const int r = begin_earlier(import, db);
+
+                if (r < 0)
+                        return r;
+        }
+        follow_numbers(import, entry);
+        if (import->gap > 0)
+                return take_earlier(import, db, entry);
+        import->end = MIN(import->end, imported_blind_since(entry));
+        return refill_stage(import->refill, db, entry, line);
 }
 
 static int drop(HistoryDb *db) {

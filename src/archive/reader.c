@@ -2,8 +2,10 @@
 #include "archive/reader.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "archive/entry-table.h"
+#include "archive/overlap.h"
 #include "base/zone.h"
 #include "history/numbers.h"
 
@@ -15,6 +17,7 @@ typedef struct Stretch {
         ClusterPast *cluster;
         GArray *events; /* this and the next: the cluster borrows them */
         GArray *withdrawals;
+        GArray *handovers; /* it is for the checks that have these; NULL: none */
 } Stretch;
 
 struct HistoryReader {
@@ -24,6 +27,7 @@ struct HistoryReader {
         GArray *marks;
         GArray *holes;
         Stretch near;  /* around the range */
+        Stretch moved; /* the same for the last check that has a handover */
         Stretch whole; /* read when it is first needed */
 };
 
@@ -50,9 +54,16 @@ static void add_unstored(const HistoryDb *db, EventScope scope, uint64_t last, G
         g_array_sort(events, compare_dated);
 }
 
-static int stretch_read(const HistoryReader *reader, int64_t from, int64_t to, Stretch *ret) {
-        _cleanup_(cluster_past_freep) ClusterPast *cluster =
-                        cluster_past_new(reader->history, reader->marks, reader->holes, from, to);
+static ClusterPast *choose_entries(const HistoryReader *reader, Interval range, const GArray *handovers) {
+        g_autoptr(GArray) marks = g_array_new(FALSE, FALSE, sizeof(DatedEvent));
+
+        g_array_append_vals(marks, reader->marks->data, reader->marks->len);
+        overlap_postpone(handovers, marks);
+        return cluster_past_new(reader->history, marks, reader->holes, range.start, range.end);
+}
+
+static int stretch_read(const HistoryReader *reader, Interval range, GArray *handovers, Stretch *ret) {
+        _cleanup_(cluster_past_freep) ClusterPast *cluster = choose_entries(reader, range, handovers);
         const HistoryRange onwards = { cluster->numbers.first, reader->history->next - 1 };
         g_autoptr(GArray) events = NULL, withdrawals = NULL;
         int r;
@@ -63,17 +74,32 @@ static int stretch_read(const HistoryReader *reader, int64_t from, int64_t to, S
                                 reader->db, SUBJECT_OF_SCOPE(SCOPE_WITHDRAWALS), &onwards, &withdrawals);
         if (r < 0)
                 return r;
+        overlap_postpone(handovers, events);
         cluster_past_read(cluster, events);
         add_unstored(reader->db, SCOPE_WITHDRAWALS, onwards.last, withdrawals);
         cluster_past_read_withdrawals(cluster, withdrawals);
-        *ret = (Stretch){ TAKE_PTR(cluster), TAKE_PTR(events), TAKE_PTR(withdrawals) };
+        *ret = (Stretch){ TAKE_PTR(cluster), TAKE_PTR(events), TAKE_PTR(withdrawals),
+                handovers ? g_array_ref(handovers) : NULL };
         return 0;
 }
 
 static void stretch_done(Stretch *stretch) {
-        (void) cluster_past_free(stretch->cluster);
+        stretch->cluster = cluster_past_free(stretch->cluster);
         g_clear_pointer(&stretch->events, g_array_unref);
         g_clear_pointer(&stretch->withdrawals, g_array_unref);
+        g_clear_pointer(&stretch->handovers, g_array_unref);
+}
+
+/* A restore adds all checks at once, so they share their handovers. */
+static int stretch_renew(const HistoryReader *reader, Interval range, GArray *handovers, Stretch *stretch) {
+        const GArray *had = stretch->handovers;
+
+        if (had && had->len == handovers->len &&
+                        (had->len == 0 || memcmp(had->data, handovers->data, had->len * sizeof(Handover)) ==
+                                                          0))
+                return 0;
+        stretch_done(stretch);
+        return stretch_read(reader, range, handovers, stretch);
 }
 
 int history_reader_new(
@@ -87,7 +113,7 @@ int history_reader_new(
         if (r >= 0)
                 r = entry_table_find_holes(db, history, &reader->holes);
         if (r >= 0)
-                r = stretch_read(reader, from, to, &reader->near);
+                r = stretch_read(reader, reader->range, /* handovers= */ NULL, &reader->near);
         if (r < 0)
                 return r;
 
@@ -100,6 +126,7 @@ HistoryReader *history_reader_free(HistoryReader *reader) {
                 return NULL;
 
         stretch_done(&reader->near);
+        stretch_done(&reader->moved);
         stretch_done(&reader->whole);
         g_clear_pointer(&reader->marks, g_array_unref);
         g_clear_pointer(&reader->holes, g_array_unref);
@@ -148,55 +175,68 @@ bool history_reader_touches(const HistoryReader *reader, const Interval *time) {
                (time->end > range->start || time->start >= range->start);
 }
 
-static int read_check(HistoryDb *db, const ClusterPast *cluster, const char *check_id, CheckPast **ret) {
-        g_autoptr(GArray) events = NULL;
-        int64_t subject = SUBJECT_OF_SCOPE(SCOPE_NONE); /* has no events */
-        int r;
-
-        r = history_db_run(db, &subject, "SELECT id FROM subject WHERE check_id = ?", "s", check_id);
-        if (r >= 0)
-                r = entry_table_read_events(db, subject, &cluster->numbers, &events);
-        if (r < 0)
-                return r;
-        *ret = check_past_new(cluster, check_id, events);
-        return 0;
+static bool may_continue(const ClusterPast *cluster, const Interval *time) {
+        return cluster->is_cut && time->end > cluster->until - REOPENS_WITHIN;
 }
 
-int history_reader_check(HistoryReader *reader, const char *check_id, CheckPast **ret) {
-        return read_check(reader->db, reader->near.cluster, check_id, ret);
-}
-
-static bool may_continue(const HistoryReader *reader, const Interval *time) {
-        return reader->near.cluster->is_cut && time->end > reader->near.cluster->until - REOPENS_WITHIN;
-}
-
-static bool is_cut_off(const HistoryReader *reader, const CheckPast *past) {
+static bool is_cut_off(const HistoryReader *reader, const ClusterPast *cluster, const CheckPast *past) {
         FOREACH (const PastIncident, incident, past->incidents)
                 if (history_reader_touches(reader, &incident->time) &&
-                                (incident->began_earlier || may_continue(reader, &incident->time)))
+                                (incident->began_earlier || may_continue(cluster, &incident->time)))
                         return true;
         for (unsigned i = 0; i < past->blind->len; i++) {
                 const Interval *time = &g_array_index(past->blind, Interval, i);
 
-                if (history_reader_touches(reader, time) && may_continue(reader, time))
+                if (history_reader_touches(reader, time) && may_continue(cluster, time))
                         return true;
         }
         return false;
 }
 
-int history_reader_check_whole(HistoryReader *reader, const char *check_id, CheckPast **ret) {
-        _cleanup_(check_past_freep) CheckPast *past = NULL;
+static int read_past(HistoryDb *db, const Stretch *stretch, int64_t subject, const char *check_id,
+                CheckPast **ret) {
+        g_autoptr(GArray) events = NULL;
         int r;
 
-        r = history_reader_check(reader, check_id, &past);
+        r = entry_table_read_events(db, subject, &stretch->cluster->numbers, &events);
         if (r < 0)
                 return r;
-        if (!is_cut_off(reader, past)) {
+        overlap_drop_late(stretch->handovers, events);
+        *ret = check_past_new(stretch->cluster, check_id, events);
+        return 0;
+}
+
+static int read_check(HistoryReader *reader, const char *check_id, bool is_whole, CheckPast **ret) {
+        _cleanup_(check_past_freep) CheckPast *past = NULL;
+        int64_t subject = SUBJECT_OF_SCOPE(SCOPE_NONE); /* has no events */
+        g_autoptr(GArray) handovers = NULL;
+        Stretch *near = &reader->near;
+        int r;
+
+        r = history_db_run(reader->db, &subject, "SELECT id FROM subject WHERE check_id = ?", "s", check_id);
+        if (r >= 0)
+                r = overlap_find_handovers(reader->db, reader->history, reader->marks, subject, &handovers);
+        if (r >= 0 && handovers->len > 0) {
+                near = &reader->moved;
+                r = stretch_renew(reader, reader->range, handovers, near);
+        }
+        if (r >= 0)
+                r = read_past(reader->db, near, subject, check_id, &past);
+        if (r < 0)
+                return r;
+        if (!is_whole || !is_cut_off(reader, near->cluster, past)) {
                 *ret = TAKE_PTR(past);
                 return 0;
         }
 
-        if (!reader->whole.cluster)
-                r = stretch_read(reader, INT64_MIN, TIME_OPEN, &reader->whole);
-        return r < 0 ? r : read_check(reader->db, reader->whole.cluster, check_id, ret);
+        r = stretch_renew(reader, (Interval){ INT64_MIN, TIME_OPEN }, handovers, &reader->whole);
+        return r < 0 ? r : read_past(reader->db, &reader->whole, subject, check_id, ret);
+}
+
+int history_reader_check(HistoryReader *reader, const char *check_id, CheckPast **ret) {
+        return read_check(reader, check_id, /* is_whole= */ false, ret);
+}
+
+int history_reader_check_whole(HistoryReader *reader, const char *check_id, CheckPast **ret) {
+        return read_check(reader, check_id, /* is_whole= */ true, ret);
 }

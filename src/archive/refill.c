@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "archive/entry-table.h"
+#include "archive/overlap.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "history/numbers.h"
@@ -210,7 +211,10 @@ static int stage_gap(Refill *refill, HistoryDb *db, uint64_t successor) {
         if (skipped)
                 since = MIN(since, MIN(skipped->at, imported_blind_since(skipped)));
         at = until < (int64_t) refill->history->until ? (uint64_t) until : since;
-        text = imported_gap_text(exported, at, since, (uint64_t) until);
+        if (!skipped && refill->header->until > at)
+                text = overlap_entry_text(exported, at, refill->header->until);
+        else
+                text = imported_gap_text(exported, at, since, (uint64_t) until);
         return history_db_run(db, NULL, "REPLACE INTO upload VALUES (?, ?, ?)", "iis", exported, at, text);
 }
 
@@ -238,6 +242,12 @@ static bool has_own_numbers(const Refill *refill) {
         if (refill->is_own || refill->is_foreign)
                 return refill->is_own;
         return refill->anchor > 0 ? refill->anchor == refill->exported_anchor : refill->n_same_months >= 2;
+}
+
+bool refill_is_known(const Refill *refill) {
+        /* Not any anchor: two clusters may write a monthly snapshot in the same second. */
+        return refill->anchor == refill->history->first ||
+               (refill->anchor > 0 && history_is_full(refill->history)) || has_own_numbers(refill);
 }
 
 static int plan_repeat(Refill *refill, HistoryDb *db) {

@@ -15,7 +15,8 @@ typedef struct Refill Refill;
 
 Refill *refill_new(const History *history, const HistoryExport *header, const char *cluster_id);
 Refill *refill_free(Refill *refill);
-bool refill_is_own(const Refill *refill); /* the header names this cluster */
+bool refill_is_own(const Refill *refill);   /* the header names this cluster */
+bool refill_is_known(const Refill *refill); /* the lines so far are a part of this history */
 
 /* Takes the lines that are not earlier than the history, newest first. */
 int refill_stage(Refill *refill, HistoryDb *db, const HistoryEntry *entry, const char *line);
