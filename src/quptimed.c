@@ -27,8 +27,10 @@
 #include "loop/loop.h"
 #include "loop/timing.h"
 #include "manager/manager.h"
+#include "manager/rebuild.h"
 #include "membership/recovery.h"
 #include "node/identity-files.h"
+#include "store/error.h"
 #include "store/file.h"
 
 #define PEER_FDS_MAX 16
@@ -48,7 +50,7 @@ static void usage(FILE *to) {
                      "  --private-only  Serve only the private socket, not the bus\n"
                      "  --user          Serve the session bus instead of the system bus\n"
                      "  --reset         Reset a node that fails to start, and exit\n"
-                     "  --recover       Remove all other nodes after a majority is lost, and exit\n"
+                     "  --recover       Continue as the only node after a loss of nodes or files\n"
                      "  --version       Show the version\n"
                      "  -h, --help      Show this help\n",
                         to);
@@ -231,6 +233,12 @@ static int refuse(const char *text, int r) {
         return is_permanent(r) ? EXIT_CONFIG : EXIT_FAILURE;
 }
 
+static int refuse_files(const Paths *paths, const char *error, int r) {
+        g_autofree char *text = error ? remains_advise(paths, error) : NULL;
+
+        return refuse(text, r);
+}
+
 static int run(const Arguments *arguments) {
         _cleanup_(loop_freep) Loop *loop = NULL;
         _cleanup_(paths_freep) Paths *paths = NULL;
@@ -260,7 +268,7 @@ static int run(const Arguments *arguments) {
         r = manager_new(loop, &(ManagerOptions){ .peer_fds = peer_fds, .n_peer_fds = n_peer_fds }, &manager,
                         &error);
         if (r < 0)
-                return refuse(error, r);
+                return refuse_files(paths, error, r);
         r = bus_new(loop_event(loop), manager,
                         &(BusOptions){
                                         .control_fd = control_fd,
@@ -275,7 +283,7 @@ static int run(const Arguments *arguments) {
                 return refuse(error, r);
         r = manager_start(manager, &error);
         if (r < 0)
-                return refuse(error, r);
+                return refuse_files(paths, error, r);
         r = watch_hangup(loop, manager);
         if (r >= 0)
                 r = start_watchdog(loop);
@@ -310,6 +318,9 @@ static int reset(void) {
         (void) printf("This node was reset. The old files were moved to %s and %s.old.\nStart quptimed and "
                       "run \"quctl init\" or \"quctl join\".\n",
                         where, paths->database);
+        (void) printf("If this was the only node, \"quctl config apply --adopt %s/" FILE_CLUSTER
+                      "\" then restores its checks.\n",
+                        where);
         return EXIT_SUCCESS;
 }
 
@@ -341,12 +352,46 @@ static void warn_of_recovery(const Value *value, const Peer *survivor) {
                         value_meta(value)->version);
 }
 
+/* The files of a node with peers stay as they are, and the error stands. */
+static int recover_files(const char *damage, int damage_code) {
+        _cleanup_(remains_freep) Remains *remains = NULL;
+        _cleanup_(paths_freep) Paths *paths = NULL;
+        _cleanup_(closep) int lock = -1;
+        g_autofree char *error = NULL;
+        int r;
+
+        r = paths_new(&paths);
+        if (r >= 0)
+                r = lock = directory_lock(paths->config_dir);
+        if (r < 0)
+                return refuse(NULL, r);
+        remains = remains_read(paths);
+        if (remains_n_nodes(remains) != 1)
+                return refuse_files(paths, damage, damage_code);
+        r = rebuild_node(paths, remains, &error);
+        if (r < 0)
+                return refuse(error, r);
+
+        syslog(LOG_DAEMON | LOG_WARNING, "Recovered the only node from its intact files.");
+        (void) puts("Recovered this node with its configuration and history. It has a new key.");
+        if (!remains->is_current)
+                (void) puts("The states of checks and jobs, and pending notifications, are lost.\n"
+                            "A check that is still down is reported again.");
+        if (!remains->config || !remains->config->state_id)
+                (void) printf("Review the address and port in the new %s/" FILE_NODE ".\n",
+                                paths->config_dir);
+        (void) puts("Run \"systemctl start quptime\".");
+        return EXIT_SUCCESS;
+}
+
 static int recover(void) {
         _cleanup_(recovery_freep) Recovery *recovery = NULL;
         g_autofree char *error = NULL, *name = NULL;
         int r;
 
         r = recovery_new(&recovery, &error);
+        if (r < 0 && error && strstr(error, RESET_COMMAND))
+                return recover_files(error, r);
         if (r < 0)
                 return refuse(error, r);
         name = g_strescape(peer_name(recovery_survivor(recovery)), NULL);

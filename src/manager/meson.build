@@ -7,6 +7,7 @@ room_sources = files(
         'note-watch.c',
         'pages.c',
         'peers.c',
+        'rebuild.c',
         'recent-changes.c',
         'status.c',
         'verbs.c',

@@ -29,15 +29,10 @@ const Peer *recovery_survivor(const Recovery *recovery) {
         return value_peer(recovery_value(recovery), recovery->files->config->node_id);
 }
 
-static int open_files(Recovery *recovery, char **reterr_text) {
-        _cleanup_(paths_freep) Paths *paths = NULL;
+static int become_owner(const Paths *paths, char **reterr_text) {
         struct stat owner, directory;
-        int r;
 
-        r = paths_new(&paths);
-        if (r < 0)
-                return r;
-        if (stat(paths->database, &owner) < 0)
+        if (stat(paths->database, &owner) < 0 && (errno != ENOENT || stat(paths->config_dir, &owner) < 0))
                 return FAIL(-ENOENT, reterr_text,
                                 "Cannot use %s: %s. Run the command as root, on a node of the cluster.",
                                 paths->database, g_strerror(errno));
@@ -49,6 +44,19 @@ static int open_files(Recovery *recovery, char **reterr_text) {
                                         prctl(PR_SET_DUMPABLE, 0) < 0))
                 return FAIL(-EPERM, reterr_text, "Cannot become the owner of %s: %s.", paths->database,
                                 g_strerror(errno));
+        return 0;
+}
+
+static int open_files(Recovery *recovery, char **reterr_text) {
+        _cleanup_(paths_freep) Paths *paths = NULL;
+        int r;
+
+        r = paths_new(&paths);
+        if (r >= 0)
+                r = become_owner(paths, reterr_text);
+        if (r < 0)
+                return r;
+
         r = identity_files_open_at(TAKE_PTR(paths), &recovery->files, reterr_text);
         if (r == -EBUSY) {
                 g_free(*reterr_text);

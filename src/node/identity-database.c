@@ -12,7 +12,8 @@
 #include "store/mark.h"
 #include "store/store.h"
 
-void identity_files_keep_mark(const IdentityFiles *files, Store *store) {
+void identity_files_keep_mark(IdentityFiles *files, Store *store) {
+        (void) stat(files->paths->database, &files->database);
         store_keep_mark(store, files->paths->mark);
 }
 
@@ -51,8 +52,8 @@ static int move_old_mark(const Paths *paths, const Durable *durable, char **rete
         return 0;
 }
 
-int identity_files_open_database(const IdentityFiles *files, sd_event *event, Store **ret,
-                Durable **ret_durable, char **reterr_text) {
+int identity_files_open_database(IdentityFiles *files, sd_event *event, Store **ret, Durable **ret_durable,
+                char **reterr_text) {
         _cleanup_(store_freep) Store *store = NULL;
         _cleanup_(durable_freep) Durable *durable = NULL;
         int r;

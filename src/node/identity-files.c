@@ -22,7 +22,7 @@
 
 /* ---- reading ---- */
 
-#define RESTORE_ADVICE "Restore the file from a backup, or run \"quptimed --reset\" and add the node again."
+#define RESTORE_ADVICE "Restore the file from a backup, or run " RESET_COMMAND "."
 
 /* Init writes node.yaml after the database and before cluster.yaml. If both exist, node.yaml was lost. */
 static int check_never_initialized(const Paths *paths, char **reterr_text) {
@@ -158,8 +158,7 @@ int identity_files_open_at(Paths *paths_consumed, IdentityFiles **ret, char **re
         }
         if (r < 0)
                 return fail_file(r,
-                                "Fix the file or restore it from a backup. Otherwise run \"quptimed "
-                                "--reset\" and add the node again.",
+                                "Fix the file or restore it from a backup. Otherwise run " RESET_COMMAND ".",
                                 reterr_text);
         r = check_state_id(files, reterr_text);
         if (r >= 0)

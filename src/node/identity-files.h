@@ -4,6 +4,8 @@
 /* The local files of this node: identity, keys and trusted peers. A lock keeps a second daemon out of the
  * directory. */
 
+#include <sys/stat.h>
+
 #include "api/paths.h"
 #include "model/document.h"
 #include "store/store.h"
@@ -14,8 +16,9 @@ typedef struct IdentityFiles {
         int lock_fd;
         NodeConfig *config;          /* NULL before init */
         TransportIdentity *identity; /* NULL before init */
-        GSList *retired;  /* of TransportIdentity: rotated keys, which open connections may still use */
-        TrustFile *trust; /* never NULL */
+        GSList *retired;      /* of TransportIdentity: rotated keys, which open connections may still use */
+        TrustFile *trust;     /* never NULL */
+        struct stat database; /* when it was opened */
 } IdentityFiles;
 
 /* Locks the directory and reads the files, if they exist. */
@@ -31,11 +34,11 @@ uint16_t identity_files_bind_port(const IdentityFiles *files);
 
 /* Rejects a database with which the node could vote twice. -ESTALE: it has another state ID than node.yaml,
  * or is behind the mark. -ENOENT: it is missing. -EBADMSG: it is damaged. */
-int identity_files_open_database(const IdentityFiles *files, sd_event *event, Store **ret,
-                Durable **ret_durable, char **reterr_text);
+int identity_files_open_database(IdentityFiles *files, sd_event *event, Store **ret, Durable **ret_durable,
+                char **reterr_text);
 
 void identity_files_keep_mark(
-                const IdentityFiles *files, Store *store); /* implied by identity_files_open_database() */
+                IdentityFiles *files, Store *store); /* implied by identity_files_open_database() */
 
 /* A new identity in memory. identity_files_commit_init() writes node.yaml last, which makes init atomic. */
 typedef struct NewNode {

@@ -7,4 +7,5 @@ room_sources = files(
         'local.c',
         'messages.c',
         'poll.c',
+        'remains.c',
 )

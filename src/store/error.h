@@ -20,7 +20,7 @@ static inline void error_store(char *text_consumed, char **reterr_text) {
                 _error;                                                                                     \
         })
 
-/* Ends every error about a database that cannot be trusted. */
-#define RESET_ADVICE                                                                                        \
-        "This node cannot start, because it could vote twice. Run \"quptimed --reset\" and add the node "   \
-        "again."
+/* Ends every error about a database that cannot be trusted. node/remains.h adapts it to the cluster. */
+#define RESET_ADVICE RESET_REASON " Run " RESET_COMMAND "."
+#define RESET_REASON "This node cannot start, because it could vote twice."
+#define RESET_COMMAND "\"quptimed --reset\" and add the node again"

@@ -35,7 +35,8 @@ static int refuse_open_to_others(const char *path, char **reterr_text) {
         about = file_describe(path);
         return FAIL(-EACCES, reterr_text,
                         "%s is accessible to other users (%s). Run \"chmod 0600 %s\". If the file "
-                        "may have been read, replace the key with \"quptimed --reset\".",
+                        "may have been read, see \"Change the key of a node\" in \"man "
+                        "quptime-operations\".",
                         path, about, path);
 }
 
@@ -165,7 +166,6 @@ int trust_save(const Paths *paths, const TrustFile *trust) {
 
 /* The three files of a key cannot be replaced at once. So keys_replace() first writes them as one file,
  * which overrides them until they are complete. */
-#define FILE_NEXT_KEY DIR_KEYS "/next.pem"
 #define PEM_SEPARATOR "#\n"
 
 static void unpack_next(
@@ -179,10 +179,13 @@ static void unpack_next(
 int keys_replace(const Paths *paths, const char *private_pem, const char *public_pem, const char *cert_pem) {
         _cleanup_(secret_freep) char *text =
                         g_strjoin(PEM_SEPARATOR, private_pem, public_pem, cert_pem, NULL);
-        g_autofree char *path = paths_config(paths, FILE_NEXT_KEY);
+        g_autofree char *path = paths_config(paths, FILE_NEXT_KEY),
+                        *directory = paths_config(paths, DIR_KEYS);
         int r;
 
-        r = file_replace(path, text, strlen(text), 0600);
+        r = directory_make(directory, 0700);
+        if (r >= 0)
+                r = file_replace(path, text, strlen(text), 0600);
         if (r < 0)
                 return access(path, F_OK) < 0 && errno == ENOENT ? r : -ENOTRECOVERABLE;
         unpack_next(paths, private_pem, public_pem, cert_pem);

@@ -11,6 +11,8 @@
 #include "base/secret.h"
 #include "model/document.h"
 
+#define FILE_NEXT_KEY DIR_KEYS "/next.pem" /* exists during keys_replace() */
+
 int node_load(const Paths *paths, NodeConfig **ret, char **reterr_text);
 int node_save(const Paths *paths, const NodeConfig *node);
 
