@@ -113,3 +113,9 @@ void text_append_number(GString *text, uint64_t number) {
         } while (number > 0);
         g_string_append_len(text, first, digits + sizeof digits - first);
 }
+
+char *text_shell_word(const char *text) {
+        const bool is_plain = *text && !text[strspn(text, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "._-")];
+
+        return is_plain ? g_strdup(text) : g_shell_quote(text);
+}

@@ -21,6 +21,9 @@ char *text_unescape(const char *text, size_t *ret_size);
 /* Splits at spaces and tabs, without empty words. The caller frees with g_strfreev(). */
 char **text_words(const char *text);
 
+/* For a command that the reader may paste: in quotes, if a shell needs them. The caller frees it. */
+char *text_shell_word(const char *text);
+
 /* The following functions need valid UTF-8. */
 
 /* a control character (C0, DEL, C1) that is not in `allowed` */

@@ -135,8 +135,11 @@ static int parse_local(const char *p, GTimeZone *zone, int64_t now, int64_t *ret
         int weekday;
 
         for (int i = 0; i < (int) G_N_ELEMENTS(near_days); i++)
-                if (g_str_equal(p, near_days[i])) {
-                        *ret = zone_day_start(zone, day + i - 1);
+                if (g_ascii_strncasecmp(p, near_days[i], strlen(near_days[i])) == 0) {
+                        p += strlen(near_days[i]);
+                        if ((skip(&p, ' ') && !read_time(&p, &seconds)) || *p)
+                                return -EINVAL;
+                        *ret = zone_instant(zone, (day + i - 1) * SECONDS_PER_DAY + seconds);
                         return 0;
                 }
 

@@ -238,7 +238,8 @@ static GPtrArray *find_scope(const Value *before, const Value *after, usec_t now
 }
 
 static Value *reduce(const Value *value, const GPtrArray *check_ids) {
-        static const RecordKind kinds[] = { RECORD_META, RECORD_PEER, RECORD_ALERT, RECORD_WINDOW };
+        static const RecordKind kinds[] = { RECORD_META, RECORD_PEER, RECORD_ALERT, RECORD_WINDOW,
+                RECORD_PAGE };
         g_autoptr(GPtrArray) kept = g_ptr_array_new();
 
         for (size_t i = 0; i < G_N_ELEMENTS(kinds); i++) {

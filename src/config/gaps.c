@@ -9,7 +9,9 @@
 #include "config/ended-services.h"
 #include "config/endless-windows.h"
 #include "config/json-entries.h"
+#include "config/near-miss.h"
 #include "config/node-entries.h"
+#include "config/own-host.h"
 #include "model/beat.h"
 #include "model/document-list.h"
 #include "wire/json-path.h"
@@ -41,6 +43,10 @@ typedef enum GapKind {
         GAP_DISABLED_DEPENDENCY,
         GAP_DELAYED_DEPENDENCY,
         GAP_STAR_KEY,
+        GAP_SEVERAL_HOSTS,
+        GAP_NEAR_TAG,
+        GAP_NEAR_JSON,
+        GAP_PASTED,
         GAP_DATABASE_PORT,
         GAP_UNCLEAR_LOGIN,
         GAP_BEAT_NEVER_DUE,
@@ -85,6 +91,9 @@ static const Gap kinds[_GAP_KIND_MAX] = {
                                   "check with check_mysql" },
         [GAP_UNCLEAR_LOGIN] = { .is_transient = true,
                         .remedy = "if it ends a password, use --user and --password" },
+        [GAP_NEAR_TAG] = { .remedy = "correct --tags" },
+        [GAP_NEAR_JSON] = { .remedy = "write it as JSON does, or put the text in quotes after == or !=" },
+        [GAP_PASTED] = { .is_transient = true, .remedy = "if you pasted it from a document, type it again" },
         [GAP_BEAT_NEVER_DUE] = { .is_failure = true, .remedy = "correct --schedule, --every or --grace" },
         [GAP_UNUSED_TAG] = { .remedy = "correct the tag, or run \"quctl check edit CHECK --tags TAG\"" },
         [GAP_IDLE_WINDOW] = { .remedy = "enable the checks, or remove the window" },
@@ -101,6 +110,7 @@ typedef struct Survey {
         GHashTable *calendars; /* by schedule; NULL if this node cannot read it */
         GHashTable *tags;      /* of the enabled checks */
         GHashTable *checks;    /* find_check() */
+        GHashTable *selected;  /* near_miss_index_tags() */
         size_t n_pairs_before;
         GPtrArray *gaps;
         unsigned n[_GAP_KIND_MAX];
@@ -118,9 +128,10 @@ static void gap_free(void *p) {
 
 static char *remedy_of(GapKind kind, const char *name) {
         GString *remedy = g_string_new(kinds[kind].remedy);
+        g_autofree char *word = text_shell_word(name ?: "");
 
         if (kind == GAP_UNUSED_ALERT || kind == GAP_NEEDLESS_TAGS)
-                (void) g_string_replace(remedy, "ALERT", name, /* limit= */ 0);
+                (void) g_string_replace(remedy, "ALERT", word, /* limit= */ 0);
         return g_string_free(remedy, /* free_segment= */ FALSE);
 }
 
@@ -147,6 +158,14 @@ static void report(
         gap->text = g_strdup_vprintf(format, args);
         va_end(args);
         g_ptr_array_add(survey->gaps, gap);
+}
+
+/* For the gap that was just reported. */
+static void set_remedy(Survey *survey, GapKind kind, const char *remedy) {
+        if (survey->n[kind] > SHOWN_MAX)
+                return;
+        g_free(survey->last[kind]->remedy);
+        survey->last[kind]->remedy = g_strdup(remedy);
 }
 
 /* Of checks or alerts, by ID and by name. */
@@ -508,6 +527,41 @@ static void survey_probes(
                                : "only 2 nodes, so one bad network can prevent a verdict");
 }
 
+/* The oldest node is the one that the check meant before the cluster grew. */
+static void survey_hosts(Survey *survey, const Check *check) {
+        const GPtrArray *peers = survey->document->peers;
+        g_autofree char *word = NULL, *remedy = NULL;
+
+        if (!check_means_several_hosts(check, peers) || !is_new(survey, GAP_SEVERAL_HOSTS, check->id, NULL))
+                return;
+        word = text_shell_word(check->name);
+        remedy = g_strdup_printf("choose the node, as in \"quctl check edit %s --nodes %s\"", word,
+                        peer_name(peers->pdata[0]));
+        report(survey, GAP_SEVERAL_HOSTS, "check", check->name,
+                        "each node probes its own host for check %s, so the votes are about different "
+                        "services",
+                        check->name);
+        set_remedy(survey, GAP_SEVERAL_HOSTS, remedy);
+}
+
+static void report_near_miss(Survey *survey, GapKind kind, const Check *check, char *text_consumed) {
+        g_autofree char *text = text_consumed;
+
+        if (text && is_new(survey, kind, check->id, text))
+                report(survey, kind, "check", check->name, "check %s %s", check->name, text);
+}
+
+static void survey_near_misses(Survey *survey, const Check *check) {
+        g_auto(GStrv) entries = json_entries_join(check);
+
+        for (char **tag = check->tags; tag && *tag; tag++)
+                report_near_miss(survey, GAP_NEAR_TAG, check,
+                                near_miss_of_tag(check, *tag, survey->selected));
+        for (char **entry = entries; entry && *entry; entry++)
+                report_near_miss(survey, GAP_NEAR_JSON, check, near_miss_of_json(*entry));
+        report_near_miss(survey, GAP_PASTED, check, near_miss_of_paste(check));
+}
+
 static void survey_json(Survey *survey, const Check *check) {
         g_auto(GStrv) entries = json_entries_join(check);
 
@@ -571,6 +625,8 @@ static void survey_checks(Survey *survey) {
                 survey_nodes(survey, GAP_NO_PROBER, check->id, check->name, check->nodes);
                 survey_probes(survey, check->id, "check", check->name, check->probes);
                 survey_json(survey, check);
+                survey_hosts(survey, check);
+                survey_near_misses(survey, check);
                 survey_target(survey, check);
                 if (check->type == CHECK_BEAT)
                         survey_beat(survey, check);
@@ -617,10 +673,7 @@ static void survey_alert(Survey *survey, const Alert *alert) {
         if (!ended || !is_new(survey, GAP_ENDED_SERVICE, alert->id, ended->fate))
                 return;
         report(survey, GAP_ENDED_SERVICE, "alert", alert->name, "alert %s %s", alert->name, ended->fate);
-        if (survey->n[GAP_ENDED_SERVICE] <= SHOWN_MAX) {
-                g_free(survey->last[GAP_ENDED_SERVICE]->remedy);
-                survey->last[GAP_ENDED_SERVICE]->remedy = g_strdup(ended->remedy);
-        }
+        set_remedy(survey, GAP_ENDED_SERVICE, ended->remedy);
 }
 
 /* ---- windows ---- */
@@ -684,10 +737,12 @@ static void survey_endless_windows(Survey *survey) {
 /* ---- all ---- */
 
 static void survey_document(Survey *survey, const Document *document) {
-        g_autoptr(GHashTable) tags = tags_in_use(document->checks);
+        g_autoptr(GHashTable) tags = tags_in_use(document->checks),
+                              selected = near_miss_index_tags(document);
 
         survey->document = document;
         survey->tags = tags;
+        survey->selected = selected;
         if (document->checks && document->alerts)
                 survey_coverage(survey);
         survey_node_alerts(survey);

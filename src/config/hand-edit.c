@@ -275,6 +275,12 @@ static bool check_rules(Judge *judge) {
 static bool check_removals(Judge *judge) {
         if (judge->base_is_known)
                 return true;
+        if (judge->input->asked && judge->version == 0 && !judge->edited->peers &&
+                        list_length(judge->base->peers) > 0)
+                return reject(judge, HAND_EDIT_OLD,
+                                "The file has no \"version:\" and no \"peers:\". If it lists all checks and "
+                                "alerts, use --replace, which removes the others. To only add its entries, "
+                                "use --adopt. Preview both with \"quctl config diff\".");
 
         FOREACH (const Check, check, judge->base->checks)
                 if (check->type == CHECK_NODE && !document_check(judge->edited, check->id)) {

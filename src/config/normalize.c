@@ -6,11 +6,17 @@
 #include "base/file-text.h"
 #include "base/text.h"
 #include "config/host.h"
+#include "config/spelling.h"
 #include "model/document-list.h"
 
 static void replace(char **text, char *new_consumed) {
         g_free(*text);
         *text = new_consumed;
+}
+
+static void respell(char **text, char *(*spelling)(const char *text)) {
+        if (*text)
+                replace(text, spelling(*text));
 }
 
 /* ---- checks ---- */
@@ -43,6 +49,9 @@ static bool has_stray_blanks(const char *lines) {
 
 static void normalize_check(Check *check) {
         add_tls_port(check);
+        respell(&check->expect_status, spelling_of_statuses);
+        if (check->method)
+                replace(&check->method, g_ascii_strup(check->method, -1));
         if (check->secret_headers && has_stray_blanks(check->secret_headers))
                 file_text_trim(check->secret_headers);
 }
@@ -71,7 +80,16 @@ static void shorten_units(char **duration) {
                 replace(duration, usec_to_duration(usec));
 }
 
+void alert_normalize_times(Alert *alert) {
+        respell(&alert->hours, spelling_of_schedule);
+        respell(&alert->time_zone, spelling_of_zone);
+}
+
 static void normalize_alert(Alert *alert) {
+        g_auto(GStrv) typed = alert->remind;
+
+        alert->remind = typed ? spelling_of_durations(typed) : NULL;
+        alert_normalize_times(alert);
         alert_split_sender(alert);
         for (char **p = alert->smtp_to; p && *p; p++)
                 drop_display_name(p);
@@ -83,14 +101,19 @@ static void normalize_alert(Alert *alert) {
 
 void object_normalize(const ObjectType *type, void *object) {
         for (const Field *field = type->fields; field < type->fields + type->n_fields; field++)
-                if (field->flags & FIELD_SCHEDULE && *FIELD_AT(char *, field, object))
-                        (void) g_strdelimit(
-                                        *FIELD_AT(char *, field, object), "\t", ' '); /* as in a crontab */
+                if (field->flags & FIELD_SCHEDULE && *FIELD_AT(char *, field, object)) {
+                        char **schedule = FIELD_AT(char *, field, object);
+
+                        (void) g_strdelimit(*schedule, "\t", ' '); /* as in a crontab */
+                        respell(schedule, spelling_of_schedule);
+                }
 
         if (type == &check_type)
                 normalize_check(object);
         else if (type == &alert_type)
                 normalize_alert(object);
+        else if (type == &page_type)
+                respell(&((Page *) object)->time_zone, spelling_of_zone);
 }
 
 void document_normalize(Document *document) {

@@ -8,3 +8,6 @@
 
 void object_normalize(const ObjectType *type, void *object);
 void document_normalize(Document *document);
+
+/* In an alert with a preset, these fields get their values only from settings_take_own(). */
+void alert_normalize_times(Alert *alert);

@@ -10,6 +10,7 @@
 #include "base/url-login.h"
 #include "config/host.h"
 #include "config/newer.h"
+#include "config/normalize.h"
 #include "config/secrets.h"
 #include "config/validate.h"
 #include "model/credential.h"
@@ -247,6 +248,7 @@ int settings_take_own(Alert *alert, const Alert *before, const GPtrArray *preset
                 else if (move_to_field(alert, field, reterr) < 0)
                         return -EINVAL;
         }
+        alert_normalize_times(alert);
         return 0;
 }
 

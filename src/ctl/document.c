@@ -8,6 +8,8 @@
 #include "base/names.h"
 #include "base/secret.h"
 #include "config/diagnostic.h"
+#include "config/own-host.h"
+#include "config/yaml.h"
 #include "ctl/output.h"
 #include "ctl/transfer.h"
 #include "display/text.h"
@@ -27,6 +29,20 @@ ExitStatus draft_get(Context *context, char **ret_text, uint64_t *ret_version) {
                 return status;
         *ret_text = g_steal_pointer(&answer->text);
         *ret_version = answer->version;
+        return STATUS_DONE;
+}
+
+ExitStatus draft_get_document(Context *context, Document **ret) {
+        g_autofree char *text = NULL;
+        uint64_t version;
+        const ExitStatus status = draft_get(context, &text, &version);
+
+        if (status != STATUS_DONE)
+                return status;
+        if (!text || yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) ret,
+                                     /* reterr= */ NULL) < 0)
+                return fail(STATUS_FAILED, "Cannot read the configuration. Check that quctl and quptimed "
+                                           "have the same version.");
         return STATUS_DONE;
 }
 
@@ -219,4 +235,20 @@ void warnings_show_of_change(Context *context) {
                         client_call(context->client, "ListWarnings", json, &answer, &error) >= 0 &&
                         answer->warnings)
                 warnings_show(answer->warnings, /* label= */ NULL);
+}
+
+void warnings_show_of_growth(Context *context) {
+        _cleanup_(document_freep) Document *document = NULL;
+        const char *example = NULL;
+        unsigned n = 0;
+
+        if (draft_get_document(context, &document) != STATUS_DONE)
+                return;
+        FOREACH (const Check, check, document->checks)
+                if (check_means_several_hosts(check, document->peers) && n++ == 0)
+                        example = check->name;
+        if (n > 0)
+                warn("Each node now probes its own host for %u %s %s. Choose the node with \"quctl check "
+                     "edit CHECK --nodes NODE\". \"quctl doctor\" prints the commands.",
+                                n, n == 1 ? "check:" : "checks, such as", example);
 }

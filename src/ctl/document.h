@@ -19,6 +19,7 @@ typedef struct Draft {
 
 /* the caller frees */
 ExitStatus draft_get(Context *context, char **ret_text, uint64_t *ret_version);
+ExitStatus draft_get_document(Context *context, Document **ret); /* with masked secrets */
 /* These return org.quptime1.Error.* in *reterr. Print the error with draft_fail(). */
 ExitStatus draft_check(Context *context, const Draft *draft, GPtrArray **ret_differences,
                 GPtrArray **ret_warnings, ClientError *reterr);
@@ -38,3 +39,6 @@ void differences_show(const Context *context, const GPtrArray *differences);
 void warnings_show(const GPtrArray *warnings, const char *label);
 /* Shows the warnings about the change that the verb has made, if any. */
 void warnings_show_of_change(Context *context);
+
+/* After a node has joined: names the checks whose meaning that has changed. */
+void warnings_show_of_growth(Context *context);

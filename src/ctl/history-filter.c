@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "base/timestamp.h"
+#include "config/spelling.h"
 #include "ctl/call.h"
 #include "ctl/id-prefix.h"
 #include "ctl/output.h"
@@ -104,7 +105,8 @@ static ExitStatus read_range(const Arguments *arguments, GTimeZone *zone, usec_t
 
 ExitStatus history_zone_read(const Arguments *arguments, GTimeZone **ret) {
         const char *name = arguments_text(arguments, "time-zone");
-        GTimeZone *zone = name ? zone_from_name(name) : g_time_zone_new_local();
+        g_autofree char *usual = spelling_of_zone(name ?: "");
+        GTimeZone *zone = name ? zone_from_name(usual) : g_time_zone_new_local();
 
         if (!zone)
                 return fail(STATUS_USAGE, "--time-zone needs a name such as Europe/Berlin or UTC. "

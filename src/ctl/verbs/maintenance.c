@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/calendar.h"
+
 #include "base/limits.h"
 #include "base/text.h"
 #include "base/timestamp.h"
 #include "client/hold-text.h"
+#include "config/spelling.h"
 #include "config/validate.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
@@ -13,6 +15,7 @@
 #include "ctl/pager.h"
 #include "ctl/selection.h"
 #include "display/table.h"
+#include <errno.h>
 
 #define PREVIEWED 3
 
@@ -21,6 +24,13 @@
         { .name = "announce", .type = FLAG_TEXT, .value = "TEXT", .field = "announce", \
           .max = NOTE_MAX_BYTES, .help = "Announce the window on status pages, with this public text" }
 /* clang-format on */
+
+static char *zoned_time_text(usec_t at, usec_t now) {
+        g_autoptr(GDateTime) local = g_date_time_new_from_unix_local((int64_t) (at / USEC_PER_SEC));
+        g_autofree char *time = local_time_text(at, now);
+
+        return g_strconcat(time, " ", local ? g_date_time_get_timezone_abbreviation(local) : "", NULL);
+}
 
 /* Only the daemon knows the name and the end of the window. */
 static ExitStatus print_window(Context *context, const char *id_or_name, uint64_t version) {
@@ -33,8 +43,8 @@ static ExitStatus print_window(Context *context, const char *id_or_name, uint64_
         if (wants_text(context) && daemon_list(context, "ListWindows", &windows) == STATUS_DONE)
                 info = row_find(windows, &maintenance_info_type, id_or_name);
         if (info && info->until > 0) { /* the master has yet to plan a new schedule */
-                from = info->active ? NULL : local_time_text(info->from, now);
-                until = local_time_text(info->until, now);
+                from = info->active ? NULL : zoned_time_text(info->from, now);
+                until = zoned_time_text(info->until, now);
         }
         if (from && context->verb != &verb_maintenance_edit)
                 done = "planned";
@@ -46,25 +56,50 @@ static ExitStatus print_window(Context *context, const char *id_or_name, uint64_
 
 /* ---- start ---- */
 
-#define AT_EXAMPLES "\"22:00 UTC\", \"Sat 08:00 Europe/Berlin\" or \"2040-03-01 10:00 UTC\"."
+#define AT_EXAMPLES "\"22:00\", \"+2h\", \"tomorrow 08:00\" or \"Sat 08:00 Europe/Berlin\"."
+
+/* A calendar without a zone is in UTC, so it counts local times. */
+static usec_t next_local_match(const Calendar *calendar, GTimeZone *zone, usec_t now) {
+        const int64_t local = zone_local_time(zone, (int64_t) (now / USEC_PER_SEC));
+        const usec_t next = calendar_next(calendar, (usec_t) local * USEC_PER_SEC);
+
+        return next == USEC_INFINITY
+                               ? next
+                               : (usec_t) zone_instant(zone, (int64_t) (next / USEC_PER_SEC)) * USEC_PER_SEC;
+}
+
+/* USEC_INFINITY: the time has passed. */
+static int parse_start(const char *typed, usec_t now, usec_t *ret) {
+        g_autofree char *at = spelling_of_schedule(typed);
+        g_autoptr(GTimeZone) zone = g_time_zone_new_local();
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        int64_t seconds;
+
+        if (calendar_new(at, &calendar, NULL) >= 0) {
+                *ret = calendar_names_zone(calendar) ? calendar_next(calendar, now)
+                                                     : next_local_match(calendar, zone, now);
+                return 0;
+        }
+        if (usec_from_rfc3339(at, ret) >= 0 || timestamp_parse_instant(at, ret) >= 0)
+                return 0;
+        if (timestamp_parse(at, zone, (int64_t) (now / USEC_PER_SEC), &seconds) < 0)
+                return -EINVAL;
+        *ret = (usec_t) seconds < now / USEC_PER_SEC ? USEC_INFINITY : (usec_t) seconds * USEC_PER_SEC;
+        return 0;
+}
 
 static ExitStatus append_start(Context *context, GString *json, const char *at) {
-        _cleanup_(calendar_freep) Calendar *calendar = NULL;
         g_autofree char *text = NULL;
         ExitStatus status;
         usec_t start;
 
-        if (calendar_new(at, &calendar, NULL) >= 0) {
-                if (!calendar_names_zone(calendar))
-                        return fail(STATUS_USAGE,
-                                        "--at needs a time with a time zone, such as " AT_EXAMPLES);
-                status = daemon_connect(context);
-                if (status != STATUS_DONE)
-                        return status;
-                start = calendar_next(calendar, daemon_time(context));
-        } else if (usec_from_rfc3339(at, &start) < 0 && timestamp_parse_instant(at, &start) < 0)
+        if (parse_start(at, daemon_time(context), &start) < 0)
                 return fail(STATUS_USAGE,
                                 "--at has an unknown form or time zone. Use a form such as " AT_EXAMPLES);
+        status = daemon_connect(context);
+        if (status != STATUS_DONE)
+                return status;
+        (void) parse_start(at, daemon_time(context), &start); /* now by the cluster's clock */
         if (start == USEC_INFINITY)
                 return fail(STATUS_USAGE, "--at matches no time in the future. Correct the date.");
 
@@ -120,7 +155,8 @@ const Verb verb_maintenance_start = {
 
 /* ---- add ---- */
 
-static ExitStatus preview(const Context *context, const char *schedule, const char *duration_text) {
+static ExitStatus preview(const Context *context, const char *typed, const char *duration_text) {
+        g_autofree char *schedule = spelling_of_schedule(typed);
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
         const usec_t now = daemon_time(context);
         g_autofree char *error = NULL;

@@ -469,9 +469,9 @@ static void test_asked(void) {
 
         nowhere = g_strdup("checks: []\n");
         assert_asked(&node, nowhere, 0, HAND_EDIT_OLD,
-                        "To restore a backup, run \"quctl config apply --adopt FILE\". The file would "
-                        "remove peer \"p1\", but has no \"version:\" that this node knows. To remove an "
-                        "entry, start from the output of \"quctl config show\".");
+                        "The file has no \"version:\" and no \"peers:\". If it lists all checks and alerts, "
+                        "use --replace, which removes the others. To only add its entries, use --adopt. "
+                        "Preview both with \"quctl config diff\".");
         typo = replace(shown, "interval:", "intervall:");
         assert_asked(&node, typo, 0, HAND_EDIT_WRONG,
                         "line 16:5: checks[0]: no such field; did you mean \"interval\"?");

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The part of a backup that the cluster lacks. */
+
+#include "model/document.h"
+
+/* Removes the settings, and the entries that `current` has under their ID or name. If one was created again,
+ * the others then refer to its successor. new_ids gets copies of the old and the new ID. */
+void document_keep_missing(Document *backup, const Document *current, GHashTable *new_ids);
+
+/* Replaces IDs in the references to checks and alerts, also in nested objects. Returns whether it found
+ * one. */
+bool references_rename(const ObjectType *type, void *object, GHashTable *new_ids);

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Valid values that look like other ones. They keep their meaning, and config/gaps.h warns of them. */
+
+#include "model/document.h"
+
+/* The tags that alerts, windows and pages select. They are borrowed from the document. */
+GHashTable *near_miss_index_tags(const Document *document);
+
+/* These return the rest of a sentence about the check, or NULL. The caller frees it. */
+char *near_miss_of_tag(const Check *check, const char *tag, GHashTable *selected);
+char *near_miss_of_json(const char *entry);
+char *near_miss_of_paste(const Check *check);

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Turns what people type into the form that every release reads. Anything else is returned as it is, for
+ * validation to judge. The caller frees the results. */
+
+char *spelling_of_zone(const char *name);         /* "europe/berlin" */
+char *spelling_of_schedule(const char *schedule); /* the same, "Sun..Thu", and pasted spaces and dashes */
+char *spelling_of_statuses(const char *statuses); /* "2xx", "200 301" */
+char **spelling_of_durations(char *const *list);  /* "1h 4h" is two, and "1h 30m" is one */
