@@ -83,7 +83,8 @@ static char *list_problems(
 }
 
 static void report_untested(const Alert *alert, const char *name, GPtrArray *findings) {
-        g_autofree char *remedy = g_strdup_printf("run \"quctl alert test %s\"", alert->name);
+        g_autofree char *word = text_shell_word(alert->name);
+        g_autofree char *remedy = g_strdup_printf("run \"quctl alert test %s\"", word);
 
         finding_add(findings, name, GRADE_WARN, remedy,
                         "not tested: the alert is new, or its nodes are slow, run an older version, "
@@ -104,10 +105,13 @@ static void check_alert(
         if (is_command && *problems)
                 remedy = g_strdup(
                                 "install and allow the program on these nodes: see \"man quptime-runner\"");
-        else if (fails || reached == 0)
+        else if (fails || reached == 0) {
+                g_autofree char *word = text_shell_word(alert->name);
+
                 remedy = g_strdup_printf("fix the alert with \"quctl alert edit %s\", then run \"quctl "
                                          "alert test %s\"",
-                                alert->name, alert->name);
+                                word, word);
+        }
         if (fails) {
                 since = usec_to_rfc3339(failure.since, /* without_fraction= */ true);
                 finding_add(findings, name, GRADE_FAIL, remedy, "failing since %s: %s%s%s", since,

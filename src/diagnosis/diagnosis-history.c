@@ -7,7 +7,6 @@
 #include "base/names.h"
 #include "core/history.h"
 #include "diagnosis/diagnosis.h"
-#include "history/entries.h"
 #include "node/identity-files.h"
 
 #define NAME "history"
@@ -53,18 +52,47 @@ static void check_clock(const LocalNode *local, const History *history, GPtrArra
 }
 
 /* Whether the node lacks the same entries as this one, and an administrator has accepted that. */
-static bool has_accepted_loss(const LocalNode *local, const Archive *archive, const char *node_id) {
+static bool has_accepted_loss(
+                const LocalNode *local, const Archive *archive, const char *node_id, uint64_t due) {
         const HistoryStanding *peer = archive_peer_standing(archive, node_id);
         const Loss *loss = archive_loss(archive);
 
         if (loss->numbers.entries == 0 || !loss_is_accepted(loss, value_history(local->value)))
                 return false;
         return !peer || (peer->first == loss->held.first && peer->earlier == loss->held.earlier &&
-                                        peer->last + 1 >= entries_oldest(local->value));
+                                        peer->last + 1 >= due);
+}
+
+/* A heartbeat cannot name the entries that were written after it. */
+static HistoryCopy copy_of(
+                const LocalNode *local, const Archive *archive, const char *node_id, uint64_t due) {
+        const HistoryCopy copy = core_history_copy(local->core, instant_now(), node_id);
+        const HistoryStanding *held =
+                        archive_peer_standing(archive, node_id) ?: &archive_loss(archive)->held;
+
+        if (copy != HISTORY_COPY_PARTIAL)
+                return copy;
+        if (held->first <= value_history(local->value)->first && held->last + 1 >= due)
+                return HISTORY_COPY_COMPLETE;
+        return has_accepted_loss(local, archive, node_id, due) ? HISTORY_COPY_COMPLETE : copy;
+}
+
+bool diagnosis_history_is_copied(const LocalNode *local, const Archive *archive, uint64_t due) {
+        g_autoptr(GPtrArray) peers = value_in_order(local->value, RECORD_PEER);
+        bool has_source = false, has_partial = false;
+
+        FOREACH (const Peer, peer, peers) {
+                const HistoryCopy copy = copy_of(local, archive, peer->node_id, due);
+
+                has_source = has_source || copy == HISTORY_COPY_COMPLETE;
+                has_partial = has_partial || copy == HISTORY_COPY_PARTIAL;
+        }
+        return has_source && has_partial;
 }
 
 /* Returns how many live nodes have all entries. */
-static unsigned check_copies(const LocalNode *local, const Archive *archive, GPtrArray *findings) {
+static unsigned check_copies(
+                const LocalNode *local, const Archive *archive, uint64_t due, GPtrArray *findings) {
         g_autoptr(GPtrArray) peers = value_in_order(local->value, RECORD_PEER);
         g_autoptr(GString) partial = g_string_new(NULL);
         g_autofree char *lost = loss_text(archive_loss(archive));
@@ -72,10 +100,8 @@ static unsigned check_copies(const LocalNode *local, const Archive *archive, GPt
         const char *remedy;
 
         FOREACH (const Peer, peer, peers) {
-                HistoryCopy copy = core_history_copy(local->core, instant_now(), peer->node_id);
+                const HistoryCopy copy = copy_of(local, archive, peer->node_id, due);
 
-                if (copy == HISTORY_COPY_PARTIAL && has_accepted_loss(local, archive, peer->node_id))
-                        copy = HISTORY_COPY_COMPLETE;
                 n_complete += copy == HISTORY_COPY_COMPLETE;
                 n_away += copy == HISTORY_COPY_UNKNOWN;
                 if (copy == HISTORY_COPY_PARTIAL)
@@ -96,7 +122,8 @@ static unsigned check_copies(const LocalNode *local, const Archive *archive, GPt
         return n_complete;
 }
 
-void diagnosis_check_history(const LocalNode *local, const Archive *archive, GPtrArray *findings) {
+void diagnosis_check_history(
+                const LocalNode *local, const Archive *archive, uint64_t due, GPtrArray *findings) {
         const History *history = value_history(local->value);
         const unsigned n_before = findings->len;
         g_autofree char *lost = loss_text(archive_loss(archive));
@@ -107,7 +134,7 @@ void diagnosis_check_history(const LocalNode *local, const Archive *archive, GPt
         if (!history)
                 return;
         check_clock(local, history, findings);
-        n_complete = check_copies(local, archive, findings);
+        n_complete = check_copies(local, archive, due, findings);
         if (findings->len == n_before)
                 finding_add(findings, NAME, GRADE_OK, NULL, "complete on %u node%s%s%s", n_complete,
                                 n_complete == 1 ? "" : "s", lost ? ", except for the accepted loss of " : "",

@@ -277,6 +277,11 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
                                 "run \"quctl node reset\"; to rejoin, run \"quctl node invite\" on another "
                                 "node",
                                 "this node was removed from its cluster");
+        else if (!status.quorum && status.n_voters == 1)
+                finding_add(findings, "cluster", GRADE_FAIL,
+                                "check that the disk works and has free space; see \"journalctl -u "
+                                "quptime\"",
+                                "no quorum: the only node cannot store changes");
         else if (!status.quorum)
                 finding_add(findings, "cluster", GRADE_FAIL,
                                 status.live < status.need
@@ -293,6 +298,8 @@ static void check_cluster(LocalNode *local, GPtrArray *findings) {
 
 void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArray *findings) {
         check_cluster(local, findings);
+        if (local->core)
+                diagnosis_check_files(local, findings);
         check_clock(local, findings);
         check_icmp(local, findings);
         check_networks(local, findings);

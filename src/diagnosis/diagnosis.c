@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "config/host.h"
 #include "diagnosis/reach.h"
+#include "history/entries.h"
 #include "model/kinds.h"
 #include "net/network.h"
 #include "node/local.h"
@@ -17,6 +18,8 @@
 #include "wire/codec.h"
 
 #define SKEW_WARN_USEC (2 * USEC_PER_SEC)
+#define COPIED_WITHIN_USEC (3 * USEC_PER_SEC) /* some heartbeats */
+#define LOOK_EVERY_USEC (100 * USEC_PER_MSEC)
 #define GIVE_ADDRESS_REMEDY "give one of them an address: quctl node edit NAME --advertise HOST:PORT"
 
 struct Diagnosis {
@@ -33,6 +36,8 @@ struct Diagnosis {
         char *resolve_detail;
         ResolveResult resolve_result;
         sd_event_source *deadline;
+        usec_t asked_at;    /* CLOCK_BOOTTIME */
+        uint64_t due_entry; /* entries_oldest() at that time */
 };
 
 /* ---- peers ---- */
@@ -250,8 +255,7 @@ static void release(Diagnosis *diagnosis) {
         g_clear_pointer(&diagnosis->resolve_detail, g_free);
 }
 
-static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
-        Diagnosis *diagnosis = userdata;
+static void conclude(Diagnosis *diagnosis) {
         g_autoptr(GPtrArray) waiting = diagnosis->waiting;
         const LocalNode *local = diagnosis->local;
         const GPtrArray *clocks = diagnosis->clocks ? poll_answers(diagnosis->clocks) : NULL;
@@ -269,7 +273,8 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
                 report_newer(diagnosis, kind);
         if (diagnosis->parts.archive)
-                diagnosis_check_history(local, diagnosis->parts.archive, diagnosis->findings);
+                diagnosis_check_history(
+                                local, diagnosis->parts.archive, diagnosis->due_entry, diagnosis->findings);
         if (local->core && diagnosis->servers)
                 diagnosis_check_alerts(local, diagnosis->own_servers, poll_answers(diagnosis->servers),
                                 diagnosis->findings);
@@ -281,6 +286,19 @@ static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
         for (unsigned i = 0; i < waiting->len; i++)
                 call_answer(g_ptr_array_index(waiting, i),
                                 &(ManagerAnswer){ .outcome = CHANGE_DONE, .findings = diagnosis->findings });
+}
+
+static void end_at(Diagnosis *diagnosis, usec_t when);
+
+static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
+        Diagnosis *diagnosis = userdata;
+        const Archive *archive = diagnosis->parts.archive;
+
+        if (archive && now_boottime() < diagnosis->asked_at + COPIED_WITHIN_USEC &&
+                        diagnosis_history_is_copied(diagnosis->local, archive, diagnosis->due_entry))
+                end_at(diagnosis, now_boottime() + LOOK_EVERY_USEC);
+        else
+                conclude(diagnosis);
         return 0;
 }
 
@@ -403,6 +421,8 @@ void diagnosis_ask(Diagnosis *diagnosis, Call *call) {
 
         g_ptr_array_unref(diagnosis->findings);
         diagnosis->findings = g_ptr_array_new_with_free_func(finding_free_item);
+        diagnosis->asked_at = now_boottime();
+        diagnosis->due_entry = entries_oldest(diagnosis->local->value);
         diagnosis_check_host(diagnosis->local, &diagnosis->parts, diagnosis->findings);
         ask_resolver(diagnosis);
         ask_members(diagnosis);

@@ -38,7 +38,12 @@ void diagnosis_clock_call(const LocalNode *local, TransportCall *call);
 
 void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArray *findings);
 void diagnosis_check_pages(const LocalNode *local, GPtrArray *findings);
-void diagnosis_check_history(const LocalNode *local, const Archive *archive, GPtrArray *findings);
+/* due: a node should have all entries before this number. */
+void diagnosis_check_history(
+                const LocalNode *local, const Archive *archive, uint64_t due, GPtrArray *findings);
+/* One node has these entries, and another has not reported them yet. */
+bool diagnosis_history_is_copied(const LocalNode *local, const Archive *archive, uint64_t due);
+void diagnosis_check_files(const LocalNode *local, GPtrArray *findings);
 /* Reports the gaps of config/gaps.h, broken presets and unencrypted passwords. */
 void diagnosis_check_alert_settings(const LocalNode *local, GPtrArray *findings);
 /* Reports which nodes reach the server of each alert. own is this node's result, or NULL. answers contains a

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'diagnosis-alerts.c',
+        'diagnosis-files.c',
         'diagnosis-history.c',
         'diagnosis-host.c',
         'diagnosis-pages.c',

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "effects/quota.h"
 #include "node/messages.h"
 #include "transport/transport.h"
@@ -331,11 +332,13 @@ void test_messages_check(TestMessages *tests, const char *id_or_name, const char
         else if (event < 0)
                 call_fail(request.caller, CHANGE_INVALID,
                                 "Invalid state \"%.64s\". Use one of down, recovered, up.", state);
-        else if (alerts->len == 0)
+        else if (alerts->len == 0) {
+                g_autofree char *word = text_shell_word(check->name);
+
                 call_fail(request.caller, CHANGE_REFUSED,
                                 "No alert applies to check %s. Attach one with \"quctl check edit %s "
                                 "--alerts=ALERT\", or run \"quctl alert default ALERT on\".",
-                                check->name, check->name);
-        else
+                                check->name, word);
+        } else
                 route_test(tests, &request);
 }

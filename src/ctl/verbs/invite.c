@@ -46,15 +46,31 @@ static void note_version(Context *context) {
                 context->changed_version = node->config_version;
 }
 
+static bool is_outbound_only(const Context *context, const char *id_or_name) {
+        _cleanup_(client_error_done) ClientError ignored = {};
+        g_autoptr(GPtrArray) peers = NULL;
+
+        (void) client_read(context->client, "ListPeers", &peers, &ignored);
+        FOREACH (const PeerInfo, info, peers)
+                if (peer_is_among(&info->peer, (char *[]){ (char *) id_or_name, NULL }))
+                        return peer_is_outbound_only(&info->peer);
+        return false;
+}
+
 static ExitStatus run_invite(Context *context, const Arguments *arguments) {
         const char *old = arguments_word(arguments, 0),
                    *duration = arguments_text(arguments, "for") ?: invite_flags[0].standard;
         g_autofree char *json = client_arguments("duration", duration, old ? "id_or_name" : NULL, old, NULL),
                         *token = NULL;
         _cleanup_(answer_freep) Answer *answer = NULL;
+        const char *option = "";
         ExitStatus status;
 
         status = old ? live_node_confirm(context, arguments) : STATUS_DONE;
+        if (status == STATUS_DONE)
+                status = daemon_connect(context);
+        if (status == STATUS_DONE && old && wants_text(context) && is_outbound_only(context, old))
+                option = " --outbound-only";
         if (status == STATUS_DONE)
                 status = daemon_call(context, context->verb->method, json, &answer);
         if (status == STATUS_DONE && old)
@@ -67,7 +83,7 @@ static ExitStatus run_invite(Context *context, const Arguments *arguments) {
                 inform(context, "Removed %s. The new node takes its name.", old);
         inform(context, "Created invitation %s for one host. Run this there as root, within %s:", answer->id,
                         duration);
-        (void) printf("%s%s\n", context->quiet ? "" : "  quctl join ", token);
+        (void) printf("%s%s%s\n", context->quiet ? "" : "  quctl join ", token, option);
         if (old)
                 inform(context, ROTATE_SECRET_ADVICE " after the join.");
         warn_of_loopback(token);

@@ -6,6 +6,7 @@
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
+#include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/live-node.h"
 #include "ctl/output.h"
@@ -76,6 +77,7 @@ static ExitStatus add(Context *context, const char *address, const Answer *node)
 
         inform(context, "added node %s (cluster version now %" G_GUINT64_FORMAT ")", answer->name,
                         answer->version);
+        warnings_show_of_growth(context);
         return STATUS_DONE;
 }
 
@@ -207,14 +209,20 @@ static ExitStatus run_reset(Context *context, const Arguments *arguments) {
 
         json = client_arguments("node_id", node->node_id, NULL);
         status = daemon_call(context, "ResetNode", json, &answer);
-        if (status == STATUS_DONE) {
-                inform(context, "Node %s was reset. Its files were moved to %s.", node->name,
-                                answer->directory);
+        if (status != STATUS_DONE)
+                return status;
+        inform(context, "Node %s was reset. Its files were moved to %s.", node->name, answer->directory);
+        if (node->quorum_need == 1)
                 inform(context,
-                                "If the node is still listed in a cluster, run \"quctl node remove %s\" on "
+                                "To get its checks back after \"quctl init\", run \"quctl config apply "
+                                "--adopt %s/" FILE_CLUSTER "\".",
+                                answer->directory);
+        else
+                inform(context,
+                                "If this host was a copy of another one, do nothing more. Otherwise, if the "
+                                "cluster still lists the node as dead, run \"quctl node remove %s\" on "
                                 "another node.",
                                 node->node_id);
-        }
         return status;
 }
 

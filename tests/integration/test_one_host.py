@@ -1,0 +1,151 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A node loses each of its files, and the test follows the advice that it prints."""
+import os
+import pathlib
+import shutil
+import signal
+
+import harness
+from harness import Cluster, Node, wait_until
+from one_host import TIMING, commands, findings, outage, outages, shell, watch
+
+
+def refusal(node: Node) -> str:
+    """Empty if the node starts."""
+    assert not node.complaints(), node.text()
+    node.log.write_text("")
+    process = node.start(wait=False).process
+    wait_until("a start or an exit", lambda: process.poll() is not None or "is listening" in node.text())
+    return "" if process.poll() is None else str(node.text())
+
+
+def follow(node: Node, advice: str, path: pathlib.Path) -> None:
+    if not commands(advice):
+        assert "delete the file" in advice.lower(), advice
+        path.unlink()
+    for command in commands(advice):
+        if command == "systemctl stop quptime":
+            node.stop()
+        else:
+            done = shell(node, command)
+            assert done.returncode == 0, (advice, done)
+
+
+def configuration(node: Node) -> str:
+    wait_until("a master", lambda: node.status()["master"])
+    return str(node.quctl("config", "show", "--portable").stdout)
+
+
+def save(node: Node, name: str) -> pathlib.Path:
+    node.stop()
+    return pathlib.Path(shutil.copytree(node.dir, node.dir.with_name(name),
+                                        ignore=shutil.ignore_patterns("log", "*.sock*")))
+
+
+def damage(path: pathlib.Path, how: str, older: pathlib.Path) -> None:
+    if how == "deleted":
+        path.unlink()
+    elif how == "rolled back":
+        shutil.copy(older, path)
+    else:
+        os.truncate(path, path.stat().st_size // 2 if how == "halved" else 0)
+
+
+def test_each_file_of_a_single_host() -> None:
+    with Cluster(1, timing=TIMING) as cluster:
+        node, target = cluster.up().nodes[0], harness.HttpTarget().start()
+        watch(node, target)
+        older = save(node, "older")
+        configuration(node.start())
+        node.quctl("node", "rotate-key")
+        node.quctl("alert", "add", "discord", "on call", "--url", harness.Webhook().start().url, "--default")
+        node.quctl("check", "add", "beat", "job", "--every", "1d", "--depends-on", "web")
+        node.quctl("page", "add", "shop", "--checks", "web")
+        node.quctl("maintenance", "add", "yearly", "job", "--schedule", "*-02-29 02:00 UTC")
+        outage(node, target)
+        wanted, history = configuration(node), outages(node)
+        good = save(node, "good")
+        names = [path.relative_to(good) for path in sorted(good.rglob("*")) if path.is_file()]
+        assert len(names) >= 10 and len(history) == 1, (names, history)
+
+        for name in names:
+            for how in "deleted", "emptied", "halved", "rolled back":
+                if how == "rolled back" and not (older / name).exists():
+                    continue
+                shutil.rmtree(node.dir)
+                shutil.copytree(good, node.dir)
+                damage(node.dir / name, how, older / name)
+                advice = refusal(node)
+                print(f"# {name} {how}: {commands(advice) if advice else 'starts'}")
+                assert advice or name.name != "register.db"
+                if advice:
+                    follow(node, advice, node.dir / name)
+                    assert not refusal(node), node.text()
+                assert configuration(node) == wanted
+                assert name.name == "history.db" or outages(node) == history
+                wait_until("the secret", lambda: "token-of-the-webhook" in (node.dir / "cluster.yaml").read_text())
+                node.kill()
+                assert not node.complaints(), node.text()
+
+
+def test_doctor_names_what_the_next_start_needs() -> None:
+    with Cluster(1, timing=TIMING) as cluster:
+        node, target = cluster.up().nodes[0], harness.HttpTarget().start()
+        watch(node, target)
+        outage(node, target)
+        wanted = configuration(node)
+        for name in "state/register.db", "node.yaml", "keys/private.pem":
+            assert not findings(node, "next start")
+            (node.dir / name).unlink()
+            finding, = findings(node, "next start")
+            assert name in finding["detail"], finding
+            follow(node, finding["remedy"], node.dir / name)
+            node.stop()
+            assert configuration(node.start()) == wanted
+
+        outage(node, target)
+        second = Node(cluster.base, "second", timing=TIMING)
+        cluster.nodes.append(second.start())
+        second.quctl("join", node.quctl("-q", "node", "invite").stdout.strip(), "--port", second.port,
+                     "--bind", second.address)
+        wait_until("a new node gets the whole history", lambda: len(outages(second)) == 2)
+
+
+def test_a_file_backup_of_the_state() -> None:
+    with Cluster(1, timing=TIMING) as cluster:
+        node, target = cluster.up().nodes[0], harness.HttpTarget().start()
+        watch(node, target)
+        older = save(node, "older")
+        outage(node.start(), target)
+        backup = node.quctl("backup", "-").stdout
+        node.stop()
+        shutil.rmtree(node.dir / "state")
+        shutil.copytree(older / "state", node.dir / "state")
+        follow(node, refusal(node), node.dir)
+        assert "web" in configuration(node.start())
+        assert "is left out" in node.quctl("restore", "--dry-run", "-", input=backup).stderr
+
+
+def test_a_node_with_peers_is_not_recovered_from_old_files() -> None:
+    with Cluster(3) as cluster:
+        first, _, node = cluster.up().nodes
+        node.kill(signal.SIGTERM)
+        for name in "state/register.db", "cluster.yaml":
+            (node.dir / name).unlink()
+            advice = refusal(node)
+            assert "could vote twice" in advice and "--recover" not in advice, advice
+            assert shell(node, "quptimed --recover").returncode != 0 and refusal(node)
+            if name != "cluster.yaml":
+                here, there = commands(advice)
+        assert shell(node, here).returncode == 0
+        node.start()
+        join, = [line for line in shell(first, there).stdout.splitlines() if "quctl join" in line]
+        assert shell(node, f"{join} --port {node.port} --bind {node.address}").returncode == 0
+        wait_until("the history is copied", lambda: not findings(first, "history"))
+        for number in range(5):
+            for tag in "ab":
+                first.quctl("check", "edit", node.name, "--tags", f"{tag}{number}")
+            assert not findings(first, "history")
+
+
+harness.main(globals())
