@@ -48,6 +48,7 @@ struct DocumentFile {
         uint64_t edit; /* number of the edit in progress, or 0 */
         /* the last edit, so that it is not submitted again when the exchange returns it */
         char *edited;
+        char *unsaved; /* a rejected edit that only cluster.yaml has so far */
 };
 
 static void write_file(DocumentFile *file);
@@ -76,22 +77,33 @@ static char *as_comment(const char *text) {
         return g_strdup_printf("# %s\n", joined);
 }
 
-static void reject(const DocumentFile *file, const EditResult *result) {
+static int save_rejected(DocumentFile *file) {
+        const int r = file->unsaved ? file_replace(file->rejected_path, file->unsaved, strlen(file->unsaved),
+                                                      0600)
+                                    : 0;
+
+        if (r >= 0)
+                g_clear_pointer(&file->unsaved, g_free);
+        return r;
+}
+
+static void reject(DocumentFile *file, const EditResult *result) {
         const char *reason = result->text;
         g_autofree char *head = as_comment(reason);
-        g_autofree char *text = NULL;
         int r;
 
+        g_free(file->unsaved);
+        file->unsaved = g_strdup_printf("%s# Fix this file, then preview and apply it:\n# quctl config diff "
+                                        "%s\n# quctl config apply %s\n%s",
+                        head, file->rejected_path, file->rejected_path, result->edited);
+        r = save_rejected(file);
         journal_event(EVENT_EDIT_REJECTED, JOURNAL_FIELDS({ JOURNAL_DETAIL, reason }),
-                        "manual-edit: %s: %s%s The running configuration is unchanged. The edit was saved "
-                        "as %s. Fix it, then run \"quctl config apply %s\".",
+                        "manual-edit: %s: %s%s The running configuration is unchanged. The edit %s as %s. "
+                        "Fix it, then run \"quctl config apply %s\".",
                         file->path, reason,
                         g_str_has_suffix(reason, "?") || g_str_has_suffix(reason, ".") ? "" : ".",
-                        file->rejected_path, file->rejected_path);
-        text = g_strdup_printf("%s# Fix this file, then preview and apply it:\n# quctl config diff %s\n# "
-                               "quctl config apply %s\n%s",
-                        head, file->rejected_path, file->rejected_path, result->edited);
-        r = file_replace(file->rejected_path, text, strlen(text), 0600);
+                        r < 0 ? "stays in the file until it can be saved" : "was saved", file->rejected_path,
+                        file->rejected_path);
         if (r < 0)
                 journal_event(EVENT_WARNING, NULL, "Cannot write %s: %s.", file->rejected_path,
                                 g_strerror(-r));
@@ -335,6 +347,11 @@ static void write_file(DocumentFile *file) {
                 file->write_again = true;
                 return;
         }
+        if (save_rejected(file) == -ENOSPC) {
+                write_later(file, WRITE_RETRY_USEC);
+                return;
+        }
+
         file->writing = g_new0(Writing, 1);
         file->writing->file = file;
         file->writing->path = g_strdup(file->path);
@@ -450,6 +467,7 @@ DocumentFile *document_file_free(DocumentFile *file) {
         g_free(file->path);
         g_free(file->rejected_path);
         g_free(file->last_text);
+        g_free(file->unsaved);
         g_free(file->edited);
         g_free(file);
         return NULL;
