@@ -73,6 +73,7 @@ static bool may_log(Transport *transport, TransportEventKind kind, const char *a
                 unsigned *ret_suppressed) {
         /* a client that knows the secret may claim any NodeID */
         bool is_peer = kind != TRANSPORT_EVENT_JOIN_PROVEN && node_id && link_by_node_id(transport, node_id);
+        bool is_rejected = !is_peer && kind != TRANSPORT_EVENT_JOIN_PROVEN;
         bool is_dialled = kind == TRANSPORT_EVENT_UNREACHABLE || kind == TRANSPORT_EVENT_WRONG_KEY;
         g_autofree char *place = is_peer && !is_dialled ? g_strdup("") : address_group(address);
         g_autofree char *key = g_strdup_printf("%d %s %s", (int) kind, place, is_peer ? node_id : "");
@@ -81,12 +82,13 @@ static bool may_log(Transport *transport, TransportEventKind kind, const char *a
 
         if (logged && usec_sub(now, logged->at) < transport->times.event) {
                 logged->suppressed++;
-                if (!is_peer)
+                if (is_rejected)
                         count_dropped(transport, address);
                 return false;
         }
         if (!is_peer && !admission_may_log(&transport->admission, now)) {
-                count_dropped(transport, address);
+                if (is_rejected)
+                        count_dropped(transport, address);
                 return false;
         }
         *ret_suppressed = logged && is_peer ? logged->suppressed : 0;

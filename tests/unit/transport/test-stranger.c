@@ -19,6 +19,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "harness.h"
+#include "transport/state.h"
 #include "transport/tls.h"
 #include "wire/frame.h"
 
@@ -377,6 +378,17 @@ static void test_journal(void) {
         node_free(node);
 }
 
+static void test_join_is_not_counted(void) {
+        Node *node = node_new("a", "127.0.0.1", CLUSTER);
+
+        for (unsigned i = 0; i < 2; i++)
+                transport_log(node->transport, TRANSPORT_EVENT_JOIN_PROVEN, "127.0.0.2:1", "b", NULL,
+                                "joins");
+        g_assert_cmpuint(node->n_events[TRANSPORT_EVENT_JOIN_PROVEN], ==, 1);
+        g_assert_cmpuint(node->transport->n_dropped, ==, 0);
+        node_free(node);
+}
+
 #ifndef __has_feature
 #define __has_feature(feature) 0
 #endif
@@ -496,6 +508,7 @@ static void add_tests(void) {
         harness_add("stranger/stall", test_stall);
         harness_add("stranger/flood", test_flood);
         harness_add("stranger/journal", test_journal);
+        harness_add("stranger/join-is-not-counted", test_join_is_not_counted);
         harness_add("stranger/memory", test_memory);
 }
 
