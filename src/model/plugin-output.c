@@ -8,8 +8,18 @@
 
 #define BLANKS " \t\r\n"
 
+/* Python names the exception after the frames, which are indented. */
+static const char *skip_traceback(const char *output) {
+        if (!g_str_has_prefix(output, "Traceback (most recent call last):"))
+                return output;
+        for (const char *end = strchr(output, '\n'); end; end = strchr(end + 1, '\n'))
+                if (g_ascii_isalpha(end[1]))
+                        return end + 1;
+        return output;
+}
+
 char *plugin_output_summary(const char *output) {
-        output += strspn(output, BLANKS);
+        output = skip_traceback(output + strspn(output, BLANKS));
         return g_strchomp(g_strndup(output, strcspn(output, "|\n")));
 }
 

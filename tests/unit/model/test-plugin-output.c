@@ -6,6 +6,8 @@ static void test_outputs(void) {
                 const char *output, *summary, *readings;
         } cases[] = {
                 { "", "", "" },
+                { "Traceback (most recent call last):\n  File \"x\", line 1\nKeyError: 'a'\n",
+                                "KeyError: 'a'", "" },
                 { "OK a=1\nb=2", "OK a=1", "" },
                 { "DISK OK | /=2643MB;5948;5958;0;5968\n", "DISK OK", "/=2643 MB" },
                 { "OK|a=1\ntext x=9\nmore | b=-2.5s\nc=1e3%;;", "OK", "a=1 ,b=-2.5 s,c=1e3 %" },
