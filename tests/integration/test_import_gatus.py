@@ -64,7 +64,7 @@ GATUS = [
     ({**HTTP, "headers": {"X-Key": "hunter"}}, [], {"secret_headers": "X-Key: hunter"}, "after a redirect"),
     ({**HTTP, "headers": {"Host": "b.test"}}, [], {"headers": ["Host: b.test"], "http_server_name": None}, None),
     ({"url": "http://u:hunter@a.test"}, [], {}, "after a redirect"),
-    ({**HTTP, "extra-labels": {"a": "b"}, "ui": {"hide-url": True}}, [], {}, None),
+    ({**HTTP, "extra-labels": {"a": "b"}, "ui": {"hide-url": True}}, [], {}, "hide-url has no equivalent"),
     ({**HTTP, "store": {"a": "[BODY]"}, "always-run": True}, [], {}, "always-run has no effect"),
     ({**TCP, "headers": {"a": "b"}}, [], {"headers": None}, "no effect"),
     # the client
@@ -303,7 +303,7 @@ def test_notices_about_the_file():
 def test_order_of_notices():
     done = convert("gatus", {"storage": {"type": "sqlite"}, "metrics": True, "web": {"port": 1}, "endpoints": [
         {**TCP, "name": "a", "color": "red"}, {**TCP, "name": "a", "interval": "1s"},
-        {"name": "b", "url": "tcp://db:1", "ui": {"hide-url": True}},
+        {"name": "b", "url": "tcp://db:1", "ui": {"dont-resolve-failed-conditions": True}},
         {"name": "c", "url": "wss://a.test:0"}]})
     wanted = ['"c": SKIPPED', '"b": the host may', '"a (2)": timeout', "the file: probes", '"a": color',
               '"a": renamed', "the file: ui, storage, metrics and web are not carried over", "Converted"]

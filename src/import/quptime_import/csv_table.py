@@ -35,6 +35,9 @@ HEADINGS = {
     "id": "(monitor)?id|no|nr",
 }
 
+# Names and tags are public, so such a column is never read.
+SECRET_HEADING = re.compile(r"pass|\bpwd?\b|secret|token|key(?!\W?word)|credential|\bauth|login|bearer|cookie|\bpin\b|"
+                            "kennwort|contraseña|senha|wachtwoord", re.I)
 Row = tuple[int, list[str]]  # the number of its last line, and its cells
 
 
@@ -47,7 +50,12 @@ class Table:
 
 def meaning(heading: str) -> str | None:
     text = re.sub(r"\(.*\)|\[.*\]|[\W_]", "", heading[:HEADING_MAX].lower())
-    return next((key for key, regex in HEADINGS.items() if re.fullmatch(regex, text)), None)
+    found = next((key for key, regex in HEADINGS.items() if re.fullmatch(regex, text)), None)
+    return None if found == "name" and is_secret(heading) else found
+
+
+def is_secret(heading: str) -> bool:
+    return bool(SECRET_HEADING.search(heading[:HEADING_MAX].replace("_", " ")))
 
 
 def likeness(cell: str) -> int:
@@ -110,6 +118,11 @@ def best_column(rows: list[Row], indexes: list[int]) -> int:
     return max(indexes, key=lambda index: sum(likeness(cell_at(cells, index)) for _, cells in rows))
 
 
+def note_guessed_names(notices: Notices, column: str) -> None:
+    notices.note(f'{column} gives the names, which messages and pages show; if it has secrets, name it "Password"',
+                 Rank.MINOR)
+
+
 def with_header(notices: Notices, rows: list[Row], at: int) -> Table:
     headings = rows[at][1]
     if above := [str(line) for line, cells in rows[:at] if any(likeness(cell) == 2 for cell in cells)]:
@@ -121,10 +134,13 @@ def with_header(notices: Notices, rows: list[Row], at: int) -> Table:
     columns["target"] = best_column(rows, candidates)
     # as in "Site, URL" or "Customer, URL"
     others = [index for index in candidates + [index for index, key in enumerate(meanings) if not key]
-              if index != columns["target"] and headings[index] and
+              if index != columns["target"] and headings[index] and not is_secret(headings[index]) and
               not any(likeness(cell_at(cells, index)) == 2 for _, cells in rows)]
-    if others and (others[0] in candidates or others[0] < columns["target"] or len(others) == 1):
-        columns.setdefault("name", others[0])
+    if others and "name" not in columns and \
+            (others[0] in candidates or others[0] < columns["target"] or len(others) == 1):
+        columns["name"] = others[0]
+        if others[0] not in candidates:
+            note_guessed_names(notices, f'the column "{headings[others[0]]}"')
     for index, heading in enumerate(headings):
         if index not in columns.values() and (values := [cell for _, cells in rows if (cell := cell_at(cells, index))]):
             notices.note_keys([f'the column "{heading}"' if heading else f"column {index + 1}"],
@@ -148,6 +164,8 @@ def without_header(notices: Notices, rows: list[Row], path: pathlib.Path) -> Tab
              not any(likeness(cell_at(cells, index)) == 2 for _, cells in rows)]
     if names:
         columns["name"] = names[0]
+        if names[0] > columns["target"]:
+            note_guessed_names(notices, f"column {names[0] + 1}")
     if unread := [f"column {index + 1}" for index in others if index not in columns.values()]:
         notices.note_keys(unread, Rank.LOST)
     return Table(rows, columns, [])

@@ -36,5 +36,7 @@ def review(result: Result) -> None:
         for entry in result.lists[kind]:
             with result.about_entry(entry):
                 for suspect in suspects(kind, entry, variables):
-                    result.note(f"all local users can read {suspect}, even with --secrets; if it is a secret, "
-                                "remove it from the result", Rank.EXPOSED)
+                    is_sent = suspect.endswith(("the URL", "in target"))
+                    result.note(f"all local users can read {suspect}, even with --secrets"
+                                f"{', and each DOWN shows it' * is_sent}; if it is a secret, remove it from the result",
+                                Rank.EXPOSED)

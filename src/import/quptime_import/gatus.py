@@ -13,7 +13,7 @@ from .gatus_alerts import Alerts
 from .gatus_conditions import Conditions
 from .notices import Rank
 from .result import Result
-from .source import Skip, Source
+from .source import FLAGS, Skip, Source
 
 # Gatus ignores all other keys, and people use some for anchors.
 SERVER_KEYS = ("announcements concurrency connectivity debug disable-monitoring-lock metrics remote security "
@@ -35,8 +35,10 @@ def request_body(result: Result, source: Source, name: str, group: str, url: str
     return body
 
 
-def resolvers(client: Source) -> list[str]:
-    server = client.text("dns-resolver").rpartition("://")[2]
+def resolvers(result: Result, client: Source) -> list[str]:
+    protocol, _, server = client.text("dns-resolver").rpartition("://")
+    if protocol == "tcp":
+        result.note("the tcp:// resolver is now asked over UDP; check that it answers there")
     return [server] if server else []
 
 
@@ -60,7 +62,8 @@ def http(result: Result, source: Source, url: str, body: str) -> Entry:
         result.note("cookies now last for one probe only")
     method = source.text("method", "GET").upper()
     return {**check, "method": method, "secret_data": body, "follow": client.flag("ignore-redirect") and "off",
-            "proxy": client.text("proxy-url"), "resolvers": resolvers(client), **headers(sent, defaults, method, body)}
+            "proxy": client.text("proxy-url"), "resolvers": resolvers(result, client),
+            **headers(sent, defaults, method, body)}
 
 
 def probe(result: Result, source: Source, url: str, body: str) -> Entry:
@@ -82,7 +85,7 @@ def probe(result: Result, source: Source, url: str, body: str) -> Entry:
         return {"type": "icmp", "target": rest, "ip": {"ip4": 4, "ip6": 6}.get(client.text("network"))}
     if scheme == "starttls":
         return {"type": "tls", "target": rest, "starttls": "smtp", "insecure": client.flag("insecure"),
-                "resolvers": resolvers(client)}
+                "resolvers": resolvers(result, client)}
     if scheme == "tls":
         if body:
             result.note("the check no longer sends the body or waits for a reply", Rank.LOST)
@@ -143,6 +146,15 @@ def window_times(settings: Any) -> tuple[str, str] | None:
             duration(window.seconds("duration")))
 
 
+def note_hidden(result: Result, source: Source) -> None:
+    """People hide these because they contain a token or an internal name."""
+    ui = source.values.get("ui")
+    for part in "url", "hostname", "port", "conditions", "errors":
+        if isinstance(ui, dict) and FLAGS.get(str(ui.get(f"hide-{part}")).lower()):
+            result.note(f"hide-{part} has no equivalent, so local users and the recipients of DOWN can read what it "
+                        "hid; if that is a secret, remove it from the result", Rank.EXPOSED)
+
+
 def convert_endpoint(result: Result, source: Source, alerts: Alerts, windows: Windows, is_external: bool,
                      is_ambiguous: bool) -> None:
     """is_ambiguous: another group has an endpoint of this name"""
@@ -160,6 +172,7 @@ def convert_endpoint(result: Result, source: Source, alerts: Alerts, windows: Wi
         names = add_endpoint(result, source, name, request_body(result, source, own_name, group, url), url, shared)
     for window in times:
         windows[window] += names
+    note_hidden(result, source)
     result.note_keys((key for key in ("extra-labels", "ui") if source.values.pop(key, None)), Rank.SERVER)
     for key in source.rest():
         result.note(f"{key} has no effect in Gatus, and is not carried over", Rank.MINOR)
