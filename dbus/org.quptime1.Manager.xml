@@ -309,6 +309,38 @@
     </method>
 
     <!--
+      TryCheck: Probes a check once on each of its nodes, and saves nothing. If id_or_name is empty, the fields are
+      those of AddCheck(), otherwise those of EditCheck(). The errors and the rules for secrets are the same.
+      The request is really sent, also a POST. It needs no quorum, and its timeout is at most one minute.
+      The warnings are rows as in ListWarnings(). dry_run has:
+      - state (s): "up" or "down" if a majority agrees, otherwise "unknown"
+      - text (s): that result as a sentence
+      - votes (aa{sv}): as in ExplainCheck(). An offline or older node is "silent", with the reason in detail.
+
+      Fails with Refused for a beat check, for the check of a node, or if 8 checks are being tried.
+
+      Requires the polkit action org.quptime1.configure.
+    -->
+    <method name="TryCheck">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="a{sv}" name="fields" direction="in"/>
+      <arg type="a{sv}" name="dry_run" direction="out"/>
+      <arg type="aa{sv}" name="warnings" direction="out"/>
+    </method>
+
+    <!--
+      ProbeCheck: Makes the nodes of a check probe it now, and returns their names without waiting for the results.
+      The votes count, and ExplainCheck() shows them. Fails with NoQuorum, or with Refused for a disabled check, a
+      beat check or the check of a node.
+
+      Requires the polkit action org.quptime1.test.
+    -->
+    <method name="ProbeCheck">
+      <arg type="s" name="id_or_name" direction="in"/>
+      <arg type="as" name="names" direction="out"/>
+    </method>
+
+    <!--
       Beat: Reports to a beat check that its job has run. The configuration version does not change. After the
       error UnknownOutcome, the daemon keeps retrying. Requires the polkit action org.quptime1.beat.
 

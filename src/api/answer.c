@@ -60,6 +60,7 @@ static const Field answer_fields[] = {
         FIELD(Answer, differences, FIELD_LIST, .object = &document_change_type),
         FIELD(Answer, warnings, FIELD_LIST, .object = &document_warning_type),
         FIELD(Answer, explanation, FIELD_OBJECT, .object = &explanation_type),
+        FIELD_AS("dry_run", Answer, trial, FIELD_OBJECT, .object = &trial_type),
         FIELD(Answer, report, FIELD_LIST, .object = &report_row_type),
         FIELD(Answer, incidents, FIELD_LIST, .object = &incident_row_type),
         FIELD(Answer, response_times, FIELD_LIST, .object = &response_time_type),

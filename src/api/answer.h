@@ -5,6 +5,7 @@
 
 #include "api/history.h"
 #include "api/measurements.h"
+#include "api/trial.h"
 #include "model/explanation.h"
 #include "model/info.h"
 #include "model/invitation.h"
@@ -75,6 +76,7 @@ typedef struct Answer {
         GPtrArray *differences; /* of DocumentChange */
         GPtrArray *warnings;
         Explanation *explanation;
+        Trial *trial;
         /* of the history */
         GPtrArray *report;         /* of ReportRow */
         GPtrArray *incidents;      /* of IncidentRow */

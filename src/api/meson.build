@@ -6,4 +6,5 @@ room_sources = files(
         'measurements.c',
         'methods.c',
         'paths.c',
+        'trial.c',
 )

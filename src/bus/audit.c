@@ -85,7 +85,7 @@ Audit *audit_new(Connection *connection, sd_bus_message *m, const char *member) 
                 .member = member,
                 .version = status.version,
                 .kind = kind_of(member) };
-        if (subject)
+        if (text_is_set(subject))
                 find_object(a, subject);
         return a;
 }

@@ -49,6 +49,7 @@ static int call_manager(const Request *request, sd_bus_error *reterr) {
                 .duration = request->duration,
                 .fingerprint = request->fingerprint,
                 .state = request->state,
+                .fields = request->dictionary ? request->dictionary->str : NULL,
                 .version = request->version,
         };
         BusCall *call;
@@ -360,6 +361,8 @@ static const Verb verbs[] = {
         { "EnableCheck", change_object, .read_change = read_enable, .type = &check_type },
         { "DisableCheck", change_object, .read_change = read_disable, .type = &check_type },
         { "TestCheck", call_manager, .question = ASK_TEST_CHECK },
+        { "TryCheck", call_manager, .question = ASK_TRY_CHECK },
+        { "ProbeCheck", call_manager, .question = ASK_PROBE_CHECK },
         { "Beat", change_object, .read_change = read_beat, .type = &check_type },
         { "BeatWithToken", change_object, .read_change = read_beat, .type = &check_type },
         { "AddAlert", change_object, .read_change = read_add, .type = &alert_type },

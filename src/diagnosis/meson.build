@@ -9,5 +9,8 @@ room_sources = files(
         'explain.c',
         'finding.c',
         'guard-check.c',
+        'hasten.c',
         'reach.c',
+        'trial-probes.c',
+        'trial.c',
 )

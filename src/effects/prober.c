@@ -166,16 +166,21 @@ static void on_probe_done(void *userdata, Observation *observation) {
 
 /* ---- effects ---- */
 
-void prober_start(Prober *prober, const CoreEffect *effect) {
+ProbeContext *prober_context(Prober *prober) {
         const ClusterMeta *meta = value_meta(core_value(prober->local->core));
-        Running *running = g_new0(Running, 1);
 
         probe_context_set_resolvers(prober->context, meta ? meta->resolvers : NULL);
         probe_context_set_proxy(prober->context, meta ? meta->proxy : NULL);
+        return prober->context;
+}
+
+void prober_start(Prober *prober, const CoreEffect *effect) {
+        Running *running = g_new0(Running, 1);
+
         running->prober = prober;
         running->number = effect->number;
         running->check = record_ref(effect->probe.check);
-        running->probe = probe_start(prober->context, running->check->object, effect->probe.round,
+        running->probe = probe_start(prober_context(prober), running->check->object, effect->probe.round,
                         effect->probe.due, on_probe_done, running);
         if (effect->probe.is_lone_voter)
                 probe_set_lone_voter(running->probe);

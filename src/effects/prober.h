@@ -8,6 +8,7 @@
 #include "node/local.h"
 
 typedef struct Prober Prober;
+typedef struct ProbeContext ProbeContext; /* probes/probe.h */
 
 /* Learns the result of each probe, before the core does. */
 typedef void (*prober_probed_t)(void *userdata, const Observation *observation);
@@ -19,6 +20,9 @@ DEFINE_CLEANUP(Prober, prober_free);
 
 /* Reads the CA certificates and resolv.conf again. */
 void prober_reload(Prober *prober);
+/* With the current resolvers and proxy of the cluster. */
+ProbeContext *prober_context(Prober *prober);
+
 void prober_start(Prober *prober, const CoreEffect *effect); /* CORE_PROBE */
 void prober_cancel(Prober *prober, uint64_t number);         /* ignores unknown numbers */
 

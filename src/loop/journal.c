@@ -39,6 +39,7 @@ static const struct {
         [EVENT_CHANGE] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a0f", LOG_NOTICE },
         [EVENT_CHANGE_REFUSED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a10", LOG_WARNING },
         [EVENT_CALL] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7ac1", LOG_NOTICE },
+        [EVENT_TRIAL] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7ac7", LOG_INFO },
         [EVENT_MAINTENANCE] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a60", LOG_NOTICE },
         [EVENT_ACKNOWLEDGED] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a61", LOG_NOTICE },
         [EVENT_TRANSITION] = { "2f1c6f0c3b5d4c1ea3a4a7b0cf1e7a11", LOG_NOTICE },

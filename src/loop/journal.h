@@ -29,6 +29,7 @@ typedef enum Event {
         EVENT_CHANGE,         /* a committed configuration change */
         EVENT_CHANGE_REFUSED, /* an unauthorized or invalid call */
         EVENT_CALL,           /* audit entry of a privileged call */
+        EVENT_TRIAL,
         EVENT_MAINTENANCE,
         EVENT_ACKNOWLEDGED,
         EVENT_TRANSITION,

@@ -5,6 +5,8 @@
 
 #include "diagnosis/diagnosis.h"
 #include "diagnosis/explain.h"
+#include "diagnosis/hasten.h"
+#include "diagnosis/trial.h"
 #include "effects/announcements.h"
 #include "effects/document-file.h"
 #include "effects/document-texts.h"
@@ -39,6 +41,9 @@ struct Manager {
         Announcements *announcements;
         HoldWatch *hold_watch;
         Explainer *explainer;
+        TrialProbes *trial_probes;
+        Trials *trials;
+        Hastener *hastener;
         WindowTimer *window_timer;
         DocumentFile *file;
         DocumentTexts *texts;

@@ -60,6 +60,9 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
                 return FAIL(r, reterr_text, "Cannot set up probing and sending: %s.", g_strerror(-r));
         m->sender = message_sender_new(&m->local, m->senders, m->measurements);
         m->reach = reach_new(&m->local, m->senders);
+        m->trial_probes = trial_probes_new(&m->local, m->prober);
+        m->trials = trials_new(&m->local, m->trial_probes);
+        m->hastener = hastener_new(&m->local);
         diagnosis_set_parts(m->diagnosis, &(DiagnosisParts){ .prober = m->prober,
                                                           .targets = m->targets,
                                                           .reach = m->reach,
@@ -99,6 +102,9 @@ void manager_stop_parts(Manager *m) {
         m->test_messages = test_messages_free(m->test_messages);
         m->sender = message_sender_free(m->sender);
         m->reach = reach_free(m->reach);
+        m->hastener = hastener_free(m->hastener);
+        m->trials = trials_free(m->trials);
+        m->trial_probes = trial_probes_free(m->trial_probes);
         m->prober = prober_free(m->prober);
         m->measurements = measurements_free(m->measurements);
         m->joining = joining_free(m->joining);

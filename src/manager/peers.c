@@ -84,10 +84,14 @@ static void on_call(void *userdata, const char *from, const char *method, const 
                 diagnosis_clock_call(&m->local, call);
         else if (strcmp(method, METHOD_EXPLAIN) == 0)
                 explain_call(&m->local, params, call);
+        else if (strcmp(method, METHOD_TRY) == 0)
+                trial_probes_call(m->trial_probes, from, params, call);
+        else if (strcmp(method, METHOD_HASTEN) == 0)
+                hasten_call(&m->local, params, call);
         else if (strcmp(method, METHOD_TEST_ALERT) == 0 || strcmp(method, METHOD_TEST_CHECK) == 0)
                 test_messages_call(m->test_messages, from, method, params, call);
         else
-                transport_call_fail(call, "no such method");
+                transport_call_fail(call, NO_SUCH_METHOD_TEXT);
 }
 
 /* ---- connections ---- */

@@ -157,7 +157,8 @@ void verbs_edited(Manager *m, const CoreEffect *effect) {
         const EditResult *result = effect->result;
         const ClusterMeta *meta = value_meta(m->local.value);
 
-        if (!call) /* an edit of cluster.yaml */
+        manager_touch_status(m); /* the hint names a rejected edit */
+        if (!call)               /* an edit of cluster.yaml */
                 return;
         m->n_edits--;
         call_answer(call, &(ManagerAnswer){ .outcome = result->outcome,
@@ -238,6 +239,10 @@ void manager_ask(Manager *m, const Question *q, manager_answer_t done, void *use
                 return test_messages_alert(m->test_messages, q->id, call);
         case ASK_TEST_CHECK:
                 return test_messages_check(m->test_messages, q->id, q->state, call);
+        case ASK_TRY_CHECK:
+                return trials_try(m->trials, q->id, q->fields, call);
+        case ASK_PROBE_CHECK:
+                return hastener_ask(m->hastener, q->id, call);
         case ASK_GET_PAGE:
                 return pages_get(m->pages, q->id, call);
         case ASK_LIST_NOTES:

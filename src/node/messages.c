@@ -39,6 +39,12 @@ static const Field test_check_params_fields[] = {
 };
 const ObjectType test_check_params_type = OBJECT_TYPE(TestCheckParams, "test", test_check_params_fields);
 
+static const Field try_params_fields[] = {
+        FIELD(TryParams, check, FIELD_OBJECT, .object = &check_type, .flags = FIELD_REQUIRED),
+        FIELD(TryParams, is_lone_voter, FIELD_BOOL),
+};
+const ObjectType try_params_type = OBJECT_TYPE(TryParams, "trial", try_params_fields);
+
 static const Field reached_fields[] = {
         FIELD(Reached, alert, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Reached, problem, FIELD_STRING),

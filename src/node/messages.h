@@ -12,10 +12,14 @@
 #define METHOD_EXPLAIN "check.explain"     /* call to any member: ExplainParams -> Explanation */
 #define METHOD_REPORT "check.report"       /* broadcast by the master: ReportParams */
 #define METHOD_TEST_CHECK "check.test"     /* call to the master: TestCheckParams -> TestResults */
+#define METHOD_TRY "check.try"             /* call to any member: TryParams -> ExplainedVote */
+#define METHOD_HASTEN "check.hasten"       /* call to any member: ExplainParams -> {} */
 #define METHOD_CLOCK "node.clock"          /* call to any member: {} -> ClockResult */
 #define METHOD_JOIN_REQUEST "join.request" /* call of an invited host to a member: JoinRequest -> {} */
 #define METHOD_JOIN_OFFER "join.offer"     /* call to a new node, which changes nothing: JoinOffer -> {} */
 #define METHOD_JOIN_ADOPT "join.adopt"     /* call to a new node, which then joins: JoinOffer -> {} */
+
+#define NO_SUCH_METHOD_TEXT "no such method" /* the same in all releases */
 
 typedef struct TestAlertParams {
         char *alert;
@@ -44,6 +48,12 @@ typedef struct TestCheckParams {
         int event; /* NoticeEvent */
 } TestCheckParams;
 DECLARE_OBJECT(TestCheckParams, test_check_params);
+
+typedef struct TryParams {
+        Check *check;
+        bool is_lone_voter;
+} TryParams;
+DECLARE_OBJECT(TryParams, try_params);
 
 typedef struct ClockResult {
         usec_t realtime;

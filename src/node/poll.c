@@ -29,6 +29,7 @@ static void answer_free(void *p) {
 
         g_free(answer->node_id);
         g_free(answer->result);
+        g_free(answer->error);
         g_free(answer);
 }
 
@@ -53,6 +54,7 @@ static void on_answer(void *userdata, int error, const char *result, const char 
                 return;
         answer->answered = error >= 0 || error == -EREMOTE;
         answer->result = error >= 0 ? g_strdup(result) : NULL;
+        answer->error = error == -EREMOTE ? g_strdup(text) : NULL;
         answer->round_trip = usec_sub(now_boottime(), asked->sent);
         answer->received = now_realtime();
         g_ptr_array_remove_fast(poll->asked, asked);
@@ -62,6 +64,13 @@ static void on_answer(void *userdata, int error, const char *result, const char 
 static bool is_live(const LocalNode *local, const char *node_id) {
         return transport_is_up(local->transport, node_id) &&
                transport_silence(local->transport, node_id) < timing()->cluster.dead_after;
+}
+
+static bool is_chosen(const LocalNode *local, const PollQuestion *question, const char *node_id) {
+        if (strcmp(node_id, local_node_id(local)) == 0)
+                return false;
+        return !question->voters ||
+               voters_include(*question->voters, value_voter_rank(local->value, node_id));
 }
 
 static void ask(Poll *poll, const PollQuestion *question, const char *node_id) {
@@ -100,7 +109,7 @@ Poll *poll_new(LocalNode *local, const PollQuestion *question, void (*done)(void
         for (unsigned i = 0; i < peers->len; i++) {
                 const Peer *peer = g_ptr_array_index(peers, i);
 
-                if (strcmp(peer->node_id, local_node_id(local)) != 0)
+                if (is_chosen(local, question, peer->node_id))
                         ask(poll, question, peer->node_id);
         }
         end_if_complete(poll);

@@ -3,6 +3,7 @@
 
 /* Calls a method on all other members and collects the answers. */
 
+#include "cluster/voters.h"
 #include "node/local.h"
 
 typedef struct Poll Poll;
@@ -11,7 +12,8 @@ typedef struct PollQuestion {
         const char *method;
         const char *params;
         bool urgent;
-        bool only_live; /* skip nodes that have been silent */
+        bool only_live;       /* skip nodes that have been silent */
+        const Voters *voters; /* ask only these; NULL: all members */
         usec_t within;
 } PollQuestion;
 
@@ -19,6 +21,7 @@ typedef struct PollAnswer {
         char *node_id;
         bool answered;     /* with a result or an error */
         char *result;      /* JSON; NULL: none */
+        char *error;       /* with which the node answered; NULL: none */
         usec_t round_trip; /* if answered */
         usec_t received;   /* if answered: CLOCK_REALTIME */
 } PollAnswer;
@@ -30,4 +33,4 @@ Poll *poll_free(Poll *poll);
 DEFINE_CLEANUP(Poll, poll_free);
 
 bool poll_is_complete(const Poll *poll);
-GPtrArray *poll_answers(const Poll *poll); /* of PollAnswer, one for each other member; borrowed */
+GPtrArray *poll_answers(const Poll *poll); /* of PollAnswer, one for each chosen member; borrowed */

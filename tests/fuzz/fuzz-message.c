@@ -39,6 +39,8 @@ static const struct {
         { METHOD_TEST_ALERT, &test_alert_params_type },
         { METHOD_TEST_CHECK, &test_check_params_type },
         { METHOD_EXPLAIN, &explain_params_type },
+        { METHOD_TRY, &try_params_type },
+        { METHOD_HASTEN, &explain_params_type },
         { METHOD_REPORT, &report_params_type },
         { METHOD_CREDENTIALS, &credentials_held_type },
         { METHOD_DELIVER, &deliver_params_type },
@@ -60,7 +62,7 @@ static const struct {
 /* of results, which name no method */
 static const ObjectType *const results[] = { &join_state_type, &proof_type, &test_results_type,
         &explanation_type, &join_consent_type, &quorum_type, &history_entry_type, &history_change_type,
-        &history_standing_type, &levels_type };
+        &history_standing_type, &levels_type, &explained_vote_type };
 
 /* of the decoder: places and numbers, nothing of what came in but names of fields */
 #define SENTENCE_MAX 1024

@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "api/trial.h"
+
+#include "base/limits.h"
+#include "model/observation.h"
+
+static const Field trial_fields[] = {
+        FIELD(Trial, state, FIELD_ENUM, .names = &check_state_table),
+        FIELD(Trial, text, FIELD_STRING, .max = (size_t) 2 * DETAIL_MAX_BYTES),
+        FIELD(Trial, votes, FIELD_LIST, .object = &explained_vote_type, .max = PEERS_MAX),
+};
+const ObjectType trial_type = OBJECT_TYPE(Trial, "trial", trial_fields);
+
+static unsigned count_votes(const Trial *trial, ObservationResult result) {
+        unsigned n = 0;
+
+        FOREACH (const ExplainedVote, vote, trial->votes)
+                n += g_strcmp0(vote->result, observation_result_to_string(result)) == 0;
+        return n;
+}
+
+static const char *first_failure(const Trial *trial) {
+        FOREACH (const ExplainedVote, vote, trial->votes)
+                if (g_strcmp0(vote->result, observation_result_to_string(OBSERVATION_FAILED)) == 0)
+                        return vote->detail ?: "";
+        return "";
+}
+
+static char *nodes_text(unsigned n, unsigned total) {
+        return total == 1 ? g_strdup("") : g_strdup_printf(" on %u of %u nodes", n, total);
+}
+
+void trial_conclude(Trial *trial) {
+        const unsigned total = list_length(trial->votes), majority = total / 2 + 1;
+        const unsigned n_ok = count_votes(trial, OBSERVATION_OK);
+        const unsigned n_failed = count_votes(trial, OBSERVATION_FAILED);
+        g_autofree char *nodes = nodes_text(MAX(n_ok, n_failed), total);
+
+        g_free(trial->text);
+        if (n_ok >= majority) {
+                trial->state = CHECK_UP;
+                trial->text = g_strdup_printf("The probe succeeded%s.", nodes);
+        } else if (n_failed >= majority) {
+                trial->state = CHECK_DOWN;
+                trial->text = g_strdup_printf("The probe failed%s: %s.", nodes, first_failure(trial));
+        } else {
+                trial->state = CHECK_UNKNOWN;
+                trial->text = g_strdup_printf("There is no verdict: %u ok, %u failed, %u without a result.",
+                                n_ok, n_failed, total - n_ok - n_failed);
+        }
+}

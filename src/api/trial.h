@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The result of TryCheck(): one probe of a check on each of its nodes. */
+
+#include "model/explanation.h"
+
+#define TRIAL_TIMEOUT_MAX_USEC USEC_PER_MINUTE /* a client waits for 90 s */
+#define TRIALS_AT_ONCE 8                       /* requests on one node, and also probes */
+
+#define VOTE_SILENT "silent" /* an ExplainedVote.result besides those of an Observation */
+
+typedef struct Trial {
+        CheckState state; /* on which a majority agrees */
+        char *text;       /* a sentence about that */
+        GPtrArray *votes; /* of ExplainedVote */
+} Trial;
+DECLARE_OBJECT(Trial, trial);
+
+/* Sets the state and the text from the votes. */
+void trial_conclude(Trial *trial);

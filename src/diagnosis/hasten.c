@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagnosis/hasten.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "diagnosis/trial-probes.h"
+#include "node/poll.h"
+#include "transport/transport.h"
+#include "wire/codec.h"
+
+struct Hastener {
+        LocalNode *local;
+        GPtrArray *inquiries; /* of Inquiry */
+};
+
+typedef struct Inquiry {
+        Hastener *hastener;
+        Call *call;
+        Poll *poll;
+        bool probes_here;
+} Inquiry;
+
+static void inquiry_free(void *p) {
+        Inquiry *inquiry = p;
+
+        (void) poll_free(inquiry->poll);
+        g_free(inquiry);
+}
+
+/* Returns false if this node does not probe the check. */
+static bool hasten_here(LocalNode *local, const char *check_id) {
+        const Check *check = value_object(local->value, RECORD_CHECK, check_id);
+
+        if (!check || check->disabled || !votes_on_check(local->value, check, local_node_id(local)))
+                return false;
+
+        core_hasten(local->core, instant_now(), check_id);
+        local_defer(local);
+        return true;
+}
+
+void hasten_call(LocalNode *local, const char *params, TransportCall *call) {
+        _cleanup_(explain_params_freep) ExplainParams *decoded = NULL;
+        g_autofree char *error = NULL;
+
+        if (codec_decode(&explain_params_type, params, strlen(params), (void **) &decoded, &error) < 0)
+                transport_call_fail(call, error);
+        else if (hasten_here(local, decoded->check))
+                transport_call_reply(call, "{}");
+        else
+                transport_call_fail(call, "this node does not probe that check");
+}
+
+static void on_answers(void *userdata) {
+        Inquiry *inquiry = userdata;
+        const LocalNode *local = inquiry->hastener->local;
+        const GPtrArray *answers = poll_answers(inquiry->poll);
+        g_autoptr(GStrvBuilder) builder = g_strv_builder_new();
+        g_auto(GStrv) names = NULL;
+
+        if (inquiry->probes_here)
+                g_strv_builder_add(builder, value_node_name(local->value, local_node_id(local)));
+        FOREACH (const PollAnswer, answer, answers)
+                if (answer->result)
+                        g_strv_builder_add(builder, value_node_name(local->value, answer->node_id));
+        names = g_strv_builder_end(builder);
+
+        if (*names)
+                call_answer(inquiry->call, &(ManagerAnswer){ .outcome = CHANGE_DONE, .affected = names });
+        else
+                call_fail(inquiry->call, CHANGE_REFUSED,
+                                "The nodes of this check are offline, or run an older version. Run \"quctl "
+                                "doctor\".");
+        g_ptr_array_remove_fast(inquiry->hastener->inquiries, inquiry);
+}
+
+static void ask_voters(Hastener *hastener, const Check *check, Call *call) {
+        g_autofree char *params =
+                        codec_encode_text(&explain_params_type, &(ExplainParams){ .check = check->id });
+        const Voters voters = check_voters(hastener->local->value, check);
+        const PollQuestion question = {
+                .method = METHOD_HASTEN,
+                .params = params,
+                .only_live = true,
+                .voters = &voters,
+                .within = EXPLAIN_ASK_USEC,
+        };
+        Inquiry *inquiry = g_new0(Inquiry, 1);
+
+        inquiry->hastener = hastener;
+        inquiry->call = call;
+        inquiry->probes_here = hasten_here(hastener->local, check->id);
+        inquiry->poll = poll_new(hastener->local, &question, on_answers, inquiry);
+        g_ptr_array_add(hastener->inquiries, inquiry);
+}
+
+void hastener_ask(Hastener *hastener, const char *id_or_name, Call *call) {
+        const Check *check = value_check(hastener->local->value, id_or_name);
+        ManagerStatus status;
+
+        local_status(hastener->local, &status);
+        if (!check)
+                call_fail(call, CHANGE_NOT_FOUND,
+                                "No check named \"%s\". Run \"quctl check list\" to list the checks.",
+                                id_or_name);
+        else if (!check_has_probe(check))
+                call_fail(call, CHANGE_REFUSED, "A %s check has no probe.", check_type_name(check));
+        else if (check->disabled)
+                call_fail(call, CHANGE_REFUSED, "The check \"%s\" is disabled. Enable it first.",
+                                check->name);
+        else if (!status.quorum)
+                call_fail(call, CHANGE_NO_QUORUM, "No quorum: a probe cannot change the state.");
+        else if (hastener->inquiries->len >= EXPLAIN_AT_ONCE)
+                call_fail(call, CHANGE_REFUSED, "Too many probes were requested. Try again in a moment.");
+        else
+                ask_voters(hastener, check, call);
+}
+
+Hastener *hastener_new(LocalNode *local) {
+        Hastener *hastener = g_new0(Hastener, 1);
+
+        hastener->local = local;
+        hastener->inquiries = g_ptr_array_new_with_free_func(inquiry_free);
+        return hastener;
+}
+
+Hastener *hastener_free(Hastener *hastener) {
+        if (!hastener)
+                return NULL;
+
+        FOREACH (const Inquiry, inquiry, hastener->inquiries)
+                call_fail(inquiry->call, CHANGE_REFUSED, "The node is stopping.");
+        g_ptr_array_unref(hastener->inquiries);
+        g_free(hastener);
+        return NULL;
+}

@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagnosis/trial-probes.h"
+
+#include <string.h>
+
+#include "api/trial.h"
+#include "base/names.h"
+#include "config/newer.h"
+#include "config/validate.h"
+#include "loop/journal.h"
+#include "probes/probe.h"
+#include "transport/transport.h"
+#include "wire/codec.h"
+
+struct TrialProbes {
+        LocalNode *local;
+        Prober *prober;
+        GPtrArray *running; /* of TrialProbe */
+};
+
+typedef struct TrialProbe {
+        TrialProbes *probes;
+        Check *check;
+        bool is_shortened; /* its timeout */
+        ProbeContext *context;
+        Probe *probe;
+        ExplainedVote *vote;
+        sd_event_source *end;
+
+        /* The vote goes to another node, or else to the function. */
+        TransportCall *call;
+        trial_probed_t done;
+        void *userdata;
+} TrialProbe;
+
+static void trial_probe_free(void *p) {
+        TrialProbe *run = p;
+
+        if (run->call)
+                transport_call_fail(run->call, "the node is stopping");
+        (void) probe_cancel(run->probe);
+        probe_context_forget(run->context, run->check->id);
+        sd_event_source_disable_unref(run->end);
+        (void) explained_vote_free(run->vote);
+        (void) check_free(run->check);
+        g_free(run);
+}
+
+/* ---- the end of a probe ---- */
+
+static int on_end(sd_event_source *source, void *userdata) {
+        TrialProbe *run = userdata;
+
+        if (run->call) {
+                g_autofree char *text = codec_encode_text(&explained_vote_type, run->vote);
+
+                transport_call_reply(TAKE_PTR(run->call), text);
+        } else
+                run->done(run->userdata, run->vote);
+        g_ptr_array_remove_fast(run->probes->running, run);
+        return 0;
+}
+
+/* What a probe leaves behind must not be dropped from within its callback. */
+static void finish(TrialProbe *run, const Observation *observation) {
+        run->vote = explained_vote_copy(&(ExplainedVote){
+                        .result = (char *) observation_result_to_string(observation->result),
+                        .counts = true,
+                        .detail = observation->detail,
+                        .address = observation->address,
+                        .total = observation->total,
+                        .resolve = observation->resolve,
+                        .connect = observation->connect,
+                        .tls = observation->tls,
+                        .first_byte = observation->first_byte,
+                        .certificate_expires = observation->certificate_end,
+        });
+        (void) end_of_turn(run->probes->local->event, &run->end, on_end, run);
+}
+
+static void abstain(TrialProbe *run, const char *reason) {
+        finish(run, &(Observation){ .result = OBSERVATION_ABSTAINED, .detail = (char *) reason });
+}
+
+static void on_probed(void *userdata, Observation *observation) {
+        TrialProbe *run = userdata;
+        const bool ran_out = observation->total + USEC_PER_SEC >= TRIAL_TIMEOUT_MAX_USEC;
+
+        run->probe = NULL; /* frees itself after this call */
+        if (run->is_shortened && ran_out)
+                abstain(run, "no result within 1m, the limit of a dry run");
+        else
+                finish(run, observation);
+        (void) observation_free(observation);
+}
+
+/* ---- the start ---- */
+
+/* Why this node does not probe, or NULL. The check may come from another node. The caller frees. */
+static char *find_obstacle(const TrialProbes *probes, const Check *check) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        char *newer = newer_reason(newer_part(&check_type, check));
+
+        if (newer)
+                return newer;
+        if (!check_has_probe(check) || object_validate(&check_type, check, &diagnostic) < 0)
+                return g_strdup("the check is not valid on this node");
+        if (probes->running->len >= TRIALS_AT_ONCE)
+                return g_strdup("too many dry runs at once");
+        return NULL;
+}
+
+/* A trial reaches any target and runs plug-ins, and no change of the configuration records it. */
+static void log_start(const LocalNode *local, const char *origin, const Check *check) {
+        g_autofree char *target = check_target_masked(check);
+
+        journal_event(EVENT_TRIAL, JOURNAL_FIELDS({ JOURNAL_ORIGIN, origin }, { JOURNAL_DETAIL, target }),
+                        "Trying a check for node %s: %s %s", value_node_name(local->value, origin),
+                        check_type_name(check), target);
+}
+
+static TrialProbe *start(TrialProbes *probes, const char *origin, const TryParams *params) {
+        g_autofree char *obstacle = find_obstacle(probes, params->check);
+        TrialProbe *run = g_new0(TrialProbe, 1);
+
+        run->probes = probes;
+        run->context = prober_context(probes->prober);
+        run->check = check_copy(params->check);
+        g_free(run->check->id); /* probes keep state by this ID */
+        run->check->id = g_uuid_string_random();
+        run->is_shortened = check_timeout(run->check) > TRIAL_TIMEOUT_MAX_USEC;
+        if (run->is_shortened)
+                run->check->timeout = TRIAL_TIMEOUT_MAX_USEC;
+        g_ptr_array_add(probes->running, run);
+        if (obstacle) {
+                abstain(run, obstacle);
+                return run;
+        }
+
+        log_start(probes->local, origin, run->check);
+        run->probe = probe_start(run->context, run->check, /* round= */ 0, now_boottime(), on_probed, run);
+        if (params->is_lone_voter)
+                probe_set_lone_voter(run->probe);
+        return run;
+}
+
+void trial_probes_start(TrialProbes *probes, const TryParams *params, trial_probed_t done, void *userdata) {
+        TrialProbe *run = start(probes, local_node_id(probes->local), params);
+
+        run->done = done;
+        run->userdata = userdata;
+}
+
+void trial_probes_call(TrialProbes *probes, const char *from, const char *params, TransportCall *call) {
+        _cleanup_(try_params_freep) TryParams *decoded = NULL;
+        g_autofree char *error = NULL;
+
+        if (codec_decode(&try_params_type, params, strlen(params), (void **) &decoded, &error) < 0 ||
+                        !decoded->check)
+                transport_call_fail(call, error ?: "no check");
+        else
+                start(probes, from, decoded)->call = call;
+}
+
+/* ---- lifecycle ---- */
+
+TrialProbes *trial_probes_new(LocalNode *local, Prober *prober) {
+        TrialProbes *probes = g_new0(TrialProbes, 1);
+
+        probes->local = local;
+        probes->prober = prober;
+        probes->running = g_ptr_array_new_with_free_func(trial_probe_free);
+        return probes;
+}
+
+TrialProbes *trial_probes_free(TrialProbes *probes) {
+        if (!probes)
+                return NULL;
+
+        g_ptr_array_unref(probes->running);
+        g_free(probes);
+        return NULL;
+}
