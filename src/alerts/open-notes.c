@@ -34,6 +34,13 @@ static bool has_subject(const StatusNote *note, const Value *value) {
         return note->all;
 }
 
+bool open_note_is_current(const StatusNote *note, const Value *value) {
+        for (char **id = note->checks; id && *id; id++)
+                if (value_is_down(value, *id))
+                        return true;
+        return note->all && value_index_weight(value, RECORD_STATUS, VALUE_DOWN) > 0;
+}
+
 char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char *check_id) {
         g_autofree char *text = NULL, *remedy = NULL, *more = NULL;
         const StatusNote *newest = NULL;
@@ -50,5 +57,7 @@ char *open_notes_reminder(const GPtrArray *notes, const Value *value, const char
         text = open_note_text(newest);
         remedy = open_note_remedy(newest);
         more = n > 1 ? g_strdup_printf(", like %u more", n - 1) : NULL;
+        if (!check_id && open_note_is_current(newest, value))
+                return g_strconcat(text, more, NULL);
         return g_strconcat(text, more ?: "", "; ", remedy, NULL);
 }

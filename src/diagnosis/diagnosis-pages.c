@@ -24,6 +24,8 @@ static void check_notes(const LocalNode *local, GPtrArray *findings) {
                 if (note_is_notice(notes->pdata[i - 1])) /* it is meant to stay */
                         finding_add(findings, "notice", GRADE_OK, /* remedy= */ NULL, "%s; %s", text,
                                         remedy);
+                else if (open_note_is_current(notes->pdata[i - 1], local->value))
+                        finding_add(findings, "open note", GRADE_OK, /* remedy= */ NULL, "%s", text);
                 else
                         finding_add(findings, "open note", GRADE_WARN, remedy, "%s", text);
         }

@@ -7,8 +7,11 @@
 #include <string.h>
 #include <systemd/sd-daemon.h>
 
+#include <unistd.h>
+
 #include "alerts/open-notes.h"
 #include "base/limits.h"
+#include "base/names.h"
 #include "cluster/voters.h"
 #include "effects/prober.h"
 #include "manager/core-loop.h"
@@ -66,7 +69,13 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
         return "";
 }
 
-/* Appends the alerts that lack a credential or a live sender, and an open note. */
+static bool has_rejected_edit(const Manager *m) {
+        g_autofree char *path = paths_config(m->local.files->paths, FILE_CLUSTER_REJECTED);
+
+        return access(path, F_OK) >= 0;
+}
+
+/* Appends the alerts that lack a credential or a live sender, a rejected edit, and an open note. */
 static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_length) {
         g_autofree char *note = open_notes_reminder(
                         core_open_notes(m->local.core), m->local.value, /* check_id= */ NULL);
@@ -106,6 +115,10 @@ static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_l
         if (n_hints > HINT_ALERTS_MAX)
                 g_string_append_printf(text, "; and %u more alerts", n_hints - HINT_ALERTS_MAX);
         *ret_cluster_length = text->len;
+        if (has_rejected_edit(m))
+                g_string_append_printf(text,
+                                "%san edit of " FILE_CLUSTER " was rejected: see \"quctl doctor\"",
+                                text->len > 0 ? "; " : "");
         if (note && text->len + strlen(note) + 2 <= DETAIL_MAX_BYTES)
                 g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", note);
         if (g_strcmp0(m->hint, text->str) != 0) {

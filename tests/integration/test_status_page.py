@@ -67,6 +67,9 @@ def test_an_outage_with_notes_is_on_every_node_and_nothing_private_is():
         assert "no longer shows private-pay" in first.quctl("check", "edit", "private-pay", "--tags=x").stderr
         assert 'private-pay as "Pay"' in first.quctl("check", "edit", "private-pay", "--tags=shop").stderr
 
+        wait_for("the open note", lambda: "still open" in first.quctl("status", check=False).stdout)
+        assert all("to resolve" not in first.quctl(verb, check=False).stdout for verb in ("status", "doctor"))
+        first.quctl("check", "edit", "private-pay", "--invert")
         hint = wait_for("the open note", lambda: re.search(r'"Payments fail" is still open.*run: quctl (.*)',
                                                            first.quctl("status", check=False).stdout))
         assert first.quctl("doctor", check=False).stdout.count(hint[1]) == 1 and "private" not in hint[0]
