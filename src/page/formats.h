@@ -25,5 +25,7 @@ void page_badge_write(Writer *out, View *view);
 extern const char html_style[]; /* style.css */
 const char *html_class(ServiceState state);
 void html_icon(Writer *out, ServiceState state);
-void html_symbols(Writer *out); /* once in each document that has icons */
+void html_symbols(Writer *out);             /* once in each document that has icons */
+char *html_bar_class(const PageDays *days); /* the caller frees */
+void html_key(Writer *out);                 /* what the bars mean */
 void html_services(Writer *out, View *view);

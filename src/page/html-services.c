@@ -15,7 +15,7 @@
 /* ---- bars ---- */
 
 /* The classes of style.css. Only a day with time up is green. */
-static const char *class_of(View *view, const PageDays *days) {
+char *html_bar_class(const PageDays *days) {
         const char *base = "n";
 
         if (days->down >= (uint64_t) SECONDS_PER_HOUR || (days->down > 0 && !days->up))
@@ -26,8 +26,14 @@ static const char *class_of(View *view, const PageDays *days) {
                 base = "b";
         else if (days->maintenance > 0)
                 base = "w";
-        return view_text(view, "%s%s%s", base, days->down > 0 && *base != 'd' ? " s" : "",
+        return g_strdup_printf("%s%s%s", base, days->down > 0 && *base != 'd' ? " s" : "",
                         days->maintenance > 0 ? " m" : "");
+}
+
+static const char *class_of(View *view, const PageDays *days) {
+        g_autofree char *class = html_bar_class(days);
+
+        return view_text(view, "%s", class);
 }
 
 static void append_part(GString *text, View *view, const char *name, uint64_t seconds) {
@@ -246,22 +252,23 @@ static void begin_group(Writer *out, View *view, const char *name) {
                         view_bar_date(view, PAGE_DAYS - 1));
 }
 
-static void put_key(Writer *out) {
+void html_key(Writer *out) {
         static const char *const key[][2] = { { "u", "Up" }, { "s", "Down under 1 h" },
                 { "d", "Down longer" }, { "m", "Maintenance" }, { "b", "Not observed" } };
 
-        emit(out, "<div class=\"head\"><h2>The last %u days</h2><ul class=\"key\" aria-hidden=\"true\">",
-                        PAGE_DAYS);
+        emit(out, "<ul class=\"key\" aria-hidden=\"true\">");
         for (size_t i = 0; i < G_N_ELEMENTS(key); i++)
                 emit(out, "<li><span class=\"bars\"><i class=\"%s\"></i></span>%s</li>", key[i][0],
                                 key[i][1]);
-        emit(out, "</ul></div>\n");
+        emit(out, "</ul>");
 }
 
 void html_services(Writer *out, View *view) {
         const char *group = NULL;
 
-        put_key(out);
+        emit(out, "<div class=\"head\"><h2>The last %u days</h2>", PAGE_DAYS);
+        html_key(out);
+        emit(out, "</div>\n");
         FOREACH (const PageService, service, view->data->services) {
                 if (g_strcmp0(group, service->group ?: "") != 0) {
                         if (group)
