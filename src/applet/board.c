@@ -110,6 +110,18 @@ static void mark_behind(Board *board, const GPtrArray *checks) {
         }
 }
 
+static void place_rows(Board *board, const Overview *overview) {
+        for (unsigned i = 0; i < overview->checks->len; i++) {
+                const Check *check = overview->checks->pdata[i];
+                Row *row = board_find(board, check->id ?: "");
+
+                if (row && row->place != i) {
+                        row->place = i;
+                        board->change |= ROW_NEW_PLACE;
+                }
+        }
+}
+
 static Counts count_and_list_down(Board *board) {
         Counts counts = { .stale = g_ptr_array_new() };
         GHashTableIter iter;
@@ -131,6 +143,10 @@ static Counts count_and_list_down(Board *board) {
 }
 
 void board_update(Board *board, const DaemonView *view) {
+        const NodeInfo unknown = {};
+        const ClusterReading reading = { view->now_realtime, view->node ?: &unknown, view->peers,
+                view->alerts, view->checks };
+        _cleanup_(overview_done) Overview overview = {};
         Counts counts;
 
         board->change = ROW_SAME;
@@ -140,8 +156,10 @@ void board_update(Board *board, const DaemonView *view) {
                 set_checks(board, view->checks);
                 mark_behind(board, view->checks);
         }
+        overview_init(&overview, &reading);
+        place_rows(board, &overview);
         counts = count_and_list_down(board);
         summary_done(&board->summary);
-        summary_init(&board->summary, view, &counts);
+        summary_init(&board->summary, view, &overview, &counts);
         g_ptr_array_unref(counts.stale);
 }

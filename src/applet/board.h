@@ -14,7 +14,7 @@
 typedef struct Board {
         GListStore *rows;  /* of Row, in no order */
         GHashTable *by_id; /* ID -> Row, both borrowed */
-        GPtrArray *down;   /* of Row, borrowed: those that are down, by name */
+        GPtrArray *down;   /* of Row, borrowed: those that are down, by place */
         Summary summary;
         bool is_current;     /* false: the rows are the last known ones */
         usec_t now_realtime; /* the cluster's time at the last update */

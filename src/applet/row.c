@@ -5,9 +5,7 @@
 
 #include "applet/text.h"
 #include "base/list.h"
-#include "client/hold-text.h"
-#include "display/cells.h"
-#include "display/text.h"
+#include "display/words.h"
 #include "model/node-check.h"
 
 G_DEFINE_FINAL_TYPE(Row, row, G_TYPE_OBJECT)
@@ -22,12 +20,10 @@ const char *row_state_to_string(RowState state) {
         return names[state];
 }
 
-static RowState state_of(const CheckInfo *check) {
-        if (check->check.disabled)
-                return ROW_DISABLED;
-        if (check_is(check, CHECK_DOWN))
+RowState row_state_of(CheckState state) {
+        if (state == CHECK_DOWN)
                 return ROW_DOWN;
-        return check_is(check, CHECK_UP) ? ROW_UP : ROW_UNKNOWN;
+        return state == CHECK_UP ? ROW_UP : ROW_UNKNOWN;
 }
 
 bool row_has_hold(const Row *row, HoldKind kind) {
@@ -45,20 +41,17 @@ bool row_can_acknowledge(const Row *row) {
 }
 
 char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
-        g_autofree char *age = text_age(
-                        usec_sub(now_realtime, row->stale ? row->stale_since_usec : row->since_usec));
+        const usec_t since = row->stale ? row->stale_since_usec : row->since_usec;
+        char *text;
 
         if (row->state == ROW_DISABLED)
                 return g_strdup("Disabled");
-        if (row->last_state != CHECK_UP && row->last_state != CHECK_DOWN)
-                return row->stale ? g_strdup_printf("No result for %s: %s", age, row->stale)
-                                  : g_strdup("Waiting for the first result");
-        if (!is_current)
+        if (!is_current && (row->last_state == CHECK_UP || row->last_state == CHECK_DOWN))
                 return g_strdup_printf("Was %s", check_state_to_string(row->last_state));
-        if (row->stale)
-                return g_strdup_printf("Was %s, stale for %s: %s", check_state_to_string(row->last_state),
-                                age, row->stale);
-        return g_strdup_printf("%s for %s", row->state == ROW_UP ? "Up" : "Down", age);
+
+        text = state_phrase(row->last_state, row->stale, usec_sub(now_realtime, since));
+        *text = g_ascii_toupper(*text);
+        return text;
 }
 
 char *row_menu_text(const Row *row) {
@@ -79,23 +72,20 @@ static bool update_text(char **member, const char *value) {
         return g_strcmp0(*member, old) != 0;
 }
 
-static bool update_holds(Row *row, const GPtrArray *holds, usec_t now_realtime) {
-        g_autoptr(GString) all = g_string_new(NULL);
+static bool update_holds(Row *row, const CheckInfo *check, usec_t now_realtime) {
+        g_autofree char *phrase = check_holds_phrase(check, now_realtime);
 
         row->hold_kinds = 0;
         row->recovery_usec = 0;
         row->is_due = false;
-        FOREACH (const HoldInfo, hold, holds) {
-                g_autofree char *text = hold_text(hold, now_realtime);
-
-                g_string_append_printf(all, "%s%s", all->len > 0 ? ", " : "", text);
+        FOREACH (const HoldInfo, hold, check->holds) {
                 if ((unsigned) hold->kind < _HOLD_KIND_MAX)
                         row->hold_kinds |= 1U << hold->kind;
                 if (hold->kind == HOLD_RECOVERING)
                         row->recovery_usec = hold->until;
                 row->is_due |= hold->only_hours;
         }
-        return update_text(&row->holds, all->str);
+        return update_text(&row->holds, phrase);
 }
 
 static void update_search_text(Row *row) {
@@ -107,22 +97,18 @@ static void update_search_text(Row *row) {
 }
 
 RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
-        g_autofree char *detail = check_detail_text(check, now_realtime);
-        const RowState state = state_of(check);
+        g_autofree char *detail = check_reason(check, now_realtime);
+        const RowState state = check->check.disabled ? ROW_DISABLED : row_state_of(check_info_state(check));
         const char *stale = check->stale_since > 0 && state != ROW_DISABLED ? check_info_stale_words(check)
                                                                             : NULL;
         const bool is_hidden = node_check_is_hidden(check);
         bool moved = row->state != state || row->is_hidden != is_hidden, changed = row->stale != stale;
 
-        if (update_text(&row->name, check->check.name)) {
-                g_free(row->sort_key);
-                row->sort_key = g_utf8_collate_key_for_filename(row->name, -1); /* web2 before web10 */
-                moved = true;
-        }
+        changed |= update_text(&row->name, check->check.name);
         changed |= update_text(&row->type, check_type_name(&check->check));
         changed |= update_text(&row->target, check->check.target);
-        changed |= update_text(&row->detail, state == ROW_DISABLED ? NULL : detail);
-        changed |= update_holds(row, check->holds, now_realtime);
+        changed |= update_text(&row->detail, detail);
+        changed |= update_holds(row, check, now_realtime);
         row->state = state;
         row->last_state = check->state;
         row->stale = stale;
@@ -153,9 +139,7 @@ bool row_matches(const Row *row, char *const *words) {
 }
 
 int row_compare(const Row *a, const Row *b) {
-        if (a->state != b->state)
-                return a->state < b->state ? -1 : 1;
-        return strcmp(a->sort_key, b->sort_key) ?: strcmp(a->id, b->id);
+        return (a->place > b->place) - (a->place < b->place);
 }
 
 int row_compare_items(const void *a, const void *b) {
@@ -173,7 +157,6 @@ static void row_finalize(GObject *object) {
         g_free(row->target);
         g_free(row->detail);
         g_free(row->holds);
-        g_free(row->sort_key);
         g_free(row->search_text);
         G_OBJECT_CLASS(row_parent_class)->finalize(object);
 }

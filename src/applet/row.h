@@ -10,9 +10,10 @@
 
 #include "model/info.h"
 
-/* In sort order. See check_info_state() for a stale check. */
+/* See check_info_state() for a stale check. */
 typedef enum RowState { ROW_DOWN, ROW_UNKNOWN, ROW_UP, ROW_DISABLED, _ROW_STATE_MAX } RowState;
 
+RowState row_state_of(CheckState state);
 const char *row_state_to_string(RowState state);
 
 #define APPLET_TYPE_ROW (row_get_type())
@@ -39,7 +40,7 @@ struct _Row {
         bool is_due;    /* HoldInfo.only_hours; the hours of an alert do not apply to this desktop */
         bool is_hidden; /* node_check_is_hidden() */
 
-        char *sort_key;
+        unsigned place; /* in Overview.checks; the board sets it */
         char *search_text;
         unsigned pass; /* the last update of the board that contained this check */
 };
@@ -57,7 +58,7 @@ bool row_can_acknowledge(const Row *row);
 bool row_matches(const Row *row, char *const *words);
 char **row_fold(const char *search); /* caller frees with g_strfreev() */
 
-int row_compare(const Row *a, const Row *b);         /* by state, then by name */
+int row_compare(const Row *a, const Row *b);         /* by place */
 int row_compare_items(const void *a, const void *b); /* for g_ptr_array_sort() */
 
 char *row_menu_text(const Row *row); /* "web (stale): refused"; caller frees */

@@ -5,6 +5,7 @@
 #include "base/list.h"
 #include "base/text.h"
 #include "client/failing-alerts.h"
+#include "display/words.h"
 
 char *checks_are(unsigned n, const char *what) {
         return g_strdup_printf("%u %s %s", n, n == 1 ? "check is" : "checks are", what);
@@ -19,7 +20,8 @@ static Trouble connection_trouble(const Summary *summary, const char *problem) {
 }
 
 /* The hint may have the reason, for example that the node was removed. */
-static Trouble quorum_trouble(const char *hint) {
+static Trouble quorum_trouble(const char *daemon_hint) {
+        g_autofree char *hint = hint_without_commands(daemon_hint);
         g_autofree char *text = g_strconcat("This node detects no outages. Other nodes may have a quorum.",
                         text_is_set(hint) ? " Hint: " : "", hint, NULL);
 
@@ -55,32 +57,13 @@ static void find_cluster_troubles(Summary *summary, const DaemonView *view, cons
                 summary->troubles[TROUBLE_ALERTS] = alerts_trouble(view, failing);
 }
 
-static char *headline_of(const Summary *summary, const DaemonView *view, const Counts *counts) {
-        const unsigned *in = counts->in;
+static char *headline_of(const Summary *summary, const DaemonView *view, const Overview *overview) {
 
         if (view->problem)
                 return g_strdup(summary->troubles[TROUBLE_CONNECTION].title);
         if (view->is_connecting)
                 return g_strdup("Connecting…");
-        if (summary->troubles[TROUBLE_QUORUM].title)
-                return g_strdup(summary->troubles[TROUBLE_QUORUM].title);
-        if (in[ROW_DOWN] > 0)
-                return checks_are(in[ROW_DOWN], "down");
-        if (in[ROW_UNKNOWN] > 0)
-                return checks_are(in[ROW_UNKNOWN], "unknown");
-        if (in[ROW_UP] == 0)
-                return g_strdup("Nothing is monitored");
-        return in[ROW_UP] == 1 ? checks_are(1, "up") : g_strdup_printf("All %u checks are up", in[ROW_UP]);
-}
-
-static RowState state_of(const DaemonView *view, const Counts *counts) {
-        if (view->problem || view->is_connecting)
-                return ROW_UNKNOWN;
-        if (counts->in[ROW_DOWN] > 0)
-                return ROW_DOWN;
-        if (!view->node->quorum || counts->in[ROW_UNKNOWN] > 0 || counts->in[ROW_UP] == 0)
-                return ROW_UNKNOWN;
-        return ROW_UP;
+        return shown_notification(overview->headline); /* a panel may interpret markup in a name */
 }
 
 static char *figures_of(const DaemonView *view, const Counts *counts) {
@@ -97,21 +80,23 @@ static char *figures_of(const DaemonView *view, const Counts *counts) {
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
-void summary_init(Summary *summary, const DaemonView *view, const Counts *counts) {
+void summary_init(Summary *summary, const DaemonView *view, const Overview *overview, const Counts *counts) {
         const bool is_current = !view->problem && !view->is_connecting;
+        g_autofree char *hint =
+                        hint_without_commands(is_current && view->node->quorum ? view->node->hint : NULL);
 
         *summary = (Summary){
-                .state = state_of(view, counts),
+                .state = is_current ? row_state_of(overview->state) : ROW_UNKNOWN,
                 .figures = is_current ? figures_of(view, counts) : g_strdup(""),
                 .host = view->host ? shown_text(view->host) : NULL,
-                .hint = shown_text(is_current && view->node->quorum ? view->node->hint : NULL),
+                .hint = shown_text(hint),
                 .is_alone = list_length(view->peers) == 1 && !view->host,
         };
         if (view->problem)
                 summary->troubles[TROUBLE_CONNECTION] = connection_trouble(summary, view->problem);
         else if (is_current)
                 find_cluster_troubles(summary, view, counts);
-        summary->headline = headline_of(summary, view, counts);
+        summary->headline = headline_of(summary, view, overview);
 }
 
 void summary_done(Summary *summary) {

@@ -4,6 +4,7 @@
 /* The state of the whole cluster in a few sentences. */
 
 #include "applet/row.h"
+#include "display/overview.h"
 
 /* What the applet knows of its daemon at one moment. All is borrowed. */
 typedef struct DaemonView {
@@ -40,7 +41,7 @@ typedef struct Trouble {
 /* Each text is one line and safe to display. */
 typedef struct Summary {
         RowState state; /* down, unknown or up */
-        char *headline; /* "4 checks are down" */
+        char *headline; /* "4 of 15 checks are down" */
         char *figures;  /* "12 up · 1 disabled · 2 of 3 nodes live" */
         char *host;     /* NULL: this computer */
         char *hint;     /* of the daemon; empty if there is none, or a trouble contains it */
@@ -48,7 +49,7 @@ typedef struct Summary {
         Trouble troubles[_TROUBLE_KIND_MAX];
 } Summary;
 
-void summary_init(Summary *summary, const DaemonView *view, const Counts *counts);
+void summary_init(Summary *summary, const DaemonView *view, const Overview *overview, const Counts *counts);
 void summary_done(Summary *summary);
 
 /* "1 check is down", "4 checks are down"; caller frees */

@@ -105,6 +105,8 @@ int client_error_from_bus(ClientError *reterr, const sd_bus_error *error, int r,
         case EPERM:
                 return client_error_set(reterr, -EACCES, "%.*s. Run quctl as root or as the daemon's user.",
                                 (int) strlen(text) - g_str_has_suffix(text, "."), text);
+        case EBADR: /* an unknown method */
+                return client_error_set(reterr, code, "The daemon is too old for this request: %s", text);
         default:
                 return client_error_set(reterr, code, "%s", text);
         }

@@ -16,6 +16,12 @@ bool alert_is_failing(const AlertInfo *alert, const GPtrArray *peers) {
         return !alert->alert.disabled && (alert->failing_since > 0 || !has_sender(alert, peers));
 }
 
+const char *alert_failure_reason(const AlertInfo *alert) {
+        if (alert->failing_since == 0)
+                return "no live node can send it";
+        return alert->answer ?: "";
+}
+
 char *failing_alerts_text(const GPtrArray *alerts, const GPtrArray *peers) {
         g_autoptr(GString) names = g_string_new(NULL);
         const AlertInfo *last = NULL;
@@ -33,7 +39,7 @@ char *failing_alerts_text(const GPtrArray *alerts, const GPtrArray *peers) {
                 return NULL;
         if (n > 1)
                 return g_strdup_printf("%u alerts are failing: %s", n, names->str);
-        reason = last->failing_since > 0 ? last->answer : "no live node can send it";
-        return g_strdup_printf("Alert %s is failing%s%s", names->str, text_is_set(reason) ? ": " : "",
-                        reason ?: "");
+        reason = alert_failure_reason(last);
+        return g_strdup_printf(
+                        "Alert %s is failing%s%s", names->str, text_is_set(reason) ? ": " : "", reason);
 }

@@ -1,4 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include <string.h>
+
 #include "client/hold-text.h"
 
 #include "base/text.h"
@@ -10,6 +12,17 @@ char *local_time_text(usec_t realtime_usec, usec_t now_realtime) {
 
         return time && realtime_usec > 0 ? g_date_time_format(time, is_soon ? "%R" : "%F %R")
                                          : g_strdup("-");
+}
+
+char *duration_text(usec_t usec) {
+        const usec_t unit = usec < 5 * USEC_PER_SEC ? USEC_PER_MSEC : USEC_PER_SEC;
+        char *text = usec_to_duration(usec_add(usec, unit / 2) / unit * unit);
+
+        if (g_str_has_suffix(text, "m0s"))
+                text[strlen(text) - strlen("0s")] = '\0';
+        if (g_str_has_suffix(text, "h0m"))
+                text[strlen(text) - strlen("0m")] = '\0';
+        return text;
 }
 
 /* Its time passes while a round confirms the state, or if there is no master. */
@@ -52,6 +65,30 @@ char *hold_text(const HoldInfo *hold, usec_t now_realtime) {
         }
 }
 
+char *hold_phrase(const HoldInfo *hold, usec_t now_realtime) {
+        const usec_t left = usec_sub(hold->until, now_realtime);
+        const usec_t unit = left < USEC_PER_MINUTE ? USEC_PER_SEC : USEC_PER_MINUTE;
+        g_autofree char *span = duration_text(left / unit * unit), *until = NULL;
+
+        if (left == 0)
+                return hold_text(hold, now_realtime);
+
+        switch (hold->kind) {
+        case HOLD_ACKNOWLEDGED:
+                until = local_time_text(hold->until, now_realtime);
+                return g_strdup_printf("acknowledged by %s until %s", hold->name ?: "", until);
+        case HOLD_RECOVERING:
+                return g_strconcat("all-clear due in ", span, NULL);
+        case HOLD_WAITING:
+                return text_is_set(hold->name) ? g_strconcat("alert due in ", span, NULL)
+                                               : hold_text(hold, now_realtime);
+        case HOLD_ESCALATING:
+                return g_strdup_printf("alert %s due in %s", hold->name ?: "", span);
+        default:
+                return hold_text(hold, now_realtime);
+        }
+}
+
 char *holds_text(const GPtrArray *holds, usec_t now_realtime) {
         GString *all = g_string_new(NULL);
 
@@ -75,11 +112,11 @@ static char *next_text(const LadderStep *step, usec_t now_realtime) {
         if (step->next_at == 0)
                 return g_strconcat(step->next, " waits", NULL);
         return step->next_at < now_realtime ? g_strconcat(step->next, " is due", NULL)
-                                            : g_strconcat(step->next, " at ", at, NULL);
+                                            : g_strconcat(step->next, " due at ", at, NULL);
 }
 
 char *ladder_step_text(const LadderStep *step, usec_t now_realtime) {
-        g_autofree char *after = usec_to_duration(step->after), *span = usec_to_duration(step->hours_for);
+        g_autofree char *after = duration_text(step->after), *span = duration_text(step->hours_for);
         g_autofree char *sent = local_time_text(step->sent_at, now_realtime);
         g_autofree char *next = text_is_set(step->next) ? next_text(step, now_realtime) : NULL;
         GString *text = g_string_new(step->alert);

@@ -7,8 +7,13 @@
 
 /* In the client's time zone: "04:00" within the next 20 hours, else "2027-01-03 04:00". */
 char *local_time_text(usec_t realtime_usec, usec_t now_realtime);
+/* "1m", "1h30m", "7s", "500ms" */
+char *duration_text(usec_t usec);
+/* As a pipe and --full have it: "DOWN at 03:06" */
 char *hold_text(const HoldInfo *hold, usec_t now_realtime);
+/* For people: "alert due in 44s" */
+char *hold_phrase(const HoldInfo *hold, usec_t now_realtime);
 /* To follow a state: " (maintenance until 04:00, behind router)", or "". */
 char *holds_text(const GPtrArray *holds, usec_t now_realtime);
-/* "sms after 10m: DOWN at 14:15" */
+/* "sms after 10m: DOWN due at 14:15" */
 char *ladder_step_text(const LadderStep *step, usec_t now_realtime);

@@ -11,11 +11,7 @@
 #include "ctl/fields.h"
 #include "ctl/output.h"
 
-/* Long enough for most objects: a secret is not copied while the text grows. */
-#define FIELDS_BYTES 16384
-
-/* Replaces the field name in the daemon's error with the name of the option. */
-static void name_option(const Verb *verb, ClientError *error) {
+void change_name_option(const Verb *verb, ClientError *error) {
         for (const Flag *flag = verb->flags; error->field && flag->name; flag++)
                 if (g_strcmp0(flag->field, error->field) == 0) {
                         g_free(error->text);
@@ -73,8 +69,18 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
                 warn_of_utc(context->verb, arguments);
         if (!error.text)
                 return status;
-        name_option(context->verb, &error);
+
+        change_name_option(context->verb, &error);
         return error_print(&error);
+}
+
+void change_append_new(GString *json, const Verb *verb, const Arguments *arguments) {
+        size_t n_words = 0;
+
+        append_field(json, "type", verb->kind);
+        for (size_t i = 0; i < verb->type->n_fields; i++)
+                if (verb->type->fields[i].flags & FIELD_WORD && n_words < arguments_n_words(arguments))
+                        append_field(json, verb->type->fields[i].name, arguments_word(arguments, n_words++));
 }
 
 ExitStatus change_add(Context *context, const Arguments *arguments) {
@@ -82,17 +88,18 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
         GString *json = g_string_sized_new(FIELDS_BYTES);
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
-        size_t n_words = 0;
 
-        g_string_append_printf(json, "{\"%s\":{\"type\":\"%s\"", verb->type->name, verb->kind);
-        for (size_t i = 0; i < verb->type->n_fields; i++)
-                if (verb->type->fields[i].flags & FIELD_WORD && n_words < arguments_n_words(arguments))
-                        append_field(json, verb->type->fields[i].name, arguments_word(arguments, n_words++));
+        g_string_append_printf(json, "{\"%s\":{", verb->type->name);
+        change_append_new(json, verb, arguments);
         status = change_call(context, json, arguments, &answer);
         if (status != STATUS_DONE)
                 return status;
-        inform(context, "added %s %s (%s) id=%s — cluster version %" G_GUINT64_FORMAT, verb->type->name,
-                        arguments_word(arguments, 0), verb->kind, answer->id, answer->version);
+        if (is_for_people(context))
+                inform(context, "Added %s %s.", verb->type->name, arguments_word(arguments, 0));
+        else
+                inform(context, "added %s %s (%s) id=%s — cluster version %" G_GUINT64_FORMAT,
+                                verb->type->name, arguments_word(arguments, 0), verb->kind, answer->id,
+                                answer->version);
         if (context->new_token)
                 beat_token_print(context, answer->id);
         return status;
@@ -102,8 +109,12 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
 static void print_done(const Context *context, const Answer *answer, const char *id_or_name) {
         const Verb *verb = context->verb;
 
-        inform(context, "%s %.*s %s — cluster version %" G_GUINT64_FORMAT, verb->done,
-                        (int) strcspn(verb->name, " "), verb->name, id_or_name, answer->version);
+        if (is_for_people(context))
+                inform(context, "%c%s %.*s %s.", g_ascii_toupper(*verb->done), verb->done + 1,
+                                (int) strcspn(verb->name, " "), verb->name, id_or_name);
+        else
+                inform(context, "%s %.*s %s — cluster version %" G_GUINT64_FORMAT, verb->done,
+                                (int) strcspn(verb->name, " "), verb->name, id_or_name, answer->version);
         if (answer->detached_from && answer->detached_from[0]) {
                 g_autofree char *joined = g_strjoinv(", ", answer->detached_from);
 
@@ -153,14 +164,17 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
         return status;
 }
 
-ExitStatus change_simply(Context *context, const Arguments *arguments) {
-        const char *id_or_name = arguments_word(arguments, 0);
-        g_autofree char *json = client_arguments("id_or_name", id_or_name, NULL);
+ExitStatus change_one(Context *context, const char *id, const char *label) {
+        g_autofree char *json = client_arguments("id_or_name", id, NULL);
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
         status = daemon_call(context, context->verb->method, json, &answer);
         if (status == STATUS_DONE)
-                print_done(context, answer, id_or_name);
+                print_done(context, answer, label);
         return status;
+}
+
+ExitStatus change_simply(Context *context, const Arguments *arguments) {
+        return change_one(context, arguments_word(arguments, 0), arguments_word(arguments, 0));
 }

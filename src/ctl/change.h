@@ -6,6 +6,9 @@
 
 #include "ctl/verbs.h"
 
+/* Long enough for most objects: a secret is not copied while the text grows. */
+#define FIELDS_BYTES 16384
+
 ExitStatus change_add(Context *context, const Arguments *arguments);
 ExitStatus change_edit(Context *context, const Arguments *arguments);
 /* a method whose one argument is the object */
@@ -13,3 +16,10 @@ ExitStatus change_simply(Context *context, const Arguments *arguments);
 
 /* Calls the verb's method. The JSON ends inside a dictionary, to which the given options are added. */
 ExitStatus change_call(Context *context, GString *json_consumed, const Arguments *arguments, Answer **ret);
+
+/* Calls the verb's method for one object, and confirms that. */
+ExitStatus change_one(Context *context, const char *id, const char *label);
+/* Appends the kind and the arguments of a new object to an open JSON object. */
+void change_append_new(GString *json, const Verb *verb, const Arguments *arguments);
+/* Replaces the field name in the daemon's error with the name of the option. */
+void change_name_option(const Verb *verb, ClientError *error);

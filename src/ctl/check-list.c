@@ -76,6 +76,11 @@ ExitStatus check_list_require_tags(const CheckList *list) {
         return STATUS_DONE;
 }
 
+bool check_has_state(const CheckInfo *check, char *const *states) {
+        return !states ||
+               strv_has(states, check->check.disabled ? "disabled" : check_state_to_string(check->state));
+}
+
 static bool is_selected(CheckList *list, const CheckInfo *check) {
         if (!list->tags)
                 return true;
@@ -88,7 +93,6 @@ static bool is_selected(CheckList *list, const CheckInfo *check) {
 static void count_and_filter(CheckList *list, GPtrArray *checks) {
         for (unsigned i = checks->len; i > 0; i--) {
                 const CheckInfo *check = g_ptr_array_index(checks, i - 1);
-                const char *state = check->check.disabled ? "disabled" : check_state_to_string(check->state);
 
                 if (!is_selected(list, check)) {
                         g_ptr_array_remove_index(checks, i - 1);
@@ -99,7 +103,7 @@ static void count_and_filter(CheckList *list, GPtrArray *checks) {
                         list->n_enabled++;
                         list->n_with_alert += list_length(check->alerts) > 0;
                 }
-                if ((list->states && !strv_has(list->states, state)) ||
+                if (!check_has_state(check, list->states) ||
                                 (!list->all && !list->named && node_check_is_hidden(check)))
                         g_ptr_array_remove_index(checks, i - 1);
         }

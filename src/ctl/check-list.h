@@ -15,9 +15,11 @@
         }
 
 /* clang-format off */
-#define CHECK_TAG_FLAGS \
+#define CHECK_TAGS_FLAG \
         { .name = "tags", .alias = "tag", .type = FLAG_LIST, .value = "TAG,…", \
-          .help = "Select the checks that have one of these tags" }, \
+          .help = "Select the checks that have one of these tags" }
+#define CHECK_TAG_FLAGS \
+        CHECK_TAGS_FLAG, \
         { .name = "show-tags", .type = FLAG_BOOL, .help = "Show the tags of the checks" }
 /* clang-format on */
 
@@ -33,6 +35,8 @@ typedef struct CheckList {
         /* likewise, of the enabled checks that are not those of nodes */
         unsigned n_enabled, n_with_alert;
 } CheckList;
+
+bool check_has_state(const CheckInfo *check, char *const *states); /* as --state selects */
 
 /* Looks up the named checks. Call it before any output, because an unknown name is an error. */
 ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *arguments);

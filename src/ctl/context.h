@@ -18,7 +18,7 @@ typedef enum ExitStatus {
         STATUS_NO_DAEMON = 3,
         STATUS_NO_QUORUM = 4,
         STATUS_DIFFERENT = 5, /* config diff, and apply with --replace or --dry-run */
-        STATUS_UNHEALTHY = 6  /* only status */
+        STATUS_UNHEALTHY = 6  /* status, and the trial of a check */
 } ExitStatus;
 
 typedef enum BusChoice {

@@ -10,6 +10,12 @@
 #include "model/alert.h"
 #include "model/check.h"
 
+static const Flag dry_run_flag = {
+        .name = FLAG_DRY_RUN,
+        .type = FLAG_BOOL,
+        .help = "Probe once on each node and save nothing; a POST is really sent",
+};
+
 static char *dashed_name(const Field *field) {
         return g_strdelimit(g_strdup(field->name), "_", '-');
 }
@@ -117,6 +123,8 @@ const Flag *flags_from_fields(const ObjectType *type, const char *kind) {
         }
         if (type == &check_type && (!kind || g_str_equal(kind, check_kind_to_string(CHECK_BEAT))))
                 g_array_append_vals(flags, &beat_token_flag, 1);
+        if (type == &check_type && g_strcmp0(kind, check_kind_to_string(CHECK_BEAT)) != 0)
+                g_array_append_vals(flags, &dry_run_flag, 1);
         if (!kind && object_field(type, "preset"))
                 g_array_append_vals(flags,
                                 &(Flag){ .name = FLAG_RELOAD_PRESET,

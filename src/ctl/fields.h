@@ -7,6 +7,7 @@
 #include "ctl/options.h"
 #include "model/field.h"
 
+#define FLAG_DRY_RUN "dry-run"             /* of "check add" and "check edit" */
 #define FLAG_RELOAD_PRESET "reload-preset" /* of "alert edit" */
 
 /* kind: of a new object, "http"; NULL: for an edit. The flags are never freed. */

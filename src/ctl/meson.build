@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'alert-view.c',
         'ask.c',
         'beat-token.c',
         'call.c',
         'change.c',
         'check-list.c',
+        'check-trial.c',
         'complete.c',
         'config-files.c',
         'deprecated.c',
@@ -23,8 +25,11 @@ room_sources = files(
         'run.c',
         'selection.c',
         'shell.c',
+        'short-add.c',
         'show.c',
         'suggestion.c',
+        'summary-json.c',
+        'summary.c',
         'transfer.c',
         'values.c',
         'verbs.c',
@@ -32,6 +37,8 @@ room_sources = files(
         'verbs/alert.c',
         'verbs/backup.c',
         'verbs/beat.c',
+        'verbs/check-many.c',
+        'verbs/check-probe.c',
         'verbs/check-show.c',
         'verbs/check.c',
         'verbs/config-check.c',
@@ -58,5 +65,6 @@ room_sources = files(
         'verbs/trust.c',
         'verbs/tui.c',
         'verbs/why.c',
+        'votes.c',
 )
 install_data('../../docs/examples/monthly-report', install_dir: get_option('datadir') / 'doc' / 'quptime' / 'examples')

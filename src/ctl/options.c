@@ -190,6 +190,30 @@ static bool may_hold_secret(const Arguments *arguments, const char *name) {
         return false;
 }
 
+/* What other monitors call our options. */
+static const char *synonym_of(const Arguments *arguments, const char *name) {
+        static const struct {
+                const char *theirs, *ours;
+        } synonyms[] = {
+                { "url", "target" },
+                { "hostname", "target" },
+                { "port", "target" },
+                { "retries", "after" },
+                { "retry", "after" },
+                { "threshold", "after" },
+                { "delay", "after" },
+                { "keyword", "body-match" },
+                { "status", "expect" },
+                { "frequency", "interval" },
+                { "runbook", "description" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(synonyms); i++)
+                if (g_str_equal(synonyms[i].theirs, name) && option_find(arguments, synonyms[i].ours))
+                        return synonyms[i].ours;
+        return NULL;
+}
+
 static char *unknown_option(const Arguments *arguments, const char *name, size_t index) {
         g_autofree char *which = NULL;
         g_autoptr(GPtrArray) names = g_ptr_array_new();
@@ -199,7 +223,7 @@ static char *unknown_option(const Arguments *arguments, const char *name, size_t
                 g_ptr_array_add(names, (void *) option_at(arguments, i)->flag->name);
         g_ptr_array_add(names, NULL);
 
-        nearest = nearest_word((const char *const *) names->pdata, name);
+        nearest = synonym_of(arguments, name) ?: nearest_word((const char *const *) names->pdata, name);
         if (may_hold_secret(arguments, name))
                 which = g_strdup_printf("at position %zu (hidden, as it may contain a secret)", index + 1);
         else
@@ -295,6 +319,10 @@ static void replace(GPtrArray *texts, size_t i, const char *text) {
         place = (char **) &g_ptr_array_index(texts, i);
         g_free(*place);
         *place = g_strdup(text);
+}
+
+void arguments_prepend_word(Arguments *arguments, const char *text) {
+        g_ptr_array_insert(arguments->words, 0, g_strdup(text));
 }
 
 void arguments_replace_word(Arguments *arguments, size_t i, const char *text) {

@@ -87,6 +87,7 @@ int arguments_parse(Arguments *arguments, char *const *argv, bool stop_at_word, 
 int arguments_set(Arguments *arguments, const char *name, const char *text, char **reterr_text);
 
 /* text: copied */
+void arguments_prepend_word(Arguments *arguments, const char *text);
 void arguments_replace_word(Arguments *arguments, size_t i, const char *text);
 void arguments_replace_item(Arguments *arguments, const char *name, size_t i, const char *text);
 

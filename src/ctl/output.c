@@ -53,6 +53,10 @@ void inform(const Context *context, const char *format, ...) {
         (void) puts(escaped);
 }
 
+bool is_for_people(const Context *context) {
+        return output_is_terminal() && !context->full && context->json == JSON_OFF;
+}
+
 unsigned wanted_width(const Context *context) {
         return context->full ? 0 : output_width();
 }
@@ -76,5 +80,6 @@ TableStyle table_style(const Context *context, bool may_cut) {
                 .no_header = context->no_legend,
                 .color = color_wanted(),
                 .width = may_cut ? wanted_width(context) : 0,
+                .fit = wanted_width(context),
         };
 }

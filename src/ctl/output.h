@@ -16,6 +16,9 @@ bool wants_text(const Context *context);
 /* Prints one escaped line on standard output, if wants_text(). */
 void inform(const Context *context, const char *format, ...) G_GNUC_PRINTF(2, 3);
 
+/* Whether the layout is free. Scripts rely on that of a pipe, of --full and of JSON. */
+bool is_for_people(const Context *context);
+
 /* The width of the terminal; 0 with --full, or without a terminal. */
 unsigned wanted_width(const Context *context);
 /* lines: of Line. Width 0: unlimited. */

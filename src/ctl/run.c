@@ -15,6 +15,7 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/presets.h"
+#include "ctl/short-add.h"
 #include "ctl/values.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
@@ -207,8 +208,11 @@ static ExitStatus run_verb(Context *context, const Verb *verb, char *const *argv
                 status = values_complete(context, verb, arguments);
         if (status == STATUS_DONE)
                 status = complete_ids(context, verb, arguments);
-        if (status == STATUS_DONE)
-                status = verb->run(context, arguments);
+        if (status != STATUS_DONE)
+                return status;
+
+        short_add_name(verb, arguments);
+        status = verb->run(context, arguments);
         if (status == STATUS_DONE)
                 warnings_show_of_change(context);
         return status;
@@ -237,18 +241,27 @@ static ExitStatus find_options(Context *context, const Verb **verb, char *const 
 }
 
 /* Reads the name of a verb, and the options before and within the name, into words (NULL-terminated). If the
- * name is unknown, the arguments that follow are added for the suggestion. Advances *argv. */
-static ExitStatus parse_verb(Arguments *arguments, char *const **argv, char **words) {
+ * name is unknown, the arguments that follow are added for the suggestion. Advances *argv. Sets *ret_short
+ * only for ctl/short-add.h. */
+static ExitStatus parse_verb(
+                Arguments *arguments, char *const **argv, char **words, const Verb **ret_short) {
         size_t n = 0, used;
         const Verb *verb;
 
         while (!(verb = verb_find(words, &used))) {
                 g_autofree char *error = NULL, *prefix = g_strjoinv(" ", words);
 
+                if (g_str_equal(prefix, verb_check_add.name)) {
+                        *ret_short = short_add_find(*argv);
+                        if (*ret_short)
+                                break;
+                }
                 if (verbs_have_prefix(prefix)) {
                         if (arguments_parse(arguments, *argv, /* stop_at_word= */ true, &used, &error) < 0)
                                 return fail(STATUS_USAGE, "%s", error);
                         *argv += used;
+                        if (used > 0 && **argv && ***argv != '-')
+                                continue; /* a target may follow the options */
                 }
                 if (!**argv)
                         break;
@@ -262,13 +275,13 @@ static ExitStatus parse_verb(Arguments *arguments, char *const **argv, char **wo
 static ExitStatus run(Context *context, char *const *argv) {
         _cleanup_(arguments_freep) Arguments *arguments = arguments_new();
         g_autofree char **words = g_new0(char *, g_strv_length((char **) argv) + 1);
-        const Verb *verb;
+        const Verb *verb = NULL;
         ExitStatus status;
         size_t n;
 
         arguments_accept(arguments, connection_flags);
         arguments_accept(arguments, output_flags);
-        status = parse_verb(arguments, &argv, words);
+        status = parse_verb(arguments, &argv, words, &verb);
         if (status != STATUS_DONE)
                 return status;
         if (arguments_bool(arguments, "version"))
@@ -280,7 +293,7 @@ static ExitStatus run(Context *context, char *const *argv) {
                 status = take_place(context, arguments);
         if (status != STATUS_DONE)
                 return status;
-        verb = verb_find(words, &n);
+        verb = verb ?: verb_find(words, &n);
         if (!verb || arguments_bool(arguments, "help"))
                 return verbs_help(context, words);
         if (verb_depends_on_preset(verb))

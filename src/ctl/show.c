@@ -72,6 +72,13 @@ static bool has_problem(const PeerInfo *peer) {
         return peer->problem && *peer->problem;
 }
 
+static bool all_have_names(const GPtrArray *peers) {
+        FOREACH (const Peer, peer, peers)
+                if (!text_is_set(peer->name))
+                        return false;
+        return true;
+}
+
 void show_peers(const Context *context, const GPtrArray *peers) {
         static const char *const headers[] = { "", "NODE_ID", "NAME", "ADVERTISE", "LIVE", "LAST_SEEN" };
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
@@ -98,6 +105,8 @@ void show_peers(const Context *context, const GPtrArray *peers) {
                 table_add(table, last_seen);
         }
 
+        if (is_for_people(context) && all_have_names(peers))
+                table_remove_column(table, "NODE_ID");
         table_print(table, &style, stdout);
         print_legend(context, "(* = this node)");
         for (unsigned i = 0; i < peers->len; i++)
@@ -139,13 +148,10 @@ void show_checks(const Context *context, const GPtrArray *checks, bool with_tags
                 "DETAIL" };
         _cleanup_(table_freep) Table *table = with_tags ? table_new(tagged, G_N_ELEMENTS(tagged))
                                                         : table_new(headers, G_N_ELEMENTS(headers));
-        const TableStyle style = table_style(context, /* may_cut= */ true);
-
-        int shown;
+        const TableStyle style = table_style(context, /* may_cut= */ false);
 
         assert(checks);
 
-        shown = ids_shown(context, checks, &check_info_type);
         for (unsigned i = 0; i < checks->len; i++) {
                 const CheckInfo *check = g_ptr_array_index(checks, i);
                 g_autofree char *state = NULL, *alerts = NULL, *votes = NULL;
@@ -155,7 +161,7 @@ void show_checks(const Context *context, const GPtrArray *checks, bool with_tags
                 state = check_state_text(check, now_realtime);
                 alerts = check_alerts_text(check->alerts);
                 votes = check_votes_text(check);
-                table_add_start(table, check->check.id, shown);
+                table_add(table, check->check.id);
                 table_add(table, check->check.name);
                 table_add_color(table, state, check_state_color(check));
                 table_add(table, votes);

@@ -34,7 +34,7 @@ const char *verb_heading(const Verb *verb); /* of the group that it begins, or N
 extern const Verb verb_init, verb_serve, verb_status, verb_fingerprint, verb_tui;
 extern const Verb verb_node_add, verb_node_list, verb_node_edit, verb_node_remove, verb_node_reset;
 extern const Verb verb_check_add, verb_check_list, verb_check_show, verb_check_edit, verb_check_remove;
-extern const Verb verb_alert_add, verb_alert_types, verb_alert_list, verb_alert_edit;
+extern const Verb verb_alert_add, verb_alert_types, verb_alert_list, verb_alert_show, verb_alert_edit;
 extern const Verb verb_alert_remove, verb_alert_test, verb_alert_render, verb_alert_default;
 extern const Verb verb_check_enable, verb_check_disable, verb_alert_enable, verb_alert_disable;
 extern const Verb verb_ack, verb_unack, verb_maintenance_start, verb_maintenance_add, verb_maintenance_edit;
@@ -46,7 +46,7 @@ extern const Verb verb_note_add, verb_note_list, verb_note_edit, verb_note_withd
 extern const Verb verb_trust_list;
 extern const Verb verb_join, verb_node_invite, verb_node_invitations, verb_node_uninvite, verb_node_replace;
 extern const Verb verb_node_rotate_key, verb_cluster_rotate_secret;
-extern const Verb verb_check_test, verb_beat, verb_why, verb_monitor;
+extern const Verb verb_check_probe, verb_check_test, verb_beat, verb_why, verb_monitor;
 extern const Verb verb_history, verb_history_export, verb_history_import, verb_history_rewind, verb_report;
 extern const Verb verb_history_accept_loss, verb_history_withdraw, verb_history_reinstate;
 extern const Verb verb_cluster_edit;

@@ -82,3 +82,17 @@ char *test_results_text(const GPtrArray *results, bool is_check, bool *ret_deliv
         }
         return g_string_free(text, /* free_segment= */ FALSE);
 }
+
+Color vote_color(const ExplainedVote *vote) {
+        if (!vote->counts)
+                return COLOR_DIM;
+        return g_strcmp0(vote->result, "ok") == 0       ? COLOR_GOOD
+               : g_strcmp0(vote->result, "failed") == 0 ? COLOR_BAD
+                                                        : COLOR_NOTICE;
+}
+
+Color headline_color(CheckState state) {
+        if (state == CHECK_UP)
+                return COLOR_GOOD;
+        return state == CHECK_DOWN ? COLOR_BAD : COLOR_NOTICE;
+}

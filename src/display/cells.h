@@ -3,6 +3,8 @@
 
 /* Texts about checks and test messages that quctl and the dashboard both show. */
 
+#include "display/text.h"
+#include "model/explanation.h"
 #include "model/info.h"
 
 /* Describes the results of TestAlert, or of TestCheck if is_check. Caller frees. */
@@ -16,3 +18,6 @@ char *check_votes_text(const CheckInfo *check);
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime);
 /* Always false for a disabled check, whose state is out of date. */
 bool check_is(const CheckInfo *check, CheckState state);
+
+Color vote_color(const ExplainedVote *vote);
+Color headline_color(CheckState state);

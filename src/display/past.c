@@ -32,8 +32,6 @@ PastReader *past_reader_new(
         reader->past.zone = g_time_zone_new_local();
         reader->filter = history_filter_new();
         reader->filter->checks = g_strdupv((char *[]){ (char *) check_id, NULL });
-        reader->filter->time_zone = g_strdup(zone_to_name(reader->past.zone) ?: "UTC");
-        reader->filter->days = true;
         return reader;
 }
 
@@ -138,9 +136,20 @@ static void on_report(void *userdata, const ClientError *error, const Answer *an
         client_ask(reader->client, "GetResponseTimes", json, on_response_times, reader);
 }
 
-void past_reader_read(PastReader *reader, usec_t now_realtime) {
-        g_autoptr(GTimeZone) zone = zone_from_name(reader->filter->time_zone);
+void past_filter_days(HistoryFilter *filter, usec_t now_realtime) {
+        g_autoptr(GTimeZone) local = g_time_zone_new_local();
+        const char *name = zone_to_name(local) ?: "UTC";
+        g_autoptr(GTimeZone) zone = zone_from_name(name);
         const int64_t tomorrow = zone_day(zone, (int64_t) (now_realtime / USEC_PER_SEC)) + 1;
+
+        g_free(filter->time_zone);
+        filter->time_zone = g_strdup(name);
+        filter->days = true;
+        filter->from = (usec_t) MAX(zone_day_start(zone, tomorrow - PAST_DAYS), 0) * USEC_PER_SEC;
+        filter->to = (usec_t) zone_day_start(zone, tomorrow) * USEC_PER_SEC;
+}
+
+void past_reader_read(PastReader *reader, usec_t now_realtime) {
         const usec_t next_hour = (now_realtime / USEC_PER_HOUR + 1) * USEC_PER_HOUR;
         g_autofree char *json = NULL;
 
@@ -149,8 +158,7 @@ void past_reader_read(PastReader *reader, usec_t now_realtime) {
         reader->is_reading = true;
         g_clear_pointer(&reader->past.problem, g_free);
         reader->response_from = usec_sub(next_hour, PAST_RESPONSE_HOURS * USEC_PER_HOUR);
-        reader->filter->from = (usec_t) MAX(zone_day_start(zone, tomorrow - PAST_DAYS), 0) * USEC_PER_SEC;
-        reader->filter->to = (usec_t) zone_day_start(zone, tomorrow) * USEC_PER_SEC;
+        past_filter_days(reader->filter, now_realtime);
         json = client_history_arguments(reader->filter, /* cursor= */ NULL);
         client_ask(reader->client, "GetReport", json, on_report, reader);
 }

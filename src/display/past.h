@@ -34,5 +34,8 @@ DEFINE_CLEANUP(PastReader, past_reader_free);
 void past_reader_read(PastReader *reader, usec_t now_realtime);
 const Past *past_reader_past(const PastReader *reader);
 
+/* Selects the last PAST_DAYS local days. */
+void past_filter_days(HistoryFilter *filter, usec_t now_realtime);
+
 /* Appends the table of past->incidents. */
 void past_add_incidents(const Past *past, const TableStyle *style, GPtrArray *lines);

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "display/table.h"
+#include "display/wrap.h"
 
 #include <assert.h>
 
 #define GAP 2                /* blanks between columns */
+#define WHOLE_WORD_MOST 24   /* a longer word is broken before other columns get narrow */
 #define LAST_COLUMN_LEAST 10 /* below this width, let the terminal wrap instead */
 
 typedef struct Cell {
@@ -13,7 +15,7 @@ typedef struct Cell {
 } Cell;
 
 struct Table {
-        const char *const *headers;
+        const char **headers;
         size_t n_columns;
         unsigned *widths;
         GArray *cells;
@@ -31,7 +33,7 @@ Table *table_new(const char *const *headers, size_t n_columns) {
         assert(headers);
         assert(n_columns > 0);
 
-        table->headers = headers;
+        table->headers = g_memdup2(headers, n_columns * sizeof *headers);
         table->n_columns = n_columns;
         table->widths = g_new0(unsigned, n_columns);
         table->cells = g_array_new(/* zero_terminated= */ FALSE, /* clear= */ FALSE, sizeof(Cell));
@@ -45,6 +47,7 @@ Table *table_free(Table *table) {
 
         g_array_unref(table->cells);
         g_free(table->widths);
+        g_free(table->headers);
         g_free(table);
         return NULL;
 }
@@ -69,6 +72,27 @@ void table_add_start(Table *table, const char *text, int n_bytes) {
         g_autofree char *start = g_strdup_printf("%.*s", n_bytes, text ?: "");
 
         table_add(table, start);
+}
+
+void table_remove_column(Table *table, const char *header) {
+        size_t column = 0, n_kept = 0;
+
+        while (!g_str_equal(table->headers[column], header))
+                column++;
+        for (size_t i = 0; i < table->cells->len; i++) {
+                Cell cell = g_array_index(table->cells, Cell, i);
+
+                g_array_index(table->cells, Cell, i).text = NULL;
+                if (i % table->n_columns == column)
+                        cell_clear(&cell);
+                else
+                        g_array_index(table->cells, Cell, n_kept++) = cell;
+        }
+        g_array_set_size(table->cells, (unsigned) n_kept);
+        for (table->n_columns--; column < table->n_columns; column++) {
+                table->headers[column] = table->headers[column + 1];
+                table->widths[column] = table->widths[column + 1];
+        }
 }
 
 /* The width available for the last column. UINT_MAX: unlimited. */
@@ -115,6 +139,14 @@ static unsigned column_width(const Table *table, const TableStyle *style, size_t
         return MAX(table->widths[i], style->no_header ? 0 : text_width(table->headers[i]));
 }
 
+static unsigned *column_widths(const Table *table, const TableStyle *style) {
+        unsigned *widths = g_new(unsigned, table->n_columns);
+
+        for (size_t i = 0; i < table->n_columns; i++)
+                widths[i] = column_width(table, style, i);
+        return widths;
+}
+
 void table_add_to(const Table *table, const TableStyle *style, GPtrArray *lines) {
         g_autofree unsigned *widths = NULL;
         unsigned limit;
@@ -123,9 +155,7 @@ void table_add_to(const Table *table, const TableStyle *style, GPtrArray *lines)
         assert(style);
         assert(table->cells->len % table->n_columns == 0);
 
-        widths = g_new(unsigned, table->n_columns);
-        for (size_t i = 0; i < table->n_columns; i++)
-                widths[i] = column_width(table, style, i);
+        widths = column_widths(table, style);
         limit = last_column_limit(widths, table->n_columns, style->width);
 
         if (!style->no_header) {
@@ -149,42 +179,80 @@ void table_add_to(const Table *table, const TableStyle *style, GPtrArray *lines)
         }
 }
 
-/* Column 0, and the columns from first up to end. */
-static void add_block(const Table *table, size_t first, size_t end, bool no_header, GPtrArray *lines) {
-        g_autofree const char **headers = g_new(const char *, 1 + end - first);
-        _cleanup_(table_freep) Table *block = table_new(headers, 1 + end - first);
+/* ---- fitting ---- */
 
-        headers[0] = table->headers[0];
-        for (size_t i = first; i < end; i++)
-                headers[1 + i - first] = table->headers[i];
-        for (size_t i = 0; i < table->cells->len; i++) {
-                const Cell *cell = &g_array_index(table->cells, Cell, i);
-                const size_t column = i % table->n_columns;
+static unsigned longest_word(const Table *table, size_t column) {
+        unsigned longest = 0;
 
-                if (column == 0 || (column >= first && column < end))
-                        table_add_color(block, cell->text, cell->color);
+        for (size_t i = column; i < table->cells->len; i += table->n_columns) {
+                g_auto(GStrv) words = g_strsplit(g_array_index(table->cells, Cell, i).text, " ", -1);
+
+                for (char **word = words; *word; word++)
+                        longest = MAX(longest, text_width(*word));
         }
-        table_add_to(block, &(TableStyle){ .no_header = no_header }, lines);
+        return longest;
 }
 
-void table_add_in_blocks(const Table *table, const TableStyle *style, GPtrArray *lines) {
-        for (size_t first = 1, end; first < table->n_columns; first = end) {
-                unsigned used = column_width(table, style, 0);
+/* Narrows the widest column until the table fits. Headers stay whole, and so do words up to word_most. */
+static void narrow(const Table *table, unsigned fit, unsigned word_most, unsigned *widths) {
+        g_autofree unsigned *least = g_new(unsigned, table->n_columns);
+        unsigned total = 0;
 
-                for (end = first; end < table->n_columns; end++) {
-                        used += GAP + column_width(table, style, end);
-                        if (end > first && style->width > 0 && used > style->width)
-                                break;
-                }
-                if (first > 1)
-                        (void) lines_add(lines);
-                add_block(table, first, end, style->no_header, lines);
+        for (size_t i = 0; i < table->n_columns; i++) {
+                const unsigned header = text_width(table->headers[i]), word = longest_word(table, i);
+
+                least[i] = MAX(header, MIN(word, word_most));
+                total += widths[i] + (i > 0 ? GAP : 0);
         }
+        for (; total > fit; total--) {
+                unsigned *widest = NULL;
+
+                for (size_t i = 0; i < table->n_columns; i++)
+                        if (widths[i] > least[i] && (!widest || widths[i] > *widest))
+                                widest = &widths[i];
+                if (!widest)
+                        return;
+                (*widest)--;
+        }
+}
+
+static void add_wrapped_row(Table *table, const Cell *cells, const unsigned *widths) {
+        g_autofree char ***parts = g_new(char **, table->n_columns);
+        unsigned height = 0;
+
+        for (size_t i = 0; i < table->n_columns; i++) {
+                parts[i] = wrap_text(cells[i].text, widths[i]);
+                height = MAX(height, g_strv_length(parts[i]));
+        }
+        for (unsigned y = 0; y < height; y++)
+                for (size_t i = 0; i < table->n_columns; i++)
+                        table_add_color(table, y < g_strv_length(parts[i]) ? parts[i][y] : "",
+                                        cells[i].color);
+        for (size_t i = 0; i < table->n_columns; i++)
+                g_strfreev(parts[i]);
+}
+
+void table_add_fitted(const Table *table, const TableStyle *style, GPtrArray *lines) {
+        _cleanup_(table_freep) Table *wrapped = table_new(table->headers, table->n_columns);
+        g_autofree unsigned *widths = column_widths(table, style);
+
+        if (style->fit == 0)
+                return table_add_to(table, style, lines);
+
+        narrow(table, style->fit, WHOLE_WORD_MOST, widths);
+        narrow(table, style->fit, /* word_most= */ 1, widths);
+        for (size_t i = 0; i < table->cells->len; i += table->n_columns)
+                add_wrapped_row(wrapped, &g_array_index(table->cells, Cell, i), widths);
+        table_add_to(wrapped, &(TableStyle){ .no_header = style->no_header }, lines);
 }
 
 void table_print(const Table *table, const TableStyle *style, FILE *file) {
         g_autoptr(GPtrArray) lines = lines_new();
+        g_autofree unsigned *widths = column_widths(table, style);
 
-        table_add_to(table, style, lines);
+        if (last_column_limit(widths, table->n_columns, style->width) < G_MAXUINT)
+                table_add_to(table, style, lines);
+        else
+                table_add_fitted(table, style, lines);
         lines_print(lines, style->color, file);
 }

@@ -6,7 +6,9 @@
 
 #include "base/text.h"
 #include "client/hold-text.h"
+#include "display/cells.h"
 #include "display/table.h"
+#include "model/observation.h"
 
 #define WIDE_LEAST 120 /* on narrower terminals, tables omit some columns */
 
@@ -35,6 +37,10 @@ static char *phase_text(usec_t usec) {
         if (usec < USEC_PER_SEC)
                 return g_strdup_printf("%.1fms", (double) usec / USEC_PER_MSEC);
         return g_strdup_printf("%.3fs", (double) usec / USEC_PER_SEC);
+}
+
+static char *span_text(const Page *page, usec_t usec) {
+        return page->style->for_people ? duration_text(usec) : usec_to_duration(usec);
 }
 
 static Color state_color(const char *state) {
@@ -75,8 +81,6 @@ static void add_state(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *since = text_time(e->since);
         g_autofree char *age = text_age(usec_sub(page->style->now_realtime, e->since));
-        /* The master decides at the majority, without waiting for the other votes. */
-        const char *bound = e->decided_ok + e->decided_not_ok < e->voters ? "at least " : "";
         Line *line = add_label(page, "state");
 
         line_add(line, e->stale || e->disabled ? COLOR_DIM : state_color(e->state),
@@ -93,9 +97,14 @@ static void add_state(Page *page) {
                 return;
         }
         line_printf(line, COLOR_NONE, " since %s (%s ago)", since, age);
-        if (e->transitions == 0)
-                return;
-        line = add_label(page, "changed");
+}
+
+static void add_decision(Page *page) {
+        const Explanation *e = page->e;
+        /* The master decides at the majority, without waiting for the other votes. */
+        const char *bound = e->decided_ok + e->decided_not_ok < e->voters ? "at least " : "";
+        Line *line = add_label(page, "changed");
+
         line_printf(line, COLOR_NONE,
                         "%" G_GUINT64_FORMAT " time%s, last decided by master %s in term %" G_GUINT64_FORMAT
                         ": %s%" G_GUINT64_FORMAT " ok, %s%" G_GUINT64_FORMAT " failing",
@@ -104,6 +113,18 @@ static void add_state(Page *page) {
                         e->decided_not_ok > e->decided_ok ? bound : "", e->decided_not_ok);
         if (text_is_set(e->decided_detail))
                 line_printf(line, COLOR_NONE, ": %s", e->decided_detail);
+}
+
+static void add_last_change(Page *page) {
+        const Explanation *e = page->e;
+        const char *excerpt = detail_excerpt(e->decided_detail ?: "");
+
+        if (e->since == 0 || e->transitions == 0)
+                return;
+        if (!page->style->is_brief)
+                add_decision(page);
+        else if (excerpt)
+                line_add(add_label(page, "body"), COLOR_NONE, excerpt);
         if (e->could_quote_body)
                 line_add(add_label(page, "hint"), COLOR_DIM,
                                 "with --quote-body, the next DOWN of this check quotes the error page");
@@ -129,7 +150,11 @@ static void add_certificate(Page *page) {
 }
 
 static void add_hold(Page *page, const HoldInfo *hold) {
-        g_autofree char *text = hold_text(hold, page->style->now_realtime);
+        const usec_t now = page->style->now_realtime;
+        const bool for_people = page->style->for_people;
+        const bool names_end =
+                        hold->kind == HOLD_RECOVERING || (for_people && hold->kind == HOLD_ACKNOWLEDGED);
+        g_autofree char *text = for_people ? hold_phrase(hold, now) : hold_text(hold, now);
         g_autofree char *until = local_time_text(hold->until, page->style->now_realtime);
         Line *line = add_label(page, "held");
 
@@ -140,7 +165,7 @@ static void add_hold(Page *page, const HoldInfo *hold) {
                 line_add(line, COLOR_NONE, ", if the check stays down");
         else if (hold->kind == HOLD_RECOVERING && hold->until >= page->style->now_realtime)
                 line_add(line, COLOR_NONE, ", if the check stays up");
-        else if (hold->kind != HOLD_RECOVERING && hold->until > 0)
+        else if (!names_end && hold->until > 0)
                 line_printf(line, COLOR_NONE, ", until %s", until);
         if (text_is_set(hold->reason))
                 line_printf(line, COLOR_NONE, ": %s", hold->reason);
@@ -150,7 +175,7 @@ static void add_beat(Page *page) {
         const Explanation *e = page->e;
         g_autofree char *last = text_beat(usec_sub(page->style->now_realtime, e->last_beat),
                         e->beat_duration, e->beat_message);
-        g_autofree char *every = usec_to_duration(e->every), *grace = usec_to_duration(e->grace);
+        g_autofree char *every = span_text(page, e->every), *grace = span_text(page, e->grace);
         g_autofree char *next = text_time(e->next_beat), *started = text_time(e->running_since);
 
         line_add(add_label(page, "last beat"), COLOR_NONE, e->last_beat > 0 ? last : "none");
@@ -187,13 +212,15 @@ static void add_head(Page *page) {
         g_autofree char *alerts = e->alerts ? g_strjoinv(", ", e->alerts) : NULL;
 
         line_printf(add_label(page, "check"), COLOR_NONE, "%s (%s)", e->name, e->type);
-        line_add(add_label(page, "id"), COLOR_NONE, e->id);
+        if (!page->style->is_brief)
+                line_add(add_label(page, "id"), COLOR_NONE, e->id);
         if (e->grace > 0)
                 add_beat(page);
         else if (text_is_set(e->target)) /* an outbound-only node has none */
                 line_add(add_label(page, "target"), COLOR_NONE, e->target);
         add_description(page);
         add_state(page);
+        add_last_change(page);
         add_certificate(page);
         FOREACH (const HoldInfo, hold, e->holds)
                 add_hold(page, hold);
@@ -204,8 +231,8 @@ static void add_head(Page *page) {
 
 static void add_rule(Page *page) {
         const Explanation *e = page->e;
-        g_autofree char *interval = usec_to_duration(e->interval), *timeout = usec_to_duration(e->timeout);
-        g_autofree char *fresh = usec_to_duration(e->fresh_for), *delay = usec_to_duration(e->confirm_delay);
+        g_autofree char *interval = span_text(page, e->interval), *timeout = span_text(page, e->timeout);
+        g_autofree char *fresh = span_text(page, e->fresh_for), *delay = span_text(page, e->confirm_delay);
 
         add_section(page, "RULE");
         if (g_strcmp0(e->type, "node") == 0)
@@ -228,14 +255,6 @@ static void add_rule(Page *page) {
 }
 
 /* ---- votes ---- */
-
-static Color vote_color(const ExplainedVote *vote) {
-        if (!vote->counts)
-                return COLOR_DIM;
-        return g_strcmp0(vote->result, "ok") == 0       ? COLOR_GOOD
-               : g_strcmp0(vote->result, "failed") == 0 ? COLOR_BAD
-                                                        : COLOR_NOTICE;
-}
 
 static void add_phases(Table *table, const ExplainedVote *vote) {
         const usec_t phases[] = { vote->resolve, vote->connect, vote->tls, vote->first_byte, vote->total };
@@ -457,9 +476,13 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         add_head(&page);
         if (style->add_more)
                 style->add_more(page.lines, style->width, style->userdata);
-        add_rule(&page);
+        if (!style->is_brief)
+                add_rule(&page);
         add_votes(&page);
-        add_rounds(&page);
+        if (!style->is_brief)
+                add_rounds(&page);
+        else if (text_is_set(explanation->candidate))
+                add_phase(&page);
         add_deliveries(&page);
         return page.lines;
 }

@@ -11,10 +11,14 @@ typedef struct WhyStyle {
         unsigned width;  /* chooses the columns of tables; 0: unlimited. The caller wraps the lines. */
         bool no_headers; /* of tables */
         bool as_cells;   /* as in TableStyle */
-        /* Appends more lines below the head; may be NULL. */
+        bool for_people; /* in the words of display/words.h */
+        bool is_brief;   /* without the ID, the term, the rule and the rounds */
+                         /* Appends more lines below the head; may be NULL. */
         void (*add_more)(GPtrArray *lines, unsigned width, void *userdata);
         void *userdata;
 } WhyStyle;
 
 /* of Line; the caller's */
 GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style);
+/* "website has been down for 1m: connection refused (alpha, bravo)" */
+void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime);

@@ -14,6 +14,7 @@ if libsoup_server.found()
                 'private-html.c',
                 'private-lines.c',
                 'private-list.c',
+                'private-reports.c',
                 'private.c',
                 'probe-metrics.c',
                 'probe-targets.c',

@@ -1,27 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* One check in the private view: its state and reason, then what `quctl why` and `check show` tell. */
+/* One check in the private view: its cause and its past, then what `quctl why` tells. */
 
 #include "base/text.h"
 #include "display/cells.h"
-#include "display/chart.h"
 #include "display/history-text.h"
 #include "display/table.h"
 #include "display/why.h"
+#include "display/words.h"
 #include "http/private-guard.h"
 #include "http/private-html.h"
 #include "page/formats.h"
-
-/* The classes of a status page's bars. */
-static const char *const bar_classes[_MARK_MAX] = {
-        [MARK_UP] = "u",
-        [MARK_DOWN] = "d",
-        [MARK_MAINTENANCE] = "w",
-        [MARK_PARTLY_BLIND] = "p",
-        [MARK_BLIND] = "b",
-        [MARK_DISABLED] = "n",
-        [MARK_ABSENT] = "n",
-};
 
 static const char *predicate_of(const CheckInfo *check) {
         switch (private_state_of(check)) {
@@ -36,9 +25,34 @@ static const char *predicate_of(const CheckInfo *check) {
         }
 }
 
+/* A URL with a hidden login or query would lead elsewhere, so it stays text. */
+static void put_url(Writer *out, const char *url) {
+        g_autofree char *page = g_strndup(url, strcspn(url, "#"));
+
+        if (strstr(page, "***"))
+                emit(out, "%s", url);
+        else
+                emit(out, "<a href=\"%s\" rel=\"noreferrer\">%s</a>", page, page);
+}
+
+static void put_description(Writer *out, const char *description) {
+        g_autofree char *masked = private_mask(description);
+        g_auto(GStrv) parts =
+                        g_regex_split_simple("(https?://[^\\s<>\"]*[^\\s<>\"'.,;:!?)\\]])", masked, 0, 0);
+
+        emit(out, "<p class=\"about\">");
+        for (size_t i = 0; parts && parts[i]; i++)
+                if (i % 2 == 1)
+                        put_url(out, parts[i]);
+                else
+                        emit(out, "%s", parts[i]);
+        emit(out, "</p>");
+}
+
 static void put_reason(Writer *out, const PrivateCheck *data) {
         const CheckInfo *check = data->check;
-        g_autofree char *detail = check_detail_text(check, data->at);
+        g_autofree char *detail = check_reason(check, data->at),
+                        *holds = check_holds_phrase(check, data->at);
 
         emit(out, "<div class=\"card rows%s\"><div>", check_is(check, CHECK_DOWN) ? " alarm" : "");
         private_state(out, check, data->at);
@@ -47,13 +61,22 @@ static void put_reason(Writer *out, const PrivateCheck *data) {
                 private_text(out, detail);
                 emit(out, "</bdi></b></p>");
         }
-        emit(out, "</div></div>\n");
+        private_paragraph(out, "warning", holds);
+        emit(out, "</div>");
+        if (text_is_set(check->check.description))
+                put_description(out, check->check.description);
+        emit(out, "</div>\n");
 }
 
 static void put_why(Writer *out, const PrivateCheck *data) {
-        g_autoptr(GPtrArray) lines = why_lines(
-                        data->explanation, &(WhyStyle){ .now_realtime = data->at, .as_cells = true });
+        const WhyStyle style = {
+                .now_realtime = data->at, .as_cells = true, .for_people = true, .is_brief = true
+        };
+        Explanation rest = *data->explanation;
+        g_autoptr(GPtrArray) lines = NULL;
 
+        rest.description = NULL; /* it is at the top */
+        lines = why_lines(&rest, &style);
         private_heading(out, "Check", /* count= */ 0);
         private_lines(out, lines);
 }
@@ -62,24 +85,11 @@ static void put_why(Writer *out, const PrivateCheck *data) {
 
 static void put_days(Writer *out, const ReportRow *report) {
         g_autofree char *figures = text_figures(report);
-        bool is_used[_MARK_MAX] = {};
 
-        emit(out, "<div><p>%s</p><span class=\"bars\" aria-hidden=\"true\">", figures);
-        for (char **day = report->days; day && *day; day++) {
-                ReportSlot slot = {};
-                const Mark mark = report_slot_parse(*day, &slot) < 0 ? MARK_BLIND
-                                                                     : mark_of_seconds(&slot.seconds);
-
-                is_used[mark] = true;
-                emit(out, "<i class=\"%s\" title=\"%s: %s\"></i>", bar_classes[mark], slot.label,
-                                mark_meaning(mark));
-        }
-        emit(out, "</span><ul class=\"key\" aria-hidden=\"true\">");
-        for (Mark mark = 0; mark < _MARK_MAX; mark++)
-                if (is_used[mark])
-                        emit(out, "<li><span class=\"bars\"><i class=\"%s\"></i></span>%s</li>",
-                                        bar_classes[mark], mark_meaning(mark));
-        emit(out, "</ul></div>\n");
+        emit(out, "<div><p>%s</p>", figures);
+        private_bars(out, report);
+        html_key(out);
+        emit(out, "</div>\n");
 }
 
 static void put_figures(Writer *out, const Past *past) {
@@ -135,9 +145,9 @@ GBytes *private_check_html(const Visit *visit, const PrivateCheck *data) {
                 emit(&out, "<p><b class=\"down\">This node has no quorum, so no state can change.</b></p>");
         private_end_hero(&out, data->node, data->at);
         put_reason(&out, data);
-        put_why(&out, data);
         put_figures(&out, data->past);
         put_incidents(&out, data->past);
+        put_why(&out, data);
         put_settings(&out, &check->check);
         return private_end(&out);
 }

@@ -5,8 +5,10 @@
 #include "http/private-html.h"
 
 #include "base/text.h"
-#include "display/cells.h"
+#include "display/chart.h"
+#include "display/history-text.h"
 #include "display/text.h"
+#include "display/words.h"
 #include "http/private-guard.h"
 #include "page/formats.h"
 
@@ -19,6 +21,7 @@ static const char style[] =
                 ".rows>*{padding:.7rem 1.25rem}.rows>*+*{border-top:1px solid var(--line)}"
                 ".rows li{display:flex;flex-wrap:wrap;gap:.1rem 1rem;justify-content:space-between}"
                 ".rows li>a,.rows li>b{font-weight:600}.rows li>p:not(.state){width:100%}"
+                ".rows>li>.bars{width:100%;--h:1.1rem}.rows>li>p.dim{width:auto}.about{white-space:pre-line}"
                 ".alarm{background:var(--down-bg)}"
                 ".tags a{display:inline-block;padding:.15rem .3rem}"
                 "dl.facts{display:grid;grid-template-columns:auto 1fr;gap:.3rem 1rem}"
@@ -54,26 +57,60 @@ void private_heading(Writer *out, const char *title, unsigned count) {
         emit(out, "</h2></div>\n");
 }
 
-ServiceState private_state_of(const CheckInfo *check) {
-        if (check->check.disabled)
-                return SERVICE_PAUSED;
-        if (check_is(check, CHECK_DOWN))
+void private_paragraph(Writer *out, const char *class, const char *text) {
+        if (!text_is_set(text))
+                return;
+        emit(out, "<p class=\"%s\"><bdi>", class);
+        private_text(out, text);
+        emit(out, "</bdi></p>");
+}
+
+/* Only a day with trouble has a title, because a list has 45,000 days. */
+static void put_day(Writer *out, const ReportSlot *slot) {
+        const uint64_t *of = slot->seconds.of;
+        const PageDays day = { .up = of[TIME_UP] > 0,
+                .down = of[TIME_DOWN],
+                .maintenance = of[TIME_MAINTENANCE],
+                .blind = of[TIME_BLIND] };
+        g_autofree char *class = html_bar_class(&day), *down = day.down > 0 ? text_seconds(day.down) : NULL;
+
+        emit(out, "<i class=\"%s\"", class);
+        if (down)
+                emit(out, " title=\"%s: down for %s\"", slot->label, down);
+        else if (day.maintenance > 0 || day.blind > 0)
+                emit(out, " title=\"%s: %s\"", slot->label, mark_meaning(mark_of_seconds(&slot->seconds)));
+        emit(out, "></i>");
+}
+
+void private_bars(Writer *out, const ReportRow *report) {
+        emit(out, "<span class=\"bars\" aria-hidden=\"true\">");
+        for (char **day = report->days; day && *day; day++) {
+                ReportSlot slot;
+
+                if (report_slot_parse(*day, &slot) >= 0)
+                        put_day(out, &slot);
+        }
+        emit(out, "</span>");
+}
+
+ServiceState private_service_state(CheckState state) {
+        if (state == CHECK_DOWN)
                 return SERVICE_DOWN;
-        return check_is(check, CHECK_UP) ? SERVICE_UP : SERVICE_UNKNOWN;
+        return state == CHECK_UP ? SERVICE_UP : SERVICE_UNKNOWN;
+}
+
+ServiceState private_state_of(const CheckInfo *check) {
+        return check->check.disabled ? SERVICE_PAUSED : private_service_state(check_info_state(check));
 }
 
 void private_state(Writer *out, const CheckInfo *check, usec_t now) {
         const ServiceState state = private_state_of(check);
-        g_autofree char *words = check_state_text(check, now), *age = text_age(usec_sub(now, check->since));
+        g_autofree char *words = check_phrase(check, now);
 
         emit(out, "<p class=\"state %s\">", html_class(state));
         html_icon(out, state);
         emit(out, "<span>");
         private_text(out, words);
-        if (state != SERVICE_PAUSED && check->stale_since > 0)
-                emit(out, " · %s", check_info_stale_words(check));
-        else if (state != SERVICE_PAUSED && check->since > 0)
-                emit(out, " · %s", age);
         emit(out, "</span></p>");
 }
 

@@ -3,8 +3,10 @@
 
 /* The documents of the private view. Their links are relative, because a proxy may add a prefix. */
 
+#include "display/overview.h"
 #include "display/past.h"
 #include "display/styled-text.h"
+#include "http/private-reports.h"
 #include "model/explanation.h"
 #include "model/page-data.h"
 #include "page/writer.h"
@@ -22,12 +24,6 @@ typedef struct Visit {
 } Visit;
 
 /* All is borrowed. */
-typedef struct PrivateList {
-        usec_t at;
-        const NodeInfo *node;
-        const GPtrArray *peers, *alerts, *checks;
-} PrivateList;
-
 typedef struct PrivateCheck {
         usec_t at;
         const NodeInfo *node; /* may be NULL */
@@ -36,7 +32,9 @@ typedef struct PrivateCheck {
         const Past *past;
 } PrivateCheck;
 
-GBytes *private_list_html(const Visit *visit, const PrivateList *list);
+/* The checks that this visit shows, borrowed from the list. The caller frees the array. */
+GPtrArray *private_list_rows(const Visit *visit, const ClusterReading *list);
+GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const PrivateReports *reports);
 GBytes *private_check_html(const Visit *visit, const PrivateCheck *data);
 GBytes *private_problem_html(const Visit *visit, const char *headline, const char *text);
 
@@ -52,7 +50,10 @@ void private_text(Writer *out, const char *text);
 void private_lines(Writer *out, const GPtrArray *lines); /* of Line; sections become cards */
 
 void private_heading(Writer *out, const char *title, unsigned count); /* count 0: none is shown */
-/* An icon and the words of display/cells.h, with the age of a state that is current. */
+/* An icon and the words of display/words.h. */
 void private_state(Writer *out, const CheckInfo *check, usec_t now);
+void private_paragraph(Writer *out, const char *class, const char *text); /* omits an empty one */
+void private_bars(Writer *out, const ReportRow *report);                  /* as on a status page */
+ServiceState private_service_state(CheckState state);
 ServiceState private_state_of(const CheckInfo *check);
 char *private_query(const Visit *visit); /* "?tag=shop", or "". The caller frees. */

@@ -14,6 +14,7 @@
 /* A slow reading of the lists is shared for this many times as long as it took, up to a limit. */
 #define SHARED_FACTOR 4
 #define SHARED_MAX_USEC (15 * USEC_PER_SEC)
+#define BARS_WAIT_MSEC 2000 /* a slow history must not hide the states */
 #define SECURITY_POLICY PAGE_SECURITY_POLICY "; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
 
 /* The calls for one check, and their answers. */
@@ -34,6 +35,9 @@ struct PrivateView {
         GQueue for_list;        /* of Request */
         usec_t list_began_usec; /* 0: no reading runs */
         usec_t list_expiry_usec;
+        PrivateReports *reports;
+        GQueue for_bars;
+        unsigned bars_timer;
 
         GQueue for_check;
         Reading reading;
@@ -113,21 +117,63 @@ static void respond_missing(const PrivateView *view, Request *request) {
 
 /* ---- the list ---- */
 
-static void respond_list(PrivateView *view, Request *request) {
-        const Client *client = client_loop_client(view->loop);
-        const Visit visit = visit_of(request);
-        const PrivateList list = {
+static ClusterReading list_of(const Client *client) {
+        return (ClusterReading){
                 .at = client_read_at(client),
                 .node = client_node(client),
                 .peers = client_peers(client),
                 .alerts = client_alerts(client),
                 .checks = client_checks(client),
         };
+}
+
+static void respond_list(PrivateView *view, Request *request) {
+        const Client *client = client_loop_client(view->loop);
+        const Visit visit = visit_of(request);
+        const ClusterReading list = list_of(client);
 
         if (client_problem(client))
                 respond_unknown(request, client_problem(client));
         else
-                respond(request, SOUP_STATUS_OK, private_list_html(&visit, &list));
+                respond(request, SOUP_STATUS_OK, private_list_html(&visit, &list, view->reports));
+}
+
+/* Asks for those that are missing. */
+static bool lacks_bars(PrivateView *view, const Request *request) {
+        Client *client = client_loop_client(view->loop);
+        const Visit visit = visit_of(request);
+        const ClusterReading list = list_of(client);
+        g_autoptr(GPtrArray) rows = client_problem(client) ? NULL : private_list_rows(&visit, &list);
+
+        return !private_reports_want(view->reports, client, rows);
+}
+
+static void on_bars(void *userdata) {
+        PrivateView *view = userdata;
+
+        while (view->for_bars.head && !lacks_bars(view, view->for_bars.head->data))
+                respond_list(view, view->for_bars.head->data);
+        if (!view->for_bars.head)
+                g_clear_handle_id(&view->bars_timer, g_source_remove);
+}
+
+static gboolean on_bars_late(void *userdata) {
+        PrivateView *view = userdata;
+
+        view->bars_timer = 0;
+        while (view->for_bars.head)
+                respond_list(view, view->for_bars.head->data);
+        return G_SOURCE_REMOVE;
+}
+
+static void respond_with_bars(PrivateView *view, Request *request) {
+        if (!lacks_bars(view, request))
+                return respond_list(view, request);
+
+        request_wait(request, &view->for_bars);
+        if (view->bars_timer == 0)
+                view->bars_timer = g_timeout_add(BARS_WAIT_MSEC, on_bars_late, view);
+        client_loop_wake(view->loop);
 }
 
 void private_view_refreshed(PrivateView *view) {
@@ -140,12 +186,12 @@ void private_view_refreshed(PrivateView *view) {
                 view->list_expiry_usec = view->reading.expiry_usec = 0;
         view->list_began_usec = 0;
         while (view->for_list.head)
-                respond_list(view, view->for_list.head->data);
+                respond_with_bars(view, view->for_list.head->data);
 }
 
 static void serve_list(PrivateView *view, Request *request) {
         if (now_usec() < view->list_expiry_usec)
-                return respond_list(view, request);
+                return respond_with_bars(view, request);
 
         request_wait(request, &view->for_list);
         if (view->list_began_usec > 0)
@@ -311,6 +357,7 @@ PrivateView *private_view_new(ClientLoop *loop) {
         PrivateView *view = g_new0(PrivateView, 1);
 
         view->loop = loop;
+        view->reports = private_reports_new(on_bars, view);
         return view;
 }
 
@@ -321,6 +368,8 @@ PrivateView *private_view_free(PrivateView *view) {
         if (client_loop_client(view->loop))
                 client_forget(client_loop_client(view->loop), view);
         reading_done(&view->reading);
+        g_clear_handle_id(&view->bars_timer, g_source_remove);
+        (void) private_reports_free(view->reports);
         g_free(view);
         return NULL;
 }

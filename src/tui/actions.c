@@ -241,6 +241,16 @@ static void test_check(ActionContext *context, Tab tab, const void *row) {
                                                        request_for(context, tab, row), request_unref));
 }
 
+/* ---- probing ---- */
+
+static void probe_check(ActionContext *context, Tab tab, const void *row) {
+        Request *request = request_for(context, tab, row);
+        g_autofree char *json = client_arguments("id_or_name", request->id, NULL);
+
+        request->done_text = g_strdup_printf("The nodes are probing %s.", request->name);
+        client_ask(context->client, "ProbeCheck", json, on_done, request);
+}
+
 /* ---- acknowledgements and maintenance ---- */
 
 static void on_unacknowledge(bool yes, void *userdata) {
@@ -311,6 +321,7 @@ const Action actions[] = {
         { 'A', ON_CHECKS, true, "ack", NULL, "Acknowledge an outage, or end the acknowledgement",
                         toggle_acknowledged },
         { 'm', ON_CHECKS, true, "maint", NULL, "Start or end maintenance of a check", toggle_maintenance },
+        { 'p', ON_CHECKS, true, "probe", NULL, "Probe a check now", probe_check },
         {},
 };
 

@@ -4,10 +4,11 @@
 #include <assert.h>
 #include <string.h>
 
-#include "client/hold-text.h"
 #include "display/cells.h"
 #include "display/history-text.h"
+#include "display/overview.h"
 #include "display/text.h"
+#include "display/words.h"
 #include "model/node-check.h"
 
 static int compare_text(const char *a, const char *b) {
@@ -62,7 +63,7 @@ static char *peer_cell(const void *row, size_t column, usec_t now_realtime, Styl
                         return g_strdup("● not counted");
                 }
                 *ret_style = peer->live ? STYLE_GOOD : STYLE_BAD;
-                return g_strdup_printf("%s%s", peer->live ? "● live" : "○ dead",
+                return g_strdup_printf("%s%s", peer->live ? "● live" : "○ offline",
                                 peer->peer.joining ? " (joining)" : "");
         default:
                 if (peer->self)
@@ -94,7 +95,7 @@ static size_t peer_texts(const void *row, const char **ret, size_t max) {
         assert(max >= 4);
 
         ret[0] = peer_address_cell(&peer->peer);
-        ret[1] = peer->live ? "live" : "dead";
+        ret[1] = peer->live ? "live" : "offline";
         ret[2] = peer->peer.joining ? "joining" : "";
         ret[3] = peer->peer.name;
         return 4;
@@ -166,30 +167,23 @@ static char *state_cell(const CheckInfo *check) {
                 return g_strdup("○ disabled");
         return g_strdup_printf("%s %s%s",
                         check_is(check, CHECK_UP) || check_is(check, CHECK_DOWN) ? "●" : "○",
-                        check_state_to_string(check->state), state_remark(check));
-}
-
-/* 0: none. The state of a disabled check is out of date. */
-static usec_t since_of(const CheckInfo *check) {
-        return check->check.disabled ? 0 : check->since;
+                        check_word(check), state_remark(check));
 }
 
 static void append_part(GString *text, char *part_consumed) {
         g_autofree char *part = part_consumed;
 
-        g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", part);
+        if (*part)
+                g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", part);
 }
 
 static char *detail_cell(const CheckInfo *check, usec_t now_realtime) {
-        const GPtrArray *holds = check->check.disabled ? NULL : check->holds;
-        g_autofree char *age = text_age(usec_sub(now_realtime, check->stale_since));
         GString *text = g_string_new(NULL);
 
-        append_part(text, check_detail_text(check, now_realtime));
+        append_part(text, check_reason(check, now_realtime));
         if (check->stale_since > 0)
-                append_part(text, g_strconcat(check_info_stale_words(check), " for ", age, NULL));
-        FOREACH (const HoldInfo, hold, holds)
-                append_part(text, hold_text(hold, now_realtime));
+                append_part(text, check_phrase(check, now_realtime));
+        append_part(text, check_holds_phrase(check, now_realtime));
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 
@@ -203,7 +197,9 @@ static char *check_cell(const void *row, size_t column, usec_t now_realtime, Sty
                 *ret_style = state_style(check);
                 return state_cell(check);
         case CHECK_SINCE:
-                return since_of(check) > 0 ? text_age(usec_sub(now_realtime, check->since)) : g_strdup("-");
+                return check_word_since(check) > 0
+                                       ? text_age(usec_sub(now_realtime, check_word_since(check)))
+                                       : g_strdup("-");
         case CHECK_RESPONSE:
                 return check->response_time > 0 ? text_response_time(check->response_time) : g_strdup("-");
         case CHECK_VOTES:
@@ -217,17 +213,6 @@ static char *check_cell(const void *row, size_t column, usec_t now_realtime, Sty
         default:
                 return detail_cell(check, now_realtime);
         }
-}
-
-/* Checks that need attention sort first. */
-static unsigned severity(const CheckInfo *check) {
-        if (check->check.disabled)
-                return 4;
-        if (check_is(check, CHECK_DOWN))
-                return check->stale_since > 0 ? 1 : 0;
-        if (check_is(check, CHECK_UP))
-                return 3;
-        return 2;
 }
 
 static const char *first_alert(const CheckInfo *check) {
@@ -244,11 +229,11 @@ static int check_compare(const void *a, const void *b, size_t column) {
         case CHECK_NAME:
                 return compare_names(x->check.name, y->check.name);
         case CHECK_STATE:
-                order = compare_numbers(severity(x), severity(y));
+                order = check_compare_urgency(x, y);
                 /* most recent change first */
                 return order ?: compare_numbers(y->since, x->since);
         case CHECK_SINCE:
-                return compare_numbers(since_of(y), since_of(x));
+                return compare_numbers(check_word_since(y), check_word_since(x));
         case CHECK_RESPONSE:
                 return compare_numbers(x->response_time, y->response_time);
         case CHECK_VOTES:
@@ -274,7 +259,7 @@ static size_t check_texts(const void *row, const char **ret, size_t max) {
         assert(max >= 6);
 
         ret[n++] = check->check.name;
-        ret[n++] = check->check.disabled ? "disabled" : check_state_to_string(check->state);
+        ret[n++] = check_word(check);
         ret[n++] = check->check.target;
         ret[n++] = check_type_name(&check->check);
         ret[n++] = check->detail;
@@ -293,10 +278,6 @@ static bool check_is_hidden(const void *row) {
         return node_check_is_hidden(row);
 }
 
-static bool check_is_urgent(const void *row) {
-        return check_is(row, CHECK_DOWN);
-}
-
 static const ListModel check_model = {
         .columns = check_columns,
         .n_columns = N_CHECK_COLUMNS,
@@ -305,7 +286,7 @@ static const ListModel check_model = {
         .compare = check_compare,
         .texts = check_texts,
         .is_hidden = check_is_hidden,
-        .is_urgent = check_is_urgent,
+        .urgency = check_compare_urgency,
 };
 
 /* ---- alerts ---- */

@@ -6,9 +6,8 @@
 #include <time.h>
 
 #include "client/failing-alerts.h"
-#include "display/cells.h"
+#include "display/overview.h"
 #include "display/text.h"
-#include "model/node-check.h"
 #include "tui/help.h"
 
 /* Smaller terminals show only the header and the rows. */
@@ -32,6 +31,7 @@ void layout_done(Layout *layout) {
 
         for (size_t i = 0; i < _TAB_MAX; i++)
                 layout->lists[i] = list_free(layout->lists[i]);
+        g_clear_pointer(&layout->summary, g_free);
         g_clear_pointer(&layout->failing_alerts, g_free);
         g_clear_pointer(&layout->event, g_free);
         g_clear_pointer(&layout->status, g_free);
@@ -43,25 +43,23 @@ void layout_done(Layout *layout) {
 /* ---- updates ---- */
 
 void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *checks, const GPtrArray *alerts) {
-        assert(layout);
+        const NodeInfo unknown = {}, *node = layout->node ?: &unknown;
+        _cleanup_(overview_done) Overview overview = {};
 
+        overview_init(&overview, &(ClusterReading){ layout->now_realtime, node, peers, alerts, checks });
+        g_free(layout->summary);
+        layout->summary = node->initialized ? g_strdup(overview.text) : NULL;
+        layout->state = overview.state;
         layout->totals[TAB_PEERS] = peers->len;
-        layout->totals[TAB_CHECKS] = checks->len;
+        layout->totals[TAB_CHECKS] = overview.checks->len;
         layout->totals[TAB_ALERTS] = alerts->len;
-        layout->n_dead = layout->n_down = layout->n_unknown = layout->n_pending = layout->n_failing = 0;
-        for (unsigned i = 0; i < peers->len; i++)
-                layout->n_dead += !((const PeerInfo *) g_ptr_array_index(peers, i))->live;
-        for (unsigned i = 0; i < checks->len; i++) {
-                const CheckInfo *check = g_ptr_array_index(checks, i);
-
-                layout->totals[TAB_CHECKS] -= node_check_is_hidden(check);
-                layout->n_down += check_is(check, CHECK_DOWN);
-                layout->n_unknown += check_is(check, CHECK_UNKNOWN);
-        }
-        FOREACH (const AlertInfo, alert, alerts) {
+        layout->n_offline = overview.n_offline;
+        layout->n_down = overview.counts[GROUP_DOWN];
+        layout->n_unknown = overview.counts[GROUP_STALE] + overview.counts[GROUP_WAITING];
+        layout->n_failing = overview.n_failing;
+        layout->n_pending = 0;
+        FOREACH (const AlertInfo, alert, alerts)
                 layout->n_pending += alert->pending;
-                layout->n_failing += alert_is_failing(alert, peers);
-        }
         g_free(layout->failing_alerts);
         layout->failing_alerts = failing_alerts_text(alerts, peers);
 }
@@ -248,7 +246,7 @@ static void draw_segments(const Layout *layout, Canvas *canvas, int x, unsigned 
 
 static char *trouble_of(const Layout *layout, Tab tab) {
         if (tab == TAB_PEERS)
-                return layout->n_dead > 0 ? g_strdup_printf("%zu dead", layout->n_dead) : NULL;
+                return layout->n_offline > 0 ? g_strdup_printf("%zu offline", layout->n_offline) : NULL;
         if (tab == TAB_ALERTS && layout->n_failing > 0)
                 return g_strdup_printf("%zu failing", layout->n_failing);
         if (tab == TAB_ALERTS)
@@ -336,7 +334,10 @@ static void draw_tabs(const Layout *layout, Canvas *canvas) {
 
 /* ---- problems ---- */
 
-static char *problem_text(const Layout *layout, Style *ret_style) {
+static char *summary_text(const Layout *layout, Style *ret_style) {
+        static const Style styles[] = {
+                [CHECK_UNKNOWN] = STYLE_NOTICE, [CHECK_UP] = STYLE_GOOD, [CHECK_DOWN] = STYLE_BAD
+        };
         g_autofree char *age = NULL;
 
         *ret_style = STYLE_ALARM;
@@ -346,10 +347,16 @@ static char *problem_text(const Layout *layout, Style *ret_style) {
                 age = text_age(usec_sub(layout->now_realtime, layout->read_at));
                 return g_strdup_printf("Last updated %s ago. %s", age, layout->problem);
         }
-        *ret_style = STYLE_NOTICE;
+        *ret_style = styles[layout->state];
+        return layout->read_at > 0 ? g_strdup(layout->summary) : NULL;
+}
+
+static const char *hint_text(const Layout *layout) {
+        if (layout->problem)
+                return NULL;
         if (layout->node && has_text(layout->node->hint))
-                return g_strdup(layout->node->hint);
-        return layout->tab == TAB_CHECKS ? g_strdup(layout->history_problem) : NULL;
+                return layout->node->hint;
+        return layout->tab == TAB_CHECKS ? layout->history_problem : NULL;
 }
 
 static void draw_line(Canvas *canvas, int y, const char *left, const char *right) {
@@ -460,6 +467,7 @@ static void draw_dialogs(Canvas *canvas, Dialogs *dialogs, int y, unsigned heigh
 static void draw_framed(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
         const unsigned width = canvas_width(canvas), height = canvas_height(canvas);
         _cleanup_(canvas_freep) Canvas *inner = NULL;
+        unsigned end = height - 2; /* of the rows */
         g_autofree char *problem = NULL;
         Style style;
 
@@ -473,13 +481,14 @@ static void draw_framed(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
         inner = canvas_new_view(canvas, 1, 1, width - 2, 1);
         draw_tabs(layout, inner);
         draw_line(canvas, 2, "├", "┤");
-        problem = problem_text(layout, &style);
+        problem = summary_text(layout, &style);
         if (problem)
                 draw_on_line(canvas, 2, 2, width - 4, style, problem);
-        draw_rows(layout, canvas, 3, 2, width - 4, layout->failing_alerts ? height - 6 : height - 5);
         if (layout->failing_alerts)
-                (void) canvas_text(
-                                canvas, (int) height - 3, 2, width - 4, STYLE_BAD, layout->failing_alerts);
+                (void) canvas_text(canvas, (int) --end, 2, width - 4, STYLE_BAD, layout->failing_alerts);
+        if (hint_text(layout))
+                (void) canvas_text(canvas, (int) --end, 2, width - 4, STYLE_NOTICE, hint_text(layout));
+        draw_rows(layout, canvas, 3, 2, width - 4, end - 3);
         draw_bottom(layout, canvas, (int) height - 2);
         draw_dialogs(canvas, dialogs, 1, height - 2);
         draw_footer(layout, canvas, (int) height - 1, dialogs);
@@ -492,7 +501,7 @@ static void draw_bare(Layout *layout, Canvas *canvas, Dialogs *dialogs) {
         Style style;
 
         draw_segments(layout, canvas, 0, width);
-        problem = problem_text(layout, &style);
+        problem = summary_text(layout, &style);
         if (problem && style == STYLE_ALARM && used < height)
                 (void) canvas_text(canvas, (int) used++, 0, width, style, problem);
         if (used < height)

@@ -5,9 +5,9 @@
  *
  *   ┌─ node … master … quorum … ─┐   header
  *   │ [1] Nodes  [2] Checks …    │   tabs, and the filter
- *   ├─ problem ──────────────────┤
+ *   ├─ summary ──────────────────┤
  *   │ rows                       │
- *   │ failing alerts             │
+ *   │ hint, failing alerts       │
  *   └─ the last event ──── 1-9/9 ┘
  *   keys, a message, or the filter being typed */
 
@@ -26,7 +26,9 @@ typedef struct Layout {
         const char *history_problem; /* why the checks have no bars; borrowed; NULL: none */
         usec_t read_at;              /* when the data was read; 0: never */
         size_t totals[_TAB_MAX];
-        size_t n_dead, n_down, n_unknown, n_pending, n_failing;
+        size_t n_offline, n_down, n_unknown, n_pending, n_failing;
+        char *summary; /* Overview.text; NULL: the node is not known or not initialized */
+        CheckState state;
         char *failing_alerts; /* NULL: none */
 
         char *event; /* the last one */

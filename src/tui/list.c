@@ -121,8 +121,8 @@ static int compare_places(const void *a, const void *b, void *userdata) {
 static int compare_urgency(const void *a, const void *b, void *userdata) {
         const List *list = userdata;
 
-        return list->model->is_urgent(g_ptr_array_index(list->rows, *(const unsigned *) b)) -
-               list->model->is_urgent(g_ptr_array_index(list->rows, *(const unsigned *) a));
+        return list->model->urgency(g_ptr_array_index(list->rows, *(const unsigned *) a),
+                        g_ptr_array_index(list->rows, *(const unsigned *) b));
 }
 
 static void choose_rows(List *list) {
@@ -141,7 +141,7 @@ static void choose_rows(List *list) {
                         g_array_append_val(list->shown, i);
         if (list->sort_column < list->model->n_columns)
                 g_array_sort_with_data(list->shown, compare_places, list);
-        else if (list->model->is_urgent)
+        else if (list->model->urgency)
                 g_array_sort_with_data(list->shown, compare_urgency, list); /* stable */
 }
 

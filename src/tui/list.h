@@ -29,8 +29,8 @@ typedef struct ListModel {
         int (*compare)(const void *a, const void *b, size_t column); /* as qsort(3) */
         /* Stores at most max borrowed texts for the filter to search. Returns their number. */
         size_t (*texts)(const void *row, const char **ret, size_t max);
-        bool (*is_hidden)(const void *row); /* may be NULL */
-        bool (*is_urgent)(const void *row); /* comes first in an unsorted list; may be NULL */
+        bool (*is_hidden)(const void *row);           /* may be NULL */
+        int (*urgency)(const void *a, const void *b); /* the order of an unsorted list; may be NULL */
 } ListModel;
 
 /* Appends the chart of a row to the line. */

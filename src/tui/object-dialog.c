@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/secret.h"
+#include "display/trial-lines.h"
 #include "tui/view.h"
 #include "wire/codec.h"
 
@@ -43,8 +44,8 @@ static uint64_t row_revision(const ObjectDialog *self, const void *row) {
         return *FIELD_AT(const uint64_t, object_field(self->type, "revision"), row);
 }
 
-/* The arguments of the method that adds or edits; the caller overwrites and frees them. */
-static char *arguments(const ObjectDialog *self) {
+/* The arguments of the method that adds, edits or tries; the caller overwrites and frees them. */
+static char *arguments(const ObjectDialog *self, bool is_trial) {
         GString *json = g_string_sized_new(ARGUMENTS_BYTES);
 
         if (self->row) {
@@ -53,7 +54,8 @@ static char *arguments(const ObjectDialog *self) {
                 g_string_append_printf(json, ",\"fields\":{\"revision\":%" G_GUINT64_FORMAT,
                                 row_revision(self, self->row));
         } else
-                g_string_append_printf(json, "{\"%s\":{\"type\":\"%s\"", self->type->name, self->kind);
+                g_string_append_printf(json, "{\"%s\":{\"type\":\"%s\"",
+                                is_trial ? "fields" : self->type->name, self->kind);
         object_form_append(self->base.form, self->type, /* is_new= */ !self->row, json);
         g_string_append(json, "}}");
         return g_string_free(json, /* free_segment= */ FALSE);
@@ -91,7 +93,7 @@ static void save(FormDialog *dialog) {
         done = g_strdup_printf("%s %s %s.", self->row ? "Updated" : "Added", self->type->name,
                         form_input(dialog->form, "name") ? input_text(form_input(dialog->form, "name"))
                                                          : ((const Check *) self->row)->name);
-        json = arguments(self);
+        json = arguments(self, /* is_trial= */ false);
         form_dialog_call(dialog, self->row ? self->methods->edit : self->methods->add, json, "Saving …",
                         done, /* answered= */ NULL);
 }
@@ -159,6 +161,47 @@ static bool other_key(FormDialog *dialog, const Key *key) {
         return true;
 }
 
+static GPtrArray *make_trial(void *userdata, unsigned width) {
+        const Answer *answer = userdata;
+        GPtrArray *lines = lines_new();
+
+        trial_add_lines(answer->trial, &(TableStyle){ .fit = width }, (usec_t) g_get_real_time(), lines);
+        FOREACH (const DocumentWarning, warning, answer->warnings)
+                line_add(lines_add(lines), COLOR_NOTICE, warning->text);
+        return lines;
+}
+
+static void on_tried(ActionContext *context, FormDialog *dialog, const char *error, const Answer *answer) {
+        static const ViewKind kind = {
+                .make = make_trial, .free = answer_free_item, .footer = "Esc back to the form"
+        };
+
+        if (dialog && error)
+                form_set_error(dialog->form, /* name= */ NULL, error);
+        else if (dialog)
+                dialogs_push(context->dialogs,
+                                view_new_made("Dry run: nothing is saved", &kind, answer_copy(answer)));
+}
+
+static bool try_key(FormDialog *dialog, const Key *key) {
+        const ObjectDialog *self = (ObjectDialog *) dialog;
+        _cleanup_(secret_freep) char *json = NULL;
+        g_autofree char *problem = NULL;
+        const char *name = NULL;
+
+        if (key->kind != TYPED_CONTROL || key->character != 't' || form_is_busy(dialog->form))
+                return false;
+
+        problem = object_form_validate(dialog->form, self->type, self->kind, self->row, &name);
+        if (problem) {
+                form_set_error(dialog->form, name, problem);
+                return true;
+        }
+        json = arguments(self, /* is_trial= */ true);
+        form_dialog_call(dialog, "TryCheck", json, "Trying …", /* done_text= */ NULL, on_tried);
+        return true;
+}
+
 static void done(FormDialog *dialog) {
         ObjectDialog *self = (ObjectDialog *) dialog;
 
@@ -168,8 +211,9 @@ static void done(FormDialog *dialog) {
 
 Dialog *object_dialog_new(
                 ActionContext *context, const ObjectType *type, const char *kind, const void *row) {
-        static const FormDialogKind plain = {
-                .footer = "Tab next  Ctrl-S save  Esc cancel",
+        static const FormDialogKind with_trial = {
+                .footer = "Tab next  Ctrl-S save  Ctrl-T try  Esc cancel",
+                .key = try_key,
                 .save = save,
                 .left = left,
                 .refresh = refresh,
@@ -190,8 +234,8 @@ Dialog *object_dialog_new(
         assert(type);
 
         form = object_form_make(type, kind, row, client_alerts(context->client));
-        self = form_dialog_new(
-                        sizeof(ObjectDialog), type == &check_type ? &plain : &with_preview, context, form);
+        self = form_dialog_new(sizeof(ObjectDialog), type == &check_type ? &with_trial : &with_preview,
+                        context, form);
         self->type = type;
         self->methods = type == &check_type ? &methods[0] : &methods[1];
         self->kind = kind;

@@ -55,11 +55,14 @@ static GPtrArray *make(void *userdata, unsigned width) {
         const WhyStyle style = {
                 .now_realtime = client_time(why->context->client),
                 .width = width,
+                .for_people = true,
                 .add_more = add_past,
                 .userdata = userdata,
         };
         GPtrArray *lines = why->explanation ? why_lines(why->explanation, &style) : lines_new();
 
+        if (why->explanation)
+                why_prepend_cause(lines, why->explanation, style.now_realtime);
         if (why->problem) {
                 Line *line = line_new();
 

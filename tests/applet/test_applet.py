@@ -47,7 +47,7 @@ def test_shows_checks_notifies_and_acknowledges(d):
 
         d.start(f"--address={node.socket}")
         wait_until("both rows, down first", lambda: d.names() == ["absent", name])
-        wait_until("the headline", lambda: d.line("headline") == "1 check is down")
+        wait_until("the headline", lambda: d.line("headline") == "absent is down")
         wait_until("the reason", lambda: "refused" in d.rows()[0][2] and d.rows()[0][3] == "Acknowledge")
         wait_until("it is drawn", lambda: len(set(d.screen()[2])) > 50)
         wait_until("the outage from before", lambda: "absent is down" in d.notifications())
@@ -241,7 +241,7 @@ def test_thousands_of_rows(d):
     assert daemon.stdout.readline()
     d.start()
     wait_until("all of them", lambda: d.line("length") == "5000")
-    wait_until("their headline", lambda: d.line("headline") == "4999 checks are down")
+    wait_until("their headline", lambda: d.line("headline") == "4999 of 5000 checks are down")
     wait_until("the failing alert", lambda: "Alert oncall is failing" in d.line("troubles"))
     wait_until("one notification", lambda: "4999 checks are down" in d.notifications())
     assert not {c for c in d.shown() + d.notices.read_text() if ord(c) in (0x1b, 0x9b, 0x202e)}, "harmful characters"

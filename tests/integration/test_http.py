@@ -186,8 +186,8 @@ def test_private_view():
             wait_for(f"{words} in {address}", has_all, 60)
 
         reason = "&lt;b&gt;no https://***@example.org/?***"
-        seen("/", "<h1>2 checks are down", "connection refused", "/health?***", reason)
-        seen(path, "<h1>&lt;b&gt;shop/1 is down", 'data-heading="VOTE"', "X-Shop", "ongoing", "/wiki?***</dd>")
+        seen("/", "<h1>2 of 2 checks are down", "availability", "connection refused", "/health?***", reason)
+        seen(path, "<h1>&lt;b&gt;shop/1 is down", 'data-heading="VOTE"', "X-Shop", "ongoing", "/wiki?***</p>")
         seen("/check/" + node.check_state("job")["id"], "<h1>job is down", reason)
         assert {get(root + other)[0] for other in ("/check/", "/check/jo", "/check/%ff", "/metrics", "/beat/")} == {404}
         assert get(root + "/", method="POST")[0] in (405, 413)

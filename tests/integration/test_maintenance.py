@@ -192,7 +192,7 @@ def test_a_ladder_is_shown_and_climbed():
         site.targets["web"].stop()
         site.shows("web", "down (DOWN at ")
         for text in (site.quctl("why", "web"), site.quctl("check", "show", "web")):
-            assert re.search(r"ladder +ops after 1h\w*: DOWN at .*\n +boss after 2h\w*: DOWN at ", text), text
+            assert re.search(r"ladder +ops after 1h\w*: DOWN due at .*\n +boss after 2h\w*: DOWN due at ", text), text
             assert "https://wiki.example.com/web" in text
         assert site.is_held_back("web")
 

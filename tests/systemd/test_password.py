@@ -115,7 +115,7 @@ def test_the_right_password():
         # while he thinks about it, nothing is done, and all others are served
         assert version(node) == before and "of-bob" not in names(node)
         terminal.types(PASSWORD + "\n")
-        terminal.shows("added check of-bob")
+        terminal.shows("Added check of-bob")
         assert terminal.ends() == 0, terminal.text
         assert PASSWORD not in terminal.text
         wait_for("it is there", lambda: "of-bob" in names(node))

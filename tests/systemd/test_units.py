@@ -30,6 +30,8 @@ def test_a_service():
         node.sh("systemctl start --no-block app slow; systemd-run -u later sleep infinity")
         node.expect_all({"app": ("up", ""), "alias": ("up", ""), "later": ("up", ""),
                          "slow": ("down", "activating (start)")})
+        assert "The probe succeeded." in node.quctl("check", "edit", "app", "--dry-run").stdout
+        assert "failed: activating (start)" in node.quctl("check", "edit", "slow", "--dry-run", check=False).stdout
 
         node.systemctl("daemon-reexec")
         node.systemctl("stop", "slow")

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # `quctl tui` in a real terminal, tmux(1), before real daemons; each file speaks TAP.
-foreach t : ['dashboard', 'forms']
+foreach t : ['dashboard', 'forms', 'outputs']
         test(
                 'tui-' + t,
                 python,

@@ -94,7 +94,7 @@ def three_nodes():
 TOP = """
 ┌─ node nodeN  master nodeN  (follower)  ● quorum  (3 live, need 2)
 │ [1] Nodes (3)  [2] Checks (4, 1 down)  [3] Alerts (2)                        │
-├───┤
+├─ db is down. ───┤
 """
 CHECKS = TOP + """\
 │ NAME      STATE   SINCE  RESP  24 HOURS  DETAIL

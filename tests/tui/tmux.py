@@ -96,8 +96,8 @@ class Terminal:
         return wait_until(f"{text!r} gone from the screen", lambda: text not in self.screen())
 
     def line(self, part):
-        """The line with this."""
-        return next((line for line in self.screen().splitlines() if part in line), "")
+        """The line with this, other than the summary."""
+        return next((line for line in self.screen().splitlines() if part in line and line[0] != "├"), "")
 
     # ---- leaving ----
 

@@ -4,9 +4,9 @@
 
 #include "base/boolean.h"
 #include "base/text.h"
+#include "ctl/alert-view.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
-#include "ctl/id-prefix.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -86,13 +86,12 @@ static void print_text(const Context *context, const GPtrArray *alerts) {
         const bool with_settings = any_has_settings(alerts);
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers) - !with_settings);
         const TableStyle style = table_style(context, /* may_cut= */ false);
-        const int shown = ids_shown(context, alerts, &alert_info_type);
 
         for (unsigned i = 0; i < alerts->len; i++) {
                 const Alert *alert = g_ptr_array_index(alerts, i);
                 g_autofree char *settings = alert_settings_text(alert);
 
-                table_add_start(table, alert->id, shown);
+                table_add(table, alert->id);
                 table_add(table, alert->type_name);
                 table_add(table, alert->disabled ? alert->is_default ? "true (disabled)" : "false (disabled)"
                                  : alert->is_default ? "true"
@@ -113,6 +112,10 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
                 return status;
 
         pager_open(context);
+        if (is_for_people(context)) {
+                alerts_list_for_people(context, alerts);
+                return STATUS_DONE;
+        }
         if (context->json == JSON_OFF) {
                 print_text(context, alerts);
                 show_failing_alerts(alerts, "\n"); /* no row of the table */

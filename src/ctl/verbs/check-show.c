@@ -20,6 +20,7 @@
 #include "display/cells.h"
 #include "display/chart.h"
 #include "display/history-text.h"
+#include "display/words.h"
 
 #define N_DAYS 30
 #define N_HOURS 48
@@ -96,9 +97,11 @@ static void add_section(GPtrArray *lines, const char *title) {
         line_add(lines_add(lines), COLOR_HEADER, title);
 }
 
-static void add_state(GPtrArray *lines, const CheckInfo *check, usec_t now) {
-        g_autofree char *state = check_state_text(check, now), *votes = check_votes_text(check),
-                        *detail = check_detail_text(check, now), *alerts = check_alerts_text(check->alerts),
+static void add_state(GPtrArray *lines, const CheckInfo *check, usec_t now, bool for_people) {
+        g_autofree char *state = for_people ? check_phrase(check, now) : check_state_text(check, now);
+        g_autofree char *detail = for_people ? check_reason(check, now) : check_detail_text(check, now);
+        g_autofree char *holds = check_holds_phrase(check, now);
+        g_autofree char *votes = check_votes_text(check), *alerts = check_alerts_text(check->alerts),
                         *since = text_time(check->since), *age = text_age(usec_sub(now, check->since));
 
         line_add(lines_add_labelled(lines, "check"), COLOR_NONE, check->check.name);
@@ -109,6 +112,8 @@ static void add_state(GPtrArray *lines, const CheckInfo *check, usec_t now) {
                 line_printf(lines_add_labelled(lines, "votes"), COLOR_NONE, "%s ok", votes);
         if (*detail)
                 line_add(lines_add_labelled(lines, "detail"), COLOR_NONE, detail);
+        if (for_people && *holds)
+                line_add(lines_add_labelled(lines, "held"), COLOR_NOTICE, holds);
         line_add(lines_add_labelled(lines, "alerts"), COLOR_NONE, alerts);
 }
 
@@ -178,7 +183,7 @@ static void add_times(GPtrArray *lines, const char *label, const GPtrArray *time
 static void print_text(const Context *context, const CheckInfo *check, const Past *past, usec_t now) {
         g_autoptr(GPtrArray) head = lines_new(), lines = lines_new();
 
-        add_state(head, check, now);
+        add_state(head, check, now, is_for_people(context));
         add_ladder(head, context->client, check, now);
         print_wrapped(head, wanted_width(context));
 

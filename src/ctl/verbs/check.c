@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <stdio.h>
 
+#include "base/text.h"
+#include "client/hold-text.h"
 #include "ctl/call.h"
-#include "ctl/change.h"
 #include "ctl/check-list.h"
+#include "ctl/check-trial.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/pager.h"
@@ -11,13 +13,46 @@
 #include "ctl/verbs.h"
 #include "display/cells.h"
 #include "display/text.h"
+#include "display/words.h"
 
 const Verb verb_check_add = {
         .name = "check add",
         .type = &check_type,
         .method = "AddCheck",
-        .run = change_add,
+        .run = check_add,
 };
+
+static void add_row(Table *table, const CheckInfo *info) {
+        const Check *check = &info->check;
+        const usec_t every = check->type == CHECK_BEAT ? check->every : check_interval(check);
+        const char *target = text_is_set(check->schedule) ? check->schedule : check->target;
+        g_autofree char *tags = check->tags ? g_strjoinv(", ", check->tags) : NULL;
+        g_autofree char *interval = duration_text(every);
+        g_autoptr(GString) alerts = g_string_new(NULL);
+
+        FOREACH (const NotifiedAlert, alert, info->alerts)
+                g_string_append_printf(alerts, "%s%s", alerts->len > 0 ? ", " : "", alert->name);
+        table_add(table, check->name);
+        table_add(table, check_type_name(check));
+        table_add_color(table, check_word(info), check_state_color(info));
+        table_add(table, text_is_set(target) ? target : "-");
+        table_add(table, every > 0 ? interval : "-");
+        table_add(table, alerts->len > 0 ? alerts->str : "-");
+        table_add(table, tags ?: "-");
+}
+
+static void list_for_people(const Context *context, const GPtrArray *checks, bool with_tags) {
+        static const char *const headers[] = { "NAME", "TYPE", "STATE", "TARGET", "EVERY", "ALERTS",
+                "TAGS" };
+        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
+        const TableStyle style = table_style(context, /* may_cut= */ false);
+
+        FOREACH (const CheckInfo, check, checks)
+                add_row(table, check);
+        if (!with_tags)
+                table_remove_column(table, "TAGS");
+        table_print(table, &style, stdout);
+}
 
 static ExitStatus run_list(Context *context, const Arguments *arguments) {
         _cleanup_(check_list_done) CheckList list = {};
@@ -43,7 +78,10 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
                 return status;
 
         pager_open(context);
-        show_checks(context, checks, list.shows_tags, daemon_time(context));
+        if (is_for_people(context))
+                list_for_people(context, checks, list.shows_tags);
+        else
+                show_checks(context, checks, list.shows_tags, daemon_time(context));
         return check_list_require_tags(&list);
 }
 
@@ -66,7 +104,7 @@ const Verb verb_check_edit = {
         .type = &check_type,
         .method = "EditCheck",
         .done = "updated",
-        .run = change_edit,
+        .run = check_edit,
 };
 
 static const Flag test_flags[] = {
@@ -103,18 +141,10 @@ const Verb verb_check_test = {
         .name = "check test",
         .args = "ID|NAME",
         .help = "Send a test notification for a check",
+        .more = "This command does not probe. To probe now, run \"quctl check probe\".\n"
+                "To try a check without saving it, add --dry-run to \"check add\" or \"check edit\".\n",
         .flags = test_flags,
         .listed_by = "ListChecks",
         .method = "TestCheck",
         .run = run_test,
-};
-
-const Verb verb_check_remove = {
-        .name = "check remove",
-        .args = "ID|NAME",
-        .help = "Remove a check",
-        .listed_by = "ListChecks",
-        .method = "RemoveCheck",
-        .done = "removed",
-        .run = change_simply,
 };

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/names.h"
+#include "base/text.h"
 #include "client/connection.h"
 #include "client/service.h"
 #include "client/units.h"
@@ -229,10 +230,45 @@ static void show(const Doctor *doctor) {
                 (void) printf("(failures: %u, warnings: %u)\n", n_fail, n_warn);
 }
 
+static void add_problems(GPtrArray *lines, const Doctor *doctor, const char *verdict, Color color) {
+        FOREACH (const Finding, row, doctor->findings) {
+                Line *line;
+
+                if (g_strcmp0(row->verdict, verdict) != 0)
+                        continue;
+                line = lines_add(lines);
+                line_printf(line, color, "%-4s  ", verdict);
+                line_hang(line);
+                line_printf(line, COLOR_NONE, "%s: %s", row->name, row->detail);
+                if (text_is_set(row->remedy)) {
+                        line = lines_add(lines);
+                        line_add(line, COLOR_NONE, "      -> ");
+                        line_hang(line);
+                        line_add(line, COLOR_NONE, row->remedy);
+                }
+                (void) lines_add(lines);
+        }
+}
+
+static void show_for_people(const Doctor *doctor) {
+        const unsigned n_ok = count(doctor, "ok");
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        add_problems(lines, doctor, "fail", COLOR_BAD);
+        add_problems(lines, doctor, "warn", COLOR_NOTICE);
+        if (n_ok == doctor->findings->len)
+                line_add(lines_add(lines), COLOR_GOOD, "No problems found.");
+        line_printf(lines_add(lines), COLOR_NONE, "%u of %u tests passed. To list all, add --full.", n_ok,
+                        doctor->findings->len);
+        print_wrapped(lines, wanted_width(doctor->context));
+}
+
 static void print(Doctor *doctor) {
 
         if (doctor->context->json != JSON_OFF)
                 json_print_list(&finding_type, doctor->findings, doctor->context->json);
+        else if (!doctor->context->quiet && is_for_people(doctor->context))
+                show_for_people(doctor);
         else if (!doctor->context->quiet)
                 show(doctor);
 }

@@ -5,6 +5,7 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/presets.h"
+#include "ctl/short-add.h"
 #include "ctl/suggestion.h"
 #include "ctl/verbs.h"
 #include "display/wrap.h"
@@ -101,6 +102,8 @@ static void verbs_print_help(const char *prefix) {
                 usage = g_strdup_printf("%s %s", (*verb)->name, (*verb)->args ?: "");
                 (void) printf("  %-28s  %s\n", g_strchomp(usage), (*verb)->help);
         }
+        if (*prefix && verb_has_prefix(&verb_check_add, prefix))
+                (void) printf("\n" SHORT_ADD_HELP);
         if (!*prefix) {
                 print_flags("Connection options (before the command; -H and -M anywhere)", connection_flags);
                 print_flags("General options", output_flags);
@@ -124,7 +127,7 @@ static char *subcommands(const char *prefix) {
 static ExitStatus wrong_verb(char *const *words) {
         g_autofree char *meant = suggestion_for(words);
         g_autoptr(GString) typed = g_string_new(words[0]);
-        g_autofree char *prefix = NULL, *choices = NULL;
+        g_autofree char *prefix = NULL, *choices = NULL, *advice = NULL;
         size_t n_valid = 0; /* bytes before the first wrong word */
 
         for (size_t i = 1; words[i] && words[i][0] != '-' && verbs_have_prefix(typed->str); i++) {
@@ -132,6 +135,10 @@ static ExitStatus wrong_verb(char *const *words) {
                 g_string_append_printf(typed, " %s", words[i]);
         }
 
+        if (g_str_has_prefix(typed->str, "check add "))
+                advice = short_add_advice(typed->str + n_valid);
+        if (advice)
+                return fail(STATUS_USAGE, "%s", advice);
         /* Words that were right anyway are no suggestion. */
         if (meant && (strlen(meant) + 1 != n_valid || !g_str_has_prefix(typed->str, meant)))
                 return fail(STATUS_USAGE, "Unknown command \"%s\". Did you mean \"%s\"?", typed->str, meant);

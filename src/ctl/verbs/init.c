@@ -47,7 +47,7 @@ static const Flag init_flags[] = {
                         .bits = FLAG_SECRET,
                         .field = "secret",
                         .max = SECRET_FIELD_MAX_BYTES,
-                        .help = "Use this cluster secret (default: generate and print one)" },
+                        .help = "Use this cluster secret (default: generate one)" },
         { .name = "secret-file",
                         .type = FLAG_TEXT,
                         .value = "FILE",
@@ -84,11 +84,16 @@ static void warn_of_setup(const Context *context, const Arguments *arguments, co
         _cleanup_(client_error_done) ClientError error = {};
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         g_autofree char *host = NULL;
+        bool is_local;
 
         if (enable)
                 warn(NOT_ENABLED_TEXT ". Run \"%s\".", enable);
-        if (!arguments_given(arguments, "advertise") && address_split(advertise ?: "", &host, NULL) >= 0 &&
-                        text_is_loopback(host))
+        is_local = !arguments_given(arguments, "advertise") &&
+                   address_split(advertise ?: "", &host, NULL) >= 0 && text_is_loopback(host);
+        if (is_local && is_for_people(context)) {
+                inform(context, "That is enough for one host. Before you add others, run:");
+                inform(context, "    quctl node edit %s --advertise HOST:PORT", advertise);
+        } else if (is_local)
                 warn("Other hosts cannot reach this node at %s. Before you add nodes, run \"quctl node edit "
                      "%s --advertise HOST:PORT\".",
                                 advertise, advertise);
@@ -124,6 +129,18 @@ static void print_node(const Context *context, const Answer *node) {
                       "secret.\n");
 }
 
+/* Only "quctl node add" needs the secret, and node.yaml has it. */
+static void print_for_people(Context *context, const Arguments *arguments) {
+        _cleanup_(node_info_freep) NodeInfo *node = NULL;
+
+        if (daemon_node(context, &node) != STATUS_DONE)
+                return;
+
+        inform(context, "This host is now node %s, at %s.", node->name, node->advertise);
+        warn_of_setup(context, arguments, node->advertise);
+        inform(context, "Next: quctl check add URL");
+}
+
 /* The daemon also rejects a second init, but only after the user has typed the secret. */
 static ExitStatus check_uninitialized(Context *context) {
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
@@ -157,9 +174,13 @@ static ExitStatus run_init(Context *context, const Arguments *arguments) {
                 return status;
 
         warn_of_directory(node->directory);
-        if (context->json == JSON_OFF)
-                print_node(context, node);
-        warn_of_setup(context, arguments, node->advertise);
+        if (is_for_people(context) && !context->quiet)
+                print_for_people(context, arguments);
+        else {
+                if (context->json == JSON_OFF)
+                        print_node(context, node);
+                warn_of_setup(context, arguments, node->advertise);
+        }
         if (node->secret)
                 explicit_bzero(node->secret, strlen(node->secret));
         return STATUS_DONE;

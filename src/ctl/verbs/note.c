@@ -432,11 +432,13 @@ const Verb verb_note_withdraw = {
 
 /* ---- list ---- */
 
+static char *titled_text(const StatusNote *note) {
+        return g_strconcat(note->title ?: "", text_is_set(note->title) ? ": " : "", note->text, NULL);
+}
+
 static void add_row(Table *table, const NoteInfo *info, const GPtrArray *checks, int id_length) {
         const StatusNote *note = &info->note;
-        g_autofree char *at = local_time_text(info->at, /* now_realtime= */ 0),
-                        *text = g_strconcat(note->title ?: "", text_is_set(note->title) ? ": " : "",
-                                        note->text, NULL);
+        g_autofree char *at = local_time_text(info->at, /* now_realtime= */ 0), *text = titled_text(note);
         g_autoptr(GString) about = g_string_new(note->all ? ",all" : "");
 
         for (char **id = note->checks; id && *id; id++) {
@@ -451,6 +453,24 @@ static void add_row(Table *table, const NoteInfo *info, const GPtrArray *checks,
         table_add(table, text_is_set(note->impact) ? note->impact : "-");
         table_add(table, about->len > 0 ? about->str + 1 : "-");
         table_add(table, text);
+}
+
+/* Six columns leave no room for the text, so it goes below them. */
+static void print_text_below(const Context *context, Table *table, const GPtrArray *notes) {
+        g_autoptr(GPtrArray) lines = lines_new();
+        unsigned position = context->no_legend ? 1 : 2;
+
+        table_remove_column(table, "TEXT");
+        table_add_to(table, &(TableStyle){ .no_header = context->no_legend }, lines);
+        FOREACH (const StatusNote, note, notes) {
+                g_autofree char *text = titled_text(note);
+                Line *line = line_new();
+
+                line_printf(line, COLOR_NONE, "  %s", text);
+                g_ptr_array_insert(lines, (int) position, line);
+                position += 2;
+        }
+        print_wrapped(lines, wanted_width(context));
 }
 
 static ExitStatus run_list(Context *context, const Arguments *arguments) {
@@ -476,7 +496,10 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
         id_length = ids_shown(context, notes, &note_info_type);
         FOREACH (const NoteInfo, info, notes)
                 add_row(table, info, checks, id_length);
-        table_print(table, &style, stdout);
+        if (is_for_people(context))
+                print_text_below(context, table, notes);
+        else
+                table_print(table, &style, stdout);
         return STATUS_DONE;
 }
 

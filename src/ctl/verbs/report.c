@@ -58,6 +58,13 @@ static bool has_withdrawn_time(const GPtrArray *rows) {
         return false;
 }
 
+static bool has_maintenance(const GPtrArray *rows) {
+        FOREACH (const ReportRow, row, rows)
+                if (row->seconds.of[TIME_MAINTENANCE] > 0)
+                        return true;
+        return false;
+}
+
 static bool has_name(const GPtrArray *rows, unsigned i, const char *name) {
         return i < rows->len && g_strcmp0(((const ReportRow *) rows->pdata[i])->name, name) == 0;
 }
@@ -81,7 +88,7 @@ static void print_table(
         const bool with_withdrawn = has_withdrawn_time(rows);
         _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers) - !with_withdrawn);
         _cleanup_(report_row_freep) ReportRow *total = report_row_new();
-        const TableStyle style = { .no_header = context->no_legend, .width = wanted_width(context) };
+        const TableStyle style = { .no_header = context->no_legend, .fit = wanted_width(context) };
         g_autoptr(GPtrArray) lines = lines_new();
         g_autofree char *summary =
                         rows->len == 0 ? g_strdup("No checks")
@@ -104,8 +111,15 @@ static void print_table(
         total->coverage = seconds_coverage(&total->seconds);
         if (!context->no_legend)
                 add_row(table, "TOTAL", total, with_withdrawn);
+        if (is_for_people(context)) {
+                table_remove_column(table, "NOT_OBSERVED"); /* OBSERVED says the same */
+                if (!has_maintenance(rows))
+                        table_remove_column(table, "MAINTENANCE");
+                else if (with_withdrawn)
+                        table_remove_column(table, "LONGEST");
+        }
         if (rows->len > 0)
-                table_add_in_blocks(table, &style, lines);
+                table_add_fitted(table, &style, lines);
         history_add_legend(context, summary, range, zone, lines);
         print_wrapped(lines, wanted_width(context));
 }

@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "client/failing-alerts.h"
+#include "client/history.h"
 #include "ctl/call.h"
 #include "ctl/check-list.h"
 #include "ctl/deprecated.h"
@@ -12,7 +13,9 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/show.h"
+#include "ctl/summary.h"
 #include "ctl/verbs.h"
+#include "display/past.h"
 
 typedef struct Report {
         NodeInfo *node;
@@ -20,6 +23,7 @@ typedef struct Report {
         GPtrArray *alerts;
         CheckList checks;
         char *const *conditions; /* of --check; NULL: all */
+        bool is_summary;
 } Report;
 
 static void report_done(Report *report) {
@@ -33,6 +37,10 @@ static ExitStatus report_init(Report *report, Context *context, const Arguments 
         ExitStatus status;
 
         report->conditions = arguments_list(arguments, "check");
+        report->is_summary = is_for_people(context) || arguments_bool(arguments, "summary");
+        if (arguments_bool(arguments, "bars") && (!report->is_summary || context->json == JSON_OFF))
+                return fail(STATUS_USAGE, "--bars needs --summary and --json.");
+
         status = daemon_node(context, &report->node);
         if (status == STATUS_DONE)
                 status = daemon_list(context, "ListPeers", &report->peers);
@@ -84,6 +92,9 @@ static void add_alert_problems(GString *problems, const GPtrArray *alerts, const
 /* The checks must have been read. */
 static ExitStatus report_health(const Report *report, const Context *context) {
         const bool no_quorum = counts(report, "quorum") && !report->node->quorum;
+        const bool lacks_alerts = needs_an_alert(report) && report->checks.n_enabled > 0 &&
+                                  report->checks.n_with_alert == 0;
+        const bool is_said = report->is_summary && !lacks_alerts;
         g_autoptr(GString) problems = g_string_new(no_quorum ? "no quorum" : "");
 
         if (counts(report, "nodes"))
@@ -92,13 +103,13 @@ static ExitStatus report_health(const Report *report, const Context *context) {
                 add_problem(problems, report->checks.n_down, "check", "down");
         if (counts(report, "alerts"))
                 add_alert_problems(problems, report->alerts, report->peers);
-        if (needs_an_alert(report) && report->checks.n_enabled > 0 && report->checks.n_with_alert == 0)
+        if (lacks_alerts)
                 g_string_append_printf(
                                 problems, "%sno alert applies to any check", problems->len > 0 ? ", " : "");
         if (problems->len == 0)
                 return STATUS_DONE;
 
-        if (wants_text(context) && !context->no_legend)
+        if (wants_text(context) && !context->no_legend && !is_said)
                 (void) printf("\nNot healthy: %s.\n", problems->str);
         return no_quorum ? STATUS_NO_QUORUM : STATUS_UNHEALTHY;
 }
@@ -164,6 +175,63 @@ static ExitStatus print_text(Report *report, Context *context) {
         return STATUS_DONE;
 }
 
+/* Check ID -> ReportRow. Without the history, the summary is still worth showing. */
+static GHashTable *read_reports(Context *context, const GPtrArray *checks) {
+        GHashTable *reports = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, report_row_free_item);
+        _cleanup_(history_filter_freep) HistoryFilter *filter = history_filter_new();
+        _cleanup_(client_error_done) ClientError error = {};
+        g_autoptr(GPtrArray) rows = NULL;
+        ReportRange range;
+
+        past_filter_days(filter, client_time(context->client));
+        filter->checks = g_new0(char *, checks->len + 1);
+        for (unsigned i = 0; i < checks->len; i++)
+                filter->checks[i] = g_strdup(((const Check *) checks->pdata[i])->id);
+        if (client_read_report(context->client, filter, &rows, &range, &error) < 0)
+                warn("%s", error.text);
+        while (list_length(rows) > 0) {
+                ReportRow *row = g_ptr_array_steal_index_fast(rows, 0);
+
+                (void) g_hash_table_replace(reports, row->id, row);
+        }
+        return reports;
+}
+
+static ExitStatus print_summary(Report *report, Context *context, bool with_bars) {
+        SummaryStyle style = {
+                .table = table_style(context, /* may_cut= */ false),
+                .states = report->checks.states,
+                .shows_tags = report->checks.shows_tags,
+        };
+        g_autoptr(GPtrArray) checks = NULL;
+        ClusterReading reading;
+        ExitStatus status;
+
+        report->checks.states = NULL; /* the headline also counts the checks that --state hides */
+        status = check_list_read(&report->checks, context, &checks);
+        if (status == STATUS_DONE)
+                status = check_list_require_tags(&report->checks);
+        if (status != STATUS_DONE)
+                return status;
+
+        reading = (ClusterReading){ client_time(context->client), report->node, report->peers,
+                report->alerts, checks, .shows_node_checks = report->checks.named };
+        pager_open(context);
+        if (context->json != JSON_OFF) {
+                g_autoptr(GHashTable) reports = with_bars ? read_reports(context, checks) : NULL;
+                g_autofree char *json = NULL;
+
+                style.reports = reports;
+                json = summary_json(&reading, &style);
+                json_print(json, context->json);
+        } else if (!context->quiet) {
+                g_autoptr(GPtrArray) lines = summary_lines(&reading, &style);
+
+                print_wrapped(lines, wanted_width(context));
+        }
+        return report_health(report, context);
+}
+
 static ExitStatus run_status(Context *context, const Arguments *arguments) {
         _cleanup_(report_done) Report report = {};
         g_autoptr(GPtrArray) checks = NULL;
@@ -172,6 +240,9 @@ static ExitStatus run_status(Context *context, const Arguments *arguments) {
         status = report_init(&report, context, arguments);
         if (status != STATUS_DONE)
                 return status;
+
+        if (report.is_summary)
+                return print_summary(&report, context, arguments_bool(arguments, "bars"));
 
         pager_open(context);
         if (context->json != JSON_OFF)
@@ -195,6 +266,10 @@ static const Flag status_flags[] = {
                         .help = "Choose what affects the exit status" },
         CHECK_STATE_FLAG,
         CHECK_TAG_FLAGS,
+        { .name = "summary",
+                        .type = FLAG_BOOL,
+                        .help = "Print what a terminal gets, also into a pipe or as JSON" },
+        { .name = "bars", .type = FLAG_BOOL, .help = "Add 90 days of history to the JSON of --summary" },
         {},
 };
 

@@ -1,29 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Enable and disable. These idempotent methods have their own polkit action, org.quptime1.pause, so that
- * more users can be allowed to call them. */
+/* Enable and disable an alert. These idempotent methods have their own polkit action, org.quptime1.pause, so
+ * that more users can be allowed to call them. */
 
 #include "ctl/change.h"
-
-const Verb verb_check_enable = {
-        .name = "check enable",
-        .args = "ID|NAME",
-        .help = "Enable a check",
-        .listed_by = "ListChecks",
-        .method = "EnableCheck",
-        .done = "enabled",
-        .run = change_simply,
-};
-
-const Verb verb_check_disable = {
-        .name = "check disable",
-        .args = "ID|NAME",
-        .help = "Disable a check",
-        .listed_by = "ListChecks",
-        .method = "DisableCheck",
-        .done = "disabled",
-        .run = change_simply,
-};
 
 const Verb verb_alert_enable = {
         .name = "alert enable",

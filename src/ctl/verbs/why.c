@@ -8,13 +8,18 @@
 #include "model/explanation.h"
 
 static void show(const Context *context, const Explanation *explanation) {
-        unsigned width = wanted_width(context);
-        g_autoptr(GPtrArray) lines =
-                        why_lines(explanation, &(WhyStyle){ .now_realtime = daemon_time(context),
-                                                               .width = width,
-                                                               .no_headers = context->no_legend });
+        const WhyStyle style = {
+                .now_realtime = daemon_time(context),
+                .width = wanted_width(context),
+                .no_headers = context->no_legend,
+                .for_people = is_for_people(context),
+                .is_brief = is_for_people(context),
+        };
+        g_autoptr(GPtrArray) lines = why_lines(explanation, &style);
 
-        print_wrapped(lines, width);
+        if (style.for_people)
+                why_prepend_cause(lines, explanation, style.now_realtime);
+        print_wrapped(lines, style.width);
 }
 
 static ExitStatus run_why(Context *context, const Arguments *arguments) {

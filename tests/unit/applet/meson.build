@@ -9,3 +9,6 @@ unit_tests += [
         ['applet-feed', files('test-feed.c'), applet_test_dep],
         ['applet-notifications', files('test-notifications.c'), applet_test_dep],
 ]
+if libsoup_server.found()
+        unit_tests += [['front-ends', files('test-front-ends.c'), declare_dependency(dependencies: [applet_dep, http_dep])]]
+endif

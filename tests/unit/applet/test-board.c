@@ -90,7 +90,7 @@ static void test_passes(void) {
 
         PASS(board, ROW("1", "a", CHECK_UP), ROW("2", "b", CHECK_DOWN), ROW("3", "c", CHECK_UNKNOWN));
         g_assert_cmpuint(n_rows(board), ==, 3);
-        g_assert_cmpint(board->change, ==, ROW_NEW_PLACE);
+        g_assert_true(board->change & ROW_NEW_PLACE);
         row = board_find(board, "2");
 
         PASS(board, ROW("1", "a", CHECK_UP), ROW("2", "b", CHECK_DOWN), ROW("3", "c", CHECK_UNKNOWN));
@@ -145,14 +145,14 @@ static void test_headline(void) {
         PASS(board, up, other);
         assert_headline(board, ROW_UP, "All 2 checks are up");
         pass(board, &(NodeInfo){ .initialized = true }, &up, 1);
-        assert_headline(board, ROW_UNKNOWN, "No quorum on this node");
+        assert_headline(board, ROW_UNKNOWN, "Status unknown: no quorum");
         pass(board, &(NodeInfo){ .initialized = true }, &down, 1);
-        assert_headline(board, ROW_DOWN, "No quorum on this node");
+        assert_headline(board, ROW_UNKNOWN, "Status unknown: no quorum");
         other.stale_since = 1;
         PASS(board, up, other);
-        assert_headline(board, ROW_UNKNOWN, "1 check is unknown");
+        assert_headline(board, ROW_UNKNOWN, "1 check is without a current state");
         PASS(board, up, down, other);
-        assert_headline(board, ROW_DOWN, "1 check is down");
+        assert_headline(board, ROW_DOWN, "b is down");
 
         board_update(board, &(DaemonView){ .problem = "gone" });
         assert_headline(board, ROW_UNKNOWN, "No monitoring through this machine");
@@ -198,7 +198,7 @@ static void test_order(void) {
         PASS(board, ROW("1", "a", CHECK_UP), ROW("2", "web10", CHECK_DOWN), ROW("3", "web2", CHECK_DOWN));
         g_assert_cmpint(row_compare(board_find(board, "2"), board_find(board, "1")), <, 0);
         g_assert_cmpuint(board->down->len, ==, 2);
-        g_assert_true(g_ptr_array_index(board->down, 0) == board_find(board, "3"));
+        g_assert_true(g_ptr_array_index(board->down, 0) == board_find(board, "2"));
 }
 
 static bool finds(const Row *row, const char *search) {

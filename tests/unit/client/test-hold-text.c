@@ -34,10 +34,26 @@ static void test_waiting(void) {
         }
 }
 
+static void test_durations(void) {
+        static const struct {
+                usec_t usec;
+                const char *text;
+        } cases[] = { { USEC_PER_MINUTE, "1m" }, { USEC_PER_HOUR, "1h" }, { 6666666, "7s" },
+                { 500000, "500ms" }, { 90 * USEC_PER_SEC, "1m30s" }, { 70 * USEC_PER_MINUTE, "1h10m" },
+                { 0, "0s" } };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *text = duration_text(cases[i].usec);
+
+                g_assert_cmpstr(text, ==, cases[i].text);
+        }
+}
+
 int main(int argc, char **argv) {
         (void) g_setenv("TZ", "UTC", /* overwrite= */ TRUE);
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/hold-text/recovery", test_recovery_is_not_promised_for_the_past);
         g_test_add_func("/hold-text/waiting", test_waiting);
+        g_test_add_func("/hold-text/durations", test_durations);
         return g_test_run();
 }

@@ -1214,18 +1214,20 @@ class Secrets(Terminal):
         self.daemon()
         self.assertNotIn("\x1b", self.out("status", status=6, env={"TERM": "xterm"}))
         process, master = self.terminal("status")
-        self.assertIn("\x1b[0;32mtrue (need 2)\x1b[0m", self.read_until(master, "marked"))
+        self.assertIn("\x1b[0;32mup\x1b[0m", self.read_until(master, "Quorum"))
         process.wait(WAIT)
         self.env["NO_COLOR"] = "1"
         process, master = self.terminal("status")
-        self.assertNotIn("\x1b", self.read_until(master, "marked"))
+        self.assertNotIn("\x1b", self.read_until(master, "Quorum"))
         process.wait(WAIT)
 
     def test_width_of_a_terminal(self):
         self.daemon()
         self.env.update(NO_COLOR="1", COLUMNS="60")
         process, master = self.terminal("status")
-        self.assertIn("00000001  db1       down   1/3       -            dial time…\r\n", self.read_until(master, "marked"))
+        text = self.read_until(master, "needed")
+        self.assertRegex(text, r"^db1 is down\.(?s:.*)\ndb1 +down .* dial timeout\r\n")
+        self.assertLessEqual(max(map(len, text.splitlines())), 60, text)
         process.wait(WAIT)
         process, master = self.terminal("status", "--full")
         text = self.read_until(master, "marked")
@@ -1267,9 +1269,9 @@ class Wrapping(Screen):
         text = self.shown("report")
         self.assertLessEqual(max(map(len, text.splitlines())), 80, text)
         for label in ("CHECK", "TOTAL"):
-            first, second = (line.split()[1:] for line in text.splitlines() if line.startswith(label))
+            shown, = (line.split()[1:] for line in text.splitlines() if line.startswith(label))
             whole, = (line.split()[1:] for line in self.out("report").splitlines() if line.startswith(label))
-            self.assertEqual(first + second, whole)
+            self.assertEqual(shown[:4], whole[:4])
 
 
 class Times(Screen):
@@ -1279,7 +1281,7 @@ class Times(Screen):
         process, master = self.terminal("monitor")
         self.read_until(master, "2026-05-12 17:01:32 CEST  transition")
         self.end(process)
-        for args in ("status --check=quorum", "why homepage", "check show homepage", "trust list", "alert list"):
+        for args in ("status --full", "why homepage", "check show homepage", "trust list", "alert list"):
             self.assertIn(" 2026-05-12 17:01:32 CEST", self.shown(*args.split()), args)
         self.assertEqual(self.out("trust", "list").split()[-1], "2026-05-12T15:01:32Z")
 
@@ -1305,7 +1307,7 @@ class Pager(Terminal):
     def test_chosen(self):
         self.daemon()
         for args, says in (
-            (["status"], "CHECKS"),
+            (["status"], "CHECK "),
             (["check", "list"], "homepage"),
             (["alert", "list"], "oncall"),
             (["node", "list"], "NODES"),
@@ -1348,7 +1350,7 @@ class Pager(Terminal):
             (["status"], "cat"),
         ):
             process, master = self.terminal(*args, pager=pager)
-            self.assertNotIn("PAGER", self.read_until(master, "marked"))
+            self.assertNotIn("PAGER", self.read_until(master, "Quorum"))
             self.assertEqual(process.wait(WAIT), 6)
         self.assertNotIn("PAGER", self.out("status", status=6, env={"SYSTEMD_PAGER": self.pager}))
 
@@ -1359,12 +1361,12 @@ class Pager(Terminal):
 
     def test_color_and_width_as_without(self):
         del self.env["NO_COLOR"]
-        self.env["COLUMNS"] = "60"
+        self.env["COLUMNS"] = "50"
         self.daemon()
         process, master = self.terminal("status", pager=self.pager)
         text = self.read_until(master, "END")
-        self.assertIn("\x1b[0;32mtrue (need 2)\x1b[0m", text)
-        self.assertIn("dial time…", text)
+        self.assertIn("\x1b[0;32mup\x1b[0m", text)
+        self.assertRegex(text, r"^.*\n.*db1 is down.*\r\n  \w")  # the summary is wrapped
         process.wait(WAIT)
 
 
@@ -1888,6 +1890,8 @@ class ExitStatus(Case):
         "alert remove x": "RemoveAlert",
         "alert test x": "TestAlert",
         "check test x": "TestCheck",
+        "check probe x -q": "ProbeCheck",
+        "alert show ops": "ListAlerts",
         "beat x": "Beat",
         "alert render ops": "ListAlerts",
         "alert default ops on": "EditAlert",
@@ -1941,7 +1945,8 @@ class ExitStatus(Case):
                 self.daemon()  # the options depend on the alert's type
             self.error(*line.split(), "--no-such-option", status=2)
             if not line.startswith(
-                ("help", "alert render", "status", "check list", "config check", "history --", "report")
+                ("help", "alert render", "status", "check list", "config check", "history --", "report",
+                 "check enable", "check disable", "check remove")
             ):
                 self.error(*line.split(), "one", "too", "many", status=2)
 

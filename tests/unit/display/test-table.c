@@ -112,16 +112,19 @@ static void test_wrap_loses_nothing(void) {
         }
 }
 
-static void test_blocks(void) {
+static void test_fitted(void) {
         _cleanup_(table_freep) Table *table = sample();
-        g_autoptr(GPtrArray) whole = lines_new(), split = lines_new();
+        g_autofree char *whole = print(table, &(TableStyle){ .fit = 39 });
+        g_autofree char *narrow = print(table, &(TableStyle){ .fit = 25 }), *fewer = NULL;
 
-        table_add_in_blocks(table, &(TableStyle){ .width = 39 }, whole);
-        assert_wrapped(whole, 0,
+        g_assert_cmpstr(whole, ==,
                         "   NAME      DETAIL\n*  日本      dial timeout after a while\n   homepage\n");
-        table_add_in_blocks(table, &(TableStyle){ .width = 38 }, split);
-        assert_wrapped(split, 0,
-                        "   NAME\n*  日本\n   homepage\n\n   DETAIL\n*  dial timeout after a while\n\n");
+        g_assert_cmpstr(narrow, ==,
+                        "   NAME      DETAIL\n*  日本      dial timeout\n             after a\n"
+                        "             while\n   homepage\n");
+        table_remove_column(table, "DETAIL");
+        fewer = print(table, &(TableStyle){ .fit = 8 });
+        g_assert_cmpstr(fewer, ==, "   NAME\n*  日本\n   homep\n   age\n");
 }
 
 static void test_color(void) {
@@ -240,7 +243,7 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/ctl/table/cut", test_cut);
         g_test_add_func("/ctl/table/wrap", test_wrap);
         g_test_add_func("/ctl/table/wrap-loses-nothing", test_wrap_loses_nothing);
-        g_test_add_func("/ctl/table/blocks", test_blocks);
+        g_test_add_func("/ctl/table/fitted", test_fitted);
         g_test_add_func("/ctl/table/color", test_color);
         g_test_add_func("/ctl/text/escape", test_escape);
         g_test_add_func("/ctl/text/escape-json", test_escape_json);

@@ -91,61 +91,19 @@ static CheckInfo *add_check(World *world, const char *name, CheckState state) {
 
 /* The result is borrowed until the next call. */
 static const char *render(World *world, Visit visit) {
-        const PrivateList list = { NOW, &world->node, world->peers, world->alerts, world->checks };
+        const ClusterReading list = { NOW, &world->node, world->peers, world->alerts, world->checks };
         g_autoptr(GBytes) bytes = NULL;
 
         visit.root = "./";
-        bytes = private_list_html(&visit, &list);
+        bytes = private_list_html(&visit, &list, /* reports= */ NULL);
         g_free(world->html);
         world->html = g_strndup(g_bytes_get_data(bytes, NULL), g_bytes_get_size(bytes));
         return world->html;
 }
 
-static void assert_headline(World *world, const char *class, const char *headline) {
-        g_autofree char *hero = g_strconcat("class=\"hero is-", class, NULL);
-        const char *html = render(world, (Visit){}), *start = strstr(html, "<h1>") + strlen("<h1>");
-        g_autofree char *found = g_strndup(start, strcspn(start, "<"));
-
-        g_assert_cmpstr(found, ==, headline);
-        g_assert_nonnull(strstr(html, hero));
-}
-
-static void make_stale(CheckInfo *check, Doubt doubt) {
-        g_free(check->stale_reason);
-        check->stale_reason = g_strdup(doubt_to_string(doubt));
-        check->stale_since = NOW - USEC_PER_MINUTE;
-}
-
-/* Each trouble outranks those before it. */
-static void test_headline(World *world, const void *data) {
-        AlertInfo *alert = alert_info_new();
-        CheckInfo *web;
-
-        assert_headline(world, "blind", "There are no checks");
-        web = add_check(world, "web", CHECK_UP);
-        assert_headline(world, "up", "All checks are up");
-        (void) add_check(world, "new", CHECK_UNKNOWN);
-        assert_headline(world, "up", "1 of 2 checks is up");
-        world->peer.problem = (char *) "its disk is full";
-        assert_headline(world, "down", "1 node is not counted");
-        alert->failing_since = NOW;
-        g_ptr_array_add(world->alerts, alert);
-        assert_headline(world, "down", "1 alert is failing");
-
-        make_stale(web, DOUBT_FEW_VOTES);
-        assert_headline(world, "blind", "1 check is without a current state");
-        g_assert_null(strstr(world->html, "state up"));
-        (void) add_check(world, "db", CHECK_DOWN);
-        assert_headline(world, "down", "db is down");
-        make_stale(web, DOUBT_LAGGING);
-        assert_headline(world, "blind", "Status unknown: this node lags");
-        world->node.quorum = false;
-        assert_headline(world, "blind", "Status unknown: no quorum");
-}
-
 static void test_order(World *world, const void *data) {
-        static const char *const expected[] = { ">newer<", ">older<", ">behind<", ">waiting<", ">alpha<",
-                ">fine<", ">off<" };
+        static const char *const expected[] = { ">newer<", ">older<", ">behind<", ">fine<", ">waiting<",
+                ">off<", ">alpha<" };
         HoldInfo *hold = hold_info_new();
         CheckInfo *behind;
         const char *at;
@@ -194,11 +152,26 @@ static void test_parts_and_search(World *world, const void *data) {
         g_assert_null(strstr(render(world, (Visit){ .is_still = true }), "http-equiv=\"refresh\""));
 }
 
+static void test_runbook(World *world, const void *data) {
+        CheckInfo *check = add_check(world, "web", CHECK_DOWN);
+        const PrivateCheck page = { NOW, &world->node, check, &(Explanation){}, &(Past){} };
+        g_autoptr(GBytes) bytes = NULL;
+
+        check->check.description =
+                        g_strdup("See https://a.example/run. <b> javascript:x https://b.example/?k=SECRET");
+        bytes = private_check_html(&(Visit){ .root = "../" }, &page);
+        world->html = g_strndup(g_bytes_get_data(bytes, NULL), g_bytes_get_size(bytes));
+        g_assert_nonnull(strstr(world->html, "See <a href=\"https://a.example/run\""));
+        g_assert_nonnull(strstr(world->html, "</a>. &lt;b&gt; javascript:x https://b.example/?***</p>"));
+        g_assert_null(strstr(world->html, "SECRET"));
+        g_assert_true(strstr(world->html, "<h2>The last") < strstr(world->html, "<h2>Votes"));
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/private/mask", test_mask);
         g_test_add_func("/private/host", test_host);
-        g_test_add("/private/headline", World, NULL, world_init, test_headline, world_done);
+        g_test_add("/private/runbook", World, NULL, world_init, test_runbook, world_done);
         g_test_add("/private/order", World, NULL, world_init, test_order, world_done);
         g_test_add("/private/parts-and-search", World, NULL, world_init, test_parts_and_search, world_done);
         return g_test_run();

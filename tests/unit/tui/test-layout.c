@@ -124,12 +124,12 @@ static void test_tabs(void) {
         world_init(&world);
         assert_picture(&world, 80, 12,
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├──────────────────────────────────────────────────────────────────────────────┤\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
                         "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "│ homepage  ● up               3d     12ms                                     │\n"
-                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
@@ -138,12 +138,12 @@ static void test_tabs(void) {
         world.layout.tab = TAB_PEERS;
         assert_picture(&world, 80, 12,
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ NAME                                  ADVERTISE       LIVE    LAST SEEN      │\n"
-                        "│ 88a00af9-0000-4000-8000-000000000000  192.0.2.1:9901  ● live  this node      │\n"
-                        "│ 3438fd6f-0000-4000-8000-000000000000  192.0.2.1:9901  ● live  1m ago         │\n"
-                        "│ ddbd0000-0000-4000-8000-000000000000  192.0.2.1:9901  ○ dead  1m ago         │\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
+                        "│ NAME                                  ADVERTISE       LIVE       LAST SEEN   │\n"
+                        "│ 88a00af9-0000-4000-8000-000000000000  192.0.2.1:9901  ● live     this node   │\n"
+                        "│ 3438fd6f-0000-4000-8000-000000000000  192.0.2.1:9901  ● live     1m ago      │\n"
+                        "│ ddbd0000-0000-4000-8000-000000000000  192.0.2.1:9901  ○ offline  1m ago      │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
@@ -152,8 +152,8 @@ static void test_tabs(void) {
         world.layout.tab = TAB_ALERTS;
         assert_picture(&world, 80, 12,
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├──────────────────────────────────────────────────────────────────────────────┤\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
                         "│ NAME    TYPE     DEFAULT  ON  CUSTOM  PENDING  ENDPOINT                      │\n"
                         "│ oncall  discord  yes      on  body    2        discord.com                   │\n"
                         "│                                                                              │\n"
@@ -182,11 +182,11 @@ static void test_tab_line(void) {
         _cleanup_(world_done) World world;
 
         world_init(&world);
-        assert_tab_line(&world, 76,
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending) │");
-        assert_tab_line(&world, 75,
-                        "│ 1 Nodes (3, 1 dead)  2 Checks (3, 1 down)  3 Alerts (1, 2 pending)      │");
-        assert_tab_line(&world, 63, "│ 1 Nodes (1 dead)  2 Checks (1 down)  3 Alerts (2 pending)   │");
+        assert_tab_line(&world, 79,
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending) │");
+        assert_tab_line(&world, 78,
+                        "│ 1 Nodes (3, 1 offline)  2 Checks (3, 1 down)  3 Alerts (1, 2 pending)      │");
+        assert_tab_line(&world, 66, "│ 1 Nodes (1 offline)  2 Checks (1 down)  3 Alerts (2 pending)   │");
         assert_tab_line(&world, 50, "│ 1 Nodes (3)  2 Checks (3)  3 Alerts (1)        │");
         assert_tab_line(&world, 42, "│ 1 Nodes  2 Checks  3 Alerts            │");
         ((PeerInfo *) g_ptr_array_index(world.peers, 2))->live = true;
@@ -215,14 +215,12 @@ static void test_footer(void) {
                         "/ find Enter info a add e edit d del t test x on/off A ack m maint ? help q quit");
         assert_footer(&world, TAB_ALERTS, 80,
                         "/ find s sort r read a add e edit d del t test D default x on/off ? help q quit");
-        assert_footer(&world, TAB_CHECKS, 117,
+        assert_footer(&world, TAB_CHECKS, 126,
                         "/ filter  s sort  r refresh  Enter details  a add  e edit  d remove  t test  x "
-                        "on/off  "
-                        "A ack  m maint  ? help  q quit");
-        assert_footer(&world, TAB_CHECKS, 130,
+                        "on/off  A ack  m maint  p probe  ? help  q quit");
+        assert_footer(&world, TAB_CHECKS, 139,
                         "/ filter  s sort  r refresh  Tab next  Enter details  a add  e edit  d remove  t "
-                        "test  "
-                        "x on/off  A ack  m maint  ? help  q quit");
+                        "test  x on/off  A ack  m maint  p probe  ? help  q quit");
         assert_footer(&world, TAB_CHECKS, 40, "Enter info a add e edit ? help q quit");
         assert_footer(&world, TAB_CHECKS, 24, "Enter info ? help q quit");
 }
@@ -234,27 +232,27 @@ static void test_small(void) {
         assert_picture(&world, 40, 10,
                         "┌─ master brussels  ● quorum  ─────────┐\n"
                         "│ 1 Nodes  2 Checks  3 Alerts          │\n"
-                        "├──────────────────────────────────────┤\n"
+                        "├─ db is down. Node ddbd0000-0000-40… ─┤\n"
                         "│ NAME      STATE       SINCE  RESP  … │\n"
                         "│ db        ● down      2h     -       │\n"
+                        "│ gateway   ○ unknown…  4m     -       │\n"
                         "│ homepage  ● up        3d     12ms    │\n"
-                        "│ gateway   ○ unknown…  -      -       │\n"
                         "│                                      │\n"
                         "└──────────────────────────────────────┘\n");
         assert_picture(&world, 24, 8,
                         "┌─ master brussels  …──┐\n"
                         "│ 1 Nodes  2 Checks  3…│\n"
-                        "├──────────────────────┤\n"
+                        "├─ db is down. Node … ─┤\n"
                         "│ NAME      STATE      │\n"
                         "│ db        ● down     │\n"
-                        "│ homepage  ● up       │\n"
+                        "│ gateway   ○ unknown… │\n"
                         "└─────────── 1-2 of 3 ─┘\n");
         assert_picture(&world, 23, 5,
                         "master brussels  ● quo…\n"
                         "NAME      STATE       …\n"
                         "db        ● down      …\n"
-                        "homepage  ● up        …\n"
-                        "gateway   ○ unknown…  -\n");
+                        "gateway   ○ unknown…  …\n"
+                        "homepage  ● up        …\n");
         assert_picture(&world, 9, 1, "master b…\n");
         assert_picture(&world, 1, 1, "…\n");
         assert_picture(&world, 0, 0, "");
@@ -271,8 +269,8 @@ static void test_wide(void) {
         g_assert_nonnull(strstr(dump, "┌─ quptime  node helsinki"));
         g_assert_nonnull(strstr(dump, "│ NAME      STATE              SINCE  RESP  24 HOURS                 "
                                       " OK/TOTAL  ALERTS  TYPE  TARGET         DETAIL"));
-        g_assert_nonnull(strstr(dump, "  1/3       -       tcp   192.0.2.7:443  no route\\nto host; too few "
-                                      "votes for 4m "));
+        g_assert_nonnull(strstr(dump,
+                        "  1/3       -       tcp   192.0.2.7:443  no route\\nto host; no result for 4m"));
 }
 
 static void test_troubles(void) {
@@ -282,12 +280,12 @@ static void test_troubles(void) {
         world.layout.problem = "the daemon is gone";
         assert_picture(&world, 80, 9,
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├─ Last updated 5s ago. the daemon is gone ────────────────────────────────────┤\n"
                         "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "│ homepage  ● up               3d     12ms                                     │\n"
-                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
                         "└──────────────────────────────────────────────────────────────────────────────┘"
                         "\n");
         world.layout.problem = NULL;
@@ -298,35 +296,38 @@ static void test_troubles(void) {
         layout_set_event(&world.layout, false, "db is down (dial\033 timeout)", 0);
         /* the clock's zone is the machine's */
         memcpy(world.layout.event, "22:31:05", 8);
+        publish(&world);
         assert_picture(&world, 80, 9,
                         "┌─ node helsinki  no master  ○ NO QUORUM  (1 live, need 2)  term 4  ver 10  ───┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├─ Status unknown: no quorum. db was down. Node ddbd0000-0000-4000-8000-0000… ─┤\n"
                         "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
-                        "│ homepage  ● up               3d     12ms                                     │\n"
-                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
-                        "└─ 22:31:05 db is down (dial\\x1b timeout) "
-                        "─────────────────────────────────────┘\n");
-        world.node->initialized = false;
-        assert_picture(&world, 80, 8,
-                        "┌─ quptime  node helsinki  ────────────────────────────────────────────────────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├─ two nodes are not reached ──────────────────────────────────────────────────┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
-                        "│ db        ● down             2h     -               dial timeout             │\n"
-                        "│ homepage  ● up               3d     12ms                                     │\n"
+                        "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
+                        "│ two nodes are not reached                                                    │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-2 of 3 "
                         "─┘\n");
-        world.layout.node = NULL;
-        world.layout.read_at = 0;
+        world.node->initialized = false;
+        publish(&world);
         assert_picture(&world, 80, 8,
-                        "┌─ quptime  ───────────────────────────────────────────────────────────────────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
+                        "┌─ quptime  node helsinki  ────────────────────────────────────────────────────┐\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
                         "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
-                        "│ homepage  ● up               3d     12ms                                     │\n"
+                        "│ two nodes are not reached                                                    │\n"
+                        "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-1 of 3 "
+                        "─┘\n");
+        world.layout.node = NULL;
+        world.layout.read_at = 0;
+        publish(&world);
+        assert_picture(&world, 80, 8,
+                        "┌─ quptime  ───────────────────────────────────────────────────────────────────┐\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├──────────────────────────────────────────────────────────────────────────────┤\n"
+                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ db        ● down             2h     -               dial timeout             │\n"
+                        "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-2 of 3 "
                         "─┘\n");
 }
@@ -347,8 +348,8 @@ static void test_filter(void) {
         g_assert_true(layout_filter_key(&world.layout, &(Key){ .kind = TYPED_BACKSPACE }));
         assert_picture(&world, 80, 9,
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├──────────────────────────────────────────────────────────────────────────────┤\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
                         "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│                                                                              │\n"
@@ -362,8 +363,8 @@ static void test_filter(void) {
         type(&world, " nowhere");
         assert_picture(&world, 80, 9,
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├──────────────────────────────────────────────────────────────────────────────┤\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
                         "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│                                                                              │\n"
                         "│ No row matches the filter. Esc clears it.                                    │\n"
@@ -400,11 +401,11 @@ static void test_sorted_by_state(void) {
                 list_sort_next(list);
         assert_picture(&world, 80, 12,
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
-                        "│ [1] Nodes (3, 1 dead)  [2] Checks (4, 1 down)  [3] Alerts (1, 2 pending)     │\n"
-                        "├──────────────────────────────────────────────────────────────────────────────┤\n"
+                        "│ [1] Nodes (3, 1 offline)  [2] Checks (4, 1 down)  [3] Alerts (1, 2 pending)  │\n"
+                        "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
                         "│ NAME      STATE ▲            SINCE  RESP  24 HOURS  DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
-                        "│ gateway   ○ unknown (stale)  -      -               no route\\nto host; too … │\n"
+                        "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "│ homepage  ● up               3d     12ms                                     │\n"
                         "│ off       ○ disabled         -      -                                        │\n"
                         "│                                                                              │\n"
@@ -436,6 +437,7 @@ static void test_down_first(void) {
         assert_line(&world, 4, "│ db ");
         g_assert_true(list_selected(world.layout.lists[TAB_CHECKS]) == db);
         homepage->state = CHECK_DOWN;
+        homepage->since = NOW;
         assert_line(&world, 4, "│ homepage ");
         assert_line(&world, 5, "│ db ");
         g_assert_true(list_selected(world.layout.lists[TAB_CHECKS]) == db);

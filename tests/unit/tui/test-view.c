@@ -111,7 +111,7 @@ static void test_help(void) {
                         "│ s         Sort by the next column (S │\n"
                         "│           reverses the order)        │\n"
                         "│ r         Refresh now                │\n"
-                        "└── 1-6 of 31 ─────────────────────────┘\n");
+                        "└── 1-6 of 32 ─────────────────────────┘\n");
 }
 
 int main(int argc, char *argv[]) {

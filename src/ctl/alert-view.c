@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "ctl/alert-view.h"
+
+#include "base/text.h"
+#include "client/failing-alerts.h"
+#include "client/hold-text.h"
+#include "config/yaml.h"
+#include "ctl/id-prefix.h"
+#include "ctl/json.h"
+#include "ctl/output.h"
+#include "ctl/pager.h"
+#include "ctl/verbs.h"
+
+/* If the recipient is part of a secret, as in a webhook, its server stands for it. */
+static char *recipient_text(const AlertInfo *info) {
+        g_auto(GStrv) recipients = alert_recipients(&info->alert);
+
+        if (recipients && !strv_has(recipients, RECIPIENT_WEBHOOK) &&
+                        !strv_has(recipients, RECIPIENT_COMMAND))
+                return g_strjoinv(", ", recipients);
+        return g_strdup(text_is_set(info->endpoint) ? info->endpoint : "(secret)");
+}
+
+/* "all checks, after 1m" */
+static char *scope_text(const Alert *alert) {
+        g_autofree char *tags = alert->tags ? g_strjoinv(", ", alert->tags) : NULL;
+        g_autofree char *after = duration_text(alert->after_usec),
+                        *length = duration_text(alert->hours_for_usec);
+        GString *text = g_string_new(NULL);
+
+        if (alert->is_default)
+                g_string_append(text, "all checks");
+        else if (text_is_set(tags))
+                g_string_append_printf(text, "checks tagged %s", tags);
+        else
+                g_string_append(text, "checks that name it");
+        if (alert->after_usec > 0)
+                g_string_append_printf(text, ", after %s", after);
+        if (text_is_set(alert->hours))
+                g_string_append_printf(text, ", from %s for %s", alert->hours, length);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+static void add_failure(Line *line, const AlertInfo *info) {
+        g_autofree char *since = text_time(info->failing_since);
+
+        if (info->failing_since > 0)
+                line_printf(line, COLOR_BAD, "failing since %s: ", since);
+        line_add(line, COLOR_BAD, alert_failure_reason(info));
+}
+
+void alerts_list_for_people(const Context *context, const GPtrArray *alerts) {
+        static const char *const headers[] = { "NAME", "TYPE", "RECIPIENT", "APPLIES TO" };
+        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
+        const TableStyle style = table_style(context, /* may_cut= */ false);
+        g_autoptr(GPtrArray) failures = lines_new();
+
+        FOREACH (const AlertInfo, info, alerts) {
+                g_autofree char *recipient = recipient_text(info), *scope = scope_text(&info->alert);
+
+                table_add(table, info->alert.name);
+                table_add(table, info->alert.type_name);
+                table_add(table, recipient);
+                table_add(table, info->alert.disabled ? "nothing (disabled)" : scope);
+                if (info->failing_since > 0) {
+                        (void) lines_add(failures);
+                        add_failure(lines_add_labelled(failures, info->alert.name), info);
+                }
+        }
+        table_print(table, &style, stdout);
+        print_wrapped(failures, wanted_width(context));
+}
+
+/* ---- quctl alert show ---- */
+
+static void print_alert(const Context *context, const AlertInfo *info, const GPtrArray *peers) {
+        const Alert *alert = &info->alert;
+        g_autofree char *recipient = recipient_text(info), *scope = scope_text(alert);
+        g_autofree char *yaml = yaml_emit(&alert_type, alert, /* comment= */ NULL, /* flags= */ 0);
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        line_printf(lines_add_labelled(lines, "alert"), COLOR_NONE, "%s (%s)", alert->name,
+                        alert->type_name);
+        if (alert_is_failing(info, peers))
+                add_failure(lines_add_labelled(lines, "state"), info);
+        else
+                line_add(lines_add_labelled(lines, "state"), COLOR_NONE,
+                                alert->disabled ? "disabled" : "enabled");
+        line_add(lines_add_labelled(lines, "to"), COLOR_NONE, recipient);
+        line_add(lines_add_labelled(lines, "for"), COLOR_NONE, scope);
+        line_printf(lines_add_labelled(lines, "pending"), COLOR_NONE, "%u", (unsigned) info->pending);
+        (void) lines_add(lines);
+        line_add(lines_add(lines), COLOR_HEADER, "SETTINGS");
+        print_wrapped(lines, wanted_width(context));
+        text_print_lines(yaml);
+}
+
+static ExitStatus run_show(Context *context, const Arguments *arguments) {
+        g_autoptr(GPtrArray) alerts = NULL, peers = NULL;
+        const AlertInfo *info;
+        ExitStatus status;
+
+        status = daemon_list(context, "ListAlerts", &alerts);
+        if (status == STATUS_DONE)
+                status = daemon_list(context, "ListPeers", &peers);
+        if (status != STATUS_DONE)
+                return status;
+
+        info = row_find(alerts, &alert_info_type, arguments_word(arguments, 0));
+        if (!info)
+                return fail(STATUS_FAILED,
+                                "No alert named \"%s\". Run \"quctl alert list\" to list the alerts.",
+                                arguments_word(arguments, 0));
+
+        pager_open(context);
+        if (context->json != JSON_OFF)
+                json_print_object(&alert_info_type, info, /* names= */ NULL, context->json);
+        else
+                print_alert(context, info, peers);
+        return STATUS_DONE;
+}
+
+const Verb verb_alert_show = {
+        .name = "alert show",
+        .args = "ID|NAME",
+        .help = "Show the settings and state of an alert",
+        .listed_by = "ListAlerts",
+        .run = run_show,
+};

@@ -1,0 +1,95 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "ctl/check-trial.h"
+
+#include "ctl/ask.h"
+#include "ctl/call.h"
+#include "ctl/change.h"
+#include "ctl/document.h"
+#include "ctl/fields.h"
+#include "ctl/json.h"
+#include "ctl/output.h"
+#include "ctl/votes.h"
+
+/* Tries what the command line would save, and shows the result. */
+static ExitStatus try_change(Context *context, const Arguments *arguments, Answer **ret) {
+        const Verb *verb = context->verb;
+        GString *json = g_string_append_c(g_string_sized_new(FIELDS_BYTES), '{');
+        _cleanup_(secret_freep) char *text = NULL;
+        ClientError error = {};
+        ExitStatus status;
+
+        append_field(json, "id_or_name", verb->kind ? "" : arguments_word(arguments, 0));
+        append_name(json, "fields");
+        g_string_append_c(json, '{');
+        if (verb->kind)
+                change_append_new(json, verb, arguments);
+        append_fields(json, verb->flags, arguments);
+        text = g_string_free(g_string_append(json, "}}"), /* free_segment= */ FALSE);
+
+        status = daemon_try(context, "TryCheck", text, ret, &error);
+        if (error.text) {
+                change_name_option(verb, &error);
+                return error_print(&error);
+        }
+        if (status == STATUS_DONE)
+                trial_show(context, (*ret)->trial);
+        return status;
+}
+
+static ExitStatus dry_run(Context *context, const Arguments *arguments) {
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        ExitStatus status;
+
+        status = try_change(context, arguments, &answer);
+        if (status != STATUS_DONE)
+                return status;
+
+        if (context->json != JSON_OFF)
+                json_print_object(&trial_type, answer->trial, /* names= */ NULL, context->json);
+        if (answer->warnings)
+                warnings_show(answer->warnings, /* label= */ NULL);
+        inform(context, "Nothing was saved.");
+        return answer->trial->state == CHECK_UP ? STATUS_DONE : STATUS_UNHEALTHY;
+}
+
+ExitStatus check_add(Context *context, const Arguments *arguments) {
+        const bool is_probed = flag_find(context->verb->flags, FLAG_DRY_RUN, /* letter= */ 0) &&
+                               !arguments_bool(arguments, "disabled");
+        ExitStatus status;
+
+        if (arguments_bool(arguments, FLAG_DRY_RUN))
+                return dry_run(context, arguments);
+
+        status = change_add(context, arguments);
+        if (status == STATUS_DONE && is_probed && is_for_people(context) && !context->quiet)
+                votes_await(context, arguments_word(arguments, 0), /* nodes= */ NULL, /* began_usec= */ 0);
+        return status;
+}
+
+ExitStatus check_edit(Context *context, const Arguments *arguments) {
+        if (arguments_bool(arguments, FLAG_DRY_RUN))
+                return dry_run(context, arguments);
+        return change_edit(context, arguments);
+}
+
+ExitStatus check_try_and_add(Context *context, const Arguments *arguments) {
+        _cleanup_(answer_freep) Answer *answer = NULL;
+        ExitStatus status;
+
+        if (arguments_bool(arguments, FLAG_DRY_RUN))
+                return dry_run(context, arguments);
+
+        status = try_change(context, arguments, &answer);
+        if (status != STATUS_DONE)
+                return status;
+
+        if (answer->trial->state == CHECK_UP || arguments_bool(arguments, "yes"))
+                return change_add(context, arguments);
+        if (!ask_possible() || !output_is_terminal() || !wants_text(context))
+                return fail(STATUS_FAILED, "%s Nothing was saved. To add the check anyway, use --yes.",
+                                answer->trial->text);
+        if (!ask_yes("Add the check anyway?"))
+                return fail(STATUS_FAILED, ABORTED_TEXT);
+        return change_add(context, arguments);
+}

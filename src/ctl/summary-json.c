@@ -1,0 +1,123 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Front ends rely on these keys: see quctl(1), JSON OUTPUT. */
+
+#include "client/failing-alerts.h"
+#include "ctl/call.h"
+#include "ctl/check-list.h"
+#include "ctl/json.h"
+#include "ctl/summary.h"
+#include "display/chart.h"
+#include "display/history-text.h"
+#include "display/words.h"
+
+static void append_taken(GString *json, const char *name, char *text_consumed) {
+        g_autofree char *text = text_consumed;
+
+        append_field(json, name, text ?: "");
+}
+
+static void begin_list(GString *json, const char *name) {
+        append_name(json, name);
+        g_string_append_c(json, '[');
+}
+
+static void separate(GString *json) {
+        if (json->str[json->len - 1] != '[')
+                g_string_append_c(json, ',');
+}
+
+/* An element of a list, which stays open for more members. */
+static void begin_row(GString *json, const ObjectType *type, const void *object, const char *const *keys) {
+        separate(json);
+        json_append_object(json, type, object, keys);
+        g_string_truncate(json, json->len - 1);
+}
+
+static void append_bars(GString *json, const ReportRow *report) {
+        append_taken(json, "figures", text_figures(report));
+        begin_list(json, "bars");
+        for (char **day = report->days; day && *day; day++) {
+                ReportSlot slot = {};
+                const Mark mark = report_slot_parse(*day, &slot) < 0 ? MARK_BLIND
+                                                                     : mark_of_seconds(&slot.seconds);
+
+                separate(json);
+                g_string_append_printf(json, "\"%s\"", mark_meaning(mark));
+        }
+        g_string_append_c(json, ']');
+}
+
+static void append_check(GString *json, const CheckInfo *check, const SummaryStyle *style, usec_t now) {
+        static const char *const keys[] = { "id", "name", "type", "target", "tags", "holds", NULL };
+        const ReportRow *report =
+                        style->reports ? g_hash_table_lookup(style->reports, check->check.id) : NULL;
+
+        begin_row(json, &check_info_type, check, keys);
+        append_field(json, "group", check_group_name(check_group(check)));
+        append_field(json, "state", check_word(check));
+        append_taken(json, "text", check_phrase(check, now));
+        append_taken(json, "reason", check_reason(check, now));
+        append_taken(json, "held", check_holds_phrase(check, now));
+        append_taken(json, "response",
+                        check->response_time > 0 ? text_response_time(check->response_time) : NULL);
+        if (report)
+                append_bars(json, report);
+        g_string_append_c(json, '}');
+}
+
+static void append_groups(GString *json, const Overview *overview) {
+        begin_list(json, "groups");
+        for (CheckGroup group = 0; group < GROUP_COUNT; group++) {
+                separate(json);
+                g_string_append_printf(json, "{\"name\":\"%s\",\"title\":\"%s\",\"count\":%u}",
+                                check_group_name(group), check_group_title(group), overview->counts[group]);
+        }
+        g_string_append_c(json, ']');
+}
+
+static void append_nodes(GString *json, const ClusterReading *reading) {
+        static const char *const keys[] = { "node_id", "name", "self", "problem", NULL };
+
+        begin_list(json, "nodes");
+        FOREACH (const PeerInfo, peer, reading->peers) {
+                begin_row(json, &peer_info_type, peer, keys);
+                append_field(json, "state", peer_is_lost(peer) ? "down" : "up");
+                append_taken(json, "text", peer_phrase(peer, reading->node, reading->at));
+                g_string_append_c(json, '}');
+        }
+        g_string_append_c(json, ']');
+}
+
+static void append_failing_alerts(GString *json, const ClusterReading *reading) {
+        static const char *const keys[] = { "id", "name", NULL };
+
+        begin_list(json, "failing_alerts");
+        FOREACH (const AlertInfo, alert, reading->alerts)
+                if (alert_is_failing(alert, reading->peers)) {
+                        begin_row(json, &alert_info_type, alert, keys);
+                        append_field(json, "reason", alert_failure_reason(alert));
+                        g_string_append_c(json, '}');
+                }
+        g_string_append_c(json, ']');
+}
+
+char *summary_json(const ClusterReading *reading, const SummaryStyle *style) {
+        _cleanup_(overview_done) Overview overview = {};
+        GString *json = g_string_new("{");
+
+        overview_init(&overview, reading);
+        append_field(json, "state", check_state_to_string(overview.state));
+        append_field(json, "headline", overview.headline);
+        append_field(json, "text", overview.text);
+        append_taken(json, "hint", hint_without_commands(reading->node->hint));
+        append_taken(json, "time", usec_to_rfc3339(reading->at, /* without_fraction= */ true));
+        append_groups(json, &overview);
+        append_nodes(json, reading);
+        append_failing_alerts(json, reading);
+        begin_list(json, "checks");
+        FOREACH (const CheckInfo, check, overview.checks)
+                if (check_has_state(check, style->states))
+                        append_check(json, check, style, reading->at);
+        return g_string_free(g_string_append(json, "]}"), /* free_segment= */ FALSE);
+}

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "ctl/summary.h"
+
+#include "base/text.h"
+#include "client/failing-alerts.h"
+#include "ctl/check-list.h"
+#include "ctl/show.h"
+#include "display/cells.h"
+#include "display/history-text.h"
+#include "display/words.h"
+
+static const char *const headers[] = { "CHECK", "STATE", "FOR", "TAGS", "DETAIL" };
+
+/* ---- checks ---- */
+
+static void add_remark(Table *table, const char *remark) {
+        for (size_t i = 1; i < G_N_ELEMENTS(headers); i++)
+                table_add(table, "");
+        table_add_color(table, remark, COLOR_NOTICE);
+}
+
+static char *detail_of(const CheckInfo *check, usec_t now) {
+        g_autofree char *reason = check_reason(check, now), *time = text_response_time(check->response_time);
+        const char *separator = *reason ? "; " : "";
+
+        if (check_is(check, CHECK_UP) && text_is_set(check->detail))
+                return g_strdup_printf("%u of %u nodes ok; %s", (unsigned) check->ok,
+                                (unsigned) check->total, reason);
+        if (check_is(check, CHECK_UP) && check->response_time > 0)
+                return g_strconcat(time, separator, reason, NULL);
+        if (check->stale_since > 0 || (check_is(check, CHECK_UNKNOWN) && !*reason)) {
+                g_autofree char *phrase = check_phrase(check, now);
+
+                return g_strconcat(phrase, separator, reason, NULL);
+        }
+        return TAKE_PTR(reason);
+}
+
+static void add_check(Table *table, const CheckInfo *check, usec_t now) {
+        const usec_t since = check_word_since(check);
+        g_autofree char *age = text_age(usec_sub(now, since)), *detail = detail_of(check, now);
+        g_autofree char *holds = check_holds_phrase(check, now);
+        g_autofree char *tags = check->check.tags ? g_strjoinv(", ", check->check.tags) : NULL;
+
+        table_add(table, check->check.name);
+        table_add_color(table, check_word(check), check_state_color(check));
+        table_add(table, since > 0 ? age : "-");
+        table_add(table, tags ?: "-");
+        table_add(table, detail);
+        if (*holds)
+                add_remark(table, holds);
+}
+
+static void add_checks(GPtrArray *lines, const Overview *overview, const SummaryStyle *style, usec_t now) {
+        _cleanup_(table_freep) Table *table = table_new(headers, G_N_ELEMENTS(headers));
+
+        FOREACH (const CheckInfo, check, overview->checks)
+                if (check_has_state(check, style->states))
+                        add_check(table, check, now);
+        if (!style->shows_tags)
+                table_remove_column(table, "TAGS");
+        table_add_fitted(table, &style->table, lines);
+}
+
+/* ---- the cluster ---- */
+
+static Line *add_topic(GPtrArray *lines, Color color, const char *topic) {
+        Line *line = lines_add(lines);
+
+        line_printf(line, color, "%s: ", topic);
+        line_hang(line);
+        return line;
+}
+
+static void add_failing_alerts(GPtrArray *lines, const ClusterReading *reading) {
+        FOREACH (const AlertInfo, alert, reading->alerts)
+                if (alert_is_failing(alert, reading->peers))
+                        line_printf(add_topic(lines, COLOR_BAD, "Alert"), COLOR_NONE, "%s fails: %s",
+                                        alert->alert.name, alert_failure_reason(alert));
+}
+
+static void add_node(Line *line, const PeerInfo *peer, const ClusterReading *reading) {
+        g_autofree char *phrase = peer_phrase(peer, reading->node, reading->at);
+        const Color color = peer_is_lost(peer) ? COLOR_BAD : COLOR_NONE;
+
+        line_add(line, color, peer_name(&peer->peer));
+        if (peer->self)
+                line_printf(line, color, " (this one%s%s)", *phrase ? ", " : "", phrase);
+        else if (*phrase)
+                line_printf(line, color, " (%s)", phrase);
+}
+
+static void add_nodes(GPtrArray *lines, const ClusterReading *reading) {
+        const NodeInfo *node = reading->node;
+        Line *line = add_topic(lines, COLOR_NONE, "Nodes");
+        const char *separator = "";
+
+        FOREACH (const PeerInfo, peer, reading->peers) {
+                line_add(line, COLOR_NONE, separator);
+                add_node(line, peer, reading);
+                separator = ", ";
+        }
+        line_printf(add_topic(lines, COLOR_NONE, "Quorum"), node->quorum ? COLOR_NONE : COLOR_BAD,
+                        "%s (%u counted, %u needed%s)", node->quorum ? "yes" : "no",
+                        (unsigned) node->quorum_live, (unsigned) node->quorum_need,
+                        text_is_set(node->master) ? "" : ", no master");
+        FOREACH (const PeerInfo, peer, reading->peers)
+                if (text_is_set(peer->problem))
+                        line_printf(add_topic(lines, COLOR_BAD, peer_name(&peer->peer)), COLOR_NONE,
+                                        "%s; %s", peer->problem, peer->remedy ?: "");
+}
+
+GPtrArray *summary_lines(const ClusterReading *reading, const SummaryStyle *style) {
+        _cleanup_(overview_done) Overview overview = {};
+        GPtrArray *lines = lines_new();
+        Line *line = lines_add(lines);
+
+        overview_init(&overview, reading);
+        line_printf(line, headline_color(overview.state), "%s.", overview.headline);
+        line_add(line, COLOR_NONE, overview.more->str);
+        if (text_is_set(reading->node->hint)) /* here, because the checks may fill many screens */
+                line_add(add_topic(lines, COLOR_NOTICE, "Hint"), COLOR_NONE, reading->node->hint);
+        (void) lines_add(lines);
+
+        if (overview.checks->len > 0)
+                add_checks(lines, &overview, style, reading->at);
+        else
+                line_add(lines_add(lines), COLOR_NONE, "To add a check, run \"quctl check add URL\".");
+        (void) lines_add(lines);
+        add_failing_alerts(lines, reading);
+        add_nodes(lines, reading);
+        return lines;
+}

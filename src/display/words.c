@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "display/words.h"
+
+#include <string.h>
+
+#include "base/text.h"
+#include "client/hold-text.h"
+#include "display/cells.h"
+
+/* ---- checks ---- */
+
+const char *check_word(const CheckInfo *check) {
+        return check->check.disabled ? "disabled" : check_state_to_string(check_info_state(check));
+}
+
+usec_t check_word_since(const CheckInfo *check) {
+        if (check->check.disabled)
+                return 0;
+        return check_is(check, CHECK_UNKNOWN) ? check->stale_since : check->since;
+}
+
+char *state_phrase(CheckState last_state, const char *stale, usec_t age) {
+        const bool had_state = last_state == CHECK_UP || last_state == CHECK_DOWN;
+        g_autofree char *span = text_age(age);
+
+        if (had_state && stale)
+                return g_strdup_printf(
+                                "was %s, stale for %s: %s", check_state_to_string(last_state), span, stale);
+        if (had_state)
+                return g_strdup_printf("%s for %s", check_state_to_string(last_state), span);
+        if (stale)
+                return g_strdup_printf("no result for %s: %s", span, stale);
+        return g_strdup("waiting for the first result");
+}
+
+char *check_phrase(const CheckInfo *check, usec_t now_realtime) {
+        if (check->check.disabled)
+                return g_strdup(check_word(check));
+        if (check->stale_since > 0)
+                return state_phrase(check->state, check_info_stale_words(check),
+                                usec_sub(now_realtime, check->stale_since));
+        return state_phrase(check->state, /* stale= */ NULL, usec_sub(now_realtime, check->since));
+}
+
+/* The daemon writes "3 abstain: REASON". */
+static char *plain_reason(const char *detail, bool is_beat) {
+        const int n_digits = (int) strspn(detail, "0123456789");
+        const bool is_one = g_str_has_prefix(detail, "1 abstains: ");
+        const char *colon = strchr(detail, ':');
+
+        if (!colon || !(is_one || g_str_has_prefix(detail + n_digits, " abstain: ")))
+                return g_strdup(detail);
+        if (is_beat)
+                return g_strdup(colon + strlen(": "));
+        return g_strdup_printf("%.*s node%s cannot probe%s", n_digits, detail, is_one ? "" : "s", colon);
+}
+
+char *check_reason(const CheckInfo *check, usec_t now_realtime) {
+        g_autofree char *detail = check_detail_text(check, now_realtime);
+
+        return plain_reason(check->check.disabled ? "" : detail, check->check.type == CHECK_BEAT);
+}
+
+char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime) {
+        const GPtrArray *holds = check->check.disabled ? NULL : check->holds;
+        GString *all = g_string_new(NULL);
+
+        FOREACH (const HoldInfo, hold, holds) {
+                g_autofree char *phrase = hold_phrase(hold, now_realtime);
+
+                g_string_append_printf(all, "%s%s", all->len > 0 ? ", " : "", phrase);
+        }
+        return g_string_free(all, /* free_segment= */ FALSE);
+}
+
+/* ---- nodes ---- */
+
+bool peer_is_lost(const PeerInfo *peer) {
+        return !peer->live || text_is_set(peer->problem);
+}
+
+char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtime) {
+        g_autofree char *age = text_age(usec_sub(now_realtime, peer->last_seen));
+
+        if (!peer->live)
+                return peer->last_seen > 0 ? g_strconcat("offline for ", age, NULL) : g_strdup("offline");
+        if (text_is_set(peer->problem))
+                return g_strdup("not counted");
+        if (peer->peer.joining)
+                return g_strdup("joining");
+        return g_strdup(g_strcmp0(peer->peer.node_id, node->master) == 0 ? "master" : "");
+}
+
+/* Semicolons separate the facts and the advice of a hint. */
+char *hint_without_commands(const char *hint) {
+        g_auto(GStrv) clauses = g_strsplit(hint ?: "", "; ", -1);
+        GString *facts = g_string_new(NULL);
+
+        for (char **clause = clauses; *clause; clause++) {
+                char *reference = strstr(*clause, ": see \"");
+
+                if (reference)
+                        *reference = '\0';
+                if (!strstr(*clause, "ctl ") && !strstr(*clause, "\"man "))
+                        g_string_append_printf(facts, "%s%s", facts->len > 0 ? "; " : "", *clause);
+        }
+        return g_string_free(facts, /* free_segment= */ FALSE);
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* How every front end words a check, a node and the daemon's hint for people. display/cells.h has the cells
+ * that scripts read. No text is escaped. The caller frees those that are not const. */
+
+#include "model/info.h"
+
+const char *check_word(const CheckInfo *check); /* "down", "up", "unknown" or "disabled" */
+/* When that began. 0: not known */
+usec_t check_word_since(const CheckInfo *check);
+/* "down for 4m", "was up, stale for 2m: no master" */
+char *check_phrase(const CheckInfo *check, usec_t now_realtime);
+/* The same from its parts. stale: the reason, or NULL. age: of that, or else of the state. */
+char *state_phrase(CheckState last_state, const char *stale, usec_t age);
+/* What fails, or else what is worth knowing. May be empty. */
+char *check_reason(const CheckInfo *check, usec_t now_realtime);
+/* "acknowledged by ann until 07:10, behind gateway", or "" */
+char *check_holds_phrase(const CheckInfo *check, usec_t now_realtime);
+
+bool peer_is_lost(const PeerInfo *peer); /* offline, or not counted */
+/* "master", "offline for 2m", "not counted", "joining", or "" */
+char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtime);
+
+/* For readers without a shell. Accepts NULL. */
+char *hint_without_commands(const char *hint);

@@ -1,0 +1,175 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Trying a check before it is saved, and probing one now. systemd/test_units.py tries units."""
+
+import json
+import signal
+import subprocess
+
+import harness
+import netns
+import test_conditions
+import test_http
+import test_runner
+from harness import Cluster, HttpTarget, Webhook, wait_for
+
+
+def start(cluster, server):
+    cluster.cleanup.callback(server.start().stop)
+    return server
+
+
+def tried(node, *words):
+    """The state, and each node's vote."""
+    done = node.quctl("--json=short", "check", *words, "--dry-run", check=False)
+    assert done.stdout, done.stderr
+    trial = json.loads(done.stdout)
+    assert done.returncode == (0 if trial["state"] == "up" else 6), done
+    return trial["state"], {vote["name"]: f"{vote['result']}: {vote['detail']}" for vote in trial["votes"]}
+
+
+def refusal(node, *words):
+    done = node.quctl("check", *words, check=False)
+    assert done.returncode in (1, 2), done
+    return done.stderr
+
+
+def test_each_node_shows_as_what_it_is():
+    with Cluster(3) as cluster:
+        first, second, third = cluster.nodes
+        first.set_credentials(token="hush")
+        cluster.up()
+        web = start(cluster, HttpTarget())
+        assert tried(second, "add", web.url) == ("up", {node.name: "ok: " for node in cluster.nodes})
+        assert tried(second, "add", web.url, "--nodes", third.name) == ("up", {third.name: "ok: "})
+        assert web.requests == 4
+        state, votes = tried(second, "add", web.url, "--bearer-credential", "token")
+        assert (state, votes[first.name]) == ("unknown", "ok: ") and votes[third.name].startswith("abstained: "), votes
+
+        third.process.send_signal(signal.SIGSTOP)
+        state, votes = tried(first, "add", web.url, "--expect", "401", "--timeout", "3s")
+        assert (state, votes[third.name]) == ("down", "silent: the node does not respond"), votes
+        second.stop()
+        assert tried(first, "add", web.url)[0] == "unknown"
+        first.stop()
+
+
+def test_a_firewalled_node():
+    if reason := netns.available():
+        return reason
+    with netns.Network(2) as network, Cluster(2, addresses=network.addresses, namespaces=network.names) as cluster:
+        free, walled = cluster.up().nodes
+        web = start(cluster, HttpTarget(network.world_address, 80, network.world))
+        network.block(walled.namespace, 80)
+        state, votes = tried(free, "add", web.url, "--timeout=2s")
+        assert (state, votes[free.name]) == ("unknown", "ok: "), votes
+        assert votes[walled.name].startswith("failed: ") and "time" in votes[walled.name], votes
+
+
+def test_a_trial_leaves_no_trace_and_keeps_secrets():
+    with Cluster(1, timing="confirm-delay=100ms") as cluster, test_http.served(cluster.up().nodes[0]) as metrics:
+        node, web, other = cluster.nodes[0], start(cluster, HttpTarget()), start(cluster, HttpTarget())
+        node.quctl("check", "add", "http", "api", web.url, "--bearer", "planted", "--interval", "24h")
+        cluster.all_see("api", "up")
+
+        def traces():
+            samples = [line for line in test_http.get(metrics)[1].splitlines() if "probe" in line and '"api"' in line]
+            assert samples
+            return (node.status()["version"], node.check_state("api"), samples,
+                    node.quctl("--json=short", "history", "api").stdout)
+
+        before = traces()
+        assert tried(node, "edit", "api")[0] == "up"
+        assert tried(node, "edit", "api", "--expect", "401")[0] == "down"
+        for option in "--target", "--proxy":
+            assert "enter the secret again" in refusal(node, "edit", "api", option, other.url, "--dry-run")
+        assert traces() == before and other.requests == 0
+        assert "called TryCheck on api" in node.text() and "planted" not in node.text()
+        node.stop()
+
+
+def test_clients_that_leave():
+    with Cluster(1) as cluster:
+        node, web = cluster.up().nodes[0], start(cluster, HttpTarget())
+        web.delay = 60
+        for n in range(8):
+            command = [harness.QUCTL, "check", "add", web.url, "--interval=1h", "--timeout=10m"]
+            with subprocess.Popen(command, env=node.env()) as client:
+                wait_for("the request", lambda: web.requests > n)
+                client.kill()
+        assert "8 checks are already being tried" in refusal(node, "add", web.url)
+        node.stop()
+
+
+def test_the_short_form_and_several_names():
+    with Cluster(1) as cluster:
+        node, web = cluster.up().nodes[0], start(cluster, HttpTarget())
+        address = f"127.0.0.1:{web.port}"
+
+        def saved(key):
+            return {check["name"]: check[key] for check in json.loads(node.quctl("--json", "check", "list").stdout)
+                    if check["type"] != "node"}
+
+        web.status = 401
+        assert "use --yes" in refusal(node, "add", web.url) and saved("type") == {}
+        assert "quctl check add icmp localhost localhost" in refusal(node, "add", "localhost")
+        node.quctl("check", "add", "--yes", f"http://ann:hush@{address}/a/?key=hush", "--tags", "old")
+        node.quctl("check", "add", "-q", address, "--tags", "old")
+        node.quctl("check", "add", web.url, "--expect", "401", "--name", "login")
+        assert saved("type") == {f"{address}/a": "http", address: "tcp", "login": "http"}
+
+        assert "typo" in refusal(node, "disable", "login", "typo") and not any(saved("disabled").values())
+        assert "typo" in refusal(node, "remove", "--tags", "old,typo")
+        node.quctl("check", "disable", "login", "--tags", "old")
+        assert list(saved("disabled").values()) == [True] * 3
+        assert "is disabled" in refusal(node, "probe", "login")
+        node.quctl("check", "enable", "login", address)
+        node.quctl("check", "remove", "--tags", "old")
+        assert saved("disabled") == {"login": False}
+        assert "Did you mean --target?" in refusal(node, "edit", "login", "--url", web.url)
+        node.stop()
+
+
+def test_the_trial_agrees_with_the_later_vote():
+    with test_conditions.Registry() as world:
+        world.record("good.test", 100)
+        web, closed = start(world.cluster, HttpTarget()), f"127.0.0.1:{harness.free_port()}"
+        rows = {}
+        for line in (world.domain("good.test"), world.domain("free.test"), f"http {web.url} --body-match absent",
+                     f"tcp 127.0.0.1:{web.port}", f"tcp {closed} --invert", f"tls {closed}", f"udp {closed} --send x",
+                     f"dns a.test --resolvers {closed}"):
+            kind, *rest = line.format_map(world).split()
+            rows[line] = tried(world.node, "add", kind, "trial", *rest)[1][world.node.name]
+        assert [vote.startswith("ok") for vote in rows.values()] == [1, 0, 0, 1, 1, 0, 0, 0], rows
+        world.expect(rows)
+
+
+def test_programs_ping_and_beats():
+    with test_runner.host() as host:
+        host.start_runner("checks")
+        host.program("good", "echo 'OK|load=1'")
+        host.program("bad", "echo CRITICAL; exit 2")
+        for kind, target in ("exec", "good"), ("exec", "bad"), ("icmp", "127.0.0.1"):
+            state, _ = tried(host.node, "add", kind, target, target)
+            assert kind == "icmp" or state == ("up" if target == "good" else "down")
+            host.node.quctl("check", "add", kind, target, target)
+            host.expect(target, state)
+        host.node.quctl("check", "add", "beat", "job", "--every", "1d")
+        assert "has no probe" in refusal(host.node, "edit", "job", "--dry-run")
+        assert "has no probe" in refusal(host.node, "probe", "job")
+
+
+def test_probing_ends_the_outage_of_a_daily_check():
+    with Cluster(3, timing="confirm-delay=100ms") as cluster:
+        first, second, third = cluster.up().nodes
+        web, chat = start(cluster, HttpTarget()), start(cluster, Webhook())
+        web.status = 503
+        first.quctl("alert", "add", "slack", "chat", "--url", chat.url, "--default")
+        first.quctl("check", "add", "http", "api", web.url, "--interval=24h", f"--nodes={first.name},{second.name}")
+        wait_for("DOWN", lambda: "DOWN" in str(chat.requests), 60)
+        web.status = 200
+        assert "The probe succeeded on 2 of 2 nodes." in third.quctl("check", "probe", "api").stdout
+        wait_for("RECOVERED", lambda: "RECOVERED" in str(chat.requests), 60)
+
+
+if __name__ == "__main__":
+    harness.main(globals())

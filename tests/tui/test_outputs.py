@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What the everyday commands show on a terminal of 80 columns."""
+
+import json
+
+from tmux import Terminal
+import harness
+from harness import QUCTL, Cluster, HttpTarget, wait_until
+
+
+def shown(node, *words):
+    with Terminal(node, height=100, command=[QUCTL, "--no-pager", *words]) as terminal:
+        terminal.wait("ended with")
+        lines = [line.rstrip() for line in terminal.screen("-J").splitlines()]
+    assert all(len(line) <= 80 or line.startswith(("warning: ", "error: ")) for line in lines), lines
+    return " ".join(" ".join(lines).split())
+
+
+def test_the_answer_comes_first():
+    with Cluster(1, timing="confirm-delay=100ms") as cluster:
+        node, web = cluster.up().nodes[0], HttpTarget().start()
+        cluster.cleanup.callback(web.stop)
+        web.status = 503
+        node.quctl("alert", "add", "smtp", "ops", "--host=127.0.0.1", "--from=q@example.org", "--to=ops@example.org",
+                   "--after=1h", "--tags=web", "--user=q", "--password=planted")
+        node.quctl("alert", "add", "slack", "chat", "--url", web.url + "planted")
+        node.quctl("check", "add", "beat", "nightly", "--every=1d")
+        added = shown(node, "check", "add", "http", "shop", web.url + "long/" * 20, "--tags=web")
+        assert added.startswith("Added check shop. The probe failed: status 503"), added
+        node.quctl("maintenance", "start", "nightly", "--reason", "a long reason " * 9)
+        cluster.all_see("shop", "down")
+
+        status = shown(node, "status")
+        assert status.startswith("shop is down. CHECK STATE FOR DETAIL shop down "), status
+        assert "status 503 Service Unavailable alert due in 5" in status and status.endswith("ended with 6"), status
+        assert shown(node, "status", "--state=up").startswith("shop is down.")
+        assert shown(node, "why", "shop").startswith("shop has been down for ")
+        assert f"shop http down {web.url}" in shown(node, "check", "list")
+        alerts = " ".join(shown(node, "alert", *words) for words in (["list"], ["show", "ops"], ["show", "chat"]))
+        assert "ops smtp ops@example.org checks tagged web, after 1h" in alerts and "planted" not in alerts, alerts
+        assert shown(node, "doctor").startswith(("warn", "fail"))
+        wait_until("one row in the report", lambda: shown(node, "report").count("shop") == 1)
+        for command in "alert types", "maintenance list", "node list", "trust list", "history":
+            assert shown(node, *command.split()).endswith("ended with 0")
+        node.quctl("note", "add", "We are on it. " * 9 + "Sorry.", "shop")
+        wait_until("the whole note", lambda: "We are on it. " * 9 + "Sorry." in shown(node, "note", "list"))
+        summary = json.loads(node.quctl("status", "--summary", "--bars", "--json", check=False).stdout)
+        assert summary["headline"] == "shop is down" and len(summary["checks"][0]["bars"]) == 90, summary
+
+
+def test_a_rejected_edit_shows():
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        path = node.dir / "cluster.yaml"
+        wait_until("the file", path.exists)
+        path.write_text("chekcs: []\n" + path.read_text())
+        wait_until("the hint", lambda: "Hint: an edit of cluster.yaml was rejected" in shown(node, "status"))
+        path.with_name("cluster.yaml.rejected").unlink()
+        assert "Hint" not in shown(node, "status")
+
+
+def test_trying_and_probing():
+    with Cluster(1, timing="confirm-delay=100ms") as cluster:
+        node, web = cluster.up().nodes[0], HttpTarget().start()
+        cluster.cleanup.callback(web.stop)
+        web.status = 401
+        for answer, result in ("n", "Nothing was changed"), ("y", "Added check shop."):
+            with Terminal(node, command=[QUCTL, "check", "add", web.url, "--name=shop", "--interval=24h"]) as terminal:
+                terminal.wait("The probe failed: status 401", "Add the check anyway? [y/N]")
+                terminal.keys(answer, "Enter").wait(result)
+        cluster.all_see("shop", "down")
+
+        web.status = 200
+        with Terminal(node) as terminal:
+            terminal.wait("shop is down.")
+            terminal.keys("e").wait("Ctrl-T try")
+            terminal.keys("C-t").wait("The probe succeeded.")
+            terminal.keys("Escape").wait("Ctrl-T try")
+            terminal.keys("Escape").wait("shop is down.", "q quit")
+            terminal.keys("p").wait("1 check is up.")
+            terminal.quit()
+
+
+if __name__ == "__main__":
+    harness.main(globals())
