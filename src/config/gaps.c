@@ -93,7 +93,7 @@ static const Gap kinds[_GAP_KIND_MAX] = {
                         .remedy = "if it ends a password, use --user and --password" },
         [GAP_NEAR_TAG] = { .remedy = "correct --tags" },
         [GAP_NEAR_JSON] = { .remedy = "write it as JSON does, or put the text in quotes after == or !=" },
-        [GAP_PASTED] = { .is_transient = true, .remedy = "if you pasted it from a document, type it again" },
+        [GAP_PASTED] = { .is_transient = true, .remedy = "if you pasted the value, type it again" },
         [GAP_BEAT_NEVER_DUE] = { .is_failure = true, .remedy = "correct --schedule, --every or --grace" },
         [GAP_UNUSED_TAG] = { .remedy = "correct the tag, or run \"quctl check edit CHECK --tags TAG\"" },
         [GAP_IDLE_WINDOW] = { .remedy = "enable the checks, or remove the window" },

@@ -13,11 +13,13 @@ static bool is_own_host(const char *host) {
         static const char *const names[] = { "localhost.localdomain", "localhost4", "localhost6",
                 "ip6-localhost", "ip6-loopback", "0.0.0.0", NULL };
         g_autofree char *name = g_ascii_strdown(host, (gssize) strlen(host) - g_str_has_suffix(host, "."));
+        char shortest[INET6_ADDRSTRLEN];
         struct in6_addr address;
 
-        if (inet_pton(AF_INET6, name, &address) == 1)
-                return IN6_IS_ADDR_LOOPBACK(&address) || IN6_IS_ADDR_UNSPECIFIED(&address) ||
-                       (IN6_IS_ADDR_V4MAPPED(&address) && address.s6_addr[12] == IN_LOOPBACKNET);
+        if (inet_pton(AF_INET6, name, &address) == 1 &&
+                        inet_ntop(AF_INET6, &address, shortest, sizeof shortest))
+                return text_is_loopback(shortest) || g_str_equal(shortest, "::") ||
+                       g_str_has_prefix(shortest, "::ffff:127.");
         return text_is_loopback(name) || g_str_has_suffix(name, ".localhost") ||
                g_strv_contains(names, name);
 }

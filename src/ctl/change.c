@@ -6,6 +6,8 @@
 
 #include "base/calendar.h"
 #include "base/secret.h"
+#include "base/zone.h"
+#include "config/spelling.h"
 #include "ctl/beat-token.h"
 #include "ctl/call.h"
 #include "ctl/fields.h"
@@ -26,11 +28,13 @@ static void warn_of_utc(const Verb *verb, const Arguments *arguments) {
                                                ? arguments_text(arguments, "schedule")
                                                : NULL;
         _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        g_autofree char *usual = spelling_of_schedule(schedule ?: "");
+        g_autoptr(GTimeZone) local = g_time_zone_new_local();
+        const char *zone = zone_to_name(local) ?: "UTC";
 
-        if (schedule && calendar_new(schedule, &calendar, NULL) >= 0 && !calendar_names_zone(calendar))
-                warn("The schedule is in UTC. If the job uses local time, add its zone: \"%s "
-                     "Europe/Berlin\".",
-                                schedule);
+        if (schedule && calendar_new(usual, &calendar, NULL) >= 0 && !calendar_names_zone(calendar))
+                warn("The schedule is in UTC. If the job uses local time, add its zone: \"%s %s\".",
+                                schedule, g_str_has_suffix(zone, "UTC") ? "Europe/Berlin" : zone);
 }
 
 /* These settings mean nothing without the first one, so clearing that clears them too. */

@@ -211,7 +211,7 @@ def test_refusals():
         assert "The configuration changes peer" in done.stderr, done
         # nothing to begin from
         base.write_text("checks: []\n")
-        refused(node, 1, 'has no "version:" that this node knows', "config", "apply", base)
+        refused(node, 1, "use --replace", "config", "apply", base)
         refused(node, 1, "Cannot read", "config", "apply", base.with_name("nowhere"))
         base.write_bytes(b"\xff\xfe")
         refused(node, 1, "UTF-8", "config", "check", base)

@@ -11,6 +11,7 @@
 #include "config/host.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
+#include "ctl/document.h"
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
@@ -254,6 +255,7 @@ static ExitStatus run_join(Context *context, const Arguments *arguments) {
                 inform(context, "joined the cluster as node %s at %s", node->name, node->advertise);
         else
                 inform(context, "joined the cluster as node %s (outbound-only)", node->name);
+        warnings_show_of_growth(context);
         enable = service_enable_command(context->client);
         if (enable)
                 warn(NOT_ENABLED_TEXT ". Run \"%s\".", enable);

@@ -1,0 +1,75 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""A near miss is understood or named."""
+import datetime
+import shlex
+import subprocess
+import zoneinfo
+
+import harness
+from harness import Cluster
+from one_host import commands, findings, rows, shell
+
+URL = "http://127.0.0.1:1/"
+
+
+def test_values() -> None:
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "http", "web", URL)
+        node.quctl("alert", "add", "webhook", "on call", "--url", URL)
+        assert shell(node, commands(findings(node, "unused alert")[0]["remedy"])[0]).returncode == 0
+        node.quctl("alert", "add", "webhook", "pager", "--url", URL, "--tags", "prod-eu,v1.10")
+        for command, stored in (
+                ("check edit web --expect '2xx 301' --method post", "200-299,301"),
+                ("check edit web --expect 200–204", "200-204"),
+                ("check add beat job --schedule '0 2 * * * america/new_york'", "* America/New_York"),
+                ("alert edit pager --hours 'Sun..Thu 08:00 europe/berlin' --hours-for 1h",
+                 "Sun,Mon..Thu 08:00 Europe/Berlin"),
+                ("maintenance add w web --schedule 'fri-mon\xa002:00 us/eastern'", "Fri..Sun,Mon 02:00 US/Eastern"),
+                ("page add shop --tags shop --time-zone EUROPE/ISLE_OF_MAN", "Europe/Isle_of_Man")):
+            node.quctl(*shlex.split(command))
+            assert stored in node.quctl("config", "show").stdout, command
+        for typed, n in ("1h 4h 24h", 3), ("30m 2h", 2), ("1h 30m", 1), ("2 hours", 1):
+            node.quctl("alert", "edit", "pager", "--remind", typed)
+            assert len(rows(node, "config", "show")["alerts"][1]["remind"]) == n, typed
+
+        for option, typed, warning in (
+                ("--tags", "v11.0", ""), ("--tags", "Prod_EU", "by the tag prod-eu"), ("--tags", "a;b", "single tag"),
+                ("--tags", "db/prod-eu", "by the tag prod-eu"),
+                ("--json", "ok != False", "JSON's false"), ("--json", "error != None", "JSON's null"),
+                ("--json", 'ok != "False"', ""), ("--json", "state != “bad”", "U+201C"),
+                ("--body-match", "a\xa0b", "U+00A0")):
+            said = node.quctl("check", "edit", "web", option, typed).stderr
+            assert warning in said and bool(said) == bool(warning), (typed, said)
+        assert "--replace" in node.quctl("config", "apply", "-", input="checks: []\n", check=False).stderr
+
+
+def test_times() -> None:
+    with Cluster(1) as cluster:
+        node, tokyo = cluster.up().nodes[0], zoneinfo.ZoneInfo("Asia/Tokyo")
+        for typed, hour, most_hours in (("22:00", 22, 24), ("tomorrow 08:00", 8, 32), ("Sat 08:00 utc", 17, 168),
+                                        ("tomorrow 08:00 asia/dubai", 13, 32), ("+2h", None, 2)):
+            done = shell(node, f"TZ=Asia/Tokyo quctl maintenance start --all --name w --at '{typed}'")
+            assert " JST" in done.stdout, done
+            start = datetime.datetime.fromisoformat(rows(node, "maintenance", "list")[0]["start"]).astimezone(tokyo)
+            assert hour in (start.hour, None), (typed, start)
+            assert -1 < (start - datetime.datetime.now(tokyo)) / datetime.timedelta(hours=1) <= most_hours
+            node.quctl("maintenance", "remove", "w")
+
+
+def test_importer_names_secrets() -> None:
+    with Cluster(0) as cluster:
+        def convert(kind: str, text: str) -> subprocess.CompletedProcess[str]:
+            (cluster.base / kind).write_text(text)
+            return subprocess.run([harness.BUILD / "src/quptime-import", kind, cluster.base / kind],
+                                  capture_output=True, text=True, check=True)
+
+        for heading in "Password", "API_Key", "Token", "Login name":
+            done = convert("csv", f"URL,{heading}\nhttps://example.com/,plum-4417\n")
+            assert "plum" not in done.stdout + done.stderr and heading in done.stderr, done
+        said = convert("gatus", "endpoints:\n- {name: a, url: 'https://example.com/', ui: {hide-url: true}, client: "
+                       "{dns-resolver: 'tcp://192.0.2.1:53'}, conditions: ['[STATUS] == 200']}\n").stderr
+        assert "hide-url" in said and "UDP" in said, said
+
+
+harness.main(globals())
