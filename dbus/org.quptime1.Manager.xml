@@ -350,6 +350,7 @@
       - log (b): only write the message to this node's journal, with priority debug; excludes start and fail
       - message (s): at most 400 bytes, which all local users can read
       - run (s): an ID of at most 64 bytes; the success of another run does not end the latest one
+      - at (s), duration (s): the time and length of a past run, from a backup; it replaces no later beat
     -->
     <method name="Beat">
       <arg type="s" name="id_or_name" direction="in"/>

@@ -178,6 +178,8 @@ typedef struct BeatOptions {
         bool log;
         char *message;
         char *run;
+        usec_t at; /* of a beat from a backup */
+        usec_t duration;
 } BeatOptions;
 DECLARE_OBJECT(BeatOptions, beat_options);
 
@@ -187,8 +189,30 @@ static const Field beat_options_fields[] = {
         FIELD(BeatOptions, log, FIELD_BOOL),
         FIELD(BeatOptions, message, FIELD_STRING, .max = BEAT_MESSAGE_MAX_BYTES),
         FIELD(BeatOptions, run, FIELD_STRING, .max = BEAT_RUN_MAX_BYTES),
+        FIELD(BeatOptions, at, FIELD_TIME),
+        FIELD(BeatOptions, duration, FIELD_DURATION),
 };
 const ObjectType beat_options_type = OBJECT_TYPE(BeatOptions, "beat", beat_options_fields);
+
+static int read_past_beat(const ChangeArguments *a, const Check *check, const BeatOptions *options,
+                Change **ret, sd_bus_error *reterr) {
+        const usec_t now = manager_time(a->connection->bus->manager), at = MIN(options->at, now - 1);
+        const Beat beat = {
+                .check_id = check->id,
+                .at = at,
+                .delay = now - at,
+                .started_at = options->duration > 0 ? usec_sub(at, options->duration) : 0,
+                .failed = options->fail,
+                .message = options->message,
+        };
+
+        if (at == 0 || a->token || options->start || options->log)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
+                                "A past beat needs at, and cannot be combined with a token, start or log.");
+        *ret = new_change(a, CHANGE_BEAT);
+        (*ret)->body = codec_encode_text(&beat_type, &beat);
+        return 0;
+}
 
 int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         const Check *check =
@@ -210,6 +234,8 @@ int read_beat(const ChangeArguments *a, Change **ret, sd_bus_error *reterr) {
         if (codec_decode_as(&beat_options_type, a->json, strlen(a->json), CODEC_PEOPLE, (void **) &options,
                             &text) < 0)
                 return bus_error_setf(reterr, BUS_ERROR_INVALID, "%s", text);
+        if (options->at > 0 || options->duration > 0)
+                return read_past_beat(a, check, options, ret, reterr);
         if (options->start && (options->fail || text_is_set(options->message)))
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
                                 "A start cannot be combined with fail or message.");

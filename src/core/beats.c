@@ -141,7 +141,7 @@ bool beats_take(Core *core, Instant now, const Change *change) {
                                         0)
                 return false;
         watch = g_tree_lookup(core->beats->watches, beat->check_id);
-        if (!watch)
+        if (!watch || beat->delay > 0) /* a beat from a backup keeps its date, and replaces no later one */
                 return false;
         if (watch->callers->len >= CALLERS_MAX) {
                 answer_caller(core, change->id, CHANGE_REFUSED,

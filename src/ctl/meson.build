@@ -2,6 +2,8 @@
 room_sources = files(
         'alert-view.c',
         'ask.c',
+        'backup-file.c',
+        'backup-host.c',
         'beat-token.c',
         'call.c',
         'change.c',
@@ -60,6 +62,7 @@ room_sources = files(
         'verbs/page.c',
         'verbs/render.c',
         'verbs/report.c',
+        'verbs/restore.c',
         'verbs/status.c',
         'verbs/switch.c',
         'verbs/trust.c',

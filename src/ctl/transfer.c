@@ -9,6 +9,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "base/secret.h"
 #include "base/text.h"
 #include "ctl/call.h"
 #include "ctl/json.h"
@@ -16,7 +17,6 @@
 #include "wire/codec.h"
 
 #define HEADER_MAX_BYTES 1024 /* the first line of an export */
-#define LINE_MAX_BYTES ((size_t) HISTORY_TEXT_MAX_BYTES - (size_t) HISTORY_TEXT_BYTES)
 
 void transfer_closep(FILE **file) {
         if (*file && *file != stdin)
@@ -35,6 +35,22 @@ ExitStatus transfer_done(const Context *context, ExitStatus status, const char *
         return status;
 }
 
+/* /tmp may be in memory. A container may have nothing else to write to. */
+FILE *transfer_open_spool(void) {
+        const char *const directories[] = { g_getenv("TMPDIR") ?: "/var/tmp", "/tmp", "/dev/shm" };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(directories); i++) {
+                g_autofree char *path = g_build_filename(directories[i], "quctl-XXXXXX", NULL);
+                const int fd = mkostemp(path, O_CLOEXEC);
+
+                if (fd < 0)
+                        continue;
+                (void) unlink(path);
+                return fdopen(fd, "w+");
+        }
+        return NULL;
+}
+
 /* ---- export ---- */
 
 static bool put(FILE *file, const char *text) {
@@ -45,11 +61,11 @@ static bool put(FILE *file, const char *text) {
         return fputs(text, file) >= 0;
 }
 
-static ExitStatus write_all(Context *context, Export *export, FILE *file, const char *path) {
+/* sum may be NULL. */
+static ExitStatus write_history(
+                Context *context, Export *export, FILE *file, const char *path, GChecksum *sum) {
         g_autofree char *cursor = NULL;
 
-        if (export->head && !put(file, export->head))
-                return transfer_fail("write", path);
         do {
                 g_autofree char *json = client_arguments("cursor", cursor, NULL);
                 _cleanup_(answer_freep) Answer *answer = NULL;
@@ -59,6 +75,8 @@ static ExitStatus write_all(Context *context, Export *export, FILE *file, const 
                         return status;
                 if (!put(file, answer->text ?: ""))
                         return transfer_fail("write", path);
+                if (sum && answer->text)
+                        g_checksum_update(sum, (const guchar *) answer->text, -1);
                 if (!answer->range || !answer->range->complete)
                         export->doubt = "This node lacks a part of the history.";
                 export->since = answer->range ? answer->range->since : 0;
@@ -66,6 +84,34 @@ static ExitStatus write_all(Context *context, Export *export, FILE *file, const 
                 cursor = TAKE_PTR(answer->next_cursor);
         } while (text_is_set(cursor));
         return fflush(file) == 0 ? STATUS_DONE : transfer_fail("write", path);
+}
+
+/* The checksum is in the first line, because 1.0.0 accepts nothing after the history. */
+static ExitStatus write_with_head(Context *context, Export *export, FILE *file, const char *path) {
+        g_autoptr(GChecksum) sum = g_checksum_new(G_CHECKSUM_SHA256);
+        _cleanup_(transfer_closep) FILE *spool = transfer_open_spool();
+        _cleanup_(secret_freep) char *head = NULL;
+        g_autofree char *line = NULL;
+        ExitStatus status;
+        size_t size = 0;
+        bool is_written;
+
+        if (!spool)
+                return transfer_fail("write", SPOOL_LABEL);
+        status = write_history(context, export, spool, SPOOL_LABEL, sum);
+        if (status != STATUS_DONE)
+                return status;
+
+        head = export->make_head(sum, export->userdata);
+        is_written = fseek(spool, 0, SEEK_SET) == 0 && put(file, head);
+        while (is_written && getline(&line, &size, spool) > 0)
+                is_written = put(file, line);
+        return is_written && feof(spool) && fflush(file) == 0 ? STATUS_DONE : transfer_fail("write", path);
+}
+
+static ExitStatus write_all(Context *context, Export *export, FILE *file, const char *path) {
+        return export->make_head ? write_with_head(context, export, file, path)
+                                 : write_history(context, export, file, path, /* sum= */ NULL);
 }
 
 static ExitStatus write_stream(Context *context, Export *export, FILE *file, const char *path) {
@@ -209,7 +255,7 @@ static ExitStatus check_line(const char *line, size_t size, uint64_t number, con
                                 "%s is a backup. Use \"quctl restore\". For its history alone, import "
                                 "the file without its first line.",
                                 path);
-        if (size <= LINE_MAX_BYTES && g_utf8_validate_len(line, size, NULL) &&
+        if (size <= EXPORT_LINE_MAX_BYTES && g_utf8_validate_len(line, size, NULL) &&
                         !noncharacter_find(line, size))
                 return STATUS_DONE;
         if (number > 1)
@@ -232,7 +278,7 @@ static ExitStatus read_part(FILE *file, const char *path, GString *part, uint64_
         while (status == STATUS_DONE && c != EOF && part->len < (size_t) HISTORY_TEXT_BYTES) {
                 const size_t start = part->len;
 
-                for (c = 0; c != '\n' && part->len - start <= LINE_MAX_BYTES &&
+                for (c = 0; c != '\n' && part->len - start <= EXPORT_LINE_MAX_BYTES &&
                                 (c = getc_unlocked(file)) != EOF;)
                         g_string_append_c(part, (char) c);
                 if (ferror(file))

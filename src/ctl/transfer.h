@@ -10,11 +10,15 @@
 #include "ctl/context.h"
 
 #define INCOMPLETE_SUFFIX ".incomplete"
+#define EXPORT_LINE_MAX_BYTES ((size_t) HISTORY_TEXT_MAX_BYTES - (size_t) HISTORY_TEXT_BYTES)
+#define SPOOL_LABEL "a temporary file in $TMPDIR or /var/tmp"
 #define BACKUP_START "{\"quptime_backup\":"
 #define BACKUP_HEAD_MAX_BYTES ((size_t) 3 * DOCUMENT_MAX_BYTES) /* with the escapes of JSON */
 
 typedef struct Export {
-        const char *head;  /* lines before the history, or NULL */
+        /* Returns a line to put before the history, whose SHA-256 it gets. May be NULL. */
+        char *(*make_head)(GChecksum *history, void *userdata);
+        void *userdata;
         const char *doubt; /* a sentence that says why the data is incomplete, or NULL; may get set */
         bool marks_doubt;  /* an incomplete file gets INCOMPLETE_SUFFIX even if the name is free */
         bool is_written;   /* the result: a file was written, also an incomplete one */
@@ -34,3 +38,5 @@ ExitStatus transfer_fail(const char *action, const char *path); /* with errno */
 /* If status is STATUS_DONE, prints the text, or an empty object for --json. */
 ExitStatus transfer_done(const Context *context, ExitStatus status, const char *text);
 void transfer_closep(FILE **file); /* for _cleanup_; leaves standard input open */
+
+FILE *transfer_open_spool(void); /* a file without a name; NULL and errno */

@@ -269,8 +269,8 @@ def check_broken_backups(node, text, path):
     last = text.count("\n") - 1
     head, _, end = text.rpartition('"events"')
     for broken, words in ((text[:-20], "cut short"), (text.replace("the-secret", "thE-secret"), "is damaged"),
-                          (head + "?" + end, f"Line {last} of the export is damaged"),
-                          (head + "\0" + end, f"Line {last} of the export is damaged")):
+                          (head + "?" + end, f"Line {last} of {path} is damaged"),
+                          (head + "\0" + end, f"Line {last} of {path} is damaged")):
         path.write_text(broken)
         refused(node, 1, words, "restore", path)
     path.write_text(text)

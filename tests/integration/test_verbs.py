@@ -347,7 +347,7 @@ HISTORY = [
     no(REFUSED, "backup /nonexistent/backup", "Cannot write"),
     no(USAGE, "backup {backup} --keep 7", "an existing directory"),
     ok("restore {backup} --dry-run", "backup of .*\nthe configuration does not change\nthe history gets .*\n"),
-    ok("restore {backup} --yes", "(?s)backup of .*\nrestored the history\n"),
+    ok("restore {backup} --yes", "(?s)backup of .*\nrestored the history\n(A restore enables no .*)?"),
     no(REFUSED, "restore {export}", 'use "quctl history import"'),
     no(REFUSED, "history withdraw database --outage now --reason typo", "has not ended"),
     no(REFUSED, "history withdraw nope --outage now --reason typo", 'no check "nope"'),

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* "backup" and "restore". A backup is one line of JSON with the configuration, and then an export of the
- * history. quctl(1) states the format. */
+/* "backup". */
 
 #include <errno.h>
 #include <glib.h>
@@ -13,42 +12,16 @@
 #include "base/text.h"
 #include "config/yaml.h"
 #include "ctl/ask.h"
+#include "ctl/backup-file.h"
+#include "ctl/backup-host.h"
 #include "ctl/document.h"
-#include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
-#include "wire/codec.h"
 
-#define BACKUP_FORMAT 1
 #define CURRENT_WITHIN_USEC (15 * G_TIME_SPAN_SECOND)
 #define LOOK_EVERY_USEC (250 * G_TIME_SPAN_MILLISECOND)
 #define DATED_PATTERN "quptime-????????T??????Z.backup"
-
-typedef struct BackupHead {
-        uint64_t quptime_backup; /* the format */
-        usec_t created;
-        char *node; /* its name */
-        char *cluster_id;
-        char *sha256;        /* of the configuration */
-        char *configuration; /* cluster.yaml */
-} BackupHead;
-
-static const Field head_fields[] = {
-        FIELD(BackupHead, quptime_backup, FIELD_UINT, .flags = FIELD_REQUIRED),
-        FIELD(BackupHead, created, FIELD_TIME),
-        FIELD(BackupHead, node, FIELD_STRING),
-        FIELD(BackupHead, cluster_id, FIELD_STRING, .max = NAME_MAX_BYTES),
-        FIELD(BackupHead, sha256, FIELD_STRING),
-        FIELD(BackupHead, configuration, FIELD_STRING, .max = (uint64_t) DOCUMENT_MAX_BYTES),
-};
-static const ObjectType head_type = OBJECT_TYPE(BackupHead, "backup", head_fields);
-
-static void head_freep(BackupHead **head) {
-        (void) object_free(&head_type, *head);
-}
-
-/* ---- backup ---- */
 
 /* The configuration as the bus shows it, without the differences of layout. NULL: the text is none. */
 static char *without_secrets(const char *text) {
@@ -117,28 +90,33 @@ static ExitStatus find_doubt(Context *context, const NodeInfo *node, Export *exp
         return status;
 }
 
+static char *make_head(GChecksum *history, void *userdata) {
+        return backup_head_line(userdata, history);
+}
+
 static ExitStatus write_backup(Context *context, Export *export, const char *path) {
-        _cleanup_(secret_freep) char *configuration = NULL, *json = NULL, *line = NULL;
+        _cleanup_(backup_head_freep) BackupHead *head = backup_head_new();
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
-        g_autofree char *sha256 = NULL;
         ExitStatus status;
 
         status = daemon_node(context, &node);
         if (status == STATUS_DONE)
                 status = find_doubt(context, node, export);
         if (status == STATUS_DONE)
-                status = read_configuration(context, node, &configuration);
+                status = read_configuration(context, node, &head->configuration);
+        if (status == STATUS_DONE)
+                status = backup_read_jobs(context, head);
         if (status != STATUS_DONE)
                 return status;
 
-        sha256 = g_compute_checksum_for_string(G_CHECKSUM_SHA256, configuration, -1);
-        json = codec_encode_text(
-                        &head_type, &(BackupHead){ BACKUP_FORMAT, (usec_t) g_get_real_time(), node->name,
-                                                    node->cluster_id, sha256, configuration });
-        line = g_strconcat(json, "\n", NULL);
-        export->head = line;
+        head->created = (usec_t) g_get_real_time();
+        head->node = g_strdup(node->name);
+        head->cluster_id = g_strdup(node->cluster_id);
+        head->units = backup_enabled_units();
+        export->make_head = make_head;
+        export->userdata = head;
         status = transfer_export(context, export, path);
-        export->head = NULL;
+        export->userdata = NULL;
         return status;
 }
 
@@ -225,163 +203,4 @@ const Verb verb_backup = {
                 "An incomplete backup replaces no file, and the exit status is then 1.\n",
         .flags = backup_flags,
         .run = run_backup,
-};
-
-/* ---- restore ---- */
-
-static ExitStatus read_head(FILE *file, const char *path, BackupHead **ret) {
-        g_autoptr(GString) line = g_string_new(NULL);
-        _cleanup_(head_freep) BackupHead *head = NULL;
-        g_autofree char *sha256 = NULL;
-        int c;
-
-        while (line->len <= BACKUP_HEAD_MAX_BYTES && (c = getc_unlocked(file)) != EOF && c != '\n')
-                g_string_append_c(line, (char) c);
-        if (ferror(file))
-                return transfer_fail("read", path);
-        if (g_str_has_prefix(line->str, "\xef\xbb\xbf"))
-                g_string_erase(line, 0, 3);
-        if (codec_decode(&head_type, line->str, line->len, (void **) &head, NULL) < 0)
-                return fail(STATUS_FAILED,
-                                "%s is not the output of \"quctl backup\", or is damaged. For a copy "
-                                "of " FILE_CLUSTER ", use \"quctl config apply --adopt\". For an export, "
-                                "use \"quctl history import\".",
-                                path);
-        if (head->quptime_backup != BACKUP_FORMAT)
-                return fail(STATUS_FAILED, "A newer quptime wrote %s. Upgrade this node.", path);
-        sha256 = g_compute_checksum_for_string(G_CHECKSUM_SHA256, head->configuration ?: "", -1);
-        if (!head->configuration || g_strcmp0(sha256, head->sha256) != 0)
-                return fail(STATUS_FAILED,
-                                "The configuration in %s is damaged. Nothing was changed. For the history "
-                                "alone, pass the file without its first line to \"quctl history import\".",
-                                path);
-        *ret = TAKE_PTR(head);
-        return STATUS_DONE;
-}
-
-/* The end of a pipe is not known in advance. The import then notices it. */
-static bool is_cut_short(FILE *file) {
-        const off_t size = lseek(fileno(file), 0, SEEK_END);
-        char tail[sizeof HISTORY_EXPORT_END + 16] = {};
-
-        if (size < 0 || lseek(fileno(file), 0, SEEK_SET) < 0)
-                return false;
-        return pread(fileno(file), tail, sizeof tail - 1, MAX(size - (off_t) sizeof tail + 1, 0)) >= 0 &&
-               !strstr(tail, HISTORY_EXPORT_END);
-}
-
-/* In another cluster, feed readers would otherwise show all entries again. A text that does not parse is
- * left for the daemon to explain. */
-static void keep_feed_ids(BackupHead *head, const NodeInfo *node) {
-        _cleanup_(document_freep) Document *document = NULL;
-
-        if (g_strcmp0(head->cluster_id, node->cluster_id) == 0 ||
-                        yaml_parse(&document_type, head->configuration, strlen(head->configuration),
-                                        YAML_KEEP_UNKNOWN, (void **) &document, /* reterr= */ NULL) < 0 ||
-                        list_length(document->pages) == 0)
-                return;
-        FOREACH (Page, page, document->pages)
-                if (!page->origin)
-                        page->origin = g_strdup(head->cluster_id);
-        (void) secret_free(head->configuration);
-        head->configuration = yaml_emit(&document_type, document, /* comment= */ NULL, YAML_END_MARK);
-}
-
-static void show_plan(const Context *context, const BackupHead *head, const GPtrArray *differences) {
-        g_autofree char *created = text_time(head->created);
-
-        inform(context, "backup of %s, written on %s", created, head->node ?: "an unknown node");
-        if (differences->len == 0)
-                inform(context, "the configuration does not change");
-        else if (wants_text(context))
-                differences_show(context, differences);
-        inform(context, "the history gets the entries that it lacks");
-}
-
-/* The positions are those in the configuration, which is only one line of the file. */
-static ExitStatus fail_restore(ExitStatus status, const Draft *draft, const ClientError *error) {
-        const char *advice = strstr(error->problem ?: "", "; choose another name");
-
-        if (error->line == 0)
-                return draft_fail(status, draft, error);
-        if (advice)
-                return fail(status,
-                                "Cannot restore %s: the name %.*s. Rename or remove that entry of this "
-                                "cluster, and try again.",
-                                draft->label, (int) (advice - error->problem), error->problem);
-        return fail(status, "Cannot restore %s: %s%s%s", draft->label, error->field ?: "",
-                        error->field ? ": " : "", error->problem);
-}
-
-static ExitStatus restore(Context *context, const Arguments *arguments, const BackupHead *head, FILE *file,
-                const char *label) {
-        const Draft draft = { .text = head->configuration, .label = label, .adopt = true };
-        _cleanup_(client_error_done) ClientError error = { 0 };
-        g_autoptr(GPtrArray) differences = NULL, warnings = NULL;
-        ExitStatus status;
-        uint64_t version;
-
-        status = draft_check(context, &draft, &differences, &warnings, &error);
-        if (status != STATUS_DONE)
-                return fail_restore(status, &draft, &error);
-        FOREACH (DocumentWarning, warning, warnings)
-                warning->line = warning->column = 0;
-        warnings_show(warnings, label);
-        show_plan(context, head, differences);
-        if (arguments_bool(arguments, "dry-run")) {
-                if (context->json != JSON_OFF)
-                        json_print_list(&document_change_type, differences, context->json);
-                return differences->len > 0 ? STATUS_DIFFERENT : STATUS_DONE;
-        }
-        if (!arguments_bool(arguments, "yes") && ask_possible() && !ask_yes("Restore this backup?"))
-                return fail(STATUS_FAILED, ABORTED_TEXT);
-
-        if (differences->len > 0) {
-                status = draft_apply(context, &draft, &version, &error);
-                if (status != STATUS_DONE)
-                        return fail_restore(status, &draft, &error);
-                inform(context, "restored the configuration");
-        }
-        return transfer_done(context, transfer_import(context, file, /* n_read= */ 1, label),
-                        "restored the history");
-}
-
-static ExitStatus run_restore(Context *context, const Arguments *arguments) {
-        const char *path = arguments_word(arguments, 0);
-        const bool is_stdin = g_str_equal(path, "-");
-        const char *label = is_stdin ? "Standard input" : path;
-        _cleanup_(transfer_closep) FILE *file = is_stdin ? stdin : fopen(path, "re");
-        _cleanup_(node_info_freep) NodeInfo *node = NULL;
-        _cleanup_(head_freep) BackupHead *head = NULL;
-        ExitStatus status;
-        bool is_cut;
-
-        if (!file)
-                return transfer_fail("read", path);
-        is_cut = is_cut_short(file);
-        status = read_head(file, label, &head);
-        if (!head)
-                return status;
-        if (is_cut)
-                return fail(STATUS_FAILED, "%s is cut short. Nothing was changed.", label);
-        status = daemon_node(context, &node);
-        if (status != STATUS_DONE)
-                return status;
-        keep_feed_ids(head, node);
-        return restore(context, arguments, head, file, label);
-}
-
-static const Flag restore_flags[] = {
-        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Do not ask for confirmation" },
-        { .name = "dry-run", .type = FLAG_BOOL, .help = "Only show what would change" },
-        {},
-};
-
-const Verb verb_restore = {
-        .name = "restore",
-        .args = "FILE",
-        .help = "Restore the configuration and the history",
-        .more = "Nothing is removed. The nodes and the cluster secret stay as they are.\n",
-        .flags = restore_flags,
-        .run = run_restore,
 };

@@ -1,0 +1,160 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "ctl/backup-host.h"
+
+#include <string.h>
+
+#include "base/list.h"
+#include "base/text.h"
+#include "client/units.h"
+#include "config/missing.h"
+#include "ctl/call.h"
+#include "ctl/output.h"
+#include "model/beat.h"
+#include "model/document-list.h"
+
+/* ---- jobs ---- */
+
+#define FAILED_DETAIL "the job failed"
+
+static BackupJob job_of(const CheckInfo *info) {
+        const bool has_failed = g_str_has_prefix(info->detail ?: "", FAILED_DETAIL);
+        const bool is_unfinished = info->last_beat == 0 || info->running_since > 0;
+
+        /* No beat shows that a job has never run, or hangs. Its outage must continue all the same. */
+        if (info->state == CHECK_DOWN && is_unfinished && !has_failed)
+                return (BackupJob){
+                        .check = info->check.id, .at = info->since, .failed = true, .message = info->detail
+                };
+        return (BackupJob){ info->check.id, info->last_beat, info->beat_duration, has_failed,
+                info->beat_message };
+}
+
+ExitStatus backup_read_jobs(Context *context, BackupHead *head) {
+        g_autoptr(GPtrArray) checks = NULL;
+        const ExitStatus status = daemon_list(context, "ListChecks", &checks);
+
+        head->jobs = object_list_new(&backup_job_type);
+        FOREACH (const CheckInfo, info, checks) {
+                const BackupJob job = job_of(info);
+
+                if (info->check.type == CHECK_BEAT && job.at > 0)
+                        g_ptr_array_add(head->jobs, backup_job_copy(&job));
+        }
+        return status;
+}
+
+/* The job may have reported that run to the old cluster, so calling it overdue could be a false alarm. */
+static bool was_due_since(const BackupJob *job, const Check *check, usec_t created, usec_t now) {
+        _cleanup_(calendar_freep) Calendar *calendar = beat_calendar_new(check);
+        const usec_t expected = beat_expected_after(check, calendar, &(Beat){ .number = 1 }, job->at);
+
+        return !job->failed && expected < now && usec_add(expected, beat_grace(check)) > created;
+}
+
+ExitStatus backup_choose_jobs(
+                Context *context, BackupHead *head, const Document *saved, GHashTable *new_ids) {
+        g_autoptr(GHashTable) by_id = document_list_index(&document_lists[DOCUMENT_CHECKS], saved);
+        g_autoptr(GHashTable) settled = g_hash_table_new(g_str_hash, g_str_equal);
+        g_autoptr(GPtrArray) checks = NULL;
+        const ExitStatus status = head->jobs ? daemon_list(context, "ListChecks", &checks) : STATUS_DONE;
+        const usec_t now = daemon_time(context);
+        const char *example = NULL;
+        unsigned n_due = 0;
+
+        FOREACH (const CheckInfo, info, checks)
+                if (info->check.type != CHECK_BEAT || info->last_beat > 0 || info->running_since > 0)
+                        (void) g_hash_table_add(settled, info->check.id);
+        for (unsigned i = list_length(head->jobs); i-- > 0;) {
+                BackupJob *job = head->jobs->pdata[i];
+                const Check *check = g_hash_table_lookup(by_id, job->check ?: "");
+
+                (void) references_rename(&backup_job_type, job, new_ids);
+                if (check && !g_hash_table_contains(settled, job->check)) {
+                        if (!was_due_since(job, check, head->created, now))
+                                continue;
+                        example = check->name;
+                        n_due++;
+                }
+                (void) backup_job_free(g_ptr_array_steal_index(head->jobs, i));
+        }
+        if (n_due > 0)
+                warn("A job that was due after the backup waits for its next beat. This applies to %u %s "
+                     "%s.",
+                                n_due, n_due == 1 ? "check:" : "checks, such as", example);
+        return status;
+}
+
+ExitStatus backup_restore_jobs(Context *context, const BackupHead *head) {
+        FOREACH (const BackupJob, job, head->jobs) {
+                g_autofree char *at = usec_to_rfc3339(job->at, /* without_fraction= */ false),
+                                *duration = usec_to_duration(job->duration);
+                g_autoptr(GString) json = g_string_new("{");
+                _cleanup_(answer_freep) Answer *answer = NULL;
+                ExitStatus status;
+
+                append_field(json, "id_or_name", job->check);
+                g_string_append(json, ",\"options\":{");
+                append_field(json, "at", at);
+                if (job->duration > 0)
+                        append_field(json, "duration", duration);
+                append_field(json, "fail", job->failed ? "true" : "false");
+                append_field(json, "message", job->message ?: "");
+                status = daemon_call(context, "Beat", g_string_append(json, "}}")->str, &answer);
+                if (status != STATUS_DONE)
+                        return status;
+        }
+        return STATUS_DONE;
+}
+
+/* ---- units ---- */
+
+/* The name becomes a part of a command. */
+static bool is_optional_unit(const char *name) {
+        return g_str_has_prefix(name, "quptime-") && !g_str_equal(name, "quptime-control.socket") &&
+               !name[strspn(name, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS "@._-")];
+}
+
+char **backup_enabled_units(void) {
+        static const char *const paths[] = { "/etc/systemd/system/sockets.target.wants",
+                "/etc/systemd/system/timers.target.wants" };
+        g_autoptr(GStrvBuilder) units = g_strv_builder_new();
+
+        for (size_t i = 0; i < G_N_ELEMENTS(paths); i++) {
+                g_autoptr(GDir) directory = g_dir_open(paths[i], 0, NULL);
+                const char *name;
+
+                while (directory && (name = g_dir_read_name(directory)))
+                        if (is_optional_unit(name))
+                                g_strv_builder_add(units, name);
+        }
+        return g_strv_builder_end(units);
+}
+
+/* Another node may have served the pages, and a backup of 1.0.0 lists no units. */
+static char **likely_units(const BackupHead *head, const Document *saved) {
+        g_autoptr(GStrvBuilder) units = g_strv_builder_new();
+
+        for (char **unit = head->units; unit && *unit; unit++)
+                g_strv_builder_add(units, *unit);
+        if (list_length(saved->pages) > 0 || text_is_set(saved->beat_url))
+                g_strv_builder_add(units, PUBLIC_SOCKET_UNIT);
+        if (text_is_set(saved->private_url))
+                g_strv_builder_add(units, "quptime-http-private.socket");
+        g_strv_builder_add(units, "quptime-backup.timer");
+        return g_strv_builder_end(units);
+}
+
+void backup_name_units(const Context *context, const BackupHead *head, const Document *saved) {
+        g_auto(GStrv) wanted = likely_units(head, saved),
+                      enabled = context->host || context->machine ? NULL : backup_enabled_units();
+        g_autoptr(GString) list = g_string_new(NULL);
+
+        for (char **unit = wanted; *unit; unit++)
+                if (is_optional_unit(*unit) && !strv_has(enabled, *unit) && !strv_has(unit + 1, *unit))
+                        g_string_append_printf(list, " %s", *unit);
+        if (list->len > 0)
+                inform(context,
+                                "A restore enables no sockets or timers. If this host needs them, run "
+                                "\"systemctl enable --now%s\".",
+                                list->str);
+}

@@ -1,0 +1,297 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+/* "restore". It reads and verifies the whole backup, and says what it leaves out, before it changes
+ * anything. */
+#include <string.h>
+
+#include "base/calendar.h"
+#include "base/text.h"
+#include "config/missing.h"
+#include "config/yaml.h"
+#include "ctl/ask.h"
+#include "ctl/backup-host.h"
+#include "ctl/document.h"
+#include "ctl/json.h"
+#include "ctl/output.h"
+#include "ctl/transfer.h"
+#include "ctl/verbs.h"
+#include "model/document-list.h"
+#include "wire/codec.h"
+
+typedef struct Restore {
+        Context *context;
+        bool only_missing;
+        bool is_own; /* the backup is of this cluster */
+        Backup backup;
+        Document *saved; /* its configuration */
+        Document *current;
+        GHashTable *new_ids; /* of the entries that were created again */
+} Restore;
+
+static void restore_done(Restore *restore) {
+        backup_done(&restore->backup);
+        (void) document_free(restore->saved);
+        (void) document_free(restore->current);
+        g_hash_table_unref(restore->new_ids);
+}
+
+/* ---- the configuration ---- */
+
+/* The end of the window's period, or 0 if it is not active. */
+static usec_t active_until(const Maintenance *window, usec_t now) {
+        _cleanup_(calendar_freep) Calendar *calendar = NULL;
+        usec_t start, end;
+
+        if (!window)
+                return 0;
+        start = window->start;
+        if (text_is_set(window->schedule) && calendar_new(window->schedule, &calendar, NULL) >= 0)
+                start = calendar_next(calendar, usec_sub(now, maintenance_duration(window)));
+        end = usec_add(start, maintenance_duration(window));
+        return start > window->ended && start <= now && now < end ? end : 0;
+}
+
+static void review_windows(const Restore *restore, GPtrArray *windows) {
+        g_autoptr(GHashTable) present =
+                        document_list_index(&document_lists[DOCUMENT_WINDOWS], restore->current);
+        const usec_t now = daemon_time(restore->context);
+
+        for (unsigned i = list_length(windows); i-- > 0;) {
+                const Maintenance *window = windows->pdata[i];
+                const usec_t end = active_until(window, now);
+                g_autofree char *until = text_time(end), *word = text_shell_word(window->name ?: "");
+
+                if (end <= active_until(g_hash_table_lookup(present, window->id ?: ""), now))
+                        continue;
+                if (restore->only_missing && restore->is_own && window->start > 0) {
+                        warn("Window %s is left out, because it has ended early.", word);
+                        (void) maintenance_free(g_ptr_array_steal_index(windows, i));
+                } else
+                        warn("Window %s becomes active, and holds notifications back until %s. To end it, "
+                             "run \"quctl maintenance end %s\".",
+                                        word, until, word);
+        }
+}
+
+static char *choose_configuration(const Restore *restore) {
+        _cleanup_(document_freep) Document *chosen = document_copy(restore->saved);
+
+        if (restore->only_missing)
+                document_keep_missing(chosen, restore->current, restore->new_ids);
+        review_windows(restore, chosen->maintenance);
+        /* In another cluster, feed readers would otherwise show all entries again. */
+        FOREACH (Page, page, chosen->pages)
+                if (!restore->is_own && !page->origin)
+                        page->origin = g_strdup(restore->backup.head->cluster_id);
+        return yaml_emit(&document_type, chosen, /* comment= */ NULL, YAML_END_MARK);
+}
+
+static ExitStatus read_documents(Restore *restore) {
+        _cleanup_(diagnostic_freep) Diagnostic *diagnostic = NULL;
+        _cleanup_(node_info_freep) NodeInfo *node = NULL;
+        const BackupHead *head = restore->backup.head;
+        ExitStatus status;
+
+        if (yaml_parse(&document_type, head->configuration, strlen(head->configuration), YAML_KEEP_UNKNOWN,
+                            (void **) &restore->saved, &diagnostic) < 0)
+                return fail(STATUS_FAILED, "Cannot restore %s: %s: %s", restore->backup.label,
+                                diagnostic->field ?: "configuration", diagnostic->text);
+        status = daemon_node(restore->context, &node);
+        if (status != STATUS_DONE)
+                return status;
+        restore->is_own = g_strcmp0(head->cluster_id, node->cluster_id) == 0;
+        return draft_get_document(restore->context, &restore->current);
+}
+
+/* ---- what the history does not get ---- */
+
+/* After a recovery, the cluster uses numbers again. from_newest: its export from that entry's number on. */
+static bool has_diverged(Context *context, const HistoryEntry *newest, const char *from_newest) {
+        _cleanup_(history_export_freep) HistoryExport *header = NULL;
+        _cleanup_(history_entry_freep) HistoryEntry *entry = NULL;
+        _cleanup_(answer_freep) Answer *own = NULL;
+
+        if (codec_decode(&history_entry_type, from_newest, strcspn(from_newest, "\n"), (void **) &entry,
+                            NULL) >= 0 &&
+                        entry->number == newest->number)
+                return entry->at != newest->at;
+        if (daemon_call(context, "ExportHistory", "{\"cursor\":\"\"}", &own) != STATUS_DONE || !own->text)
+                return false;
+        return codec_decode(&history_export_type, own->text, strcspn(own->text, "\n"), (void **) &header,
+                               NULL) >= 0 &&
+               header->next <= newest->number;
+}
+
+static bool shares_a_check(const Restore *restore) {
+        g_autoptr(GHashTable) present =
+                        document_list_index(&document_lists[DOCUMENT_CHECKS], restore->current);
+
+        FOREACH (const Check, check, restore->saved->checks)
+                if (check->id && g_hash_table_contains(
+                                                 present, g_hash_table_lookup(restore->new_ids, check->id)
+                                                                          ?: check->id))
+                        return true;
+        return false;
+}
+
+static ExitStatus review_history(const Restore *restore) {
+        const Backup *backup = &restore->backup;
+        g_autofree char *json = g_strdup_printf(
+                        "{\"cursor\":\"%" G_GUINT64_FORMAT "\"}", backup->newest->number + 1);
+        _cleanup_(answer_freep) Answer *own = NULL;
+        const ExitStatus status = daemon_call(restore->context, "ExportHistory", json, &own);
+
+        if (status != STATUS_DONE || !own->range ||
+                        backup->header->until <= own->range->since / USEC_PER_SEC)
+                return status;
+        if (restore->is_own) {
+                if (has_diverged(restore->context, backup->newest, own->text ?: ""))
+                        warn("This cluster was recovered from an older state, so the newest history of the "
+                             "backup is left out. To get all of it, restore the backup in a new cluster.");
+        } else if (shares_a_check(restore))
+                warn("This cluster already has checks of the backup. Their history is left out from the "
+                     "time when they were added here, or from the end of a backup that was restored "
+                     "before.");
+        else if (backup->since >= own->range->since / USEC_PER_SEC)
+                warn("The history of the backup does not begin before that of this cluster, so it can only "
+                     "fill in an earlier restore. To get all of it, restore the backup in a new cluster.");
+        return STATUS_DONE;
+}
+
+/* ---- the command ---- */
+
+static void show_plan(const Context *context, const Backup *backup, const GPtrArray *differences) {
+        g_autofree char *created = text_time(backup->head->created);
+
+        inform(context, "backup of %s, written on %s", created, backup->head->node ?: "an unknown node");
+        if (differences->len == 0)
+                inform(context, "the configuration does not change");
+        else if (wants_text(context))
+                differences_show(context, differences);
+        inform(context, backup->history ? "the history gets the entries that it lacks"
+                                        : "the history and the last beats are left out");
+}
+
+/* The positions are those in the configuration, which is only one line of the file. */
+static ExitStatus fail_restore(ExitStatus status, const Draft *draft, const ClientError *error) {
+        const char *advice = strstr(error->problem ?: "", "; choose another name");
+
+        if (error->line == 0)
+                return draft_fail(status, draft, error);
+        if (advice)
+                return fail(status,
+                                "Cannot restore %s: the name %.*s. Rename or remove that entry of this "
+                                "cluster, and try again. To keep the entry instead, use --missing.",
+                                draft->label, (int) (advice - error->problem), error->problem);
+        return fail(status, "Cannot restore %s: %s%s%s", draft->label, error->field ?: "",
+                        error->field ? ": " : "", error->problem);
+}
+
+static ExitStatus carry_out(const Restore *restore, const Draft *draft, bool differs) {
+        _cleanup_(client_error_done) ClientError error = {};
+        const Backup *backup = &restore->backup;
+        Context *context = restore->context;
+        ExitStatus status = STATUS_DONE;
+        uint64_t version;
+
+        if (differs) {
+                status = draft_apply(context, draft, &version, &error);
+                if (status != STATUS_DONE)
+                        return fail_restore(status, draft, &error);
+                inform(context, "restored the configuration");
+        }
+        if (backup->history) {
+                const ExitStatus of_jobs = backup_restore_jobs(context, backup->head);
+
+                status = transfer_import(context, backup->history, /* n_read= */ 1, backup->label)
+                                         ?: of_jobs;
+        }
+        status = transfer_done(
+                        context, status, backup->history ? "restored the history" : "left out the history");
+        backup_name_units(context, backup->head, restore->saved);
+        return status;
+}
+
+static ExitStatus propose(const Restore *restore, const Arguments *arguments, const char *text) {
+        const Draft draft = { .text = text, .label = restore->backup.label, .adopt = true };
+        Context *context = restore->context;
+        _cleanup_(client_error_done) ClientError error = { 0 };
+        g_autoptr(GPtrArray) differences = NULL, warnings = NULL;
+        ExitStatus status;
+
+        status = draft_check(context, &draft, &differences, &warnings, &error);
+        if (status != STATUS_DONE)
+                return fail_restore(status, &draft, &error);
+        FOREACH (DocumentWarning, warning, warnings)
+                warning->line = warning->column = 0;
+        warnings_show(warnings, draft.label);
+        show_plan(context, &restore->backup, differences);
+        if (arguments_bool(arguments, "dry-run")) {
+                if (context->json != JSON_OFF)
+                        json_print_list(&document_change_type, differences, context->json);
+                return differences->len > 0 ? STATUS_DIFFERENT : STATUS_DONE;
+        }
+        if (!arguments_bool(arguments, "yes") && ask_possible() && !ask_yes("Restore this backup?"))
+                return fail(STATUS_FAILED, ABORTED_TEXT);
+
+        return carry_out(restore, &draft, differences->len > 0);
+}
+
+static ExitStatus read_rest(Restore *restore, FILE *file) {
+        g_autoptr(GHashTable) none = g_hash_table_new(NULL, NULL);
+        ExitStatus status;
+
+        /* This cluster's own entries must keep their bytes. */
+        status = backup_read_history(&restore->backup, file, restore->is_own ? none : restore->new_ids);
+        if (status == STATUS_DONE && restore->backup.newest)
+                status = review_history(restore);
+        if (status == STATUS_DONE)
+                status = backup_choose_jobs(
+                                restore->context, restore->backup.head, restore->saved, restore->new_ids);
+        return status;
+}
+
+static ExitStatus run_restore(Context *context, const Arguments *arguments) {
+        const char *path = arguments_word(arguments, 0);
+        const bool is_stdin = g_str_equal(path, "-");
+        _cleanup_(restore_done) Restore restore = {
+                .context = context,
+                .only_missing = arguments_bool(arguments, "missing"),
+                .backup.label = is_stdin ? "Standard input" : path,
+                .new_ids = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
+        };
+        _cleanup_(transfer_closep) FILE *file = is_stdin ? stdin : fopen(path, "re");
+        _cleanup_(secret_freep) char *text = NULL;
+        ExitStatus status;
+
+        if (!file)
+                return transfer_fail("read", path);
+        status = backup_read_head(&restore.backup, file);
+        if (status == STATUS_DONE)
+                status = read_documents(&restore);
+        if (status != STATUS_DONE)
+                return status;
+
+        text = choose_configuration(&restore);
+        if (!arguments_bool(arguments, "no-history"))
+                status = read_rest(&restore, file);
+        return status == STATUS_DONE ? propose(&restore, arguments, text) : status;
+}
+
+static const Flag restore_flags[] = {
+        { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Do not ask for confirmation" },
+        { .name = "dry-run", .type = FLAG_BOOL, .help = "Only show what would change" },
+        { .name = "missing",
+                        .type = FLAG_BOOL,
+                        .help = "Only add the checks, alerts, windows and pages that are gone" },
+        { .name = "no-history", .type = FLAG_BOOL, .help = "Restore only the configuration" },
+        {},
+};
+
+const Verb verb_restore = {
+        .name = "restore",
+        .args = "FILE",
+        .help = "Restore the configuration and the history",
+        .more = "Nothing is removed. The nodes and the cluster secret stay as they are.\n",
+        .flags = restore_flags,
+        .run = run_restore,
+};
