@@ -39,9 +39,9 @@ def main():
         (d.base / ".config/gtk-4.0").mkdir(parents=True)
         (d.base / ".config/gtk-4.0/settings.ini").write_text("[Settings]\ngtk-font-name=Cantarell 11\n")  # as in GNOME
         d.start(f"--address={first.socket}")
-        wait_until("two are down", lambda: d.names("Down") == ["backup", "status page"])
+        wait_until("two are down", lambda: sorted(d.names("Down")) == ["backup", "status page"])
         first.quctl("ack", "backup")
-        wait_until("one is acknowledged", lambda: "acknowledged" in d.rows()[0][1] and len(d.names("Up")) == 5)
+        wait_until("one is acknowledged", lambda: "acknowledged" in d.rows()[1][1] and len(d.names("Up")) == 5)
         wait_until("it is drawn", lambda: len(set(d.screen()[2])) > 200)
         time.sleep(2)  # the last frame
         d.screenshot(sys.argv[1], cut=d.geometry())

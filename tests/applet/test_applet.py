@@ -143,8 +143,9 @@ def test_keys_alone_are_enough(d):
         node = cluster.up().nodes[0]
         d.start(f"--address={node.socket}")
         wait_until("an empty list", lambda: d.line("headline") == "Nothing is monitored")
-        for name in ("alpha", "beta", "gamma"):
+        for name in ("gamma", "beta", "alpha"):  # the newest outage is listed first
             node.quctl("check", "add", "tcp", name, f"127.0.0.1:{free_port()}", *FAST)
+            cluster.all_see(name, "down")
         wait_until("three rows", lambda: d.names("Down") == ["alpha", "beta", "gamma"])
         d.keys("End", "Return")
         wait_until("the last", lambda: d.line("details").startswith("gamma"))
