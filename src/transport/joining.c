@@ -30,6 +30,7 @@ struct JoinSession {
         char *invitation; /* NULL: the key is the cluster secret */
 
         Resolve *resolve;
+        Rivals *rivals;
         Address addresses[ADDRESSES_MAX];
         size_t n_addresses;
         size_t next_address;
@@ -58,6 +59,7 @@ static void release(void *userdata) {
 }
 
 static void disconnect(JoinSession *session) {
+        session->rivals = rivals_free(session->rivals);
         session->timer = sd_event_source_disable_unref(session->timer);
         if (session->connection && session->connection->dialled)
                 connection_drop(session->connection);
@@ -384,6 +386,8 @@ static void dial_next(JoinSession *session) {
                         continue;
                 session->connection->owner = session;
                 connection_enlist(session->connection, transport, &transport->connections);
+                (void) rivals_free(session->rivals);
+                session->rivals = rivals_new(&session->connection, session->addresses, session->n_addresses);
                 return;
         }
         fail_connection(session, r, session->address, g_strerror(-r));

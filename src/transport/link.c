@@ -77,6 +77,7 @@ void link_stop_dialling(Link *link) {
         if (link->dialling)
                 connection_drop(link->dialling);
         link->dialling = NULL;
+        link->rivals = rivals_free(link->rivals);
         link->resolve = resolve_cancel(link->resolve);
         if (link->redial)
                 (void) sd_event_source_set_enabled(link->redial, SD_EVENT_OFF);
@@ -103,6 +104,8 @@ static void dial_address(Link *link) {
                         usec_add(transport_now(link->transport), link->transport->times.untrusted),
                         -ETIMEDOUT, "timed out");
         link->dialling = connection;
+        (void) rivals_free(link->rivals);
+        link->rivals = rivals_new(&link->dialling, link->addresses, link->n_addresses);
 }
 
 static void on_resolved(void *userdata, const ResolveAnswer *answer) {

@@ -12,6 +12,7 @@ room_sources = files(
         'link.c',
         'listener.c',
         'peers.c',
+        'rivals.c',
         'state.c',
         'tls.c',
         'transport.c',

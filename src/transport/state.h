@@ -8,6 +8,7 @@
 #include "transport/connection.h"
 #include "transport/handshake.h"
 #include "transport/joining.h"
+#include "transport/rivals.h"
 
 typedef struct Link Link;
 typedef struct Listener Listener;
@@ -99,6 +100,7 @@ struct Link {
 
         Connection *dialling; /* up to the listener's hello */
         const ConnectionHandler *dial_handler;
+        Rivals *rivals; /* of dialling */
         Resolve *resolve;
         sd_event_source *redial;
         usec_t wait; /* before the next dial */

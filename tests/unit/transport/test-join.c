@@ -68,6 +68,44 @@ static void test_probe(void) {
         node_free(b);
 }
 
+static bool has_peer_up(void *node) {
+        return ((Node *) node)->n_up > 0;
+}
+
+/* The name's first address is ::1, where a listener with a full queue drops all packets. */
+static void test_silent_first_address(void) {
+        _cleanup_(closep) int hole = socket(AF_INET6, SOCK_STREAM, 0),
+                              filler = socket(AF_INET6, SOCK_STREAM, 0);
+        const TransportTimes usual = test_times;
+        Answer answer = {};
+        Address six;
+        uint16_t port;
+        Node *a, *b;
+
+        test_times.user_timeout = test_times.untrusted = 2 * BOUND_USEC;
+        a = node_new("a", "127.0.0.1", CLUSTER);
+        b = node_new("b", "127.0.0.1", CLUSTER);
+        port = (uint16_t) g_ascii_strtoull(strchr(b->address, ':') + 1, NULL, 10);
+        g_assert_cmpint(address_from_string("::1", &six), ==, 0);
+        address_set_port(&six, port);
+        g_assert_true(bind(hole, &six.sa, six.length) == 0 && listen(hole, 0) == 0 &&
+                        connect(filler, &six.sa, six.length) == 0);
+        g_free(b->address);
+        b->address = g_strdup_printf("b.localhost:%u", port);
+
+        probe(a, b->address, &answer);
+        g_assert_cmpint(answer.error, ==, 0);
+        answer_done(&answer);
+
+        g_free(a->address);
+        a->address = g_strdup("127.0.0.1:1"); /* so only a can dial */
+        nodes_mesh((Node *[]){ a, b }, 2);
+        run_until(has_peer_up, a);
+        node_free(a);
+        node_free(b);
+        test_times = usual;
+}
+
 static void test_probe_errors(void) {
         Answer answer = {};
         Node *a, *b;
@@ -444,6 +482,7 @@ static void test_last_address(void) {
 static void add_tests(void) {
         memset(test_key.bytes, 7, sizeof test_key.bytes);
         memset(other_key.bytes, 8, sizeof other_key.bytes);
+        harness_add("join/silent-first-address", test_silent_first_address);
         harness_add("join/probe", test_probe);
         harness_add("join/probe-errors", test_probe_errors);
         harness_add("join/invite", test_invite);
