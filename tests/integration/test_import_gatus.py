@@ -169,9 +169,9 @@ def test_gatus_directory():
 
 def test_gatus_alerts():
     default = {"description": "call {{ops", "minimum-reminder-interval": "90m"}
-    own = {"plain": {}, "own": {"description": "disk"}, "same": {"description": "disk"},
+    own = {"plain": {}, "own": {"description": "disk"},
            "unset": {"description": "${QUPTIME_UNSET}"}, "sms": {"type": "twilio", "description": "a\nb"},
-           **{f"e{i}": {"description": f"text {i}"} for i in range(498)}}
+           **{f"e{i}": {"minimum-reminder-interval": f"{100 + i}m"} for i in range(501)}}
     with folder({"config.yaml": yaml.safe_dump({
         "alerting": {"slack": {"webhook-url": "https://a.test/", "default-alert": default},
                      "twilio": {"sid": "AC" + "0" * 32, "token": "hunter", "from": "+1", "to": "+2"},
@@ -180,18 +180,16 @@ def test_gatus_alerts():
     })}) as place:
         done = run("gatus", place)
     expect(done, {
-        "plain": ({"alert_ids": ["slack"]}, None),
-        "own": ({"alert_ids": ["slack (own)"]}, None),
-        "same": ({"alert_ids": ["slack (own)"]}, None),
+        "plain": ({"alert_ids": ["slack"], "description": "call {{ops"}, None),
+        "own": ({"alert_ids": ["slack"], "description": "disk"}, None),
+        "sms": ({"alert_ids": ["twilio"], "description": "a\nb"}, None),
         "unset": ({"type": "tcp"}, "description of an alert"),
-        "e496": ({"alert_ids": ["slack (e496)"]}, None),
-        "e497": ({"alert_ids": ["slack"]}, "500 alerts"),
+        "e499": ({"alert_ids": ["slack (e499)"]}, None),
+        "e500": ({"alert_ids": ["slack"]}, "500 alerts"),
     })
-    chat = "{{if gt .Count 1}}{{.Summary}}{{else}}{{.Sign}}{{.Message}}{{end}}\n"
     expect(done, {
-        "slack": ({"body_template": chat + 'call {{"{{"}}ops', "remind": ["90m"]}, None),
-        "slack (own)": ({"body_template": chat + "disk", "remind": ["90m"], "url": "https://a.test/"}, None),
-        "twilio (sms)": ({"subject_template": "{{.Summary}} - a b"}, None),
+        "slack": ({"body_template": None, "remind": ["90m"]}, None),
+        "slack (e0)": ({"remind": ["100m"], "url": "https://a.test/"}, None),
         "signal": ({"server": "http://a.test", "to": ["+2", "+3"]}, None),
     }, "alerts")
 

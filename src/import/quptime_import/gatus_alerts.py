@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""The providers of Gatus. Each override, description, reminder and longer delay needs an alert of its own."""
+"""The providers of Gatus. Each override, reminder and longer delay needs an alert of its own."""
 
 import json
 import re
@@ -34,9 +34,6 @@ PRIORITIES = {"gotify": "5", "ntfy": "3", "pushover": "0"}  # the defaults that 
 THRESHOLD_DEFAULT = 3
 HANDLED = ("type enabled failure-threshold success-threshold send-on-resolved provider-override description "
            "minimum-reminder-interval")  # of an alert
-# The types whose messages have no title, and those whose messages have only a title.
-CHATS = "discord googlechat matrix mattermost rocketchat signal slack telegram zulip".split()
-SMS = "twilio vonage".split()
 
 
 def custom(result: Result, source: Source) -> Entry:
@@ -77,23 +74,17 @@ def convert_provider(result: Result, provider: str, source: Source) -> Entry:
     return alert
 
 
-def templates(kind: str, description: str) -> Entry:
-    """The default text with the description after it. In a message about several checks, each has a line."""
-    text = description.replace("{{", '{{"{{"}}')
-    if kind in SMS:
-        return {"subject_template": text and "{{.Summary}} - " + " ".join(text.split())}
-    default = "{{.Sign}}{{.Message}}" if kind in CHATS else "{{.Text}}"
-    return {"body_template": text and "{{if gt .Count 1}}{{.Summary}}{{else}}" + default + "{{end}}\n" + text}
-
-
-def message_fields(result: Result, kind: str, alert: Source) -> Entry:
+def reminder_of(alert: Source) -> Entry:
     reminder = alert.seconds("minimum-reminder-interval")
+    return {"remind": reminder and [duration(reminder)]}
+
+
+def description_of(result: Result, alert: Source) -> str:
     try:
-        description = alert.text("description").strip()
+        return alert.text("description").strip()
     except Skip as why:  # not worth the check
         result.note(f"the description of an alert is not carried over: {why}", Rank.MINOR)
-        description = ""
-    return {**templates(kind, description), "remind": reminder and [duration(reminder)]}
+        return ""
 
 
 def delay(result: Result, alert: Source, interval: float) -> float:
@@ -129,7 +120,7 @@ class Alerts:
             with self.result.converting(wanted):
                 source = Source({**Source(self.providers[provider]).values, **overrides}, "overrides")
                 alert, default = convert_provider(self.result, provider, source), source.section("default-alert")
-                alert.update(message_fields(self.result, alert["type"], default))
+                alert.update(reminder_of(default))
                 self.names[key] = self.result.add_alert(wanted, alert)
                 default.ignore(HANDLED)
                 alerts.note_rest(self.result, source)
@@ -138,6 +129,7 @@ class Alerts:
     def of_endpoint(self, entries: list[Any], name: str, group: str, interval: float) -> Entry:
         """Returns fields of the check. It gets the shortest delay, and a slower alert gets its own."""
         found: list[tuple[str | None, Entry, float]] = []
+        descriptions = []
         for entry in entries:
             own = Source(entry)
             provider = own.required("type")
@@ -157,16 +149,18 @@ class Alerts:
             of_alert = Source(alert.mapping("provider-override")).values
             suffix = f" ({name})" if of_alert else f" ({group})" if of_group else ""
             base = self.name_of(provider, provider + suffix, {**of_group, **of_alert})
-            fields = message_fields(self.result, self.result.alerts[base]["type"], alert) if base else {}
+            fields = reminder_of(alert) if base else {}
+            descriptions.append(description_of(self.result, alert))
             found.append((base, fields, delay(self.result, alert, interval)))
             self.note_losses(alert, own)
         least = min((after for base, _, after in found if base), default=0)
         names = [base and self.variant(base, name, fields, after if after > least else 0)
                  for base, fields, after in found]
-        return {"alert_ids": list(dict.fromkeys(names)), "after": least and duration(least)}
+        return {"alert_ids": list(dict.fromkeys(names)), "after": least and duration(least),
+                "description": "\n".join(dict.fromkeys(filter(None, descriptions)))}
 
     def variant(self, base: str, endpoint: str, fields: Entry, after: float) -> str:
-        suffix = "own text" if base.endswith(f" ({endpoint})") else endpoint
+        suffix = "own reminder" if base.endswith(f" ({endpoint})") else endpoint
         if after:
             suffix, fields = f"after {duration(after)}", {**fields, "after": duration(after)}
         return self.result.alert_variant(base, suffix, fields)
