@@ -291,10 +291,10 @@ bool transfer_wants_another_connection(const Transfer *transfer) {
         return transfer->wants_another_connection;
 }
 
-/* A stream that the server has aborted has the same code, but another error. */
+/* Only the sentence tells this from a stream that the server has aborted. Newer versions name the header. */
 bool transfer_rejects_http2(const Transfer *transfer, CURLcode code) {
-        return code == CURLE_HTTP2 ||
-               (code == CURLE_HTTP2_STREAM && strstr(transfer->error, "PROTOCOL_ERROR"));
+        return code == CURLE_HTTP2 || strstr(transfer->error, "PROTOCOL_ERROR") ||
+               strstr(transfer->error, "Invalid HTTP header field");
 }
 
 bool transfer_rejects_header(const Transfer *transfer, CURLcode code, const HttpHead *head) {

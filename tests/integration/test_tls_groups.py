@@ -27,7 +27,12 @@ def test_diffie_hellman_groups():
                         "-cert", "rsa.crt", "-key", "rsa.key", "-dhparam", group, "-cipher", "kDHE:@SECLEVEL=0")
             for kind, target in ("tls", "localhost:{}"), ("http", "https://localhost:{}/"):
                 node.quctl("check", "add", kind, kind + bits, target.format(servers.port(bits)), "--insecure")
-        for name in (kind + bits for kind in ("tls", "http") for bits in groups):
+        names = [kind + bits for kind in ("tls", "http") for bits in groups] + ["tls13"]
+        groups["13"] = groups["8192"]  # with TLS 1.3, the server asks for the group by name
+        servers.run("13", "openssl", "s_server", "-www", "-tls1_3", "-accept", f"127.0.0.1:{servers.port('13')}",
+                    "-cert", "rsa.crt", "-key", "rsa.key", "-groups", "ffdhe8192")
+        node.quctl("check", "add", "tls", "tls13", f"localhost:{servers.port('13')}", "--insecure")
+        for name in names:
             _, result, detail = groups[name.lstrip("tlshp")]
             vote, = wait_for(f"the vote on {name}", lambda: [
                 vote for vote in json.loads(node.quctl("--json=short", "why", name).stdout)["votes"]

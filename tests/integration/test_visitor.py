@@ -95,19 +95,6 @@ def test_nginx_before_apache():
         world.quctl("alert test ops")
 
 
-def test_large_groups_are_refused():
-    with World() as world:
-        netns.run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=a",
-                  "-keyout", str(world.write("good.key", "")), "-out", str(world.write("good.crt", "")))
-        netns.run("openssl", "genpkey", "-genparam", "-algorithm", "DH", "-pkeyopt", "group:modp_8192",
-                  "-out", str(world.write("dh.pem", "")))
-        nginx(world, f"listen {world['web']} ssl; ssl_protocols TLSv1.2; ssl_dhparam dh.pem; "
-              "ssl_ciphers DHE-RSA-AES128-GCM-SHA256;",
-              f"listen {world['new']} ssl; ssl_protocols TLSv1.3; ssl_ecdh_curve ffdhe8192;")
-        world.expect({f"{target} --insecure": "abstained: TLS: * larger than quptime accepts"
-                      for target in ("tls {web}", "tls {new}", "http https://{web}/")})
-
-
 def test_a_redirecting_webhook_gets_a_message_twice_at_most():
     with Cluster(3) as cluster:
         node, hook = cluster.up().nodes[0], Webhook().start()
