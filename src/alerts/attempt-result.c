@@ -79,17 +79,21 @@ static bool skips_pause(AttemptResult result) {
         return result == ATTEMPT_REFUSED || result == ATTEMPT_UNREACHED || result == ATTEMPT_NEEDS_EDIT;
 }
 
+static void recipient_refuse(Recipient *recipient) {
+        recipient->state = DELIVERY_REFUSED;
+        g_clear_pointer(&recipient->tried, g_strfreev);
+}
+
 static void recipient_fail(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 usec_t realtime_usec) {
         uint64_t pause = recipient->pauses + !outcome->is_early;
         const bool is_last_repeat = outcome->may_have_arrived && recipient->refused && *recipient->refused;
 
         add_tried(recipient, outcome);
-        if (is_last_repeat || all_refused(recipient, outcome)) {
-                recipient->state = DELIVERY_REFUSED;
-                g_clear_pointer(&recipient->tried, g_strfreev);
-                return;
-        }
+        if (is_last_repeat)
+                return recipient_refuse(recipient);
+        if (all_refused(recipient, outcome))
+                return recipient_refuse(recipient);
         if (retry_node(outcome->able, /* master= */ NULL, recipient->tried, /* master_last= */ false)) {
                 if (!skips_pause(outcome->result))
                         plan_retry(notice, recipient, outcome, pause, realtime_usec);

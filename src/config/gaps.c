@@ -577,7 +577,7 @@ static bool may_be_mysql(const Check *check) {
         g_autofree char *words = g_strjoin(" ", check->target ?: "", check->name ?: "", check->match, NULL);
         g_autofree char *lower = g_ascii_strdown(words, -1);
 
-        return strstr(lower, "3306 ") || strstr(lower, ":3307 ") || strstr(lower, "mysql") ||
+        return strstr(lower, ":3306 ") || strstr(lower, ":3307 ") || strstr(lower, "mysql") ||
                strstr(lower, "mariadb");
 }
 

@@ -244,7 +244,9 @@ int check_validate_possible(const Check *check, const Check *base, Diagnostic **
 
         if (check->newer_type || (base && !check_probes_differently(check, base)))
                 return 0;
-        diagnostic = misread_login(check, base) ?: misread_json(check, base) ?: find_new_problem(check, base);
+        diagnostic = misread_login(check, base);
+        diagnostic = diagnostic ?: misread_json(check, base);
+        diagnostic = diagnostic ?: find_new_problem(check, base);
         if (!diagnostic)
                 return 0;
         *reterr = diagnostic;

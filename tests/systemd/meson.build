@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # Booted systemd nodes (tools/testbed); each file speaks TAP, and "bus" runs those that share a cluster. Needs root; a
 # machine that cannot says so.
-foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential', 'service', 'install', 'user', 'ansible', 'setup', 'move']
+foreach t : ['notifications', 'bus', 'cluster', 'nodes', 'host', 'loadcredential', 'service', 'install', 'user', 'ansible', 'setup', 'names', 'move']
         test(
                 'systemd-' + t,
                 python,
