@@ -99,6 +99,8 @@ def expectations(node, other):
         "alert test": lambda a: a[0][0]["delivered"] and "250" in a[0][0]["answer"] and wait_for("the mail", was_told(node, "TEST")),
         "why": lambda a: (a[0]["name"], a[0]["voters"], a[0]["source"]) == ("router", 2, "master")
         and {vote["node_id"] for vote in a[0]["votes"]} <= {node.node_id, other.node_id},
+        "check edit router --dry-run": lambda a: (a[0]["state"], len(a[0]["votes"])) == ("up", 2),
+        "check probe": lambda a: len(a[0]) == 2,
         "check test": lambda a: [(row["alert"], row["delivered"]) for row in a[0]] == [("ops", True)],
         "alert default": lambda a: row_of(node, "alert", "ops")["default"] is True,
         "alert remove": lambda a: names(node, "alert") == ["ops"] and a[1] == [],
