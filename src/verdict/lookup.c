@@ -4,7 +4,7 @@
 #include <assert.h>
 
 static bool is_denial(LookupReply reply) {
-        return reply == LOOKUP_NO_NAME || reply == LOOKUP_NO_DATA;
+        return reply == LOOKUP_NO_NAME || reply == LOOKUP_NO_DATA || reply == LOOKUP_DECLINED;
 }
 
 static bool is_answer(LookupReply reply) {
@@ -114,7 +114,7 @@ static LookupBlame blame_denial(const LookupEvidence *evidence, bool is_final) {
                 const LookupServer *server = &evidence->servers[i];
                 LookupReply name = server->replies[LOOKUP_NAME];
 
-                if ((is_denial(name) || name == LOOKUP_DECLINED) && is_credible(server, is_final))
+                if (is_denial(name) && is_credible(server, is_final))
                         return blame;
                 if (name == LOOKUP_FOUND)
                         blame = LOOKUP_BLAME_RESOLVER;
@@ -122,8 +122,7 @@ static LookupBlame blame_denial(const LookupEvidence *evidence, bool is_final) {
                         blame = LOOKUP_BLAME_OPEN;
                 else if (lookup_server_is_unheard(server) && !evidence->is_shared)
                         blame = LOOKUP_BLAME_RESOLVER;
-                is_discredited = is_discredited || is_answer(name) || name == LOOKUP_GARBAGE ||
-                                 name == LOOKUP_DECLINED;
+                is_discredited = is_discredited || is_answer(name) || name == LOOKUP_GARBAGE;
         }
         if (!is_final)
                 return LOOKUP_BLAME_OPEN;
