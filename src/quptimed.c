@@ -353,16 +353,13 @@ static void warn_of_recovery(const Value *value, const Peer *survivor) {
 }
 
 /* The files of a node with peers stay as they are, and the error stands. */
-static int recover_files(const char *damage, int damage_code) {
+static int recover_files(const Paths *paths, const char *damage, int damage_code) {
         _cleanup_(remains_freep) Remains *remains = NULL;
-        _cleanup_(paths_freep) Paths *paths = NULL;
         _cleanup_(closep) int lock = -1;
         g_autofree char *error = NULL;
         int r;
 
-        r = paths_new(&paths);
-        if (r >= 0)
-                r = lock = directory_lock(paths->config_dir);
+        r = lock = directory_lock(paths->config_dir);
         if (r < 0)
                 return refuse(NULL, r);
         remains = remains_read(paths);
@@ -386,12 +383,15 @@ static int recover_files(const char *damage, int damage_code) {
 
 static int recover(void) {
         _cleanup_(recovery_freep) Recovery *recovery = NULL;
+        _cleanup_(paths_freep) Paths *paths = NULL;
         g_autofree char *error = NULL, *name = NULL;
         int r;
 
-        r = recovery_new(&recovery, &error);
+        r = paths_new(&paths); /* first, because they depend on the user, which recovery_new() changes */
+        if (r >= 0)
+                r = recovery_new(&recovery, &error);
         if (r < 0 && error && strstr(error, RESET_COMMAND))
-                return recover_files(error, r);
+                return recover_files(paths, error, r);
         if (r < 0)
                 return refuse(error, r);
         name = g_strescape(peer_name(recovery_survivor(recovery)), NULL);
