@@ -148,16 +148,49 @@ static void remove_files(const char *directory, const GPtrArray *files) {
         }
 }
 
+/* NULL: there is none, or it is damaged. */
+static PageData *read_copy(const char *directory) {
+        g_autofree char *path = g_build_filename(directory, COPY_NAME, NULL);
+        g_autoptr(GBytes) copy = read_small(path, COPY_MAX_BYTES);
+        void *data = NULL;
+
+        if (copy)
+                (void) codec_decode(&page_data_type, g_bytes_get_data(copy, NULL), g_bytes_get_size(copy),
+                                &data, /* reterr_text= */ NULL);
+        return data;
+}
+
+/* Without the figures that grow while all is well. */
+static char *news_of(const PageData *data) {
+        _cleanup_(page_data_freep) PageData *news = page_data_copy(data);
+
+        news->at = 0;
+        FOREACH (PageService, service, news->services) {
+                service->up = service->up > 0;
+                object_clear_field(object_field(&page_service_type, "hours"), service);
+        }
+        return codec_encode_text(&page_data_type, news);
+}
+
+/* Most files have the time in them. Rewriting them every minute would wear out an SD card. */
+static bool is_still_true(const PageData *copy, const PageData *data, usec_t refresh) {
+        g_autofree char *before = NULL, *after = NULL;
+
+        if (!copy || data->at < copy->at || data->at - copy->at >= refresh)
+                return false;
+        before = news_of(copy);
+        after = news_of(data);
+        return g_str_equal(before, after);
+}
+
 /* The files of the last run must not stay green, and those of a removed page must go. name: if set, only a
  * copy of this page is taken. */
 static void outdate_files(const char *directory, const char *name, bool is_removed) {
         g_autofree char *path = g_build_filename(directory, COPY_NAME, NULL);
-        g_autoptr(GBytes) copy = read_small(path, COPY_MAX_BYTES);
-        _cleanup_(page_data_freep) PageData *data = NULL;
+        _cleanup_(page_data_freep) PageData *data = read_copy(directory);
         g_autoptr(GPtrArray) files = NULL;
 
-        if (!copy || codec_decode(&page_data_type, g_bytes_get_data(copy, NULL), g_bytes_get_size(copy),
-                                     (void **) &data, /* reterr_text= */ NULL) < 0)
+        if (!data)
                 return;
         if (name && !is_copy_of(directory, name, data))
                 return;
@@ -187,13 +220,28 @@ static ExitStatus get_page(Context *context, const char *name, Answer **ret, boo
         return error.name ? error_print(&error) : status;
 }
 
+static const Flag write_flags[] = {
+        { .name = "refresh",
+                        .type = FLAG_TEXT,
+                        .value = "DURATION",
+                        .standard = "15m",
+                        .help = "Rewrite a page without news this often" },
+        {},
+};
+
 static ExitStatus run_write(Context *context, const Arguments *arguments) {
         const char *name = arguments_word(arguments, 0), *directory = arguments_word(arguments, 1);
         _cleanup_(answer_freep) Answer *answer = NULL;
         g_autoptr(GPtrArray) files = NULL;
+        const char *refresh_text = arguments_text(arguments, "refresh") ?: write_flags[0].standard;
+        _cleanup_(page_data_freep) PageData *copy = NULL;
+        const PageData *data;
         bool is_removed = false;
         ExitStatus status;
+        usec_t refresh;
 
+        if (usec_from_duration(refresh_text, &refresh) < 0)
+                return fail(STATUS_USAGE, "--refresh needs a duration, such as 5m.");
         if (!*directory)
                 return fail(STATUS_USAGE, "The name of the directory is empty.");
         status = get_page(context, name, &answer, &is_removed);
@@ -204,10 +252,12 @@ static ExitStatus run_write(Context *context, const Arguments *arguments) {
         if (!answer || !answer->page)
                 return fail(STATUS_FAILED, "The daemon's answer has no page.");
 
-        files = page_render(answer->page);
+        copy = read_copy(directory);
+        data = is_still_true(copy, answer->page, refresh) ? copy : answer->page;
+        files = page_render(data);
         status = write_files(directory, files);
         if (status == STATUS_DONE)
-                status = write_copy(directory, answer->page);
+                status = write_copy(directory, data);
         if (status == STATUS_DONE)
                 status = write_key(directory, name, answer->page);
         if (status == STATUS_DONE)
@@ -219,6 +269,7 @@ const Verb verb_page_write = {
         .name = "page write",
         .args = "ID|NAME DIRECTORY",
         .help = "Write the files of a page for a web server",
+        .flags = write_flags,
         .listed_by = "ListPages",
         .run = run_write,
 };
