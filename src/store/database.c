@@ -247,7 +247,7 @@ int database_open(const char *path, const char *state_id, Database **ret, Durabl
         r = take_file(database, state_id, reterr_text);
         if (r < 0)
                 return r;
-        r = schema_connect(path, &database->db, reterr_text);
+        r = schema_connect_register(path, &database->db, reterr_text);
         if (r < 0)
                 return r;
         r = load(database, state_id, &durable, reterr_text);

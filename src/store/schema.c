@@ -108,7 +108,7 @@ static int fail_connect(sqlite3 *db, const char *path, int code, char **reterr_t
         return r;
 }
 
-int schema_connect(const char *path, sqlite3 **ret, char **reterr_text) {
+static int connect_with(const char *path, const char *pragmas, sqlite3 **ret, char **reterr_text) {
         _cleanup_(schema_disconnectp) sqlite3 *db = NULL;
         int code;
 
@@ -120,8 +120,10 @@ int schema_connect(const char *path, sqlite3 **ret, char **reterr_text) {
         if (code == SQLITE_OK) {
                 (void) sqlite3_extended_result_codes(db, 1);
                 (void) sqlite3_db_config(db, SQLITE_DBCONFIG_DEFENSIVE, 1, NULL);
-                code = sqlite3_exec(db, setup, NULL, NULL, NULL);
+                code = sqlite3_exec(db, pragmas, NULL, NULL, NULL);
         }
+        if (code == SQLITE_OK)
+                code = sqlite3_exec(db, setup, NULL, NULL, NULL);
         /* the first read takes the lock */
         if (code == SQLITE_OK)
                 code = sqlite3_exec(db, "SELECT count(*) FROM sqlite_master;", NULL, NULL, NULL);
@@ -130,6 +132,14 @@ int schema_connect(const char *path, sqlite3 **ret, char **reterr_text) {
 
         *ret = TAKE_PTR(db);
         return 0;
+}
+
+int schema_connect(const char *path, sqlite3 **ret, char **reterr_text) {
+        return connect_with(path, "", ret, reterr_text);
+}
+
+int schema_connect_register(const char *path, sqlite3 **ret, char **reterr_text) {
+        return connect_with(path, "PRAGMA page_size = 2048;", ret, reterr_text);
 }
 
 sqlite3 *schema_disconnect(sqlite3 *db) {

@@ -16,6 +16,8 @@ int schema_errno(sqlite3 *db, int code);
 
 /* Opens (the file must exist) and sets up: WAL, synchronous=FULL, held exclusively until closed. */
 int schema_connect(const char *path, sqlite3 **ret, char **reterr_text);
+/* The same, but a new file gets small pages, because most transactions change a few short rows. */
+int schema_connect_register(const char *path, sqlite3 **ret, char **reterr_text);
 sqlite3 *schema_disconnect(sqlite3 *db); /* NULL is fine; returns NULL */
 DEFINE_CLEANUP(sqlite3, schema_disconnect);
 
