@@ -3,18 +3,23 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <linux/sockios.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/epoll.h>
+#include <sys/ioctl.h>
 
 #include "base/limits.h"
 #include "transport/connection.h"
 #include "wire/codec.h"
 
-#define READ_BYTES 16384          /* one TLS record */
-#define READ_BUDGET (256 * 1024)  /* of one turn, so that one fast peer does not hold the loop */
-#define WRITE_ENOUGH 16384        /* gathers short messages into one record */
-#define UNSENT_BYTES (128 * 1024) /* limits the kernel's queue, which urgent messages cannot overtake */
+#define READ_BYTES 16384         /* one TLS record */
+#define READ_BUDGET (256 * 1024) /* of one turn, so that one fast peer does not hold the loop */
+#define WRITE_ENOUGH 16384       /* gathers short messages into one record */
+#define UNSENT_BYTES 16384       /* limits the kernel's queue, which urgent messages cannot overtake */
+/* With the headers of IPv6 and TCP, a packet has at most 1,280 bytes. Tunnels and PPPoE lines may drop
+ * larger ones without notice. */
+#define SEGMENT_BYTES 1220
 
 static void watch(Connection *connection, bool for_writing) {
         bool reading = connection->state != CONNECTION_HANDSHAKE || !for_writing;
@@ -130,6 +135,7 @@ static void receive(Connection *connection) {
                         return;
                 }
                 connection->last_received = connection_now(connection);
+                connection->n_received += (size_t) n;
                 handle_bytes(connection, buffer, (size_t) n);
                 if (connection->state != CONNECTION_OPEN)
                         return;
@@ -277,6 +283,18 @@ static void set_option(int fd, int option, unsigned value) {
         (void) setsockopt(fd, IPPROTO_TCP, option, &value, sizeof value);
 }
 
+void socket_limit_segments(int fd) {
+        set_option(fd, TCP_MAXSEG, SEGMENT_BYTES);
+}
+
+bool connection_is_transferring(const Connection *connection) {
+        const bool is_receiving = frame_reader_is_within(&connection->reader);
+        int unacknowledged = 0;
+
+        (void) ioctl(connection->fd, SIOCOUTQ, &unacknowledged);
+        return is_receiving || connection->queue.bytes + (size_t) unacknowledged > WRITE_ENOUGH;
+}
+
 int connection_set_user_timeout(Connection *connection, usec_t usec) {
         assert(connection);
 
@@ -303,6 +321,7 @@ int connection_dial(sd_event *event, const TransportIdentity *identity, const Ad
         fd = socket(address->sa.sa_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
         if (fd < 0)
                 return -errno;
+        socket_limit_segments(fd);
         /* before connect(): it also bounds the SYNs */
         set_option(fd, TCP_USER_TIMEOUT, (unsigned) (user_timeout_usec / USEC_PER_MSEC));
         if (connect(fd, &address->sa, address->length) < 0 && errno != EINPROGRESS)

@@ -55,6 +55,7 @@ struct Connection {
         Address address;
         char *address_text;
         usec_t last_received; /* CLOCK_BOOTTIME */
+        uint64_t n_received;  /* bytes */
         FrameReader reader;
         FrameQueue queue;
         size_t queue_max; /* bytes; past it the connection is closed */
@@ -75,6 +76,8 @@ int connection_accepted(sd_event *event, const TransportIdentity *identity, int 
 int connection_dial(sd_event *event, const TransportIdentity *identity, const Address *address,
                 usec_t user_timeout_usec, const ConnectionHandler *handler, Connection **ret);
 int connection_set_user_timeout(Connection *connection, usec_t usec);
+/* Before a socket connects or accepts. The limit applies to both directions. */
+void socket_limit_segments(int fd);
 
 Connection *connection_ref(Connection *connection);
 Connection *connection_unref(Connection *connection);
@@ -105,6 +108,7 @@ void connection_drop(Connection *connection);
 
 /* questions, once open */
 const Fingerprint *connection_fingerprint(const Connection *connection);
+bool connection_is_transferring(const Connection *connection); /* as transport_is_transferring() */
 
 /* for connection-io.c */
 usec_t connection_now(const Connection *connection); /* CLOCK_BOOTTIME of this loop iteration */

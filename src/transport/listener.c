@@ -163,6 +163,7 @@ int listener_new(Transport *transport, int fd_consumed, Listener **ret) {
 
         listener->transport = transport;
         listener->fd = fd_consumed;
+        socket_limit_segments(fd_consumed);
         r = sd_event_add_io(transport->event, &listener->io, fd_consumed, EPOLLIN, on_accept, listener);
         if (r < 0) {
                 listener_free(listener);

@@ -320,6 +320,15 @@ usec_t transport_silence(const Transport *transport, const char *node_id) {
         return connection ? usec_sub(transport_now(transport), connection->last_received) : USEC_INFINITY;
 }
 
+bool transport_is_transferring(const Transport *transport, const char *node_id, uint64_t *ret_received) {
+        const Connection *connection = connection_to(transport, node_id);
+
+        if (!connection || !connection_is_transferring(connection))
+                return false;
+        *ret_received = connection->n_received;
+        return true;
+}
+
 int transport_send(Transport *transport, const char *node_id, const char *method, const char *params,
                 bool urgent) {
         Connection *connection;

@@ -130,6 +130,9 @@ void transport_set_join_key(Transport *transport, const JoinKey *key);
 bool transport_is_up(const Transport *transport, const char *node_id);
 /* since the last byte from that peer; USEC_INFINITY when it is not up */
 usec_t transport_silence(const Transport *transport, const char *node_id);
+/* Whether a long message is under way in either direction. If so, *ret_received has the bytes that have come
+ * on that connection. */
+bool transport_is_transferring(const Transport *transport, const char *node_id, uint64_t *ret_received);
 
 /* verbs. params and result: one JSON object as text ("{}" or NULL for none), copied. Urgent ones (pings,
  * votes; at most FRAME_PIECE bytes) go before everything else. Delivery is not acknowledged and a short

@@ -114,6 +114,10 @@ int frame_reader_feed(FrameReader *reader, const void *bytes, size_t size, GByte
         return 0;
 }
 
+bool frame_reader_is_within(const FrameReader *reader) {
+        return reader->message || (reader->buffer && reader->consumed < reader->buffer->len);
+}
+
 static void append_frame(GByteArray *out, const uint8_t *body, size_t size, uint32_t flags) {
         uint32_t word = (uint32_t) size | flags;
         uint8_t header[FRAME_HEADER_BYTES] = { word >> 24, word >> 16 & 0xFF, word >> 8 & 0xFF,

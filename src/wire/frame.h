@@ -37,6 +37,7 @@ void frame_reader_done(FrameReader *reader);
  * get the next. 0: more bytes are needed. -EMSGSIZE: announced more than the limit; -EBADMSG: an empty
  * frame, or a piece where none may be. After an error the connection is useless. */
 int frame_reader_feed(FrameReader *reader, const void *bytes, size_t size, GBytes **ret);
+bool frame_reader_is_within(const FrameReader *reader); /* a message has begun to arrive */
 
 /* The bytes of one message as frames, for tests and simple callers. */
 GBytes *frame_encode(const void *body, size_t size);
