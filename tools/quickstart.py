@@ -184,7 +184,7 @@ def demo(cluster, processes, once):
     say("Start three nodes on this machine, and join them to a cluster")
     world = subprocess.Popen([sys.executable, "-B", __file__, "--world", str(BASE / "world.sock")],
                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=open(BASE / "world.log", "w"),
-                             start_new_session=True, text=True, preexec_fn=harness.die_with_parent if once else None)
+                             start_new_session=True, text=True, preexec_fn=harness.die_with_parent if once else None).with_real_elections()
     processes.append(world.pid)
     remember(processes)
     for node in cluster.nodes:

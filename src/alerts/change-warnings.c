@@ -3,6 +3,7 @@
 
 #include "alerts/alerts.h"
 #include "alerts/notices.h"
+#include "base/limits.h"
 #include "base/list.h"
 #include "cluster/gap-scope.h"
 #include "config/gaps.h"
@@ -11,6 +12,7 @@ Document configuration_borrow(const Value *value) {
         const ClusterMeta *meta = value_meta(value);
 
         return (Document){
+                .election_timeout = meta ? meta->election_timeout : 0,
                 .probes = meta ? meta->probes : NULL,
                 .peers = value_in_order(value, RECORD_PEER),
                 .checks = value_in_order(value, RECORD_CHECK),
@@ -55,6 +57,18 @@ static char *dropped_text(const Alert *old, const Alert *alert, size_t n) {
                         alert ? "disabling" : "removing", old->name, n, plural);
 }
 
+static void warn_of_election_timeout(usec_t before, usec_t after, GPtrArray *warnings) {
+        g_autofree char *was = usec_to_duration(before);
+        char *text;
+
+        if (before <= ELECTION_DEFAULT_USEC || after > 0)
+                return;
+        text = g_strdup_printf("election_timeout falls back to 1s, which suits only a local network; to "
+                               "keep it, set \"election_timeout: %s\"",
+                        was);
+        g_ptr_array_add(warnings, diagnostic_new(0, 0, /* field= */ NULL, text));
+}
+
 void change_warn(const Value *before, const Document *after, usec_t now, GPtrArray *warnings) {
         _cleanup_(configuration_done) Document old = configuration_borrow(before);
         g_autoptr(GPtrArray) none = g_ptr_array_new();
@@ -71,6 +85,7 @@ void change_warn(const Value *before, const Document *after, usec_t now, GPtrArr
                                                         dropped_text(alert, document_alert(after, alert->id),
                                                                         n)));
         }
+        warn_of_election_timeout(old.election_timeout, after->election_timeout, warnings);
         gaps_warn(&whole, &old, now, warnings);
 }
 

@@ -669,7 +669,8 @@ const GPtrArray *notifier_open_notes(const Notifier *notifier) {
 void notifier_pause(Notifier *notifier) {
         notifier->hash = (RecordDigest){};
         notifier->deadline = USEC_INFINITY;
-        if (g_hash_table_size(notifier->confirming) > 0)
+        /* The rounds outlast a lapse of the lease. */
+        if (!verdict_is_leading(notifier->verdict) && g_hash_table_size(notifier->confirming) > 0)
                 g_hash_table_remove_all(notifier->confirming);
 }
 

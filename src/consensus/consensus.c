@@ -168,6 +168,7 @@ Consensus *consensus_new(const ConsensusSetup *setup, usec_t now) {
         replication_remember(c, &c->shown);
         replication_remember(c, &c->memory.accepted);
 
+        c->fetch_next = now + 2 * c->timing.fetch_again; /* the leader is about to send an offer */
         election_arm(c);
         if (value_n_voters(c->memory.accepted.value) == 1 && consensus_is_voter(c))
                 c->timer = now; /* a sole voter need not wait */
@@ -379,7 +380,28 @@ void consensus_note_message(Consensus *c, usec_t now, const char *from) {
                 liveness_note_message(&c->liveness, now, from);
 }
 
+void consensus_note_transfer(Consensus *c, usec_t now, const char *node, uint64_t received) {
+        const usec_t again = now + 2 * c->timing.heartbeat; /* the next report comes before that */
+        Peering *peering = peering_find(c, node);
+
+        if (!peering)
+                return;
+        peering->offered_at = now;
+        peering->offered_slowly = true;
+        peering->serve_next = c->fetch_next = again;
+        forwarding_postpone(c, node, now);
+        c->received = MAX(c->received, received);
+}
+
 /* questions */
+
+uint64_t consensus_join_progress(const Consensus *c, const char *node) {
+        const LivePeer *peer = liveness_find(&c->liveness, node);
+
+        if (strcmp(node, c->node_id) == 0)
+                return consensus_is_voter(c) ? 0 : c->received;
+        return peer && peer->said ? peer->said->received : 0;
+}
 
 /* A single node sends no pings or heartbeats. */
 static bool is_alone(const Consensus *c) {
@@ -403,9 +425,7 @@ usec_t consensus_deadline(const Consensus *c) {
                 deadline = MIN(deadline, batch_deadline(c));
                 if (!is_alone(c))
                         deadline = MIN(deadline, c->ping_next);
-                deadline = MIN(deadline,
-                                usec_add(lease_quorum_at(c),
-                                                value_election_timeout(c, c->memory.accepted.value)));
+                deadline = MIN(deadline, lease_steps_down_at(c));
                 if (c->view_acts)
                         deadline = MIN(deadline, consensus_acts_until(c));
         } else {

@@ -79,6 +79,9 @@ void consensus_resign(Consensus *c, bool resigns);
 void consensus_sighted(Consensus *c, usec_t now, const char *node, uint64_t incarnation, const char *host);
 /* Reports a message for another part of this node: see PeerLife.last_message. */
 void consensus_note_message(Consensus *c, usec_t now, const char *from);
+/* Reports that a long message is still under way, to or from the node. Repeats wait meanwhile.
+ * received: the bytes that have come on that connection. */
+void consensus_note_transfer(Consensus *c, usec_t now, const char *node, uint64_t received);
 /* Reports the host's CLOCK_REALTIME. Call it before a step, so that the leader dates changes right. */
 void consensus_read_clock(Consensus *c, usec_t now, usec_t realtime);
 /* change: copied; must have an id. deadline: CLOCK_BOOTTIME. The answer may be among the effects already. */
@@ -107,6 +110,20 @@ bool consensus_disk_failed(const Consensus *c);        /* writes fail or hang */
 bool consensus_is_rejected(const Consensus *c, usec_t now);
 
 Currency consensus_currency(const Consensus *c, usec_t now);
+
+/* The same trouble, again and again. It ends after an hour without. */
+typedef struct Spell {
+        unsigned n;
+        usec_t first, last; /* CLOCK_BOOTTIME */
+        usec_t worst;       /* of slow answers: the longest round trip */
+} Spell;
+Spell consensus_lost_leads(const Consensus *c, usec_t now); /* elections without a handover */
+/* Pings of this node that took more than E/2. */
+Spell consensus_slow_answers(const Consensus *c, usec_t now, const char *node);
+/* How long a peer may need to answer, if one has recently been late. Otherwise 0. */
+usec_t consensus_lateness(const Consensus *c);
+/* The bytes that a joining node has got while the cluster state was under way. It may be this node. */
+uint64_t consensus_join_progress(const Consensus *c, const char *node);
 
 /* The liveness of a node, as this node sees it. */
 typedef struct PeerLife {

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Leader election. A node without a leader first asks for pre-votes, which raise no term. If it would win,
- * it starts an election in a new term. Voters with smaller node IDs start sooner.
+ * it starts an election in a new term. Voters with smaller node IDs start sooner, unless they have lost the
+ * lead.
  *
  * A node grants one vote per term, and writes it to disk before answering. The candidate's value must not be
  * older than its own. A node that answered a ping grants no vote for that ping's E; the lease depends on
@@ -13,10 +14,9 @@
 
 void election_arm(Consensus *c) {
         usec_t election = value_election_timeout(c, c->memory.accepted.value);
-        int rank = value_voter_rank(c->memory.accepted.value, c->node_id);
+        usec_t rank = trouble_rank(c);
 
-        c->timer = c->now + election + (usec_t) CLAMP(rank, 0, 6) * election / 4 +
-                   consensus_random(c, election / 8 + 1);
+        c->timer = c->now + election + MIN(rank, 6) * election / 4 + consensus_random(c, election / 8 + 1);
         if (c->timer < c->silent_until)
                 c->timer = c->silent_until;
 }
@@ -65,6 +65,9 @@ void election_follow(Consensus *c, const char *leader) {
         election_step_down(c);
         set_leader(c, leader);
         peering_get(c, leader)->led = c->memory.term;
+        if (c->reign.term != c->memory.term) /* it is about to send an offer */
+                c->fetch_next = MAX(c->fetch_next, c->now + c->timing.fetch_again);
+        trouble_note_leader(c, leader);
         election_arm(c);
 
         /* The leader has lasted, so any handover to it succeeded. */
@@ -92,6 +95,8 @@ static void become_leader(Consensus *c) {
         c->handover = 0;
         c->leaving_until = 0;
         set_leader(c, c->node_id);
+        trouble_note_leader(c, c->node_id);
+        c->lead_term = c->memory.term;
         c->lead_since = c->now;
         c->short_at = (Stamp){};
         c->short_election = USEC_INFINITY;
@@ -150,6 +155,7 @@ static void stand(Consensus *c, bool trial) {
 
 void election_stand(Consensus *c, uint64_t handover) {
         c->handover = handover;
+        trouble_note_handover(c, handover);
         stand(c, handover == 0);
 }
 
@@ -198,6 +204,7 @@ void election_requested(Consensus *c, const char *from, const VoteRequest *reque
         if (is_silent(c, request))
                 return;
 
+        trouble_note_handover(c, request->handover);
         if (!request->trial)
                 election_adopt_term(c, request->term);
         answer.granted = may_grant(c, from, request);

@@ -198,6 +198,14 @@ void forwarding_connected(Consensus *c, const char *node) {
         }
 }
 
+void forwarding_postpone(Consensus *c, const char *node, usec_t now) {
+        const usec_t again = now + 2 * value_election_timeout(c, c->memory.accepted.value);
+
+        FOREACH (Request, request, c->requests)
+                if (g_strcmp0(request->sent_to, node) == 0)
+                        request->again_at = again;
+}
+
 static bool waits_for_leader(const Consensus *c, const Request *request) {
         return !request->answer && (c->role == ROLE_LEADER || *c->view_leader);
 }

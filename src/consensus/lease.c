@@ -36,8 +36,21 @@ static void ping_peer(Consensus *c, const Peer *peer) {
                         /* immediate= */ true);
 }
 
+/* Pings are most of an idle cluster's traffic. On good lines, a long lease needs only those that travel
+ * with the heartbeats. If the answers use up most of the lease, only frequent pings keep it from lapsing. */
+static usec_t ping_interval(const Consensus *c) {
+        const usec_t election = value_election_timeout(c, c->memory.accepted.value);
+        const usec_t lateness = consensus_lateness(c);
+
+        if (lateness == 0 && election >= 3 * c->timing.heartbeat)
+                return MAX(election / 10, c->timing.heartbeat);
+        if (lateness > election / 2)
+                return MIN(election / 10, MAX(election / 30, c->timing.heartbeat / 10));
+        return election / 10;
+}
+
 void lease_ping_all(Consensus *c) {
-        c->ping_next = c->now + value_election_timeout(c, c->memory.accepted.value) / 10;
+        c->ping_next = c->now + ping_interval(c);
         if (!storage_has_term(c)) /* a sole voter elects itself before its term is on the disk */
                 return;
         c->commit_announced = true;
@@ -152,6 +165,14 @@ static void take_echo(Consensus *c, Peering *peering, const Pong *pong) {
         peering->echo_durable = durable;
 }
 
+/* The slowest answers arrive after the leader has stepped down. */
+static void time_answer(Consensus *c, const char *from, const Pong *pong) {
+        Peering *peering = peering_find(c, from);
+
+        if (peering && pong->term == c->lead_term && pong->sent >= c->lead_since && pong->sent > 0)
+                trouble_note_answer(c, peering, usec_sub(c->now, pong->sent));
+}
+
 void lease_ponged(Consensus *c, const char *from, const Pong *pong) {
         Stamp durable = { pong->durable_term, pong->durable_seq },
               held = { pong->held_term, pong->held_seq };
@@ -159,6 +180,7 @@ void lease_ponged(Consensus *c, const char *from, const Pong *pong) {
 
         if (c->disk_failed)
                 return;
+        time_answer(c, from, pong);
         if (pong->term > c->memory.term) {
                 election_adopt_term(c, pong->term);
                 return;
@@ -217,7 +239,7 @@ static usec_t lease_end(const Consensus *c, const Peering *peering) {
 }
 
 /* the newest send time that a majority has answered */
-usec_t lease_quorum_at(const Consensus *c) {
+static usec_t lease_quorum_at(const Consensus *c) {
         return majority_of(c, echo_at);
 }
 
@@ -238,10 +260,34 @@ bool consensus_acts(const Consensus *c, usec_t now) {
         return now < consensus_acts_until(c);
 }
 
+/* Whether the nodes that last answered are a majority without this one. */
+static bool is_replaceable(const Consensus *c, usec_t quorum_at) {
+        const Value *value = c->memory.accepted.value;
+        size_t n = 0;
+
+        for (size_t i = 0; i < value_n_voters(value); i++) {
+                const char *voter = value_voter(value, i);
+
+                n += strcmp(voter, c->node_id) != 0 &&
+                     echo_at(c, peering_find(c, voter)) + c->timing.dead_after > quorum_at;
+        }
+        return n * 2 > value_n_voters(value);
+}
+
+/* A leader steps down only to make way. If no other could be elected, it sits out a stall of its line. */
+usec_t lease_steps_down_at(const Consensus *c) {
+        const usec_t quorum_at = lease_quorum_at(c);
+        const usec_t at = usec_add(quorum_at, value_election_timeout(c, c->memory.accepted.value));
+
+        if (c->now < at || c->acted_at < c->lead_since || is_replaceable(c, quorum_at))
+                return at;
+        return c->acted_at + c->timing.dead_after;
+}
+
 void lease_step(Consensus *c) {
         if (c->role != ROLE_LEADER)
                 return;
-        if (c->now >= usec_add(lease_quorum_at(c), value_election_timeout(c, c->memory.accepted.value))) {
+        if (c->now >= lease_steps_down_at(c)) {
                 election_step_down(c);
                 return;
         }
@@ -250,7 +296,7 @@ void lease_step(Consensus *c) {
                 election_step_down(c);
                 return;
         }
-        if (c->now >= c->ping_next || !c->commit_announced)
+        if (c->now >= MIN(c->ping_next, c->heartbeat_next) || !c->commit_announced)
                 lease_ping_all(c);
         view_refute(c, c->known_committed);
 }

@@ -2,12 +2,13 @@
 
 /* Promotion, handover and removal. A joining peer becomes a voter once it is live and has the current value
  * on disk, and is withdrawn if that takes too long. The leader hands over if a smaller node ID has been live
- * for a while, or before its own removal. It steps down before it sends the handover, and never leads again
- * in that term. */
+ * for a while and has not just lost the lead, or before its own removal. It steps down before it sends the
+ * handover, and never leads again in that term. */
 
 #include <string.h>
 
 #include "consensus/state.h"
+#include "model/invitation.h"
 
 static bool is_current(const Consensus *c, const char *node_id) {
         const Peering *peering = peering_find(c, node_id);
@@ -51,13 +52,18 @@ static void propose(Consensus *c, ChangeKind kind, const Peer *peer, const char 
 
 /* The node that began the join undoes it after timing.join, unless that node has crashed. */
 static bool is_abandoned(Consensus *c, const Peer *peer) {
+        const uint64_t received = consensus_join_progress(c, peer->node_id);
         Peering *peering = peering_get(c, peer->node_id);
 
         if (peering->join_since == 0 || peering->join_revision != peer->revision) {
                 peering->join_revision = peer->revision;
-                peering->join_since = c->now;
+                peering->join_since = peering->join_moved_at = c->now;
         }
-        return c->now - peering->join_since > 2 * c->timing.join &&
+        if (received != peering->join_received && c->now - peering->join_since < JOIN_MAX_USEC) {
+                peering->join_received = received;
+                peering->join_moved_at = c->now;
+        }
+        return c->now - peering->join_moved_at > 2 * c->timing.join &&
                c->now - c->lead_since > c->timing.dead_after;
 }
 
@@ -76,7 +82,9 @@ static bool may_lead(const Consensus *c, const char *node_id) {
 
         if (!is_current(c, node_id) || !said || !said->hears_majority || c->now < peering->handover_next)
                 return false;
-        return is_leaving(c) || c->resigns ||
+        if (is_leaving(c) || c->resigns)
+                return true;
+        return c->now >= peering->waits_until &&
                liveness_unbroken(&c->liveness, c->now, node_id) >= c->timing.settle;
 }
 

@@ -16,5 +16,6 @@ room_sources = files(
         'replication.c',
         'sightings.c',
         'storage.c',
+        'trouble.c',
         'view.c',
 )

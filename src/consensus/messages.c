@@ -104,6 +104,7 @@ static const Field heartbeat_fields[] = {
         FIELD(Heartbeat, stalled, FIELD_BOOL),
         FIELD(Heartbeat, uncounted, FIELD_LIST, .object = &uncounted_type, .max = PEERS_MAX),
         FIELD(Heartbeat, history, FIELD_OBJECT, .object = &history_standing_type),
+        FIELD(Heartbeat, received, FIELD_UINT),
 };
 const ObjectType heartbeat_type = OBJECT_TYPE(Heartbeat, "heartbeat", heartbeat_fields);
 

@@ -20,7 +20,7 @@
 #define CONSENSUS_METHOD_VALUE "register.value"
 #define CONSENSUS_METHOD_REMOVED "register.removed"
 
-/* From the leader to every peer, every E/10. It refers only to data on the leader's disk. */
+/* From the leader to every peer. It refers only to data on the leader's disk. */
 typedef struct Ping {
         uint64_t term;
         usec_t sent;
@@ -122,6 +122,7 @@ typedef struct Heartbeat {
         bool stalled;             /* its own copy is no longer current */
         GPtrArray *uncounted;     /* of Uncounted, see list_uncounted(); NULL: none */
         HistoryStanding *history; /* NULL: an older version */
+        uint64_t received;        /* consensus_join_progress() of the sender */
 } Heartbeat;
 DECLARE_OBJECT(Heartbeat, heartbeat);
 

@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-DEFINE_STRTAB(peer_problem, PeerProblem, "", "disk", "rolled-back", "two-hosts");
+DEFINE_STRTAB(peer_problem, PeerProblem, "", "disk", "rolled-back", "two-hosts", "behind");
 
 const char *peer_problem_summary(PeerProblem problem) {
         static const char *const summaries[_PEER_PROBLEM_MAX] = {
@@ -11,6 +11,7 @@ const char *peer_problem_summary(PeerProblem problem) {
                 [PEER_PROBLEM_DISK] = "disk full or failing",
                 [PEER_PROBLEM_ROLLED_BACK] = "old state, confirmed changes were lost",
                 [PEER_PROBLEM_TWO_HOSTS] = "two hosts use one identity",
+                [PEER_PROBLEM_BEHIND] = "changes do not reach it",
         };
 
         return summaries[problem];
@@ -44,6 +45,12 @@ void peer_problem_explain(PeerProblem problem, const Peer *peer, const char *hos
                                 hosts);
                 *ret_remedy = g_strdup("run \"quctl node reset\" on the copy; the other host then counts "
                                        "again within a minute");
+                break;
+        case PEER_PROBLEM_BEHIND:
+                *ret_text = g_strdup("it sends messages, but the cluster's changes do not reach it");
+                *ret_remedy = g_strdup_printf("check that the line of %s is not full, and that it passes "
+                                              "packets of 1,280 bytes from the master",
+                                peer_address_or_name(peer));
                 break;
         default:
                 *ret_text = g_strdup("");

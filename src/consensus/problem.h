@@ -11,6 +11,7 @@ typedef enum PeerProblem {
         PEER_PROBLEM_DISK,        /* it cannot write its database; reported by the node */
         PEER_PROBLEM_ROLLED_BACK, /* it has lost acknowledged data; reported by the leader */
         PEER_PROBLEM_TWO_HOSTS,   /* its identity is used by two hosts: consensus/sightings.h */
+        PEER_PROBLEM_BEHIND,      /* it does not catch up; each other node sees that itself */
         _PEER_PROBLEM_MAX
 } PeerProblem;
 DECLARE_STRTAB(peer_problem, PeerProblem);

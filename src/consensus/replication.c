@@ -12,7 +12,7 @@
 #include "consensus/state.h"
 #include "wire/codec.h"
 
-/* A whole value may take long on a slow link. A new connection causes a new offer anyway. */
+/* A long offer also takes time to decode. A new connection causes a new offer anyway. */
 #define WHOLE_AGAIN_USEC (5 * USEC_PER_SEC)
 /* A follower decodes this many records of an offer in one step. It answers pings in the pauses. */
 #define PORTION_RECORDS 2000U
@@ -129,7 +129,7 @@ static void send_offer(Consensus *c, Peering *peering) {
         peering->offered = accepted->at;
         peering->offered_at = c->now;
         peering->offered_whole = !base;
-        peering->wants_whole = false;
+        peering->wants_whole = peering->offered_slowly = false;
         consensus_send_text(c, peering->node_id, CONSENSUS_METHOD_OFFER,
                         g_strdup(offer_text(c, base, base_at)),
                         /* urgent= */ false,
@@ -145,7 +145,8 @@ static void offer_to_peer(Consensus *c, const Peer *peer) {
         Peering *peering = peering_get(c, peer->node_id);
         Stamp at = c->memory.accepted.at;
         usec_t election = value_election_timeout(c, c->memory.accepted.value);
-        usec_t again = peering->offered_whole ? MAX(WHOLE_AGAIN_USEC, 2 * election) : election / 2;
+        bool is_long = peering->offered_whole || peering->offered_slowly;
+        usec_t again = is_long ? MAX(WHOLE_AGAIN_USEC, 2 * election) : election / 2;
 
         if (stamp_equal(peering->durable, at) || stamp_equal(peering->held, at) || peering->uncounted)
                 return;
@@ -153,12 +154,11 @@ static void offer_to_peer(Consensus *c, const Peer *peer) {
                 return;
         if (!awaits_answer(peering))
                 return send_offer(c, peering);
-        if (c->now - peering->offered_at < again)
-                return;
-        /* A peer that answers no ping would not answer an offer. */
-        if (lease_is_fresh(c, peer->node_id, election))
+        /* Only the answer to a later ping shows that the offer is not merely late. */
+        if (peering->echo >= peering->offered_at + again)
                 send_offer(c, peering);
-        else if (c->now - peering->offered_at > c->timing.dead_after)
+        else if (!lease_is_fresh(c, peer->node_id, again + c->timing.dead_after) &&
+                        c->now > peering->offered_at + again + c->timing.dead_after)
                 replication_forget_offer(peering);
 }
 

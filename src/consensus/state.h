@@ -56,8 +56,9 @@ typedef struct Peering {
         Stamp durable;            /* leader: the newest value that it reported as durable */
         Stamp held;               /* leader: the value that it last reported as accepted */
         Stamp offered;            /* leader: the last value sent to it */
-        usec_t offered_at;
+        usec_t offered_at;        /* or when its bytes were last seen under way */
         bool offered_whole;
+        bool offered_slowly; /* its bytes were seen under way */
         /* leader: both ends of the last offer. A slow peer needs them after they have left the history. */
         Stamped offer_from, offer_to;
         usec_t echo;          /* leader: our send time of the newest ping it answered; 0: none */
@@ -66,14 +67,30 @@ typedef struct Peering {
         usec_t asked_at;      /* leader: it gets no offer before it has answered a ping of this time */
         usec_t handover_next; /* earliest next handover to it */
         unsigned handover_failures;
-        usec_t served_at;       /* when it was last sent a value it fetched */
+        usec_t serve_next;      /* earliest next answer to its fetch */
         usec_t implausible_at;  /* when an implausible message was last reported; 0: never */
         uint64_t led;           /* the last term in which this node followed it; 0: none */
         usec_t problem_since;   /* when this node first saw it with a problem; 0: it has none */
         uint64_t join_revision; /* of its record while it is joining */
         usec_t join_since;      /* when this node, as leader, first saw that revision */
+        uint64_t join_received; /* its progress */
+        usec_t join_moved_at;   /* when that last changed */
         bool says_removed;      /* it reported that this node was removed */
+        /* trouble.c */
+        usec_t lead_wait;   /* after the last lead that it lost */
+        usec_t waits_until; /* the end of that wait */
+        Spell slow;         /* its answers to pings */
+        Stamp awaited;      /* it is behind until it has this value */
+        usec_t behind_for;
 } Peering;
+
+/* The last term whose leader this node has met. */
+typedef struct Reign {
+        Peering *leader; /* NULL: none */
+        uint64_t term;
+        usec_t since;
+        bool was_handed_over;
+} Reign;
 
 /* A change at the leader. */
 /* Object IDs are derived from the change ID, so that every leader makes the same ones. */
@@ -171,6 +188,11 @@ struct Consensus {
         bool leader_stalled;  /* by its last ping */
         Ping *unanswered;     /* a ping that waits until our term is on the disk */
 
+        /* trouble */
+        Reign reign;
+        Spell lost_leads;
+        usec_t lateness, late_at; /* of the answers to pings */
+
         /* commit */
         Stamped shown;         /* the committed value that users see */
         bool shown_is_fetched; /* only one peer has claimed that `shown` is committed */
@@ -182,7 +204,9 @@ struct Consensus {
         Decoding *decoding; /* NULL: none */
 
         /* leader */
+        uint64_t lead_term; /* also after it has stepped down */
         usec_t lead_since;
+        usec_t acted_at;       /* when it last had the lease */
         Stamp short_at;        /* the newest value in this term whose successor raised E */
         usec_t short_election; /* the smallest E up to that value */
         usec_t ping_next;
@@ -204,6 +228,8 @@ struct Consensus {
 
         /* view */
         usec_t heartbeat_next;
+        usec_t prompted_at; /* when the leader's heartbeat last caused this node's */
+        uint64_t received;  /* as in Heartbeat */
         usec_t fetch_next;
         char *fetch_from;
         char *view_leader;
@@ -273,7 +299,15 @@ void lease_pong(Consensus *c, const char *to, const Ping *ping,
 void lease_answer_waiting(Consensus *c);
 void lease_step(Consensus *c);
 bool lease_is_fresh(const Consensus *c, const char *node_id, usec_t within);
-usec_t lease_quorum_at(const Consensus *c);
+usec_t lease_steps_down_at(const Consensus *c);
+
+/* trouble.c */
+void trouble_note_leader(Consensus *c, const char *node_id); /* of the current term */
+void trouble_note_handover(Consensus *c, uint64_t term);
+unsigned trouble_rank(const Consensus *c); /* how many voters should be candidates before this node */
+void trouble_note_answer(Consensus *c, Peering *peering, usec_t round_trip);
+void trouble_follow_progress(Consensus *c, const Peer *peer); /* once per heartbeat */
+bool trouble_is_behind(const Consensus *c, const char *node_id);
 
 /* replication.c */
 void replication_forget_offer(Peering *peering);
@@ -315,6 +349,7 @@ void forwarding_answer_locally(Consensus *c, const char *id, const ChangeAnswer 
 void forwarding_retry(Consensus *c, const char *id);
 void forwarding_proposed(Consensus *c, const char *id);
 void forwarding_connected(Consensus *c, const char *node);
+void forwarding_postpone(Consensus *c, const char *node, usec_t now);
 usec_t forwarding_deadline(const Consensus *c);
 
 /* membership.c */

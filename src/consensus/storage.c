@@ -15,6 +15,7 @@
 #include "consensus/state.h"
 
 #define STUCK_USEC (10 * USEC_PER_SEC) /* a write that takes longer is reported as a failure */
+#define UNMARKED_MAX 4                 /* routine commits; fewer than HISTORY_SIZE */
 #define HANGS_USEC (30 * USEC_PER_SEC)
 
 void stamped_set(Stamped *stamped, Stamp at, Value *value) {
@@ -60,10 +61,11 @@ static bool marker_is_missing(const Consensus *c) {
         return stamp_equal(c->shown.at, c->disk.accepted.at) && !stamp_equal(c->disk_committed, c->shown.at);
 }
 
-/* Such a commit comes every minute. Its mark waits for the next write, so an idle node writes only once. */
-static bool changed_only_history(const Consensus *c) {
+/* Such commits come every minute. Their mark waits for a later write, so each is written only once. */
+static bool is_routine(const Consensus *c) {
         const RecordKinds others =
-                        RECORD_KINDS_ALL & ~(RECORD_BIT(RECORD_HISTORY) | RECORD_BIT(RECORD_ENTRY));
+                        RECORD_KINDS_ALL &
+                        ~(RECORD_BIT(RECORD_HISTORY) | RECORD_BIT(RECORD_ENTRY) | RECORD_BIT(RECORD_BEAT));
         const Value *marked = replication_recall(c, c->disk_committed);
         RecordDigest before, after;
 
@@ -82,11 +84,15 @@ static bool marker_is_due(Consensus *c) {
                 return false;
         }
         if (c->marker_at == 0)
-                c->marker_at = changed_only_history(c)
-                                               ? USEC_INFINITY
-                                               : c->now + value_election_timeout(c, c->disk.accepted.value) /
-                                                                                 10;
+                c->marker_at = is_routine(c) ? USEC_INFINITY
+                                             : c->now + value_election_timeout(c, c->disk.accepted.value) /
+                                                                               10;
         return c->now >= c->marker_at;
+}
+
+/* The mark copies the changed records, which nearly doubles a write. */
+static bool marker_can_wait(const Consensus *c) {
+        return c->shown.at.seq < c->disk_committed.seq + UNMARKED_MAX && is_routine(c);
 }
 
 static void start_write(Consensus *c) {
@@ -98,7 +104,7 @@ static void start_write(Consensus *c) {
         write->term = c->memory.term;
         write->vote = g_strdup(c->memory.vote);
         write->whole = c->write_whole;
-        write->commit_first = !write->whole && marker_is_missing(c);
+        write->commit_first = !write->whole && marker_is_missing(c) && !marker_can_wait(c);
         write->has_accepted = write->whole || !stamp_equal(accepted->at, c->disk.accepted.at);
         write->accepted_term = accepted->at.term;
         write->accepted_seq = accepted->at.seq;

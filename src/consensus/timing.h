@@ -6,6 +6,9 @@
 
 #include "base/limits.h"
 
+/* A new cluster stores this E. Released nodes take a missing one for ELECTION_DEFAULT_USEC. */
+#define ELECTION_NEW_USEC (3 * USEC_PER_SEC)
+
 typedef struct ClusterTiming {
         usec_t election_default; /* E if none is configured */
         usec_t election_min;     /* bounds for E, from the configuration or from a ping */
@@ -13,8 +16,9 @@ typedef struct ClusterTiming {
         usec_t heartbeat;   /* between two heartbeats to each peer */
         usec_t dead_after;  /* of silence */
         usec_t settle;      /* continuous uptime before a smaller node ID gets a handover */
+        usec_t settle_max;  /* each lost lead doubles that wait, up to this */
         usec_t fetch_again; /* between two requests for a committed value */
-        usec_t join;        /* how long a node may take to join */
+        usec_t join;        /* how long a join may make no progress */
 } ClusterTiming;
 
 #define CLUSTER_TIMING_DEFAULT                                                                              \
@@ -25,6 +29,7 @@ typedef struct ClusterTiming {
                         .heartbeat = 1 * USEC_PER_SEC,                                                      \
                         .dead_after = 4 * USEC_PER_SEC,                                                     \
                         .settle = 2 * USEC_PER_MINUTE,                                                      \
+                        .settle_max = 24 * USEC_PER_HOUR,                                                   \
                         .join = USEC_PER_MINUTE,                                                            \
                         .fetch_again = 1 * USEC_PER_SEC,                                                    \
         })

@@ -127,7 +127,8 @@ PeerProblem view_problem(const Consensus *c, usec_t now, const char *node_id) {
         if (peering && peering->uncounted)
                 return peering->uncounted;
         problem = problem_said(c, now, node_id, node_id);
-        return problem ?: problem_said(c, now, c->view_leader, node_id);
+        problem = problem ?: problem_said(c, now, c->view_leader, node_id);
+        return !problem && trouble_is_behind(c, node_id) ? PEER_PROBLEM_BEHIND : problem;
 }
 
 static void send_heartbeat(Consensus *c, const Peer *peer) {
@@ -143,6 +144,7 @@ static void send_heartbeat(Consensus *c, const Peer *peer) {
                 .stalled = view_is_stalled(c),
                 .uncounted = uncounted,
                 .history = c->hooks ? &standing : NULL,
+                .received = consensus_join_progress(c, c->node_id),
         };
 
         if (c->hooks)
@@ -203,6 +205,7 @@ void view_identities_step(Consensus *c) {
 
         if (c->now < c->heartbeat_next)
                 return;
+        consensus_each_peer(c, trouble_follow_progress);
         consensus_each_peer(c, look_at);
         if (self)
                 look_at(c, self);
@@ -213,6 +216,9 @@ void view_heartbeat(Consensus *c, const char *from, Heartbeat *heartbeat_consume
                 sight(c, c->now, from, heartbeat_consumed->incarnation, NULL);
         liveness_said(&c->liveness, c->now, from, heartbeat_consumed);
         c->clock.compare_at = 0;
+        /* So the follower wakes up once, and sends its heartbeat in one packet with the pong. */
+        if (strcmp(from, c->leader) == 0 && c->now >= c->prompted_at + c->timing.heartbeat / 2)
+                c->heartbeat_next = c->prompted_at = c->now;
 }
 
 /* Finds the peer in direct contact with the leader of the highest term. *ret is its heartbeat, borrowed. */
@@ -260,6 +266,8 @@ static void report_lease(Consensus *c) {
         bool acts = consensus_acts(c, c->now);
         ConsensusEffect *effect;
 
+        if (acts)
+                c->acted_at = c->now;
         if (acts == c->view_acts)
                 return;
         c->view_acts = acts;
@@ -273,6 +281,8 @@ static void fetch(Consensus *c, const char *from, const Heartbeat *said) {
         Stamp theirs = { said->committed_term, said->committed_seq };
         Fetch message = { .value_term = c->shown.at.term, .value_seq = c->shown.at.seq };
 
+        if (c->shown.at.seq == 0) /* a joining node needs the leader's offer */
+                return;
         if (c->now < c->fetch_next || stamp_compare(theirs, c->shown.at) <= 0)
                 return;
         c->fetch_next = c->now + c->timing.fetch_again;
@@ -357,7 +367,9 @@ void view_step(Consensus *c) {
         note_currency(c);
 
         if (c->now >= c->heartbeat_next) {
-                c->heartbeat_next = c->now + c->timing.heartbeat;
+                const usec_t slack = c->prompted_at == c->now ? c->timing.heartbeat / 4 : 0;
+
+                c->heartbeat_next = c->now + c->timing.heartbeat + slack;
                 if (!c->removed)
                         consensus_each_peer(c, send_heartbeat);
         }
@@ -371,9 +383,9 @@ void view_fetched(Consensus *c, const char *from, const Fetch *fetch) {
         if (!consensus_is_member(c, from) || stamp_compare(c->shown.at, theirs) <= 0)
                 return;
         peering = peering_get(c, from);
-        if (peering->served_at > 0 && c->now - peering->served_at < c->timing.fetch_again / 2)
+        if (c->now < peering->serve_next)
                 return;
-        peering->served_at = c->now;
+        peering->serve_next = c->now + c->timing.fetch_again / 2;
 
         offer = offer_from_values(replication_recall(c, theirs), theirs, &c->shown);
         consensus_send(c, from, CONSENSUS_METHOD_VALUE, &offer_type, offer,

@@ -12,6 +12,7 @@ room_sources = files(
         'heartbeat-url.c',
         'history.c',
         'levels.c',
+        'loss.c',
         'messages.c',
         'probers.c',
         'probing.c',

@@ -9,6 +9,7 @@
 #include "alerts/retry.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "core/loss.h"
 #include "core/quorum-turns.h"
 #include "core/state.h"
 #include "core/unconfirmed.h"
@@ -43,8 +44,7 @@ struct Quorum {
         char **checks;      /* IDs of failing checks that were reported */
 
         /* not stored; CLOCK_BOOTTIME */
-        usec_t lost_at; /* USEC_INFINITY: there is a master */
-        usec_t back_at; /* since when there is a master; 0: there is none */
+        Loss loss;
         usec_t report_at;
         usec_t update_at; /* the earliest report of further failing checks */
         usec_t look_at;
@@ -82,7 +82,7 @@ Quorum *quorum_new(const char *node_id, const char *kept) {
         }
         quorum->pending = quorum->pending ?: object_list_new(&pending_type);
         quorum->turns = turns_new();
-        quorum->lost_at = quorum->report_at = quorum->look_at = USEC_INFINITY;
+        quorum->report_at = quorum->look_at = USEC_INFINITY;
         quorum->send_at = quorum->pending->len > 0 ? 0 : USEC_INFINITY;
         return quorum;
 }
@@ -150,6 +150,8 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
         append_names(text, heard->len > 0 ? ", not " : "cannot reach ", silent);
         for (PeerProblem problem = PEER_PROBLEM_NONE + 1; problem < _PEER_PROBLEM_MAX; problem++)
                 append_uncounted(text, core, now, problem);
+        if (loss_is_unsteady(&core->quorum->loss, core, now.boottime))
+                g_string_append(text, "; the nodes keep losing their master");
         detail = text_clean(is_lost ? text->str : "", DETAIL_MAX_BYTES);
         return transition_copy(&(Transition){
                         .check = &(Check){ .id = core->node_id, .name = name, .type = CHECK_NODE },
@@ -161,7 +163,8 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
                         .detail = detail,
                         .node_id = core->node_id,
                         .node_name = name,
-                        .when = now.realtime,
+                        .when = usec_sub(now.realtime,
+                                        is_lost ? 0 : now.boottime - core->quorum->loss.back_at),
         });
 }
 
@@ -230,7 +233,8 @@ static void enqueue(Core *core, Instant now, const Alert *alert, const Transitio
                 NoticeEvent event) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
         const bool is_counted = event == NOTICE_NO_QUORUM && transition->total > 2 &&
-                                !feature_is_lacked(core, FEATURE_ACCOUNTS);
+                                !feature_is_lacked(core, FEATURE_ACCOUNTS) &&
+                                !loss_is_unsteady(&core->quorum->loss, core, now.boottime);
         const uint64_t loss = is_counted ? count_losses(core) + 1 : 0;
         Quorum *quorum = core->quorum;
         NoticeItem *item;
@@ -385,8 +389,7 @@ static void end_loss(Core *core, Instant now) {
         if (quorum->since > 0)
                 report(core, now, REPORT_BACK);
         quorum->since = 0;
-        quorum->back_at = quorum->back_at ?: now.boottime;
-        quorum->lost_at = quorum->report_at = quorum->look_at = USEC_INFINITY;
+        quorum->report_at = quorum->look_at = USEC_INFINITY;
         quorum->unconfirmed = unconfirmed_free(quorum->unconfirmed);
 }
 
@@ -398,22 +401,28 @@ static void begin_loss(Core *core, Instant now) {
                                                           usec_sub(now.realtime, quorum->reported_at))
                                         : 0;
 
-        quorum->lost_at = now.boottime;
-        quorum->back_at = 0;
         quorum->report_at = usec_add(now.boottime, MAX(timing->no_quorum, rest));
         quorum->update_at = usec_add(now.boottime, timing->no_quorum);
         quorum->look_at = usec_add(now.boottime, timing->no_quorum / 4); /* not in every election */
         quorum->unconfirmed = unconfirmed_new(quorum->checks);
 }
 
+static usec_t quorum_look_at(const Quorum *quorum) {
+        return quorum->loss.back_at > 0 ? quorum->look_at : MIN(quorum->report_at, quorum->look_at);
+}
+
 static void follow_loss(Core *core, Instant now) {
         Quorum *quorum = core->quorum;
 
-        unconfirmed_look(quorum->unconfirmed, core, now);
-        quorum->look_at = now.boottime + LOOK_USEC;
+        if (now.boottime >= quorum_look_at(quorum)) {
+                unconfirmed_look(quorum->unconfirmed, core, now);
+                quorum->look_at = now.boottime + LOOK_USEC;
+        }
+        if (quorum->loss.back_at > 0) /* this master may last */
+                return;
         if (now.boottime >= quorum->report_at) {
                 if (quorum->since == 0)
-                        quorum->since = MAX(usec_sub(now.realtime, now.boottime - quorum->lost_at), 1);
+                        quorum->since = MAX(usec_sub(now.realtime, now.boottime - quorum->loss.since), 1);
                 quorum->report_at = usec_add(now.boottime, MAX(core->timing.no_quorum_again, USEC_PER_SEC));
                 report(core, now, REPORT_LOST);
         } else if (quorum->since > 0 && now.boottime >= quorum->update_at &&
@@ -422,14 +431,22 @@ static void follow_loss(Core *core, Instant now) {
 }
 
 static void watch(Core *core, Instant now) {
-        const Quorum *quorum = core->quorum;
+        Loss *loss = &core->quorum->loss;
+        const bool is_member = !is_outside(core, now);
 
-        if (quorum_exists(core, now) || is_outside(core, now))
+        if (!is_member)
+                loss->since = 0;
+        switch (loss_follow(loss, core, now.boottime, !is_member || quorum_exists(core, now))) {
+        case LOSS_NONE:
                 end_loss(core, now);
-        else if (quorum->lost_at == USEC_INFINITY)
+                break;
+        case LOSS_BEGINS:
                 begin_loss(core, now);
-        else if (now.boottime >= MIN(quorum->report_at, quorum->look_at))
+                break;
+        case LOSS_LASTS:
                 follow_loss(core, now);
+                break;
+        }
 }
 
 /* ---- sending ---- */
@@ -468,8 +485,13 @@ static bool takes_turns(const Core *core, const Pending *pending) {
 }
 
 static TurnStep ask_turn(Core *core, Instant now, const Pending *pending) {
-        if (!takes_turns(core, pending) || !quorum_exists(core, now) || core->quorum->since > 0)
+        const Quorum *quorum = core->quorum;
+
+        if (!takes_turns(core, pending) || !quorum_exists(core, now) ||
+                        loss_is_unsteady(&quorum->loss, core, now.boottime))
                 return TURN_GO;
+        if (quorum->since > 0) /* if this master lasts, the nodes take turns */
+                return TURN_WAIT;
         return turns_ask(core->quorum->turns, core, now, pending->notice->alert_id,
                         pending->recipient->address);
 }
@@ -510,7 +532,7 @@ static void review_pending(Core *core, Instant now) {
         const bool is_current = consensus_committed_term(core->consensus) == consensus_term(core->consensus);
         Quorum *quorum = core->quorum;
 
-        if (quorum->back_at == 0 || now.boottime < quorum->back_at + LEARN_USEC)
+        if (quorum->loss.back_at == 0 || now.boottime < quorum->loss.back_at + LEARN_USEC)
                 return;
         for (unsigned i = 0; i < quorum->pending->len; i++) {
                 Pending *pending = quorum->pending->pdata[i];
@@ -659,6 +681,14 @@ int quorum_receive(
         return 0;
 }
 
+bool core_quorum_is_pending(const Core *core, const char *notice_id, const char *address) {
+        FOREACH (const Pending, pending, core->quorum->pending)
+                if (g_strcmp0(pending->notice->id, notice_id) == 0 &&
+                                g_strcmp0(pending->recipient->address, address) == 0)
+                        return true;
+        return false;
+}
+
 usec_t quorum_deadline(const Quorum *quorum) {
-        return MIN(MIN(quorum->report_at, quorum->look_at), quorum->send_at);
+        return MIN(quorum_look_at(quorum), quorum->send_at);
 }

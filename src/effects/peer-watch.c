@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "transport/transport.h"
+
 #define LOOK_USEC (250 * USEC_PER_MSEC)
 
 bool peer_watch_look(PeerWatch *watch, const LocalNode *local, usec_t now) {
@@ -18,8 +20,11 @@ bool peer_watch_look(PeerWatch *watch, const LocalNode *local, usec_t now) {
         watch->peers = digest;
 
         for (size_t i = 0; i < MIN(n, PEERS_MAX); i++) {
+                uint64_t received;
                 PeerView view;
 
+                if (transport_is_transferring(local->transport, peers[i]->id, &received))
+                        core_transferring(local->core, instant_now(), peers[i]->id, received);
                 if (local_peer_view(local, peers[i]->id, &view) < 0 ||
                                 (!has_other_peers && view.live == watch->seen[i].live &&
                                                 view.problem == watch->seen[i].problem))

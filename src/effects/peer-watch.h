@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Notices when a member begins or ceases to be live, or to count. Silence causes no effect of the core. */
+/* Notices when a member begins or ceases to be live, or to count. Silence causes no effect of the core.
+ * It also tells the core of long messages that are still under way. */
 
 #include "base/limits.h"
 #include "node/local.h"

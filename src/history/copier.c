@@ -9,6 +9,7 @@
 
 #define STORE_AGAIN_MAX_USEC USEC_PER_MINUTE
 #define ANSWER_USEC (10 * USEC_PER_SEC)
+#define ANSWER_MAX_USEC (5 * USEC_PER_MINUTE) /* while bytes arrive */
 #define SEARCH_AGAIN_MAX_USEC USEC_PER_HOUR
 
 static const Field history_answer_fields[] = {
@@ -24,11 +25,12 @@ typedef struct Search {
         char *peer;         /* the current one, or NULL */
         uint64_t top;       /* that peer has nothing more above this number */
         HistoryRange asked; /* {0, 0}: no answer is awaited */
-        usec_t at;          /* the deadline of the answer, or the start of the next search; 0: none */
-        usec_t pause;       /* before the next search */
-        HistoryRange hole;  /* the newest one when the last search ended */
-        uint64_t first;     /* History.first at that time */
-        uint64_t offers;    /* sum_offers() when it was last looked at */
+        usec_t asked_at;
+        usec_t at;         /* the deadline of the answer, or the start of the next search; 0: none */
+        usec_t pause;      /* before the next search */
+        HistoryRange hole; /* the newest one when the last search ended */
+        uint64_t first;    /* History.first at that time */
+        uint64_t offers;   /* sum_offers() when it was last looked at */
 } Search;
 
 struct Copier {
@@ -199,6 +201,13 @@ void copier_connected(Copier *copier, const char *node_id) {
         search_soon(search);
 }
 
+void copier_transferring(Copier *copier, const char *node_id, usec_t now) {
+        Search *search = &copier->search;
+
+        if (search->asked.last > 0 && g_strcmp0(search->peer, node_id) == 0)
+                search->at = MIN(now + ANSWER_USEC, search->asked_at + ANSWER_MAX_USEC);
+}
+
 /* The master comes last, because its answers would share a connection with its commits. */
 static const char *next_peer(
                 const Copier *copier, const Value *value, const Consensus *consensus, usec_t now) {
@@ -301,6 +310,7 @@ bool copier_take_fetch(Copier *copier, const Value *value, const Consensus *cons
                 end_search(search, value, hole, now);
                 return false;
         }
+        search->asked_at = now;
         search->at = now + ANSWER_USEC;
         *ret_node = search->peer;
         *ret_range = search->asked;

@@ -28,6 +28,7 @@ Copier *copier_free(Copier *copier);
 void copier_opened(Copier *copier, const HistoryRange *held, size_t n);
 void copier_stored(Copier *copier, int error, usec_t now);
 void copier_connected(Copier *copier, const char *node_id);
+void copier_transferring(Copier *copier, const char *node_id, usec_t now); /* its answer may be under way */
 /* -EBADMSG: an entry is malformed, and none is taken. */
 int copier_answered(Copier *copier, const Value *value, const char *from, const HistoryAnswer *answer,
                 char **reterr_text);

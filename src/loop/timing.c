@@ -19,6 +19,7 @@ static const struct {
         { "heartbeat", &current.cluster.heartbeat },
         { "dead-after", &current.cluster.dead_after },
         { "settle", &current.cluster.settle },
+        { "settle-max", &current.cluster.settle_max },
         { "master-target", &current.master_target },
         { "confirm-delay", &current.verdict.confirm_delay },
         { "round-slack", &current.verdict.round_slack },
@@ -41,6 +42,7 @@ const Timing *timing(void) {
         if (!is_set) {
                 current = (Timing){
                         .master_target = MASTER_TARGET_DELAY_USEC,
+                        .new_election = ELECTION_NEW_USEC,
                         .cluster = CLUSTER_TIMING_DEFAULT,
                         .verdict = verdict_timing_default,
                         .rules = rule_timing_default,
@@ -74,6 +76,8 @@ int timing_set(const char *text, char **reterr_text) {
                                         "Invalid entry \"%s\" in QUPTIME_TIMING. Use "
                                         "NAME=DURATION with a known name.",
                                         *p);
+                if (value == &current.cluster.election_default)
+                        current.new_election = 0;
         }
         return 0;
 }

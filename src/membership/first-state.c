@@ -3,6 +3,7 @@
 
 #include <sys/utsname.h>
 
+#include "loop/timing.h"
 #include "store/error.h"
 #include "store/file.h"
 
@@ -17,8 +18,13 @@ Value *first_state(const NodeConfig *config, const TransportIdentity *identity, 
                 .fingerprint = (char *) identity_fingerprint_text(identity),
                 .cert_pem = (char *) identity_certificate(identity),
         };
+        _cleanup_(value_unrefp) Value *value = consensus_first_value(cluster_id, &self, now_realtime());
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        ClusterMeta *meta = cluster_meta_copy(value_meta(value));
 
-        return consensus_first_value(cluster_id, &self, now_realtime());
+        meta->election_timeout = timing()->new_election;
+        delta_put_object(delta, RECORD_META, meta);
+        return value_apply(value, delta);
 }
 
 ConsensusWrite *state_batch(const Value *value, uint64_t term, uint64_t seq) {

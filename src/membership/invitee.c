@@ -16,7 +16,7 @@
 #include "node/identity-files.h"
 #include "wire/codec.h"
 
-#define JOIN_USEC (85 * USEC_PER_SEC)   /* less than a client waits */
+#define JOIN_USEC (85 * USEC_PER_SEC)   /* without progress; longer than the cluster waits */
 #define CONNECT_USEC (3 * USEC_PER_SEC) /* for the other members, which may be dead */
 #define POLL_USEC (50 * USEC_PER_MSEC)
 
@@ -32,6 +32,7 @@ struct Invitee {
         char *own_cluster_id;
         char *error; /* the best explanation so far */
         usec_t deadline;
+        uint64_t received; /* at the last look */
         usec_t joined_at;
         sd_event_source *timer;
 };
@@ -96,6 +97,16 @@ static void schedule(Invitee *invitee, usec_t when, sd_event_time_handler_t hand
         (void) timer_arm(invitee->local->event, &invitee->timer, when, TIMER_EXACT, handler, invitee);
 }
 
+static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
+        Invitee *invitee = userdata;
+
+        if (!join_has_moved(invitee->local, local_node_id(invitee->local), invitee->deadline,
+                            &invitee->received))
+                return on_end(source, usec, invitee);
+        schedule(invitee, now_boottime() + JOIN_USEC, on_deadline);
+        return 0;
+}
+
 /* Answers when "quctl status" would show all nodes as live. */
 static int on_joined(sd_event_source *source, uint64_t usec, void *userdata) {
         Invitee *invitee = userdata;
@@ -152,7 +163,7 @@ static void on_authenticated(void *userdata, int error, JoinSession *session, co
         if (invitee->request->outbound_only)
                 join_session_accept_calls(session);
         r = join_session_call(session, METHOD_JOIN_REQUEST, params, invitee->deadline, on_answered, invitee);
-        schedule(invitee, r < 0 ? 0 : invitee->deadline, on_end);
+        schedule(invitee, r < 0 ? 0 : invitee->deadline, on_deadline);
 }
 
 static int dial_next(sd_event_source *source, uint64_t usec, void *userdata) {

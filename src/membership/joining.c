@@ -37,6 +37,7 @@ typedef struct Addition {
         TransportCall *request; /* of the invited host, instead of `call` */
         Call *call;             /* NULL: answered */
         usec_t deadline;        /* 0: not begun */
+        uint64_t received;      /* by the new node, at the last look */
         JoinSession *session;
         char *node_id; /* set when the new node has proven the secret */
         JoinConsent *consent;
@@ -370,12 +371,25 @@ static void take_over(Addition *addition) {
                 lost_connection(addition);
 }
 
+bool join_has_moved(const LocalNode *local, const char *node_id, usec_t first_deadline, uint64_t *received) {
+        const uint64_t before = *received;
+
+        *received = local->core ? consensus_join_progress(core_consensus(local->core), node_id) : 0;
+        return *received != before && now_boottime() < first_deadline + JOIN_MAX_USEC;
+}
+
 static int on_deadline(sd_event_source *source, uint64_t usec, void *userdata) {
-        Addition *addition = first(userdata);
+        Joining *joining = userdata;
+        Addition *addition = first(joining);
         g_autofree char *text = NULL;
 
         if (!addition)
                 return 0;
+        if (addition->stage == ADDITION_ADOPTED && join_has_moved(joining->local, addition->node_id,
+                                                                   addition->deadline, &addition->received))
+                return timer_arm(joining->local->event, &joining->deadline,
+                                now_boottime() + timing()->cluster.join, TIMER_RELAXED, on_deadline,
+                                joining);
         text = addition->stage >= ADDITION_ADOPTING
                                ? g_strdup("The new node did not receive the cluster state in time and was "
                                           "removed. Check that all nodes can reach each other's advertised "

@@ -31,3 +31,7 @@ void joining_add_invited(
 
 /* events */
 void joining_committed(Joining *joining, const Value *value);
+
+/* At a deadline: whether the join gets more time, because the node has received more bytes than *received.
+ * Updates that number. */
+bool join_has_moved(const LocalNode *local, const char *node_id, usec_t first_deadline, uint64_t *received);

@@ -8,6 +8,7 @@
 #include "model/field.h"
 #include "model/fingerprint.h"
 
+#define JOIN_MAX_USEC (30 * USEC_PER_MINUTE) /* even if bytes keep arriving */
 #define CLUSTER_SECRET_PREFIX "quptime_secret_"
 #define JOIN_TOKEN_PREFIX "quptime_join_"
 #define JOIN_TOKEN_MAX_BYTES 2048

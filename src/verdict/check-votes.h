@@ -104,6 +104,7 @@ struct Verdict {
         uint64_t n_rounds; /* opened in this term */
         unsigned n_opened; /* rounds in the current span */
         usec_t span_ends;
+        usec_t lateness;
         uint64_t n_changes;
         uint64_t n_restarts;
         usec_t led_since;

@@ -18,6 +18,8 @@
 /* After a commit, the master's notifier visits all states and incidents. So further transitions wait this
  * long and are batched. */
 #define COMMIT_USEC_PER_RECORD 20
+/* After a longer lapse of the lease, the answers to the rounds are too old. */
+#define LAPSE_MAX_USEC HISTORY_BLIND_MIN_USEC
 
 /* The last view change that was pushed to a follower. */
 typedef struct Follower {
@@ -42,7 +44,8 @@ struct Coordinator {
         usec_t push_at;        /* USEC_INFINITY: nothing to push */
         char *greet_from;      /* the check at which the greeting continues; NULL: it is complete */
         usec_t greet_at;
-        uint64_t term; /* in which this node was last master */
+        uint64_t term;    /* in which this node was last master */
+        usec_t lapsed_at; /* it still leads that term, but has no lease; 0: no lapse */
         char *last_leader;
 };
 
@@ -350,6 +353,7 @@ static void commit_certificates(Coordinator *coordinator, const CoordinatorNow *
 static void judge(Coordinator *coordinator, const CoordinatorNow *now) {
         g_autoptr(GPtrArray) effects = NULL;
 
+        verdict_set_lateness(coordinator->verdict, now->lateness);
         verdict_tick(coordinator->verdict, now->now_usec);
         effects = verdict_take_effects(coordinator->verdict);
         for (unsigned i = 0; i < effects->len; i++) {
@@ -357,13 +361,10 @@ static void judge(Coordinator *coordinator, const CoordinatorNow *now) {
 
                 if (effect->kind == VERDICT_TRANSITION)
                         decide(coordinator, effect, now);
-                else if (now->is_master)
+                else
                         ask_round(coordinator, effect, now);
         }
-        if (now->is_master)
-                commit_decided(coordinator, now);
-        else
-                forget_decided(coordinator, now);
+        commit_decided(coordinator, now);
 }
 
 /* ---- views for the followers ---- */
@@ -437,23 +438,33 @@ void coordinator_configure(Coordinator *coordinator, const Value *value, const C
                 coordinator->push_at = MIN(coordinator->push_at, now->now_usec + PUSH_EVERY_USEC);
 }
 
-void coordinator_leadership(Coordinator *coordinator, const CoordinatorNow *now) {
-        bool was_leading;
+/* No other node can have been master within the term, so the rounds only pause. */
+static bool keeps_rounds(const Coordinator *coordinator, const CoordinatorNow *now) {
+        const bool is_long_lapse = coordinator->lapsed_at > 0 &&
+                                   now->now_usec >= coordinator->lapsed_at + LAPSE_MAX_USEC;
 
+        return coordinator->term == now->term && strcmp(now->leader, coordinator->node_id) == 0 &&
+               !is_long_lapse;
+}
+
+void coordinator_leadership(Coordinator *coordinator, const CoordinatorNow *now) {
         assert(coordinator);
 
-        was_leading = verdict_is_leading(coordinator->verdict);
-        if (now->is_master && !(was_leading && coordinator->term == now->term)) {
-                coordinator->term = now->term;
-                forget_decided(coordinator, now);
-                verdict_lead(coordinator->verdict, now->term, now->now_usec);
-                g_ptr_array_set_size(coordinator->followers, 0);
-                coordinator->push_at = now->now_usec;
-        } else if (!now->is_master && was_leading) {
+        if (verdict_is_leading(coordinator->verdict) && !keeps_rounds(coordinator, now)) {
                 verdict_follow(coordinator->verdict, now->now_usec);
                 forget_decided(coordinator, now);
                 coordinator->push_at = USEC_INFINITY;
         }
+        if (now->is_master && !verdict_is_leading(coordinator->verdict)) {
+                coordinator->term = now->term;
+                verdict_lead(coordinator->verdict, now->term, now->now_usec);
+                g_ptr_array_set_size(coordinator->followers, 0);
+                coordinator->push_at = now->now_usec;
+        }
+        if (now->is_master || !verdict_is_leading(coordinator->verdict))
+                coordinator->lapsed_at = 0;
+        else if (coordinator->lapsed_at == 0)
+                coordinator->lapsed_at = now->now_usec;
 
         if (!now->is_master && strcmp(now->leader, coordinator->last_leader) != 0)
                 verdict_forget_views(coordinator->verdict, now->now_usec);
@@ -551,7 +562,9 @@ int coordinator_receive(Coordinator *coordinator, const char *from, const char *
 CoordinatorEffect *coordinator_next(Coordinator *coordinator, const CoordinatorNow *now) {
         assert(coordinator);
 
-        if (g_queue_is_empty(&coordinator->effects)) {
+        if (verdict_is_leading(coordinator->verdict) && (!now->is_master || coordinator->lapsed_at > 0))
+                coordinator_leadership(coordinator, now);
+        if (g_queue_is_empty(&coordinator->effects) && coordinator->lapsed_at == 0) {
                 flush(coordinator, now);
                 if (coordinator->greet_from && now->now_usec >= coordinator->greet_at)
                         continue_greeting(coordinator, /* begins= */ false, now);
@@ -568,6 +581,8 @@ usec_t coordinator_next_deadline(const Coordinator *coordinator) {
 
         assert(coordinator);
 
+        if (coordinator->lapsed_at > 0)
+                return coordinator->lapsed_at + LAPSE_MAX_USEC;
         commit_at = coordinator->n_committing == 0 && coordinator->decided->len > 0 ? coordinator->commit_at
                                                                                     : USEC_INFINITY;
         commit_at = MIN(commit_at, verdict_certificates_deadline(coordinator->verdict));

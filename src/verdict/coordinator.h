@@ -25,6 +25,7 @@ typedef struct CoordinatorNow {
         bool is_master;       /* consensus_acts() of this node, now */
         uint64_t term;
         /* Only for coordinator_next(): */
+        usec_t lateness; /* consensus_lateness() */
         Skipped skipped;
         bool dates_back; /* every node understands Transition.lead */
 } CoordinatorNow;

@@ -222,8 +222,11 @@ static int compare_changed(gconstpointer a, gconstpointer b) {
 }
 
 /* The single votes are most of a view. A follower shows them only if `why` has no answer of the master. */
-static bool pushes_votes(const Verdict *verdict) {
-        return (size_t) verdict->checks->len * verdict->voters->len <= VIEWS_WITH_VOTES_MAX;
+static bool pushes_votes(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec) {
+        const Tally tally = ballot_tally(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
+
+        return tally.ok < tally.n &&
+               (size_t) verdict->checks->len * verdict->voters->len <= VIEWS_WITH_VOTES_MAX;
 }
 
 uint64_t verdict_changed_views(
@@ -252,7 +255,8 @@ uint64_t verdict_changed_views(
         for (guint i = 0; i < changed->len && i < max; i++) {
                 const CheckVotes *votes = g_ptr_array_index(changed, i);
 
-                g_ptr_array_add(views, view_from_votes(verdict, votes, pushes_votes(verdict), now_usec));
+                g_ptr_array_add(views, view_from_votes(verdict, votes,
+                                                       pushes_votes(verdict, votes, now_usec), now_usec));
                 since = votes->changed;
         }
         return since;

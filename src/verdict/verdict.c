@@ -359,6 +359,10 @@ static usec_t queue_deadline(const Verdict *verdict, Queue queue) {
         return first->due;
 }
 
+void verdict_set_lateness(Verdict *verdict, usec_t lateness) {
+        verdict->lateness = lateness;
+}
+
 void verdict_tick(Verdict *verdict, usec_t now_usec) {
         assert(verdict);
 

@@ -75,6 +75,8 @@ void verdict_confirm(Verdict *verdict, const char *check_id, usec_t now_usec);
 void verdict_ask_round(Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Opens and closes the rounds that are due. */
 void verdict_tick(Verdict *verdict, usec_t now_usec);
+/* New rounds wait this much longer, or a timeout would never arrive over a slow line. */
+void verdict_set_lateness(Verdict *verdict, usec_t lateness);
 /* The new effects (VerdictEffect), in order. The caller frees the array. */
 GPtrArray *verdict_take_effects(Verdict *verdict);
 /* Master: the Certificate records to commit, or NULL. Repeats them every second until they are committed. */

@@ -28,7 +28,7 @@ BUILD = harness.BUILD / "tests" / "chaos"
 SHIM, CLIENT = BUILD / "chaos-shim.so", BUILD / "chaos-client"
 CA_BUNDLE = pathlib.Path("/etc/ssl/certs/ca-certificates.crt")
 DISK_MIB = 24
-TIMING = f"settle=4s,confirm-delay=500ms,round-slack=500ms,gather={GATHER * 1000:.0f}ms,calm={CALM:.0f}s"
+TIMING = f"settle=4s,settle-max=8s,confirm-delay=500ms,round-slack=500ms,gather={GATHER * 1000:.0f}ms,calm={CALM:.0f}s"
 FAST = ("--interval", "1s", "--timeout", "1s")
 WEB, PORT, PING = "192.0.2.101", "192.0.2.102", "192.0.2.103"
 RECIPIENTS = ("ops@example.com", "night@example.com")

@@ -140,6 +140,8 @@ class Node:
         self.port = port or free_port(address)
         self.namespace = namespace
         self.timing = timing
+        self.election = "election=1s"  # for quick failovers; None: as in a new cluster
+        self.more_env = {}  # of the daemon
         self.programs = None  # a folder with another quptimed and quctl
         self.credentials = False  # whether it has a $CREDENTIALS_DIRECTORY
         self.outlives = False  # the quick start leaves its cluster running
@@ -171,7 +173,7 @@ class Node:
     def env(self):
         env = {k: v for k, v in os.environ.items() if not k.startswith(("QUPTIME_", "DBUS_", "NOTIFY_"))}
         env.update(QUPTIME_DIR=str(self.dir), QUPTIME_SOCKET=str(self.socket), LC_ALL="C.UTF-8")
-        env["QUPTIME_TIMING"] = ",".join(filter(None, (NO_DELAYS, self.timing)))
+        env["QUPTIME_TIMING"] = ",".join(filter(None, (NO_DELAYS, self.election, self.timing)))
         env.pop("CREDENTIALS_DIRECTORY", None)
         if self.credentials:
             env["CREDENTIALS_DIRECTORY"] = str(self.credentials_dir)
@@ -186,7 +188,7 @@ class Node:
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen(
                 self._inside([self.programs / "quptimed" if self.programs else QUPTIMED, "--private-only"]),
-                env={**self.env(), **more_env}, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
+                env={**self.env(), **self.more_env, **more_env}, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
                 start_new_session=True, preexec_fn=None if self.outlives else die_with_parent)
         if wait:
             wait_for(f"{self.name} answers", lambda: self.alive() and self.quctl("--json=short", "status",
@@ -286,6 +288,11 @@ class Cluster:
         if isinstance(kind, Node):
             raise Failure(f"{kind.name}: {kind.complaints()[0]}")
         return False
+
+    def with_real_elections(self):
+        for node in self.nodes:
+            node.election = None
+        return self
 
     def up(self):
         for node in self.nodes:

@@ -11,6 +11,7 @@ quptime_sim = executable(
                 'history-file.c',
                 'jobs.c',
                 'liars.c',
+        'lines.c',
                 'long-faults.c',
                 'main.c',
                 'network.c',

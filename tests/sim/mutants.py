@@ -55,8 +55,26 @@ MUTANTS = {
         "consensus/membership.c", "handover_failures++; election_step_down(c);", "handover_failures++;"),
     "no step down without a majority": (
         "consensus/lease.c",
-        "if (c->now >= usec_add(lease_quorum_at(c), value_election_timeout(c, c->memory.accepted.value)))",
+        "if (c->now >= lease_steps_down_at(c))",
         "if (false)"),
+    "any master ends a loss": (
+        "core/loss.c", "!has_lasted(loss, core, now)", "false"),
+    "a follower's breaks count against the master": (
+        "core/loss.c", "(!leads ||", "("),
+    "a lapse ends the rounds": (
+        "verdict/coordinator.c", "&& !is_long_lapse;", "&& now->is_master;"),
+    "a leader without a successor steps down at once": (
+        "consensus/lease.c", "|| is_replaceable(c, quorum_at)", "|| true"),
+    "rounds ignore a slow line": (
+        "verdict/rounds.c", "+ verdict->lateness", ""),
+    "each lost lead has the same wait": (
+        "consensus/trouble.c", "2 * last_wait", "last_wait"),
+    "a loser is the first candidate": (
+        "consensus/trouble.c", "MAX(peering->waits_until, c->now)", "c->now"),
+    "a node that stays behind is healthy": (
+        "consensus/view.c", "trouble_is_behind(c, node_id)", "false"),
+    "an offer is repeated while it is under way": (
+        "consensus/consensus.c", "peering->offered_at = now;", ""),
     "commits what an earlier term stamped": (
         "consensus/replication.c",
         "Stamp at = { c->memory.term, c->memory.accepted.at.seq + 1 };",
@@ -308,7 +326,7 @@ MUTANTS = {
         "core/deliveries.c", "effect->deliver.alert = record_ref(alert);",
         "effect->deliver.alert = record_ref(alert); if (delivery->params->attempt > 1) effect->deliver.message->body = g_strdup(\"x\");"),
     "the first refusal is final": (
-        "alerts/attempt-result.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
+        "alerts/attempt-result.c", "if (is_last_repeat || all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
     "a refusal is final while a node is not connected": (
         "alerts/attempt-result.c", "return !outcome->has_others || is_late(recipient, outcome);", "return true;"),
     "a refusal is final before credentials are announced": (
@@ -377,7 +395,7 @@ MUTANTS = {
     "a forwarder's own zone proves that it works": (
         "verdict/lookup.c", "if (server->reach == LOOKUP_REACH_INTERNET) return false;", ""),
     "every denial is believed": (
-        "verdict/lookup.c", "is_denial(name) && is_credible(server, is_final)", "is_denial(name)"),
+        "verdict/lookup.c", "&& is_credible(server, is_final))", ")"),
     "a resolver without internet never works": (
         "verdict/lookup.c", "if (is_answer(server->replies[question])) return true;", ";"),
     # the cluster's clock
@@ -429,7 +447,7 @@ MUTANTS = {
     "one conflict costs all their decisions": (
         "verdict/coordinator.c", "if (outcome == CHANGE_CONFLICT && coordinator->n_at_once > 1)", "if (false)"),
     "decides without a lease": (
-        "verdict/coordinator.c", "if (now->is_master) commit_decided(coordinator, now);", "if (true) commit_decided(coordinator, now);",
+        "verdict/coordinator.c", "&& coordinator->lapsed_at == 0) { flush", ") { flush",
         "core/core.c", "if (!instant.is_master)", "if (false)"),
     "anyone may have us probe": (
         "verdict/coordinator.c", "if (strcmp(from, now->leader) == 0) asked(coordinator, round, now);", "asked(coordinator, round, now);"),

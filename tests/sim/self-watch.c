@@ -11,6 +11,9 @@
 
 #define DECIDE_USEC (25 * USEC_PER_SEC) /* an election, the interval of a node check, and two rounds */
 #define LATE_USEC (35 * USEC_PER_SEC)   /* the latest message, and how long a heartbeat counts */
+#define BEHIND_USEC (10 * USEC_PER_SEC)
+#define LASTING_USEC (30 * USEC_PER_SEC)
+#define TURN_USEC (100 * USEC_PER_MSEC)
 
 /* ---- oracles ---- */
 
@@ -29,6 +32,10 @@ static bool has_bad_disk(const Sim *sim, const SimNode *node) {
         return node && node->disk_failed_at > 0 && sim->now < node->disk_failed_at + LATE_USEC + DECIDE_USEC;
 }
 
+static bool is_behind(const Sim *sim, const SimNode *node) {
+        return node->behind_at > 0 && sim->now < node->behind_at + LATE_USEC + DECIDE_USEC;
+}
+
 static bool is_looping(const Sim *sim, const SimNode *node) {
         return node->n_reboots >= 3 &&
                sim->now < node->rebooted_at + sim->rules.calm + sim->skew + LATE_USEC + DECIDE_USEC;
@@ -41,10 +48,12 @@ void self_watch_decides(Sim *sim, const Value *value, const CheckStatus *status)
 
         if (!subject || status->state != CHECK_DOWN)
                 return;
-        if ((g_strrstr(status->detail ?: "", "does not count") && !has_bad_disk(sim, subject)) ||
+        if ((g_strrstr(status->detail ?: "", "does not count") && !has_bad_disk(sim, subject) &&
+                            !is_behind(sim, subject)) ||
                         (g_strrstr(status->detail ?: "", "reboots") && !is_looping(sim, subject)))
                 sim_fail(sim, "n%d is declared down for a false reason: %s", subject->index, status->detail);
-        if (has_bad_disk(sim, subject) || is_looping(sim, subject))
+        if (has_bad_disk(sim, subject) || is_looping(sim, subject) ||
+                        (is_behind(sim, subject) && g_strrstr(status->detail ?: "", "does not count")))
                 return;
         for (size_t i = 0; i < value_n_voters(value); i++) {
                 const SimNode *voter = sim_find(sim, value_voter(value, i));
@@ -78,14 +87,37 @@ static bool lacks_disks(const Sim *sim, const SimNode *node) {
         return n_bad > 0 && n_good * 2 <= n;
 }
 
+static void note_progress(Sim *sim, SimNode *node) {
+        if (!sim->oracle->newest ||
+                        !value_differs(core_value(node->core), sim->oracle->newest, RECORD_KINDS_ALL))
+                node->current_at = sim->now;
+        if (sim->now > node->current_at + BEHIND_USEC)
+                node->behind_at = sim->now;
+}
+
+/* Only a master that lasts ends a loss. */
+static void note_master(Sim *sim, SimNode *node, bool has_master) {
+        const uint64_t term = consensus_term(node_consensus(node));
+        const usec_t now = sim_clock(sim, node);
+        SimSeen *seen = &node->seen;
+
+        if (!has_master)
+                seen->master_since = 0;
+        else if (seen->master_since == 0 || seen->master_term != term)
+                seen->master_since = now;
+        else if (now > seen->master_since + MIN(sim->rules.no_quorum / 3, LASTING_USEC) + TURN_USEC)
+                seen->had_master = now;
+        seen->master_term = term;
+}
+
 void self_watch_turn_ended(Sim *sim, SimNode *node) {
         const char *leader = consensus_leader(node_consensus(node));
         bool has_master = strcmp(leader, node->id) == 0 ? node_acts(sim, node) : *leader != '\0';
 
         if (consensus_disk_failed(node_consensus(node)))
                 node->disk_failed_at = sim->now;
-        if (has_master && !lacks_disks(sim, node))
-                node->seen.had_master = sim_clock(sim, node);
+        note_progress(sim, node);
+        note_master(sim, node, has_master && !lacks_disks(sim, node));
 }
 
 void self_watch_quorum(Sim *sim, SimNode *node, bool gained) {

@@ -907,6 +907,7 @@ static void test_a_fetched_lie_does_not_last(void) {
         Play play;
 
         start(&play, "n2", 3);
+        advance(&play, 2 * E); /* it first waits for an offer */
         lie->value_term = 9;
         lie->value_seq = 900;
         lie->records = delta_to_wire(delta);

@@ -48,18 +48,54 @@ static char *as_second_release(const SendEffect *send) {
         return codec_encode_text(&heartbeat_type, heartbeat);
 }
 
+typedef struct Parcel {
+        usec_t at;
+        const Host *from;
+        Host *to;
+        const char *method;
+        char params[];
+} Parcel;
+
+static void receive(const Host *from, Host *to, const char *method, const char *params) {
+        if (from->is_cut_from[to - cluster.hosts] || to->is_cut_from[from - cluster.hosts])
+                return;
+        if (to->core && !to->is_cut_off && !from->is_cut_off)
+                g_assert_cmpint(core_receive(to->core, host_now(to), from->id, method, params,
+                                                strlen(params), NULL),
+                                ==, 0);
+}
+
+/* Returns the arrival of the next message. */
+static usec_t receive_due(void) {
+        Parcel *parcel;
+
+        while ((parcel = g_queue_peek_head(&cluster.under_way)) && parcel->at <= cluster.now) {
+                receive(parcel->from, parcel->to, parcel->method, parcel->params);
+                g_free(g_queue_pop_head(&cluster.under_way));
+        }
+        return parcel ? parcel->at : USEC_INFINITY;
+}
+
+static int compare_arrival(const void *queued, const void *added, void *userdata) {
+        return ((const Parcel *) queued)->at <= ((const Parcel *) added)->at ? -1 : 1;
+}
+
 static void send(const Host *from, const CoreEffect *effect) {
         Host *to = &cluster.hosts[effect->send.node[strlen("id-")] - '0'];
         g_autofree char *older =
                         from->poses_as == LEVEL_SECOND_RELEASE ? as_second_release(&effect->send) : NULL;
         const char *params = older ?: effect->send.params;
+        const usec_t leaves = MAX(cluster.now, MAX(from->stalled_until, to->stalled_until));
+        usec_t *arrival = &cluster.last_arrival[from - cluster.hosts][to - cluster.hosts];
+        Parcel *parcel;
 
-        if (from->is_cut_from[to - cluster.hosts] || to->is_cut_from[from - cluster.hosts])
-                return;
-        if (to->core && !to->is_cut_off && !from->is_cut_off)
-                g_assert_cmpint(core_receive(to->core, host_now(to), from->id, effect->send.method, params,
-                                                strlen(params), NULL),
-                                ==, 0);
+        *arrival = MAX(*arrival, leaves + from->delay + to->delay);
+        if (*arrival == cluster.now)
+                return receive(from, to, effect->send.method, params);
+        parcel = g_malloc(sizeof *parcel + strlen(params) + 1);
+        *parcel = (Parcel){ *arrival, from, to, effect->send.method };
+        strcpy(parcel->params, params);
+        g_queue_insert_sorted(&cluster.under_way, parcel, compare_arrival, NULL);
 }
 
 static void deliver(Host *host, CoreEffect *effect) {
@@ -142,7 +178,7 @@ void cluster_play(usec_t lasts) {
         const usec_t end = cluster.now + lasts;
 
         for (;;) {
-                usec_t next = USEC_INFINITY;
+                usec_t next = receive_due();
 
                 EACH_RUNNING(host) {
                         if (core_deadline(host->core) <= cluster.now)
@@ -270,6 +306,7 @@ void cluster_end(void) {
                 g_free(cluster.hosts[i].levels);
                 g_free(cluster.hosts[i].watched);
         }
+        g_queue_clear_full(&cluster.under_way, g_free);
         g_ptr_array_unref(cluster.mails);
         g_free(cluster.refusal);
 }

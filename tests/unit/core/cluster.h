@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A cluster in virtual time, formed by changes as users form one. Messages arrive and writes succeed at
- * once. The default alert is "ops". */
+/* A cluster in virtual time, formed by changes as users form one. Writes succeed at once, and so do
+ * messages on good lines. The default alert is "ops". */
 
 #include "core/core.h"
 
@@ -21,6 +21,8 @@ typedef struct Host {
         bool is_prepared, is_announced; /* for a shutdown */
         bool is_cut_off;                /* from the other nodes */
         bool is_cut_from[6];            /* one other node, both ways */
+        usec_t delay;                   /* of its line to the other nodes, each way */
+        usec_t stalled_until;           /* that line holds all messages until then */
         bool probes_fail;
         const char *failing;    /* the name of one check whose probes fail */
         const char *error_page; /* what a failed probe quotes */
@@ -37,6 +39,8 @@ typedef struct Cluster {
         GPtrArray *mails;      /* of Message: delivered ones */
         ChangeOutcome outcome; /* of the last change or edit */
         char *refusal;
+        GQueue under_way; /* messages on slow lines, by their arrival */
+        usec_t last_arrival[6][6];
 } Cluster;
 extern Cluster cluster;
 

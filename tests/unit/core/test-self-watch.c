@@ -137,7 +137,7 @@ static void test_no_quorum_is_retried(void) {
                 cluster_play(6 * MINUTE);
                 g_assert_cmpuint(cluster.hosts[0].n_attempts, >=, 3);
                 host_start(1);
-                assert_mails(30 * SEC, "");
+                assert_mails(45 * SEC, "");
         }
         g_assert_cmpuint(cluster.hosts[0].n_attempts, <, 20);
         host_stop(0);

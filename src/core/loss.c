@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "core/loss.h"
+
+#include "core/state.h"
+
+#define DECIDE_USEC (30 * USEC_PER_SEC) /* two rounds of a target that hangs, and a commit */
+#define UNSTEADY_MASTERS 3
+
+static usec_t time_to_decide(const Core *core) {
+        return MIN(DECIDE_USEC, core->timing.no_quorum / 3);
+}
+
+/* Rounds last as long as the term. A delivery also needs a lease without a lapse, of which only the master
+ * knows. A follower's own breaks say nothing about the master. */
+static bool has_lasted(const Loss *loss, const Core *core, usec_t now) {
+        const bool leads = g_str_equal(consensus_leader(core->consensus), core->node_id);
+
+        if (value_n_voters(core->value) == 1)
+                return true;
+        return now >= loss->term_since + time_to_decide(core) &&
+               (!leads || now >= loss->back_at + time_to_decide(core) / 3);
+}
+
+static void note_master(Loss *loss, uint64_t term, usec_t now) {
+        if (loss->back_at == 0 || loss->term != term)
+                loss->n_masters++;
+        if (loss->term != term)
+                loss->term_since = now;
+        loss->term = term;
+        loss->back_at = loss->back_at ?: now;
+        loss->master_at = now;
+}
+
+LossStep loss_follow(Loss *loss, const Core *core, usec_t now, bool has_master) {
+        if (has_master) {
+                note_master(loss, consensus_term(core->consensus), now);
+                if (loss->since > 0 && !has_lasted(loss, core, now))
+                        return LOSS_LASTS;
+                loss->since = 0;
+                return LOSS_NONE;
+        }
+
+        loss->back_at = 0;
+        if (loss->since > 0)
+                return LOSS_LASTS;
+        loss->since = MAX(now, 1);
+        loss->n_masters = 0;
+        return LOSS_BEGINS;
+}
+
+bool loss_is_unsteady(const Loss *loss, const Core *core, usec_t now) {
+        return loss->since > 0 && loss->n_masters >= UNSTEADY_MASTERS &&
+               now < loss->master_at + time_to_decide(core);
+}
