@@ -1116,6 +1116,8 @@
     <property name="NotesVersion" type="t" access="read"/>
     <!-- BeatUrl: The setting "beat_url" of the cluster, or empty. -->
     <property name="BeatUrl" type="s" access="read"/>
+    <!-- JoinBytes: How much a node that is joining over a slow line has received; otherwise 0. -->
+    <property name="JoinBytes" type="t" access="read"/>
 
     <!-- Hint: A warning for the administrator, or empty. -->
     <property name="Hint" type="s" access="read"/>

@@ -12,7 +12,8 @@ typedef enum MethodFlags {
         METHOD_SLOW = 1 << 1,        /* waits for another host */
         METHOD_BEFORE_INIT = 1 << 2, /* also if the node has no identity yet */
         METHOD_LONG_ANSWER = 1 << 3,
-        METHOD_DEPRECATED = 1 << 4 /* see bus/deprecated.h */
+        METHOD_DEPRECATED = 1 << 4, /* see bus/deprecated.h */
+        METHOD_JOINS = 1 << 5       /* waits while the cluster state arrives at a new node */
 } MethodFlags;
 
 /* Arguments and results: "s id_or_name, a{sv} fields". Types are s, b, t, as, a{sv} and aa{sv} alone. Only

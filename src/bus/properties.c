@@ -254,6 +254,7 @@ NodeInfo *show_node(Bus *bus) {
                 .quorum_need = status.need,
                 .config_version = status.version,
                 .notes_version = status.notes_version,
+                .join_bytes = status.join_bytes,
                 .beat_url = meta ? meta->beat_url : NULL,
                 .hint = (char *) status.hint,
                 .time = manager_time(bus->manager),

@@ -17,6 +17,7 @@
 #include "base/secret.h"
 #include "client/agent.h"
 #include "client/internal.h"
+#include "model/invitation.h"
 #include "wire/codec.h"
 
 #define TIMEOUT_USEC (30 * USEC_PER_SEC)
@@ -138,6 +139,8 @@ int client_error_not_understood(ClientError *reterr, const char *text) {
 usec_t client_timeout(const Client *client, const Method *method) {
         if (client->connection.options.timeout_usec > 0)
                 return client->connection.options.timeout_usec;
+        if (method && method->flags & METHOD_JOINS)
+                return JOIN_MAX_USEC + 2 * SLOW_TIMEOUT_USEC;
         return method && method->flags & METHOD_SLOW ? SLOW_TIMEOUT_USEC : TIMEOUT_USEC;
 }
 

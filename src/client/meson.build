@@ -7,6 +7,7 @@ room_sources = files(
         'failing-alerts.c',
         'history.c',
         'hold-text.c',
+        'join-progress.c',
         'lists.c',
         'live.c',
         'main-loop.c',

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "ctl/call.h"
 #include "api/methods.h"
+#include "client/join-progress.h"
 #include "ctl/json.h"
 #include "ctl/verbs.h"
 
@@ -89,6 +90,17 @@ static void print_results(const Context *context, const char *method, const Answ
         json_print_object(&answer_type, &shown, (const char *const *) names->pdata, context->json);
 }
 
+static int call_with_progress(
+                Context *context, const char *method, const char *json, Answer **ret, ClientError *reterr) {
+        const ClientOptions options = client_options(context);
+        const bool is_long = method_find(method)->flags & METHOD_JOINS;
+        const pid_t progress = is_long && !context->quiet ? join_progress_start(&options) : 0;
+        const int r = client_call(context->client, method, json, ret, reterr);
+
+        join_progress_stop(progress);
+        return r;
+}
+
 ExitStatus daemon_try(
                 Context *context, const char *method, const char *json, Answer **ret, ClientError *reterr) {
         ClientError error = {};
@@ -98,7 +110,7 @@ ExitStatus daemon_try(
         if (status != STATUS_DONE)
                 return status;
 
-        if (client_call(context->client, method, json, ret, &error) >= 0) {
+        if (call_with_progress(context, method, json, ret, &error) >= 0) {
                 if (!context->verb->method || !g_str_has_prefix(method, context->verb->method))
                         return STATUS_DONE;
                 if (!g_str_equal(method, "ApplyDocument")) /* its preview had the warnings */

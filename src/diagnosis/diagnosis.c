@@ -8,6 +8,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "config/host.h"
+#include "diagnosis/lines.h"
 #include "diagnosis/reach.h"
 #include "history/entries.h"
 #include "model/kinds.h"
@@ -20,6 +21,7 @@
 #define SKEW_WARN_USEC (2 * USEC_PER_SEC)
 #define COPIED_WITHIN_USEC (3 * USEC_PER_SEC) /* some heartbeats */
 #define LOOK_EVERY_USEC (100 * USEC_PER_MSEC)
+#define ROUND_TRIPS_IN_ELECTION 8
 #define GIVE_ADDRESS_REMEDY "give one of them an address: quctl node edit NAME --advertise HOST:PORT"
 
 struct Diagnosis {
@@ -45,6 +47,7 @@ struct Diagnosis {
 void diagnosis_clock_call(const LocalNode *local, TransportCall *call) {
         g_autoptr(GPtrArray) peers = value_in_order(local->value, RECORD_PEER),
                              unconnected = g_ptr_array_new();
+        g_autoptr(GPtrArray) slow_links = lines_slow(local);
         g_autofree char *result = NULL;
 
         FOREACH (const Peer, peer, peers)
@@ -55,7 +58,8 @@ void diagnosis_clock_call(const LocalNode *local, TransportCall *call) {
         result = codec_encode_text(
                         &clock_result_type, &(ClockResult){ .realtime = now_realtime(),
                                                             .version = (char *) QUPTIME_VERSION,
-                                                            .unconnected = (char **) unconnected->pdata });
+                                                            .unconnected = (char **) unconnected->pdata,
+                                                            .slow_links = slow_links });
         transport_call_reply(call, result);
 }
 
@@ -112,13 +116,12 @@ static void report_peer(Diagnosis *diagnosis, const PollAnswer *answer) {
                                          "blocks %s; if the node is lost, see \"man quptime-operations\"",
                                 address);
                 finding_add(diagnosis->findings, name, GRADE_FAIL, remedy, "%s does not answer", address);
-        } else if (answer->round_trip * 10 > election)
-                finding_add(diagnosis->findings, name, GRADE_WARN,
-                                "run \"quctl edit\" and set election_timeout to at least ten times the "
-                                "round trip",
+        } else if (answer->round_trip * ROUND_TRIPS_IN_ELECTION > election) {
+                remedy = lines_remedy(local, answer->round_trip * ROUND_TRIPS_IN_ELECTION);
+                finding_add(diagnosis->findings, name, GRADE_WARN, remedy,
                                 "%s takes %.1f ms to answer: too long for an election_timeout of %.1f s",
                                 address, round_trip, (double) election / USEC_PER_SEC);
-        else if (ABS(skew) > (int64_t) SKEW_WARN_USEC)
+        } else if (ABS(skew) > (int64_t) SKEW_WARN_USEC)
                 finding_add(diagnosis->findings, name, GRADE_WARN,
                                 "run \"timedatectl set-ntp true\" on both nodes",
                                 "%s answers in %.1f ms; its clock is %.1f s %s this node's", address,
@@ -166,6 +169,20 @@ static void report_connections(Diagnosis *diagnosis, const GPtrArray *clocks) {
                         if (misses(results->pdata[a], peers->pdata[b]) ||
                                         misses(results->pdata[b], peers->pdata[a]))
                                 report_unconnected(diagnosis, peers->pdata[a], peers->pdata[b]);
+}
+
+static void report_lines(Diagnosis *diagnosis, const GPtrArray *clocks) {
+        const LocalNode *local = diagnosis->local;
+        g_autoptr(GPtrArray) own = lines_slow(local);
+
+        lines_report_slow(local, local_node_id(local), own, diagnosis->findings);
+        FOREACH (const PollAnswer, answer, clocks) {
+                _cleanup_(clock_result_freep) ClockResult *result = decode_clock(answer);
+
+                if (result)
+                        lines_report_slow(local, answer->node_id, result->slow_links, diagnosis->findings);
+        }
+        lines_report_elections(local, diagnosis->findings);
 }
 
 /* An older master accepts two such nodes. They may still share a connection, but cannot renew it. */
@@ -268,6 +285,7 @@ static void conclude(Diagnosis *diagnosis) {
         }
         if (local->core && clocks) {
                 report_connections(diagnosis, clocks);
+                report_lines(diagnosis, clocks);
                 report_outbound_only(diagnosis);
         }
         for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)

@@ -11,6 +11,19 @@
 #include "transport/transport.h"
 #include "wire/codec.h"
 
+/* Only this node knows which of its NO QUORUM and QUORUM it has dropped. */
+static void remove_dropped(GPtrArray *reports, const Core *core) {
+        for (unsigned i = reports->len; i-- > 0;) {
+                const DeliveryReport *report = reports->pdata[i];
+                const int event = notice_event_from_string(report->event);
+
+                if ((event == NOTICE_NO_QUORUM || event == NOTICE_QUORUM) &&
+                                delivery_state_from_string(report->result) == DELIVERY_OWED &&
+                                !core_quorum_is_pending(core, report->notice, report->recipient))
+                        (void) delivery_report_free(g_ptr_array_remove_index(reports, i));
+        }
+}
+
 /* Uses only local knowledge. Returns NULL for an unknown check. */
 static Explanation *explain_here(LocalNode *local, const Check *check) {
         const Verdict *verdict = core_verdict(local->core);
@@ -37,6 +50,7 @@ static Explanation *explain_here(LocalNode *local, const Check *check) {
                         .quorum = status.quorum,
         });
         judgement_done(&judgement);
+        remove_dropped(explanation->deliveries, local->core);
         explanation->stale = doubt_is_stale(known.doubt);
         explanation->stale_for = explanation->stale ? usec_sub(now.realtime, known.stale_since) : 0;
         return explanation;

@@ -10,6 +10,7 @@ room_sources = files(
         'finding.c',
         'guard-check.c',
         'hasten.c',
+        'lines.c',
         'reach.c',
         'trial-probes.c',
         'trial.c',

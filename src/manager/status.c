@@ -129,6 +129,16 @@ static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_l
         return m->hint;
 }
 
+static uint64_t join_bytes(const Manager *m) {
+        size_t n;
+        Record *const *peers = value_slice(m->local.value, RECORD_PEER, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (((const Peer *) peers[i]->object)->joining)
+                        return consensus_join_progress(core_consensus(m->local.core), peers[i]->id);
+        return 0;
+}
+
 static void add_cluster(Manager *m, ManagerStatus *status) {
         const Consensus *consensus = core_consensus(m->local.core);
         const ClusterMeta *meta = value_meta(m->local.value);
@@ -138,6 +148,7 @@ static void add_cluster(Manager *m, ManagerStatus *status) {
         status->cluster_id = meta ? meta->cluster_id : "";
         status->version = meta ? meta->version : 0;
         status->notes_version = m->archive ? archive_notes_version(m->archive) : 0;
+        status->join_bytes = join_bytes(m);
         status->fingerprint = identity_fingerprint_text(m->local.files->identity);
         status->advertise = (self ? self->advertise : m->local.files->config->advertise) ?: "";
         status->term = consensus_term(consensus);

@@ -41,6 +41,7 @@ typedef struct ManagerStatus {
         unsigned n_voters;
         uint64_t version; /* of the cluster configuration */
         uint64_t notes_version;
+        uint64_t join_bytes;
         const char *hint;           /* a warning for the administrator, or "" */
         size_t cluster_hint_length; /* the rest of the hint is about an open note */
 } ManagerStatus;

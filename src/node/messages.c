@@ -14,10 +14,19 @@ static const Field test_results_fields[] = {
 };
 const ObjectType test_results_type = OBJECT_TYPE(TestResults, "tests", test_results_fields);
 
+static const Field slow_link_fields[] = {
+        FIELD(SlowLink, node_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
+        FIELD(SlowLink, times, FIELD_UINT),
+        FIELD(SlowLink, round_trip, FIELD_USEC),
+        FIELD(SlowLink, ago, FIELD_USEC),
+};
+const ObjectType slow_link_type = OBJECT_TYPE(SlowLink, "link", slow_link_fields);
+
 static const Field clock_result_fields[] = {
         FIELD(ClockResult, realtime, FIELD_USEC, .flags = FIELD_REQUIRED),
         FIELD(ClockResult, version, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(ClockResult, unconnected, FIELD_STRV, .max = PEERS_MAX),
+        FIELD(ClockResult, slow_links, FIELD_LIST, .object = &slow_link_type, .max = PEERS_MAX),
 };
 const ObjectType clock_result_type = OBJECT_TYPE(ClockResult, "clock", clock_result_fields);
 

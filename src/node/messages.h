@@ -55,10 +55,20 @@ typedef struct TryParams {
 } TryParams;
 DECLARE_OBJECT(TryParams, try_params);
 
+/* A node that has often been slow to answer the sender's pings. */
+typedef struct SlowLink {
+        char *node_id;
+        uint64_t times;
+        usec_t round_trip; /* the longest */
+        usec_t ago;        /* the last time */
+} SlowLink;
+DECLARE_OBJECT(SlowLink, slow_link);
+
 typedef struct ClockResult {
         usec_t realtime;
-        char *version;      /* of quptime */
-        char **unconnected; /* IDs of the members to which the sender has no connection */
+        char *version;         /* of quptime */
+        char **unconnected;    /* IDs of the members to which the sender has no connection */
+        GPtrArray *slow_links; /* of SlowLink */
 } ClockResult;
 DECLARE_OBJECT(ClockResult, clock_result);
 

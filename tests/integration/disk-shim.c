@@ -3,7 +3,8 @@
 /* A disk that obeys: preloaded into a daemon (LD_PRELOAD), it fails or delays what that writes and syncs
  * below one directory. The file named by DISK_SHIM_CONTROL says how, and may change at any time: empty: a
  * good disk; "eio-write", "eio-sync", "enospc"; "slow-sync N": every sync takes N ms longer. DISK_SHIM_BELOW
- * names the directory; elsewhere, and for what is no regular file, nothing changes. */
+ * names the directory; elsewhere, and for what is no regular file, nothing changes. Each sync
+ * appends a byte to the file named by DISK_SHIM_SYNCS. */
 
 #include <dlfcn.h>
 #include <errno.h>
@@ -61,10 +62,21 @@ static int write_fault(int fd) {
         return error;
 }
 
+static void count_sync(void) {
+        const char *path = getenv("DISK_SHIM_SYNCS");
+        int fd = path ? open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0600) : -1;
+
+        if (fd < 0)
+                return;
+        (void) syscall(SYS_write, fd, ".", 1);
+        (void) close(fd);
+}
+
 static int sync_fault(int fd) {
         char control[64];
         int saved = errno, error = 0;
 
+        count_sync();
         if (!is_below(fd)) {
                 errno = saved;
                 return 0;

@@ -9,6 +9,7 @@ foreach t : [
         'nat',
         'uplink',
         'liar',
+        'lines',
         'disk',
         'endpoints',
         'conditions',

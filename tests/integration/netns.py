@@ -6,6 +6,7 @@ Addresses are those of documentation (RFC 5737, RFC 3849). `world` is the namesp
 live; the bridge is in a namespace of its own, so the machine's own network is never touched.
 """
 
+import json
 import os
 import socket
 import struct
@@ -102,6 +103,20 @@ class Network:
                     tcp dport {port} drop
                 }}
             }}""")
+
+    def limit_rate(self, name, rate):
+        """Of all that this host receives, as for tc(8)."""
+        run("tc", "-n", self.switch, "qdisc", "add", "dev", self._port(name), "root", "tbf", "rate", rate,
+            "burst", "4k", "latency", "500ms")
+
+    def drop_larger(self, size):
+        """A path MTU black hole."""
+        for name in self.names:
+            run("ip", "-n", name, "link", "set", "eth0", "gso_max_segs", "1")
+        run("ip", "netns", "exec", self.switch, "nft", f"add rule bridge faults forward ip length > {size} drop")
+
+    def bytes_received(self, name):
+        return json.loads(run("ip", "-n", name, "-s", "-j", "link", "show", "eth0"))[0]["stats64"]["rx"]["bytes"]
 
     def put_behind_nat(self, name):
         """A router takes over the host's address and its port of the bridge, and drops all connections from outside."""
