@@ -227,10 +227,19 @@ static void set_up(const Day *day) {
 
 /* ---- the day ---- */
 
+static void follow_line(Host *host) {
+        host->delay = holds(LINES_ARE_POOR) ? 75 * USEC_PER_MSEC : 0;
+        if (holds(LINES_CHOKE) && world.t % 9 < 6)
+                host->stalled_until = cluster.now + (usec_t) (6 - world.t % 9) * SEC;
+        else if (holds(LINES_ARE_POOR) && host == cluster.hosts && world.t % 15 == 0)
+                host->stalled_until = cluster.now + (usec_t) (1 + world.t / 15 % 4) * 800 * USEC_PER_MSEC;
+}
+
 static void follow_host(unsigned i) {
         Host *host = &cluster.hosts[i];
         const bool runs = day_node_runs(world.day, (int) i, world.t), was_cut_off = host->is_cut_off;
 
+        follow_line(host);
         if (holds(CLOCKS_JUMP))
                 host->clock_error += (int64_t) USEC_PER_HOUR;
         host->is_cut_off = !is_online(host, world.t) || !is_online(host, world.t - CONNECTING);
@@ -291,10 +300,11 @@ void evidence_free(Evidence *evidence) {
 
 Evidence *everyday_play(const Day *day) {
         g_autoptr(GHashTable) undelivered = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        const ClusterTiming timing = CLUSTER_TIMING_DEFAULT;
+        ClusterTiming timing = CLUSTER_TIMING_DEFAULT;
         uint64_t n_entries = 0;
 
         world = (typeof(world)){ .day = day, .evidence = evidence_new(), .undelivered = undelivered };
+        timing.election_default = ELECTION_NEW_USEC;
         archives_begin();
         cluster_options.intercept = intercept;
         cluster_options.timing = &timing;

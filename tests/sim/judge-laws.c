@@ -148,7 +148,8 @@ static bool has_failed(const Trial *trial, int t) {
 }
 
 static bool has_node_trouble(const Trial *trial, int t) {
-        return trial->day->facts[t] & (UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | POWER_FAILS);
+        return trial->day->facts[t] &
+               (UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | POWER_FAILS | LINES_CHOKE);
 }
 
 /* ---- 1. No false alarm ---- */
@@ -302,8 +303,12 @@ static bool blindness_is_told(const Trial *trial, int from, int to) {
 
 static bool lost_quorum_is_told(const Trial *trial, int from, int to) {
         const bool can_send = day_node_is_online(trial->day, 2, from - TO_NOTIFY);
+        const bool all_are_witnesses = trial->day->facts[from] & LINES_CHOKE;
 
-        return is_named(trial->evidence, NODE_C, "NO QUORUM", ANY_LEVEL, from, can_send ? to : PLAY_MAX);
+        for (Watched node = all_are_witnesses ? NODE_A : NODE_C; node <= NODE_C; node++)
+                if (is_named(trial->evidence, node, "NO QUORUM", ANY_LEVEL, from, can_send ? to : PLAY_MAX))
+                        return true;
+        return false;
 }
 
 static char *no_silence(const Trial *trial) {

@@ -41,6 +41,8 @@ static const Event events[] = {
         { "power-cut", { { POWER_FAILS, 0, MINUTES(6) } } },
         { "clock-step", { { CLOCKS_JUMP, 0, 1 } } },
         { "dead-mail", { { MAIL_FAILS, 0, MINUTES(7) }, { SITE_REFUSES, 0, MINUTES(2) } } },
+        { "poor-lines", { { LINES_ARE_POOR, 0, MINUTES(8) } } },
+        { "choked-lines", { { LINES_CHOKE, 0, MINUTES(7) } } },
 };
 
 /* When the second event begins: before the first has had an effect, in its middle, or just after it. */
@@ -123,7 +125,7 @@ bool day_has_quorum(const Day *day, int t) {
                 return day_node_runs(day, 0, t);
         for (int node = 0; node < day->n_nodes; node++)
                 n_online += day_node_is_online(day, node, t);
-        return 2 * n_online > day->n_nodes;
+        return 2 * n_online > day->n_nodes && !(day->facts[t] & LINES_CHOKE);
 }
 
 bool day_is_down(const Day *day, Watched what, int t) {

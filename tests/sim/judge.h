@@ -43,6 +43,9 @@ typedef enum Fact {
         DISABLED = 1 << 11,  /* likewise */
         JOB_FAILED = 1 << 12,
         ACKNOWLEDGING = 1 << 13, /* "quctl ack --all" */
+        /* These concern only the lines between nodes. */
+        LINES_ARE_POOR = 1 << 14, /* all are slow, and that of the first node stalls now and then */
+        LINES_CHOKE = 1 << 15,    /* all stall most of the time, so the nodes can agree on nothing */
 } Fact;
 
 /* The hourly check and the website have public names. Only the last node probes the printer. */
