@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """What a change costs, how long a dead leader is missed, what three nodes at rest use. Required is that a dead leader
-is missed for 3 s at most, with the fast profile for 1 s.
+is missed for 5 s in the median; with an election timeout of 1 s for 3 s at most, with 300 ms for 1 s.
 
 Changes are calls of EditCheck over one lasting connection, one at a time: what `quctl` adds is its own start. A
 change is acknowledged when a majority has it on disk.
@@ -68,12 +68,12 @@ def set_election_timeout(cluster, value):
     for one in cluster.nodes:
         harness.wait_for(f"{one.name} has it", lambda one=one: f"election_timeout: {value}" in
                          (one.dir / "cluster.yaml").read_text() and "version" in one.status())
-    time.sleep(1)  # followers keep the silence that they promised under the previous time-out, at most 1 s
+    time.sleep(3)  # followers keep the silence that they promised under the previous time-out, at most 3 s
 
 
-def failover(cluster, runs, title, bound):
-    """kill -9 of the leader, and a change typed at the same moment on one of the others. Whether all took at most
-    `bound` seconds."""
+def failover(cluster, runs, title, bound, percent=100, rest=0):
+    """kill -9 of the leader, and a change typed at the same moment on one of the others. Whether that share of
+    them took at most `bound` seconds."""
     took, tries = [], 0
     for _ in range(runs):
         master = whole(cluster)
@@ -91,12 +91,13 @@ def failover(cluster, runs, title, bound):
                 print(f"refused meanwhile: {error}")
                 time.sleep(0.1)
         master.start()
+        time.sleep(rest)  # a node that has just started grants no vote
     bench.table(f"Seconds from kill -9 of the leader to an acknowledged change, {title} ({bench.machine()}); "
                 f"{tries - runs} refused meanwhile",
                 ["n", "min", "median", "p90", "p99", "max"], [[runs, *bench.distribution(took)]])
-    if max(took) > bound * harness.PATIENCE:
+    if bench.quantile(took, percent) > bound * harness.PATIENCE:
         print(f"FAILED: more than {bound * harness.PATIENCE} s")
-    return max(took) <= bound * harness.PATIENCE
+    return bench.quantile(took, percent) <= bound * harness.PATIENCE
 
 
 def used(node):
@@ -120,7 +121,7 @@ def resting(cluster, n_checks, seconds):
 def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--changes", type=int, default=200)
-    parser.add_argument("--runs", type=int, default=30, help="how often the leader is killed, with either profile")
+    parser.add_argument("--runs", type=int, default=30, help="how often the leader is killed, with each timeout")
     parser.add_argument("--failover", action="store_true", help="only that")
     parser.add_argument("--checks", type=int, default=1000)
     parser.add_argument("--seconds", type=int, default=60, help="how long nodes at rest are looked at")
@@ -131,19 +132,21 @@ def main():
     target.answer()
     where = f"{target.address}:{target.port}"
     with harness.Cluster(3) as cluster:
-        cluster.up()
+        cluster.with_real_elections().up()
         rows = [] if options.failover else resting(cluster, 0, options.seconds)
 
         bench.add_checks(cluster.nodes[0], 0, 1, "tcp", where, "60s", "10s")
         if not options.failover:
             latency(cluster, options.changes)
-        kept = failover(cluster, options.runs, "election_timeout 1s", 3.0)
+        kept = failover(cluster, options.runs, "a new cluster", 5.0, percent=50, rest=3)
+        set_election_timeout(cluster, "1s")
+        kept = failover(cluster, options.runs, "election_timeout 1s", 3.0) and kept
         set_election_timeout(cluster, "300ms")
         kept = failover(cluster, options.runs, "election_timeout 300ms", 1.0) and kept
         if options.failover:
             targets.stop()
             sys.exit(not kept)
-        set_election_timeout(cluster, "1s")
+        set_election_timeout(cluster, "3s")
 
         master = whole(cluster)
         begin = time.monotonic()
