@@ -10,6 +10,8 @@ foreach t : [
         'uplink',
         'liar',
         'lines',
+        'trials',
+        'visitor',
         'disk',
         'endpoints',
         'conditions',

@@ -225,7 +225,7 @@ static const Flag write_flags[] = {
                         .type = FLAG_TEXT,
                         .value = "DURATION",
                         .standard = "15m",
-                        .help = "Rewrite a page without news this often" },
+                        .help = "Rewrite an unchanged page this often" },
         {},
 };
 
