@@ -326,7 +326,7 @@ MUTANTS = {
         "core/deliveries.c", "effect->deliver.alert = record_ref(alert);",
         "effect->deliver.alert = record_ref(alert); if (delivery->params->attempt > 1) effect->deliver.message->body = g_strdup(\"x\");"),
     "the first refusal is final": (
-        "alerts/attempt-result.c", "if (is_last_repeat || all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
+        "alerts/attempt-result.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
     "a refusal is final while a node is not connected": (
         "alerts/attempt-result.c", "return !outcome->has_others || is_late(recipient, outcome);", "return true;"),
     "a refusal is final before credentials are announced": (
