@@ -496,7 +496,9 @@ class Node(Case):
             self.assertIn(FINGERPRINT, text)
             self.assertIn("[y/N]", text)
             self.assertIn(f"added node bravo (cluster version now 7)\n", text)
-            self.assertEqual(self.last("AddNode"), ["bravo:9901", FINGERPRINT])
+            added, read = self.calls()[-2:]  # the configuration may have checks of localhost
+            self.assertEqual((added["member"], added["args"]), ("AddNode", ["bravo:9901", FINGERPRINT]))
+            self.assertEqual(read["member"], "GetDocument")
 
     def test_no(self):
         self.daemon()
