@@ -18,6 +18,7 @@ Document configuration_borrow(const Value *value) {
                 .checks = value_in_order(value, RECORD_CHECK),
                 .alerts = value_in_order(value, RECORD_ALERT),
                 .maintenance = value_in_order(value, RECORD_WINDOW),
+                .pages = value_in_order(value, RECORD_PAGE),
         };
 }
 

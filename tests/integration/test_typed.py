@@ -35,7 +35,7 @@ def test_values() -> None:
 
         for option, typed, warning in (
                 ("--tags", "v11.0", ""), ("--tags", "Prod_EU", "by the tag prod-eu"), ("--tags", "a;b", "single tag"),
-                ("--tags", "db/prod-eu", "by the tag prod-eu"),
+                ("--tags", "db/prod-eu", "by the tag prod-eu"), ("--tags", "Shop", "by the tag shop"),
                 ("--json", "ok != False", "JSON's false"), ("--json", "error != None", "JSON's null"),
                 ("--json", 'ok != "False"', ""), ("--json", "state != “bad”", "U+201C"),
                 ("--body-match", "a\xa0b", "U+00A0")):
