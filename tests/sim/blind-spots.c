@@ -45,7 +45,7 @@ static void wait_for_report(Sim *sim) {
 
 static void cut_link(Sim *sim, SimNode *voter) {
         int master = faults_leader(sim)->index;
-        bool is_down = sim_chance(sim, 50);
+        bool is_down = sim_chance(sim, 50), is_explained;
 
         probe_from(sim, voter, voter);
         targets_all(sim, is_down ? TARGET_REFUSES : TARGET_UP);
@@ -55,11 +55,13 @@ static void cut_link(Sim *sim, SimNode *voter) {
         sim->net.cut[master][voter->index] = sim_chance(sim, 70);
         targets_all(sim, is_down ? TARGET_UP : TARGET_REFUSES);
         wait_for_report(sim);
-        scene_expect(sim, NOTICE_CANNOT_PROBE, 1, "a link is cut");
+        /* With a cut in one direction the voter stays behind, and its DOWN may come first. */
+        is_explained = voter->n_reported[NOTICE_DOWN] > 0 && sim->scene->n_events[NOTICE_CANNOT_PROBE] == 0;
+        scene_expect(sim, NOTICE_CANNOT_PROBE, !is_explained, "a link is cut");
 
         net_heal(sim);
         scene_pass(sim, 2 * decide_time(sim));
-        scene_expect(sim, NOTICE_PROBED_AGAIN, 1, "the link is back");
+        scene_expect(sim, NOTICE_PROBED_AGAIN, !is_explained, "the link is back");
         scene_expect(sim, is_down ? NOTICE_RECOVERED : NOTICE_DOWN, 1, "the link is back");
 }
 

@@ -57,6 +57,9 @@ static SimPath find_path(Sim *sim, const SimNode *voter, const Check *check) {
                 return (SimPath){ .sure = false };
         if (check->type != CHECK_NODE)
                 return sim->paths[voter->index][target_of(sim, check)];
+        if (reaches(sim, sim_find(sim, check->id), voter) &&
+                        self_watch_is_behind(sim, sim_find(sim, check->id)))
+                return (SimPath){ .sure = false };
         /* A node that is heard can still fail its check, by its disk or its reboots. */
         if (reaches(sim, sim_find(sim, check->id), voter))
                 return (SimPath){ .sees = OBSERVATION_OK, .sure = sim->witness == NULL || sim->scene };

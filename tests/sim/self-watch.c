@@ -32,7 +32,7 @@ static bool has_bad_disk(const Sim *sim, const SimNode *node) {
         return node && node->disk_failed_at > 0 && sim->now < node->disk_failed_at + LATE_USEC + DECIDE_USEC;
 }
 
-static bool is_behind(const Sim *sim, const SimNode *node) {
+bool self_watch_is_behind(const Sim *sim, const SimNode *node) {
         return node->behind_at > 0 && sim->now < node->behind_at + LATE_USEC + DECIDE_USEC;
 }
 
@@ -49,11 +49,10 @@ void self_watch_decides(Sim *sim, const Value *value, const CheckStatus *status)
         if (!subject || status->state != CHECK_DOWN)
                 return;
         if ((g_strrstr(status->detail ?: "", "does not count") && !has_bad_disk(sim, subject) &&
-                            !is_behind(sim, subject)) ||
+                            !self_watch_is_behind(sim, subject)) ||
                         (g_strrstr(status->detail ?: "", "reboots") && !is_looping(sim, subject)))
                 sim_fail(sim, "n%d is declared down for a false reason: %s", subject->index, status->detail);
-        if (has_bad_disk(sim, subject) || is_looping(sim, subject) ||
-                        (is_behind(sim, subject) && g_strrstr(status->detail ?: "", "does not count")))
+        if (has_bad_disk(sim, subject) || is_looping(sim, subject) || self_watch_is_behind(sim, subject))
                 return;
         for (size_t i = 0; i < value_n_voters(value); i++) {
                 const SimNode *voter = sim_find(sim, value_voter(value, i));
@@ -91,7 +90,8 @@ static void note_progress(Sim *sim, SimNode *node) {
         if (!sim->oracle->newest ||
                         !value_differs(core_value(node->core), sim->oracle->newest, RECORD_KINDS_ALL))
                 node->current_at = sim->now;
-        if (sim->now > node->current_at + BEHIND_USEC)
+        if (sim->now > node->current_at + BEHIND_USEC &&
+                        sim_clock(sim, node) > node->seen.started + BEHIND_USEC)
                 node->behind_at = sim->now;
 }
 

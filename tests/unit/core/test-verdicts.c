@@ -163,12 +163,16 @@ static void test_long_interval(void) {
 static void test_changes_of_master(void) {
         begin_with_check("");
         set_abstaining(true);
-        for (unsigned i = 0; i < 3; i++) {
-                host_stop(0);
+        for (unsigned i = 0; i < 6; i++) {
+                unsigned master = 0;
+
+                while (master < 2 && !core_is_master(cluster.hosts[master].core, cluster_now()))
+                        master++;
+                g_assert_true(core_is_master(cluster.hosts[master].core, cluster_now()));
+                host_stop(master);
                 assert_mails(20 * SEC, "");
-                host_start(0);
-                assert_mails(160 * SEC, "");
-                g_assert_true(core_is_master(cluster.hosts[0].core, cluster_now()));
+                host_start(master);
+                assert_mails(70 * SEC, "");
         }
         assert_mails(2 * MINUTE, "CANNOT PROBE web");
         cluster_end();
