@@ -7,11 +7,13 @@
 #include "base/limits.h"
 #include "diagnosis/trial-probes.h"
 #include "node/poll.h"
+#include "probes/probe.h"
 #include "transport/transport.h"
 #include "wire/codec.h"
 
 struct Hastener {
         LocalNode *local;
+        Prober *prober;
         GPtrArray *inquiries; /* of Inquiry */
 };
 
@@ -30,24 +32,26 @@ static void inquiry_free(void *p) {
 }
 
 /* Returns false if this node does not probe the check. */
-static bool hasten_here(LocalNode *local, const char *check_id) {
+static bool hasten_here(Hastener *hastener, const char *check_id) {
+        LocalNode *local = hastener->local;
         const Check *check = value_object(local->value, RECORD_CHECK, check_id);
 
         if (!check || check->disabled || !votes_on_check(local->value, check, local_node_id(local)))
                 return false;
 
+        probe_context_outdate(prober_context(hastener->prober), check);
         core_hasten(local->core, instant_now(), check_id);
         local_defer(local);
         return true;
 }
 
-void hasten_call(LocalNode *local, const char *params, TransportCall *call) {
+void hastener_call(Hastener *hastener, const char *params, TransportCall *call) {
         _cleanup_(explain_params_freep) ExplainParams *decoded = NULL;
         g_autofree char *error = NULL;
 
         if (codec_decode(&explain_params_type, params, strlen(params), (void **) &decoded, &error) < 0)
                 transport_call_fail(call, error);
-        else if (hasten_here(local, decoded->check))
+        else if (hasten_here(hastener, decoded->check))
                 transport_call_reply(call, "{}");
         else
                 transport_call_fail(call, "this node does not probe that check");
@@ -91,7 +95,7 @@ static void ask_voters(Hastener *hastener, const Check *check, Call *call) {
 
         inquiry->hastener = hastener;
         inquiry->call = call;
-        inquiry->probes_here = hasten_here(hastener->local, check->id);
+        inquiry->probes_here = hasten_here(hastener, check->id);
         inquiry->poll = poll_new(hastener->local, &question, on_answers, inquiry);
         g_ptr_array_add(hastener->inquiries, inquiry);
 }
@@ -118,10 +122,11 @@ void hastener_ask(Hastener *hastener, const char *id_or_name, Call *call) {
                 ask_voters(hastener, check, call);
 }
 
-Hastener *hastener_new(LocalNode *local) {
+Hastener *hastener_new(LocalNode *local, Prober *prober) {
         Hastener *hastener = g_new0(Hastener, 1);
 
         hastener->local = local;
+        hastener->prober = prober;
         hastener->inquiries = g_ptr_array_new_with_free_func(inquiry_free);
         return hastener;
 }

@@ -62,7 +62,7 @@ int manager_start_parts(Manager *m, Store *store, const Durable *durable, char *
         m->reach = reach_new(&m->local, m->senders);
         m->trial_probes = trial_probes_new(&m->local, m->prober);
         m->trials = trials_new(&m->local, m->trial_probes);
-        m->hastener = hastener_new(&m->local);
+        m->hastener = hastener_new(&m->local, m->prober);
         diagnosis_set_parts(m->diagnosis, &(DiagnosisParts){ .prober = m->prober,
                                                           .targets = m->targets,
                                                           .reach = m->reach,

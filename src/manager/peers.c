@@ -87,7 +87,7 @@ static void on_call(void *userdata, const char *from, const char *method, const 
         else if (strcmp(method, METHOD_TRY) == 0)
                 trial_probes_call(m->trial_probes, from, params, call);
         else if (strcmp(method, METHOD_HASTEN) == 0)
-                hasten_call(&m->local, params, call);
+                hastener_call(m->hastener, params, call);
         else if (strcmp(method, METHOD_TEST_ALERT) == 0 || strcmp(method, METHOD_TEST_CHECK) == 0)
                 test_messages_call(m->test_messages, from, method, params, call);
         else

@@ -412,6 +412,11 @@ char **probe_context_readings(const ProbeContext *context, const char *check_id)
         return g_strdupv(g_hash_table_lookup(context->readings, check_id));
 }
 
+void probe_context_outdate(ProbeContext *context, const Check *check) {
+        if (check->type == CHECK_DOMAIN)
+                registries_outdate(context->registries, check);
+}
+
 void probe_context_forget(ProbeContext *context, const char *check_id) {
         (void) g_hash_table_remove(context->readings, check_id);
         unit_watches_forget(context->units, check_id);

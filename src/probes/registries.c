@@ -2,6 +2,7 @@
 #include "probes/registries.h"
 
 #include "base/limits.h"
+#include "config/host.h"
 #include "model/proxy.h"
 #include "net/clock.h"
 #include "probes/expectations.h"
@@ -302,6 +303,18 @@ const RdapAnswer *registries_ask(Registries *registries, Probe *probe, const Rda
         g_queue_push_tail(&query->waiting, probe);
         g_hash_table_insert(registries->waiting, probe, query);
         return NULL;
+}
+
+void registries_outdate(Registries *registries, const Check *check) {
+        g_autofree char *name = domain_to_ascii(check->target);
+        g_autofree char *path = g_strconcat("/domain/", name, NULL), *ending = key_of(check, path);
+        GHashTableIter iter;
+        void *key, *query;
+
+        g_hash_table_iter_init(&iter, registries->queries);
+        while (g_hash_table_iter_next(&iter, &key, &query))
+                if (g_str_has_suffix(key, ending)) /* at the registry, and at the registrar */
+                        ((Query *) query)->pace.next_usec = 0;
 }
 
 void registries_cancel(Registries *registries, Probe *probe) {

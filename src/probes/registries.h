@@ -40,3 +40,5 @@ Registries *registries_free(Registries *registries); /* after all probes */
  * waits for a query, and resume is called once when that has ended. */
 const RdapAnswer *registries_ask(Registries *registries, Probe *probe, const RdapQuestion *question);
 void registries_cancel(Registries *registries, Probe *probe); /* no call follows */
+/* The next probe of the check asks again. The spacing, and a pause that a server wants, still apply. */
+void registries_outdate(Registries *registries, const Check *check);

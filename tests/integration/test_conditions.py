@@ -184,7 +184,7 @@ def test_renewal():
         assert "registration: " in world.quctl("status").stdout
 
         world.record("a.test", 370)
-        world.quctl(f"check edit {name} --rdap-server {world.url}/v1/./")  # or the node asks in 12 hours
+        world.quctl(f"check probe {name}")  # or the node asks in 12 hours
         assert "registration renewed until " in sent("RENEWED")
         assert len(world.requests()) == 2, world.requests()
 
