@@ -37,28 +37,19 @@ Mark mark_of_seconds(const Seconds *seconds) {
         return of[TIME_DISABLED] > 0 ? MARK_DISABLED : MARK_ABSENT;
 }
 
-static Mark mark_of(char *const *slots, size_t n_slots) {
-        Seconds sum = {};
+static Mark mark_of(const char *text) {
+        ReportSlot slot;
 
-        for (size_t i = 0; i < n_slots; i++) {
-                ReportSlot slot;
-
-                if (report_slot_parse(slots[i], &slot) < 0)
-                        return MARK_BLIND;
-                seconds_add(&sum, &slot.seconds);
-        }
-        return mark_of_seconds(&sum);
+        return report_slot_parse(text, &slot) < 0 ? MARK_BLIND : mark_of_seconds(&slot.seconds);
 }
 
 static void add_mark(Line *line, Mark mark, bool ascii) {
         line_add(line, marks[mark].color, ascii ? marks[mark].ascii : marks[mark].utf8);
 }
 
-void chart_add_bar(Line *line, char *const *slots, size_t n_slots, size_t per_mark, bool ascii) {
-        assert(per_mark > 0);
-
-        for (size_t i = 0; i < n_slots; i += per_mark)
-                add_mark(line, mark_of(slots + i, MIN(per_mark, n_slots - i)), ascii);
+void chart_add_bar(Line *line, char *const *slots, size_t n_slots, bool ascii) {
+        for (size_t i = 0; i < n_slots; i++)
+                add_mark(line, mark_of(slots[i]), ascii);
 }
 
 void chart_add_legend(Line *line, char *const *slots, size_t n_slots, bool ascii) {
@@ -66,7 +57,7 @@ void chart_add_legend(Line *line, char *const *slots, size_t n_slots, bool ascii
         const char *separator = "";
 
         for (size_t i = 0; i < n_slots; i++)
-                is_used[mark_of(slots + i, 1)] = true;
+                is_used[mark_of(slots[i])] = true;
         for (Mark mark = 0; mark < _MARK_MAX; mark++) {
                 if (!is_used[mark])
                         continue;

@@ -21,9 +21,9 @@ typedef enum Mark {
 Mark mark_of_seconds(const Seconds *seconds);
 const char *mark_meaning(Mark mark); /* "partly observed" */
 
-/* Appends one character for every per_mark slots. slots: n_slots of ReportRow.days or ReportRow.hours.
+/* Appends one character for each slot. slots: n_slots of ReportRow.days or ReportRow.hours.
  * A single second of down or blind time is visible. */
-void chart_add_bar(Line *line, char *const *slots, size_t n_slots, size_t per_mark, bool ascii);
+void chart_add_bar(Line *line, char *const *slots, size_t n_slots, bool ascii);
 /* Appends the meaning of the characters that these slots have with per_mark 1. */
 void chart_add_legend(Line *line, char *const *slots, size_t n_slots, bool ascii);
 

@@ -307,12 +307,12 @@ static void toggle_maintenance(ActionContext *context, Tab tab, const void *row)
 /* ---- the table ---- */
 
 const Action actions[] = {
-        { '\r', ON_CHECKS, true, "details", "info", "Show the details of a check", why_open },
+        { '\r', ON_CHECKS, true, "details", "why", "Show the details of a check", why_open },
         { 'a', ON_PEERS | ON_CHECKS | ON_ALERTS, false, "add", NULL, "Add a node, check or alert", add_row },
         { 'e', ON_PEERS | ON_CHECKS | ON_ALERTS, true, "edit", NULL, "Edit the selected row", edit_row },
         { 'd', ON_PEERS | ON_CHECKS | ON_ALERTS, true, "remove", "del",
                         "Remove the selected row, after confirmation", remove_row },
-        { 't', ON_CHECKS, true, "test", NULL, "Test all alerts of a check", test_check },
+        { 't', ON_CHECKS, true, "test", NULL, "Test all alerts of a check", test_check, .is_rare = true },
         { 't', ON_ALERTS, true, "test", NULL, "Test an alert", test_alert },
         { 'D', ON_ALERTS, true, "default", NULL, "Toggle whether an alert applies to all checks",
                         toggle_default },

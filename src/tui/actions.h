@@ -29,6 +29,7 @@ typedef struct Action {
         const char *help;  /* "Verb object", without a full stop */
         /* row: of the tab's type, or NULL; borrowed for this call alone */
         void (*run)(ActionContext *context, Tab tab, const void *row);
+        bool is_rare; /* a narrow footer leaves it out */
 } Action;
 
 extern const Action actions[]; /* terminated by key 0 */

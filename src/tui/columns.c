@@ -131,7 +131,7 @@ static const ListColumn check_columns[N_CHECK_COLUMNS] = {
         [CHECK_STATE] = { "STATE", 10, 4 },
         [CHECK_SINCE] = { "SINCE", 0, 0 },
         [CHECK_RESPONSE] = { "RESP", 0, 0 },
-        [CHECK_BAR] = { "24 HOURS", BAR_HOURS / 3, 1, .most = BAR_HOURS, .is_chart = true },
+        [CHECK_BAR] = { "HOURS", BAR_HOURS / 3, 1, .most = BAR_HOURS, .is_chart = true },
         [CHECK_VOTES] = { "OK/TOTAL", 0, 0, .optional = true },
         [CHECK_ALERTS] = { "ALERTS", 8, 3, .most = 24, .optional = true },
         [CHECK_TYPE] = { "TYPE", 0, 0, .optional = true },

@@ -116,7 +116,8 @@ static void footer_init(Footer *footer, Tab tab) {
                 g_autofree char *key = key_name(action->key);
 
                 if (action->tabs & 1u << tab)
-                        footer_add(footer, key, action->label, action->brief ?: action->label, RANK_ACTION);
+                        footer_add(footer, key, action->label, action->brief ?: action->label,
+                                        action->is_rare ? RANK_FIRST_KEY : RANK_ACTION);
         }
         for (size_t i = 0; i < G_N_ELEMENTS(last_keys); i++)
                 footer_add(footer, last_keys[i].key, last_keys[i].label, last_keys[i].brief, RANK_LAST_KEY);

@@ -381,11 +381,13 @@ static void draw_headers(const List *list, Canvas *canvas, const unsigned *width
         canvas_fill(canvas, 0, 0, canvas_width(canvas), 1, STYLE_HEADER);
         for (size_t column = 0; column < list->model->n_columns; column++) {
                 const bool sorted = column == list->sort_column;
+                const ListColumn *spec = &list->model->columns[column];
+                g_autofree char *count = spec->is_chart ? g_strdup_printf("%u ", widths[column]) : NULL;
 
                 if (widths[column] == 0)
                         continue;
                 (void) canvas_printf(canvas, 0, x, widths[column], sorted ? STYLE_NOTICE : STYLE_HEADER,
-                                "%s%s", list->model->columns[column].title,
+                                "%s%s%s", count ?: "", spec->title,
                                 !sorted         ? ""
                                 : list->reverse ? " ▼"
                                                 : " ▲");

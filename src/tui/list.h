@@ -12,12 +12,12 @@
 #define LIST_LAST_TURN 4
 
 typedef struct ListColumn {
-        const char *title;
-        unsigned least;  /* minimum width */
-        unsigned yields; /* the turn in which it shrinks, up to LIST_LAST_TURN; 0: never */
-        unsigned most;   /* maximum width; 0: none */
-        bool optional;   /* shown only if there is room to spare, or if the rows are sorted by it */
-        bool is_chart;   /* drawn by the ListChart, and never sorted by; its width divides `most` */
+        const char *title; /* of a chart: the unit of its characters, which follows their number */
+        unsigned least;    /* minimum width */
+        unsigned yields;   /* the turn in which it shrinks, up to LIST_LAST_TURN; 0: never */
+        unsigned most;     /* maximum width; 0: none */
+        bool optional;     /* shown only if there is room to spare, or if the rows are sorted by it */
+        bool is_chart;     /* drawn by the ListChart, and never sorted by; its width divides `most` */
 } ListColumn;
 
 typedef struct ListModel {

@@ -49,7 +49,7 @@ static void add_days(const Past *past, unsigned width, bool ascii, GPtrArray *li
 
                 add_date(line, days[i]);
                 line_add(line, COLOR_NONE, " ");
-                chart_add_bar(line, days + i, length, /* per_mark= */ 1, ascii);
+                chart_add_bar(line, days + i, length, ascii);
                 line_add(line, COLOR_NONE, " ");
                 add_date(line, days[i + length - 1]);
         }

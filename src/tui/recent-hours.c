@@ -194,7 +194,7 @@ void recent_hours_chart(void *userdata, const void *row, unsigned width, Line *l
                 outage = report_slot_format("0", &(Seconds){ .of[TIME_DOWN] = 1 });
                 hours[BAR_HOURS - 1] = outage;
         }
-        chart_add_bar(line, hours, BAR_HOURS, BAR_HOURS / width, recent->context->ascii);
+        chart_add_bar(line, hours + BAR_HOURS - width, width, recent->context->ascii);
 }
 
 const char *recent_hours_problem(const RecentHours *recent) {

@@ -41,7 +41,7 @@ def normal(screen):
     screen = re.sub(r"127\.0\.0\.1:\d{5}", "127.0.0.1:PPPPP", screen)
     screen = re.sub(r"(need \d\)) .*", r"\1", screen)
     screen = re.sub(r"(● up|● down) +\d+[sm] +(?:-|[\d.]+m?s) +[·▄█▖?]{8,24} +(\w+ \w+)?.*", r"\1 SINCE RESP BAR \2", screen)
-    screen = re.sub(r"RESP +24 HOURS +DETAIL +│", "RESP  24 HOURS  DETAIL", screen)
+    screen = re.sub(r"RESP +\d+ HOURS +DETAIL +│", "RESP  24 HOURS  DETAIL", screen)
     screen = re.sub(r"└─ \d\d:\d\d:\d\d .*", "└─ EVENT", screen)
     screen = re.sub(r"\b\ds ago", "0s ago", screen)
     screen = re.sub(r"─{3,}", "───", screen)
@@ -132,7 +132,7 @@ def test_screens_and_keys():
 
         # footers are made for the tab
         for key, keys in (
-            ("2", "/ find Enter info a add e edit d del t test x on/off A ack m maint ? help q quit"),
+            ("2", "/ find Enter why a add e edit d del x on/off A ack m maint p probe ? help q quit"),
             ("3", "/ find s sort r read a add e edit d del t test D default x on/off ? help q quit"),
             ("1", "/ filter  s sort  r refresh  Tab next  a add  e edit  d remove  ? help  q quit"),
         ):
@@ -477,7 +477,7 @@ def test_keys_of_other_terminals():
                     terminal.type(sequence)
                     on_row(terminal, place)
                 # neither "3" nor "x" was a key
-                terminal.wait("24 HOURS", "● up")
+                terminal.wait(" HOURS", "● up")
                 assert "disabled" not in terminal.screen(), (name, terminal.screen())
                 terminal.keys("q").wait("ended with 0")
 

@@ -154,7 +154,7 @@ static void add_report(GPtrArray *lines, const ReportRow *row, bool with_legend)
 
         add_section(lines, "AVAILABILITY");
         chart_add_bar(lines_add_labelled(lines, G_STRINGIFY(N_DAYS) " days"), row->days, n_days,
-                        /* per_mark= */ 1, !output_is_utf8());
+                        !output_is_utf8());
         if (with_legend)
                 chart_add_legend(lines_add_labelled(lines, ""), row->days, n_days, !output_is_utf8());
         line_add(lines_add_labelled(lines, ""), COLOR_NONE, figures);

@@ -32,21 +32,20 @@ static void assert_text(char *text_consumed, const char *expected) {
         g_assert_cmpstr(text, ==, expected);
 }
 
-static Line *bar(char *const *slots, size_t n_slots, size_t per_mark, bool ascii) {
+static Line *bar(char *const *slots, size_t n_slots, bool ascii) {
         Line *line = line_new();
 
-        chart_add_bar(line, slots, n_slots, per_mark, ascii);
+        chart_add_bar(line, slots, n_slots, ascii);
         return line;
 }
 
 static void test_bar(void) {
         char *const damaged[] = { (char *) "2026-11-04 86400" };
 
-        assert_line(bar(days, G_N_ELEMENTS(days), 1, /* ascii= */ false), "·▄█▄▖?m-█");
-        assert_line(bar(days, G_N_ELEMENTS(days), 1, /* ascii= */ true), "._#_:?m-#");
-        assert_line(bar(days, G_N_ELEMENTS(days), 2, /* ascii= */ true), "_#:m#");
-        assert_line(bar(NULL, 0, 1, /* ascii= */ true), "");
-        assert_line(bar(damaged, 1, 1, /* ascii= */ true), "?");
+        assert_line(bar(days, G_N_ELEMENTS(days), /* ascii= */ false), "·▄█▄▖?m-█");
+        assert_line(bar(days, G_N_ELEMENTS(days), /* ascii= */ true), "._#_:?m-#");
+        assert_line(bar(NULL, 0, /* ascii= */ true), "");
+        assert_line(bar(damaged, 1, /* ascii= */ true), "?");
 }
 
 static void test_legend(void) {

@@ -217,8 +217,8 @@ static void test_bars(void) {
         g_assert_cmpuint(w.filter->to, ==, NOW + 40 * USEC_PER_MINUTE);
         g_assert_cmpuint(w.filter->to - w.filter->from, ==, USEC_PER_DAY);
         assert_rows(&w, 58, "c0    ● up   -      -     #_______________________\n\n\n");
-        assert_rows(&w, 57, "c0    ● up   -      -     #___________\n\n\n");
-        assert_rows(&w, 45, "c0    ● up   -      -     #_______\n\n\n");
+        assert_rows(&w, 57, "c0    ● up   -      -     ____________\n\n\n");
+        assert_rows(&w, 45, "c0    ● up   -      -     ________\n\n\n");
 }
 
 static void test_present_outage(void) {
@@ -230,10 +230,10 @@ static void test_present_outage(void) {
         assert_asks(&w, "c0");
         check = g_ptr_array_index(w.checks, 0);
         check->state = CHECK_DOWN;
-        assert_rows(&w, 45, "c0    ● down  -      -     #______#\n\n\n");
+        assert_rows(&w, 45, "c0    ● down  -      -     _______#\n\n\n");
         check->holds = object_list_new(&hold_info_type);
         g_ptr_array_add(check->holds, hold_info_copy(&(HoldInfo){ .kind = HOLD_MAINTENANCE }));
-        assert_rows(&w, 51, "c0    ● down (maint)  -      -     #_______  maint…\n\n\n");
+        assert_rows(&w, 51, "c0    ● down (maint)  -      -     ________  maint…\n\n\n");
 }
 
 static void test_only_visible_rows(void) {
@@ -285,9 +285,9 @@ static void test_unknown_check(void) {
         assert_asks_nothing(&w);
         g_assert_null(recent_hours_problem(w.recent));
         assert_rows(&w, 45,
-                        "c0    ● up   -      -     #_______\n"
+                        "c0    ● up   -      -     ________\n"
                         "c1    ● up   -      -\n"
-                        "c2    ● up   -      -     #_______\n");
+                        "c2    ● up   -      -     ________\n");
 
         w.now += RECENT_HOURS_REFRESH_USEC;
         assert_asks(&w, "c0,c2");

@@ -126,7 +126,7 @@ static void test_tabs(void) {
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE              SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "│ homepage  ● up               3d     12ms                                     │\n"
@@ -212,7 +212,7 @@ static void test_footer(void) {
         assert_footer(&world, TAB_PEERS, 80,
                         "/ filter  s sort  r refresh  Tab next  a add  e edit  d remove  ? help  q quit");
         assert_footer(&world, TAB_CHECKS, 80,
-                        "/ find Enter info a add e edit d del t test x on/off A ack m maint ? help q quit");
+                        "/ find Enter why a add e edit d del x on/off A ack m maint p probe ? help q quit");
         assert_footer(&world, TAB_ALERTS, 80,
                         "/ find s sort r read a add e edit d del t test D default x on/off ? help q quit");
         assert_footer(&world, TAB_CHECKS, 126,
@@ -221,8 +221,8 @@ static void test_footer(void) {
         assert_footer(&world, TAB_CHECKS, 139,
                         "/ filter  s sort  r refresh  Tab next  Enter details  a add  e edit  d remove  t "
                         "test  x on/off  A ack  m maint  p probe  ? help  q quit");
-        assert_footer(&world, TAB_CHECKS, 40, "Enter info a add e edit ? help q quit");
-        assert_footer(&world, TAB_CHECKS, 24, "Enter info ? help q quit");
+        assert_footer(&world, TAB_CHECKS, 40, "Enter why a add e edit ? help q quit");
+        assert_footer(&world, TAB_CHECKS, 24, "Enter why ? help q quit");
 }
 
 static void test_small(void) {
@@ -282,7 +282,7 @@ static void test_troubles(void) {
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├─ Last updated 5s ago. the daemon is gone ────────────────────────────────────┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE              SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "│ homepage  ● up               3d     12ms                                     │\n"
@@ -301,7 +301,7 @@ static void test_troubles(void) {
                         "┌─ node helsinki  no master  ○ NO QUORUM  (1 live, need 2)  term 4  ver 10  ───┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├─ Status unknown: no quorum. db was down. Node ddbd0000-0000-4000-8000-0000… ─┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE              SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "│ two nodes are not reached                                                    │\n"
@@ -313,7 +313,7 @@ static void test_troubles(void) {
                         "┌─ quptime  node helsinki  ────────────────────────────────────────────────────┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE              SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│ two nodes are not reached                                                    │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-1 of 3 "
@@ -325,7 +325,7 @@ static void test_troubles(void) {
                         "┌─ quptime  ───────────────────────────────────────────────────────────────────┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├──────────────────────────────────────────────────────────────────────────────┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE              SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "└─ 22:31:05 db is down (dial\\x1b timeout) ────────────────────────── 1-2 of 3 "
@@ -350,7 +350,7 @@ static void test_filter(void) {
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE              SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│                                                                              │\n"
                         "│                                                                              │\n"
@@ -365,7 +365,7 @@ static void test_filter(void) {
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (3, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
-                        "│ NAME      STATE              SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE              SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│                                                                              │\n"
                         "│ No row matches the filter. Esc clears it.                                    │\n"
                         "│                                                                              │\n"
@@ -403,7 +403,7 @@ static void test_sorted_by_state(void) {
                         "┌─ node helsinki  master brussels  (follower)  ● quorum  (3 live, need 2)  ────┐\n"
                         "│ [1] Nodes (3, 1 offline)  [2] Checks (4, 1 down)  [3] Alerts (1, 2 pending)  │\n"
                         "├─ db is down. Node ddbd0000-0000-4000-8000-000000000000 is offline. 1 check… ─┤\n"
-                        "│ NAME      STATE ▲            SINCE  RESP  24 HOURS  DETAIL                   │\n"
+                        "│ NAME      STATE ▲            SINCE  RESP  8 HOURS   DETAIL                   │\n"
                         "│ db        ● down             2h     -               dial timeout             │\n"
                         "│ gateway   ○ unknown (stale)  4m     -               no route\\nto host; no r… │\n"
                         "│ homepage  ● up               3d     12ms                                     │\n"
