@@ -2,6 +2,7 @@
 
 #include "display/overview.h"
 
+#include "base/text.h"
 #include "client/failing-alerts.h"
 #include "display/cells.h"
 #include "display/words.h"
@@ -45,13 +46,18 @@ static bool is_explained(const CheckInfo *check) {
         return false;
 }
 
+/* Up, but a node fails or cannot probe. */
+static bool is_disputed(const CheckInfo *check) {
+        return check_group(check) == GROUP_UP && text_is_set(check->detail);
+}
+
 /* Outages that need a person come first, and among them the newest. */
 int check_compare_urgency(const void *a, const void *b) {
         const CheckInfo *x = a, *y = b;
         const int by_group = (int) check_group(x) - (int) check_group(y);
 
         if (by_group != 0 || check_group(x) != GROUP_DOWN)
-                return by_group;
+                return by_group ?: is_disputed(y) - is_disputed(x);
         if (is_explained(x) != is_explained(y))
                 return is_explained(x) ? 1 : -1;
         return (x->since < y->since) - (x->since > y->since);

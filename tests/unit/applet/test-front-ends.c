@@ -26,6 +26,7 @@ static const Situation situations[] = {
         { "x", "", CHECK_UNKNOWN, "Nothing is monitored", "0" },
         { "u", "", CHECK_UP, "1 check is up", "0" },
         { "uuu", "", CHECK_UP, "All 3 checks are up", "012" },
+        { "uup", "", CHECK_UP, "All 3 checks are up", "201", "timeout" },
         { "xuu", "", CHECK_UP, "2 checks are up", "120" },
         { "w", "", CHECK_UNKNOWN, "1 check is waiting for the first result", "0" },
         { "wu", "", CHECK_UP, "1 check is up", "10" },
@@ -54,6 +55,7 @@ static const struct {
         const char *detail, *hold, *doubt;
 } samples[] = {
         { 'u', CHECK_UP },
+        { 'p', CHECK_UP, "timeout" },
         { 'w', CHECK_UNKNOWN },
         { 'x', CHECK_DOWN }, /* disabled */
         { 'd', CHECK_DOWN, "refused" },
