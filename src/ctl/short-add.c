@@ -13,6 +13,7 @@ static const Flag own_flags[] = {
                         .value = "NAME",
                         .help = "Set the name (default: from the target)" },
         { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Add the check even if it is not up" },
+        {},
 };
 
 static const char *kind_of(const char *target) {
@@ -38,25 +39,55 @@ static char *name_of(const char *target) {
 static const Flag *with_own_flags(const Flag *flags) {
         GArray *all = g_array_new(/* zero_terminated= */ TRUE, /* clear_= */ FALSE, sizeof(Flag));
 
-        g_array_append_vals(all, own_flags, G_N_ELEMENTS(own_flags));
+        g_array_append_vals(all, own_flags, G_N_ELEMENTS(own_flags) - 1);
         for (; flags->name; flags++)
                 g_array_append_vals(all, flags, 1);
         return (const Flag *) (void *) g_array_free(all, /* free_segment= */ FALSE);
 }
 
-const Verb *short_add_find(char *const *argv) {
-        static const char *const leading[] = { "-y", "--yes", "--dry-run", NULL };
-        static Verb verb; /* a process runs one verb */
-        const char *kind;
+static const Verb *long_form(const char *kind) {
         size_t n;
 
-        while (*argv && g_strv_contains(leading, *argv))
-                argv++;
-        kind = *argv ? kind_of(*argv) : NULL;
+        return verb_find((char *[]){ "check", "add", (char *) kind, NULL }, &n);
+}
+
+/* The option of the short form that a word names, or NULL. Before the target, a global option wins. */
+static const Flag *find_option(const char *word) {
+        const Flag *const tables[] = { own_flags, long_form("http")->flags, long_form("tcp")->flags };
+        const Flag *option = NULL;
+        g_autofree char *name = NULL;
+
+        if (!g_str_has_prefix(word, "--"))
+                return g_str_equal(word, "-y") ? flag_find(own_flags, "yes", /* letter= */ 0) : NULL;
+
+        name = g_strndup(word + 2, strcspn(word + 2, "="));
+        if (flag_find(output_flags, name, /* letter= */ 0) ||
+                        flag_find(connection_flags, name, /* letter= */ 0))
+                return NULL;
+        for (size_t i = 0; i < G_N_ELEMENTS(tables) && !option; i++)
+                option = flag_find(tables[i], name, /* letter= */ 0);
+        return option;
+}
+
+static const char *word_after_options(char *const *argv) {
+        const Flag *option;
+
+        while (*argv && (option = find_option(*argv))) {
+                const bool takes_next = option->type != FLAG_BOOL && !strchr(*argv, '=') && argv[1];
+
+                argv += takes_next ? 2 : 1;
+        }
+        return *argv ?: "";
+}
+
+const Verb *short_add_find(char *const *argv) {
+        static Verb verb; /* a process runs one verb */
+        const char *kind = kind_of(word_after_options(argv));
+
         if (!kind)
                 return NULL;
 
-        verb = *verb_find((char *[]){ "check", "add", (char *) kind, NULL }, &n);
+        verb = *long_form(kind);
         verb.name = verb_check_add.name;
         verb.args += strlen("NAME ");
         verb.flags = with_own_flags(verb.flags);

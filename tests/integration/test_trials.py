@@ -2,6 +2,7 @@
 """Trying a check before it is saved, and probing one now. systemd/test_units.py tries units."""
 
 import json
+import shlex
 import signal
 import subprocess
 
@@ -51,6 +52,25 @@ def test_each_node_shows_as_what_it_is():
         second.stop()
         assert tried(first, "add", web.url)[0] == "unknown"
         first.stop()
+
+
+def test_an_older_node():
+    """Its daemon is this one with other names for the two methods, so it answers as a release without them does."""
+    with Cluster(3) as cluster:
+        node, _, older = cluster.nodes
+        older.programs = cluster.base
+        program = harness.QUPTIMED.read_bytes()
+        for method in b"check.try\0", b"check.hasten\0":
+            program = program.replace(method, method.upper())
+        (older.programs / "quptimed").write_bytes(program)
+        (older.programs / "quptimed").chmod(0o755)
+        (older.programs / "quctl").symlink_to(harness.QUCTL.resolve())
+        cluster.up()
+        web = start(cluster, HttpTarget())
+        state, votes = tried(node, "add", web.url)
+        assert state == "up" and votes[older.name].startswith("silent: the node runs an older version"), votes
+        node.quctl("check", "add", "http", "api", web.url, "--nodes", older.name)
+        assert "older version" in refusal(node, "probe", "api")
 
 
 def test_a_firewalled_node():
@@ -114,7 +134,7 @@ def test_the_short_form_and_several_names():
         assert "quctl check add icmp localhost localhost" in refusal(node, "add", "localhost")
         node.quctl("check", "add", "--yes", f"http://ann:hush@{address}/a/?key=hush", "--tags", "old")
         node.quctl("check", "add", "-q", address, "--tags", "old")
-        node.quctl("check", "add", web.url, "--expect", "401", "--name", "login")
+        node.quctl("check", "add", "--name", "login", "--interval=1m", web.url, "--expect", "401")
         assert saved("type") == {f"{address}/a": "http", address: "tcp", "login": "http"}
 
         assert "typo" in refusal(node, "disable", "login", "typo") and not any(saved("disabled").values())
@@ -132,14 +152,17 @@ def test_the_short_form_and_several_names():
 def test_the_trial_agrees_with_the_later_vote():
     with test_conditions.Registry() as world:
         world.record("good.test", 100)
+        world.dnsmasq("ns", "--host-record=a.test,192.0.2.1")
+        query = r"id\x01\x00\x00\x01\x00\x00\x00\x00\x00\x00\x01a\x04test\x00\x00\x01\x00\x01"
         web, closed = start(world.cluster, HttpTarget()), f"127.0.0.1:{harness.free_port()}"
         rows = {}
         for line in (world.domain("good.test"), world.domain("free.test"), f"http {web.url} --body-match absent",
                      f"tcp 127.0.0.1:{web.port}", f"tcp {closed} --invert", f"tls {closed}", f"udp {closed} --send x",
-                     f"dns a.test --resolvers {closed}"):
-            kind, *rest = line.format_map(world).split()
+                     f"dns a.test --resolvers {closed}", "dns a.test --resolvers {ns}", f"udp {{ns}} --send '{query}'",
+                     f"tls {world.url.removeprefix('https://')} --ca {world.ca}"):
+            kind, *rest = shlex.split(line.format_map(world))
             rows[line] = tried(world.node, "add", kind, "trial", *rest)[1][world.node.name]
-        assert [vote.startswith("ok") for vote in rows.values()] == [1, 0, 0, 1, 1, 0, 0, 0], rows
+        assert [vote.startswith("ok") for vote in rows.values()] == [1, 0, 0, 1, 1, 0, 0, 0, 1, 1, 1], rows
         world.expect(rows)
 
 

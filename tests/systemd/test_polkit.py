@@ -133,10 +133,14 @@ def test_it_is_used_by_those_who_may():
         for each in shared.nodes))
     alice.quctl("alert", "test", "ops")  # "configure" contains "test"
     before = version(other)
+    alice.quctl("check", "edit", "of-quctl", "--dry-run")
+    alice.quctl("check", "probe", "of-quctl")
     for done in (bob.quctl("check", "remove", "of-quctl", check=False),
                  bob.busctl("RemoveCheck", "s", "of-busctl", check=False),
                  bob.gdbus("RemoveCheck", "of-gdbus", check=False),
                  bob.quctl("alert", "test", "ops", check=False),
+                 bob.quctl("check", "edit", "of-quctl", "--dry-run", check=False),
+                 bob.busctl("ProbeCheck", "s", "of-busctl", check=False),
                  # and operators do not everything
                  alice.quctl("node", "remove", node.node_id, check=False),
                  alice.busctl("RotateSecret", check=False),
