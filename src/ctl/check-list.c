@@ -6,6 +6,7 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "display/cells.h"
+#include "display/words.h"
 #include "model/node-check.h"
 
 typedef struct JsonList {
@@ -47,6 +48,7 @@ ExitStatus check_list_init(CheckList *list, Context *context, const Arguments *a
                 .tags = arguments_list(arguments, "tags"),
                 .shows_tags = arguments_given(arguments, "show-tags") &&
                               arguments_bool(arguments, "show-tags"),
+                .is_for_people = is_for_people(context),
                 .unseen = g_hash_table_new(g_str_hash, g_str_equal) };
         if (list->tags && !*list->tags)
                 return fail(STATUS_USAGE, "--tags needs at least one tag.");
@@ -77,8 +79,14 @@ ExitStatus check_list_require_tags(const CheckList *list) {
 }
 
 bool check_has_state(const CheckInfo *check, char *const *states) {
-        return !states ||
-               strv_has(states, check->check.disabled ? "disabled" : check_state_to_string(check->state));
+        return !states || strv_has(states, check_word(check));
+}
+
+/* Scripts select by the last confirmed state, even if that is stale. */
+static bool is_in_wanted_state(const CheckList *list, const CheckInfo *check) {
+        if (list->is_for_people || !list->states || check->check.disabled)
+                return check_has_state(check, list->states);
+        return strv_has(list->states, check_state_to_string(check->state));
 }
 
 static bool is_selected(CheckList *list, const CheckInfo *check) {
@@ -103,7 +111,7 @@ static void count_and_filter(CheckList *list, GPtrArray *checks) {
                         list->n_enabled++;
                         list->n_with_alert += list_length(check->alerts) > 0;
                 }
-                if (!check_has_state(check, list->states) ||
+                if (!is_in_wanted_state(list, check) ||
                                 (!list->all && !list->named && node_check_is_hidden(check)))
                         g_ptr_array_remove_index(checks, i - 1);
         }

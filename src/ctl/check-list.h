@@ -28,6 +28,7 @@ typedef struct CheckList {
         /* borrowed from the arguments; NULL: none. Without both, all checks are selected. */
         char *const *tags;
         GHashTable *unseen; /* those of the tags that no check had so far */
+        bool is_for_people;
         bool shows_tags;
         char *const *states; /* borrowed from the arguments; NULL: all states */
         bool all;            /* also the checks of nodes that are hidden otherwise */

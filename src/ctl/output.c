@@ -3,19 +3,21 @@
 
 #include <assert.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "config/error-text.h"
 #include "display/wrap.h"
 
 G_GNUC_PRINTF(2, 0)
 static void print_message(const char *prefix, const char *format, va_list ap) {
-        g_autofree char *text = g_strdup_vprintf(format, ap), *masked = error_text_masked(text),
-                        *escaped = NULL;
+        g_autofree char *text = g_strdup_vprintf(format, ap), *masked = error_text_masked(text);
+        g_autofree char *escaped = text_escape_lines(g_strchomp(masked));
+        g_autofree char *message = g_strconcat(prefix, ": ", escaped, NULL);
+        g_autofree char *wrapped = wrap_message(message, isatty(STDERR_FILENO) ? output_width() : 0);
 
-        escaped = text_escape_lines(g_strchomp(masked));
         /* keep the order if both streams go to one file */
         (void) fflush(stdout);
-        (void) fprintf(stderr, "%s: %s\n", prefix, escaped);
+        (void) fprintf(stderr, "%s\n", wrapped);
 }
 
 ExitStatus fail(ExitStatus status, const char *format, ...) {
@@ -40,7 +42,7 @@ bool wants_text(const Context *context) {
 }
 
 void inform(const Context *context, const char *format, ...) {
-        g_autofree char *text = NULL, *escaped = NULL;
+        g_autofree char *text = NULL, *escaped = NULL, *wrapped = NULL;
         va_list ap;
 
         if (!wants_text(context))
@@ -50,7 +52,8 @@ void inform(const Context *context, const char *format, ...) {
         text = g_strdup_vprintf(format, ap);
         va_end(ap);
         escaped = text_escape(text);
-        (void) puts(escaped);
+        wrapped = wrap_message(escaped, wanted_width(context));
+        (void) puts(wrapped);
 }
 
 bool is_for_people(const Context *context) {

@@ -59,7 +59,8 @@ static char *why_cause(const Explanation *e, usec_t now_realtime) {
 
         switch (current_state(e)) {
         case CHECK_DOWN:
-                return g_strdup_printf("%s has been down for %s: %s", e->name, age, *failures ? failures : e->decided_detail ?: "");
+                return g_strdup_printf("%s has been down for %s: %s", e->name, age,
+                                *failures ? failures : (e->decided_detail ?: ""));
         case CHECK_UP:
                 return g_strdup_printf("%s has been up for %s%s%s", e->name, age,
                                 *failures ? ", but probes fail: " : ".", failures);

@@ -8,6 +8,7 @@
 #include "client/hold-text.h"
 #include "display/cells.h"
 #include "display/table.h"
+#include "display/words.h"
 #include "model/observation.h"
 
 #define WIDE_LEAST 120 /* on narrower terminals, tables omit some columns */
@@ -47,10 +48,6 @@ static Color state_color(const char *state) {
         return g_strcmp0(state, "up") == 0     ? COLOR_GOOD
                : g_strcmp0(state, "down") == 0 ? COLOR_BAD
                                                : COLOR_DIM;
-}
-
-static const char *plural(uint64_t n) {
-        return n == 1 ? "" : "s";
 }
 
 /* ---- the pieces ---- */

@@ -24,3 +24,7 @@ char *peer_phrase(const PeerInfo *peer, const NodeInfo *node, usec_t now_realtim
 
 /* For readers without a shell. Accepts NULL. */
 char *hint_without_commands(const char *hint);
+
+static inline const char *plural(uint64_t n) {
+        return n == 1 ? "" : "s";
+}

@@ -8,7 +8,7 @@
 
 /* How many bytes of an escaped text go on one line of that width; *ret_skip: blanks after them. */
 static size_t fit(const char *text, unsigned width, size_t *ret_skip) {
-        const char *blank = NULL, *p = text;
+        const char *blank = NULL, *after_slash = NULL, *p = text;
 
         for (unsigned used = 0; *p; p = g_utf8_next_char(p)) {
                 g_autofree char *character = g_strndup(p, (gsize) (g_utf8_next_char(p) - p));
@@ -18,6 +18,8 @@ static size_t fit(const char *text, unsigned width, size_t *ret_skip) {
                         break;
                 if (*p == ' ' && p > text && p[-1] != ' ')
                         blank = p;
+                if (*p == '/' && used >= width / 2)
+                        after_slash = p + 1;
                 used += w;
         }
         if (!*p) {
@@ -27,7 +29,7 @@ static size_t fit(const char *text, unsigned width, size_t *ret_skip) {
         if (*p == ' ')
                 blank = p;
         if (!blank)
-                blank = p;
+                blank = after_slash ?: p;
         *ret_skip = 0;
         while (blank[*ret_skip] == ' ')
                 (*ret_skip)++;
@@ -53,6 +55,47 @@ char **wrap_text(const char *text, unsigned width) {
                 g_ptr_array_add(wrapped, g_strdup(""));
         g_ptr_array_add(wrapped, NULL);
         return (char **) g_ptr_array_free(g_steal_pointer(&wrapped), /* free_segment= */ FALSE);
+}
+
+/* ---- messages ---- */
+
+/* The length in bytes of the word, or of the quotation, with which the text begins. */
+static size_t unbroken_length(const char *text) {
+        const char *closing = *text == '"' ? strchr(text + 1, '"') : NULL, *rest = closing ?: text;
+
+        return (size_t) (rest - text) + strcspn(rest, " ");
+}
+
+static void append_broken(GString *message, const char *line, unsigned width) {
+        unsigned used = 0;
+
+        while (*line) {
+                const size_t blanks = strspn(line, " ");
+                g_autofree char *word = g_strndup(line, blanks + unbroken_length(line + blanks));
+
+                used += text_width(word);
+                if (blanks > 0 && used > width) {
+                        g_string_append_printf(message, "\n%*s%s", INDENTATION, "", word + blanks);
+                        used = INDENTATION + text_width(word + blanks);
+                } else
+                        g_string_append(message, word);
+                line += strlen(word);
+        }
+}
+
+char *wrap_message(const char *text, unsigned width) {
+        g_auto(GStrv) lines = g_strsplit(text, "\n", -1);
+        GString *message = g_string_new(NULL);
+
+        for (char **line = lines; *line; line++) {
+                if (line > lines)
+                        g_string_append_c(message, '\n');
+                if (width == 0 || **line == ' ')
+                        g_string_append(message, *line);
+                else
+                        append_broken(message, *line, width);
+        }
+        return g_string_free(message, /* free_segment= */ FALSE);
 }
 
 /* ---- styled lines ---- */

@@ -12,7 +12,7 @@ def shown(node, *words):
     with Terminal(node, height=100, command=[QUCTL, "--no-pager", *words]) as terminal:
         terminal.wait("ended with")
         lines = [line.rstrip() for line in terminal.screen("-J").splitlines()]
-    assert all(len(line) <= 80 or line.startswith(("warning: ", "error: ")) for line in lines), lines
+    assert all(len(line) <= 80 for line in lines), lines
     return " ".join(" ".join(lines).split())
 
 
@@ -44,8 +44,23 @@ def test_the_answer_comes_first():
             assert shown(node, *command.split()).endswith("ended with 0")
         node.quctl("note", "add", "We are on it. " * 9 + "Sorry.", "shop")
         wait_until("the whole note", lambda: "We are on it. " * 9 + "Sorry." in shown(node, "note", "list"))
+        assert "or a longer interval" in shown(node, "check", "edit", "shop", "--timeout=1h")
+        backup = cluster.base / "backup"
+        assert f"Wrote {backup}: 2 checks, 2 alerts, 0 pages." in shown(node, "backup", backup)
         summary = json.loads(node.quctl("status", "--summary", "--bars", "--json", check=False).stdout)
         assert summary["headline"] == "shop is down" and len(summary["checks"][0]["bars"]) == 90, summary
+
+
+def test_a_stale_check_is_selected_by_the_state_that_is_shown():
+    with Cluster(2, timing="confirm-delay=100ms") as cluster:
+        node, other = cluster.up().nodes
+        node.quctl("check", "add", "tcp", "closed", f"127.0.0.1:{harness.free_port()}", "--invert")
+        cluster.all_see("closed", "up")
+        other.stop()
+        for command in ["status"], ["check", "list"]:
+            wait_until("the stale check", lambda: "closed" in shown(node, *command, "--state=unknown"))
+            assert "closed" not in shown(node, *command, "--state=up")
+        assert "closed" in node.quctl("check", "list", "--state=up").stdout
 
 
 def test_a_rejected_edit_shows():

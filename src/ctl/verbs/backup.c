@@ -18,6 +18,7 @@
 #include "ctl/output.h"
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
+#include "display/words.h"
 
 #define CURRENT_WITHIN_USEC (15 * G_TIME_SPAN_SECOND)
 #define LOOK_EVERY_USEC (250 * G_TIME_SPAN_MILLISECOND)
@@ -94,7 +95,25 @@ static char *make_head(GChecksum *history, void *userdata) {
         return backup_head_line(userdata, history);
 }
 
-static ExitStatus write_backup(Context *context, Export *export, const char *path) {
+/* NULL: the text is no configuration. */
+static char *summarize(const char *path, const char *text) {
+        _cleanup_(document_freep) Document *document = NULL;
+        unsigned n_checks = 0, n_alerts, n_pages;
+
+        if (yaml_parse(&document_type, text, strlen(text), YAML_KEEP_UNKNOWN, (void **) &document,
+                            /* reterr= */ NULL) < 0)
+                return NULL;
+
+        FOREACH (const Check, check, document->checks)
+                n_checks += check->type != CHECK_NODE;
+        n_alerts = list_length(document->alerts);
+        n_pages = list_length(document->pages);
+        return g_strdup_printf("Wrote %s: %u check%s, %u alert%s, %u page%s.", path, n_checks,
+                        plural(n_checks), n_alerts, plural(n_alerts), n_pages, plural(n_pages));
+}
+
+/* Sets *ret_summary only for people. */
+static ExitStatus write_backup(Context *context, Export *export, const char *path, char **ret_summary) {
         _cleanup_(backup_head_freep) BackupHead *head = backup_head_new();
         _cleanup_(node_info_freep) NodeInfo *node = NULL;
         ExitStatus status;
@@ -117,6 +136,8 @@ static ExitStatus write_backup(Context *context, Export *export, const char *pat
         export->userdata = head;
         status = transfer_export(context, export, path);
         export->userdata = NULL;
+        if (status == STATUS_DONE && is_for_people(context))
+                *ret_summary = summarize(path, head->configuration);
         return status;
 }
 
@@ -159,17 +180,19 @@ static ExitStatus write_dated(Context *context, const char *directory, uint64_t 
         g_autofree char *name = g_date_time_format(now, "quptime-%Y%m%dT%H%M%SZ.backup");
         g_autofree char *path = g_build_filename(directory, name, NULL);
         g_autofree char *done = g_strconcat("wrote the backup ", path, NULL);
+        g_autofree char *summary = NULL;
         Export export = { .marks_doubt = true };
         ExitStatus status;
 
-        status = write_backup(context, &export, path);
+        status = write_backup(context, &export, path, &summary);
         if (export.is_written && delete_old(directory, name, n_kept, &export) != STATUS_DONE)
                 return STATUS_FAILED;
-        return transfer_done(context, status, done);
+        return transfer_done(context, status, summary ?: done);
 }
 
 static ExitStatus run_backup(Context *context, const Arguments *arguments) {
         const char *path = arguments_word(arguments, 0), *keep = arguments_text(arguments, "keep");
+        g_autofree char *summary = NULL;
         Export export = {};
         ExitStatus status;
         uint64_t n_kept = 0;
@@ -183,8 +206,8 @@ static ExitStatus run_backup(Context *context, const Arguments *arguments) {
                 return fail(STATUS_USAGE, "Name a file, or an existing directory together with --keep.");
         if (keep)
                 return write_dated(context, path, n_kept);
-        status = write_backup(context, &export, path);
-        return export.is_written ? transfer_done(context, status, "wrote the backup") : status;
+        status = write_backup(context, &export, path, &summary);
+        return export.is_written ? transfer_done(context, status, summary ?: "wrote the backup") : status;
 }
 
 static const Flag backup_flags[] = {

@@ -27,6 +27,7 @@
 #include "ctl/output.h"
 #include "ctl/presets.h"
 #include "ctl/verbs.h"
+#include "display/words.h"
 #include "model/node-check.h"
 #include "wire/codec.h"
 
@@ -160,10 +161,6 @@ static int validate(Context *context, Document *document, bool is_backup, Diagno
         if (r < 0)
                 return r;
         return check_templates(document, reterr);
-}
-
-static const char *plural(unsigned n) {
-        return n == 1 ? "" : "s";
 }
 
 static ExitStatus report_valid(

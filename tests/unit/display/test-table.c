@@ -93,9 +93,9 @@ static void test_wrap(void) {
         line_add(lines_add_labelled(labelled, "target"), COLOR_NONE,
                         "https://example.com/0123456789/0123456789 does not answer in time");
         assert_wrapped(labelled, 40,
-                        "target    https://example.com/0123456789\n"
-                        "          /0123456789 does not answer in\n"
-                        "          time\n");
+                        "target    https://example.com/\n"
+                        "          0123456789/0123456789 does not\n"
+                        "          answer in time\n");
 }
 
 static void test_wrap_loses_nothing(void) {
@@ -218,6 +218,31 @@ static void test_color_wanted(void) {
         g_unsetenv("NO_COLOR");
 }
 
+static void test_wrap_message(void) {
+        static const char *const cases[][2] = {
+                { "", "" },
+                { "twelve chars", "twelve chars" },
+                { "one two three four five", "one two\n  three four\n  five" },
+                { "Run \"quctl check list\". Go", "Run\n  \"quctl check list\".\n  Go" },
+                { "an \"open quote", "an \"open\n  quote" },
+                { "/a/very/long/path\n\n  quctl join TOKEN", "/a/very/long/path\n\n  quctl join TOKEN" },
+        };
+
+        for (size_t i = 0; i < G_N_ELEMENTS(cases); i++) {
+                g_autofree char *narrow = wrap_message(cases[i][0], 12),
+                                *whole = wrap_message(cases[i][0], 0);
+
+                g_assert_cmpstr(narrow, ==, cases[i][1]);
+                g_assert_cmpstr(whole, ==, cases[i][0]);
+        }
+}
+
+static void test_wrap_url(void) {
+        g_auto(GStrv) lines = wrap_text("https://example.com/health", 22);
+
+        g_assert_cmpstrv(lines, ((const char *[]){ "https://example.com/", "health", NULL }));
+}
+
 static void test_address(void) {
         static const struct {
                 const char *text, *address;
@@ -243,6 +268,8 @@ int main(int argc, char *argv[]) {
         g_test_add_func("/ctl/table/cut", test_cut);
         g_test_add_func("/ctl/table/wrap", test_wrap);
         g_test_add_func("/ctl/table/wrap-loses-nothing", test_wrap_loses_nothing);
+        g_test_add_func("/ctl/table/wrap-message", test_wrap_message);
+        g_test_add_func("/ctl/table/wrap-url", test_wrap_url);
         g_test_add_func("/ctl/table/fitted", test_fitted);
         g_test_add_func("/ctl/table/color", test_color);
         g_test_add_func("/ctl/text/escape", test_escape);
