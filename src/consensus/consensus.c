@@ -390,6 +390,11 @@ void consensus_note_transfer(Consensus *c, usec_t now, const char *node, uint64_
         peering->offered_slowly = true;
         peering->serve_next = c->fetch_next = again;
         forwarding_postpone(c, node, now);
+        /* The leader's pings wait behind these bytes. After losing it, this node would need all views
+         * again. */
+        if (strcmp(node, c->leader) == 0 && received != peering->received)
+                c->timer = MAX(c->timer, now + c->timing.dead_after);
+        peering->received = received;
         c->received = MAX(c->received, received);
 }
 

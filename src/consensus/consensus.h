@@ -118,7 +118,7 @@ typedef struct Spell {
         usec_t worst;       /* of slow answers: the longest round trip */
 } Spell;
 Spell consensus_lost_leads(const Consensus *c, usec_t now); /* elections without a handover */
-/* Pings of this node that took more than E/2. */
+/* Pings of this node that took more than E/2, and silences of a node that kept running. */
 Spell consensus_slow_answers(const Consensus *c, usec_t now, const char *node);
 /* How long a peer may need to answer, if one has recently been late. Otherwise 0. */
 usec_t consensus_lateness(const Consensus *c);

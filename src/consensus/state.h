@@ -57,6 +57,7 @@ typedef struct Peering {
         Stamp held;               /* leader: the value that it last reported as accepted */
         Stamp offered;            /* leader: the last value sent to it */
         usec_t offered_at;        /* or when its bytes were last seen under way */
+        uint64_t received;        /* as in the last consensus_note_transfer() */
         bool offered_whole;
         bool offered_slowly; /* its bytes were seen under way */
         /* leader: both ends of the last offer. A slow peer needs them after they have left the history. */
@@ -305,6 +306,7 @@ usec_t lease_steps_down_at(const Consensus *c);
 void trouble_note_leader(Consensus *c, const char *node_id); /* of the current term */
 void trouble_note_handover(Consensus *c, uint64_t term);
 unsigned trouble_rank(const Consensus *c); /* how many voters should be candidates before this node */
+void trouble_note_stall(Consensus *c, Peering *peering, usec_t lasted);
 void trouble_note_answer(Consensus *c, Peering *peering, usec_t round_trip);
 void trouble_follow_progress(Consensus *c, const Peer *peer); /* once per heartbeat */
 bool trouble_is_behind(const Consensus *c, const char *node_id);

@@ -11,6 +11,7 @@
 #define WARY_USEC (2 * USEC_PER_MINUTE) /* after a late answer, more are expected */
 #define STALL_USEC (10 * USEC_PER_SEC)  /* slow answers within this time count as one */
 #define BEHIND_USEC (15 * USEC_PER_SEC) /* longer than it takes to notice a hanging disk */
+#define LOSER_RANKS 3
 
 static Spell spell_at(Spell spell, usec_t now) {
         return usec_sub(now, spell.last) < HEALED_USEC ? spell : (Spell){};
@@ -48,27 +49,19 @@ void trouble_note_handover(Consensus *c, uint64_t term) {
                 c->reign.was_handed_over = true;
 }
 
-/* If there is an election, the last leader has just lost the lead. */
-static usec_t waits_until(const Consensus *c, const char *node_id) {
-        const Peering *peering = peering_find(c, node_id);
-
-        if (!peering)
-                return c->now;
-        return peering == c->reign.leader ? USEC_INFINITY : MAX(peering->waits_until, c->now);
-}
-
+/* If there is an election, the last leader has just lost the lead, so it comes last. All nodes know that.
+ * They remember different losses before it, so these only ever delay a node. Equal ranks would split the
+ * vote. */
 unsigned trouble_rank(const Consensus *c) {
         const Value *value = c->memory.accepted.value;
-        const usec_t own = waits_until(c, c->node_id);
-        unsigned rank = 0;
+        const char *last = c->reign.leader ? c->reign.leader->node_id : "";
+        const Peering *self = peering_find(c, c->node_id);
+        const bool keeps_losing = self && c->now < self->waits_until && self->lead_wait > c->timing.settle;
+        const int own = MAX(value_voter_rank(value, c->node_id), 0), of_last = value_voter_rank(value, last);
 
-        for (size_t i = 0; i < value_n_voters(value); i++) {
-                const char *voter = value_voter(value, i);
-                const usec_t other = waits_until(c, voter);
-
-                rank += other < own || (other == own && strcmp(voter, c->node_id) < 0);
-        }
-        return rank;
+        if (own == of_last)
+                return (unsigned) value_n_voters(value) - 1;
+        return (unsigned) (own - (of_last >= 0 && of_last < own)) + (keeps_losing ? LOSER_RANKS : 0);
 }
 
 Spell consensus_lost_leads(const Consensus *c, usec_t now) {
@@ -77,6 +70,12 @@ Spell consensus_lost_leads(const Consensus *c, usec_t now) {
 
 /* ---- slow answers ---- */
 
+void trouble_note_stall(Consensus *c, Peering *peering, usec_t lasted) {
+        if (c->now >= peering->slow.last + STALL_USEC)
+                spell_add(&peering->slow, c->now);
+        peering->slow.worst = MAX(peering->slow.worst, lasted);
+}
+
 void trouble_note_answer(Consensus *c, Peering *peering, usec_t round_trip) {
         const usec_t election = value_election_timeout(c, c->memory.accepted.value);
 
@@ -84,10 +83,8 @@ void trouble_note_answer(Consensus *c, Peering *peering, usec_t round_trip) {
                 c->lateness = MAX(consensus_lateness(c), MIN(round_trip, election));
                 c->late_at = c->now;
         }
-        if (round_trip > election / 2 && c->now >= peering->slow.last + STALL_USEC) {
-                spell_add(&peering->slow, c->now);
-                peering->slow.worst = MAX(peering->slow.worst, round_trip);
-        }
+        if (round_trip > election / 2)
+                trouble_note_stall(c, peering, round_trip);
 }
 
 usec_t consensus_lateness(const Consensus *c) {

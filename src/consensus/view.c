@@ -212,6 +212,13 @@ void view_identities_step(Consensus *c) {
 }
 
 void view_heartbeat(Consensus *c, const char *from, Heartbeat *heartbeat_consumed) {
+        const LivePeer *life = liveness_find(&c->liveness, from);
+        const bool has_kept_running =
+                        life && life->said && life->said->incarnation == heartbeat_consumed->incarnation;
+
+        if (has_kept_running && c->now > life->said_at + c->timing.dead_after &&
+                        consensus_is_member(c, from))
+                trouble_note_stall(c, peering_get(c, from), c->now - life->said_at);
         if (consensus_is_member(c, from))
                 sight(c, c->now, from, heartbeat_consumed->incarnation, NULL);
         liveness_said(&c->liveness, c->now, from, heartbeat_consumed);

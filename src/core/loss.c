@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "core/loss.h"
 
+#include "alerts/alerts.h"
 #include "core/state.h"
 
 #define DECIDE_USEC (30 * USEC_PER_SEC) /* two rounds of a target that hangs, and a commit */
@@ -10,6 +11,16 @@ static usec_t time_to_decide(const Core *core) {
         return MIN(DECIDE_USEC, core->timing.no_quorum / 3);
 }
 
+static bool has_pending(const Value *value) {
+        size_t n;
+        Record *const *notices = value_slice(value, RECORD_NOTICE, &n);
+
+        for (size_t i = 0; i < n; i++)
+                if (notice_is_owed(notices[i]->object))
+                        return true;
+        return false;
+}
+
 /* Rounds last as long as the term. A delivery also needs a lease without a lapse, of which only the master
  * knows. A follower's own breaks say nothing about the master. */
 static bool has_lasted(const Loss *loss, const Core *core, usec_t now) {
@@ -17,8 +28,9 @@ static bool has_lasted(const Loss *loss, const Core *core, usec_t now) {
 
         if (value_n_voters(core->value) == 1)
                 return true;
-        return now >= loss->term_since + time_to_decide(core) &&
-               (!leads || now >= loss->back_at + time_to_decide(core) / 3);
+        if (now < loss->term_since + time_to_decide(core))
+                return false;
+        return !leads || now >= loss->back_at + time_to_decide(core) / 3 || !has_pending(core->value);
 }
 
 static void note_master(Loss *loss, uint64_t term, usec_t now) {

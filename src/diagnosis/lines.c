@@ -71,7 +71,7 @@ void lines_report_slow(
                 if (!value_peer(local->value, link->node_id) || has_finding(findings, name))
                         continue;
                 finding_add(findings, name, GRADE_WARN, remedy,
-                                "slow %" G_GUINT64_FORMAT
+                                "slow or silent %" G_GUINT64_FORMAT
                                 " times, last within %u min, with a round trip of up to %.1f s; %s",
                                 link->times, minutes_of(link->ago), (double) link->round_trip / USEC_PER_SEC,
                                 elections);

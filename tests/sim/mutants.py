@@ -60,7 +60,7 @@ MUTANTS = {
     "any master ends a loss": (
         "core/loss.c", "!has_lasted(loss, core, now)", "false"),
     "a follower's breaks count against the master": (
-        "core/loss.c", "(!leads ||", "("),
+        "core/loss.c", "now < loss->term_since +", "now < loss->back_at +"),
     "a lapse ends the rounds": (
         "verdict/coordinator.c", "&& !is_long_lapse;", "&& now->is_master;"),
     "a leader without a successor steps down at once": (
@@ -70,7 +70,7 @@ MUTANTS = {
     "each lost lead has the same wait": (
         "consensus/trouble.c", "2 * last_wait", "last_wait"),
     "a loser is the first candidate": (
-        "consensus/trouble.c", "MAX(peering->waits_until, c->now)", "c->now"),
+        "consensus/trouble.c", "keeps_losing ?", "false ?"),
     "a node that stays behind is healthy": (
         "consensus/view.c", "trouble_is_behind(c, node_id)", "false"),
     "an offer is repeated while it is under way": (

@@ -133,9 +133,11 @@ static void test_rounds_survive_lapses(void) {
         assert_done(cluster_change(CHANGE_EDIT, "alert", "ops", "{'after':'1m'}"));
         wire.has_slow_target = true;
         stall(0, 2 * SEC, 3 * SEC, 2 * MINUTE);
+        g_assert_cmpuint(count_mails("DOWN web"), ==, 1);
+        stall(0, 2 * SEC, 3 * SEC, 5 * MINUTE);
         g_queue_clear_full(&wire.probes, g_free);
         g_assert_cmpuint(consensus_term(second()), ==, term);
-        g_assert_cmpuint(count_mails("DOWN web"), ==, 1);
+        g_assert_cmpuint(cluster.mails->len, ==, 1);
         cluster_end();
 }
 
@@ -171,9 +173,27 @@ static void test_lost_leads(void) {
 
 static void test_loser_stands_last(void) {
         begin(3, ELECTION_NEW_USEC);
+        lose_lead_for(2 * MINUTE);
         stall(0, 5 * SEC, 20 * SEC, 20 * SEC);
         stall(1, 5 * SEC, 20 * SEC, 20 * SEC);
         g_assert_cmpstr(consensus_leader(second()), ==, "id-2");
+        cluster_end();
+}
+
+static void test_restarts_split_no_vote(void) {
+        begin(3, ELECTION_NEW_USEC);
+        for (unsigned i = 0; i < 3; i++)
+                cluster.hosts[i].delay = 75 * MSEC;
+        for (unsigned i = 0; i < 8; i++) {
+                const unsigned master = (unsigned) (consensus_leader(second())[strlen("id-")] - '0');
+                const uint64_t term = consensus_term(second());
+
+                host_stop(master);
+                cluster_play(10 * SEC);
+                host_start(master);
+                cluster_play(10 * SEC);
+                g_assert_cmpuint(consensus_term(second()), ==, term + 1);
+        }
         cluster_end();
 }
 
@@ -245,6 +265,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/lines/timeouts-arrive-late", test_timeouts_arrive_late);
         g_test_add_func("/core/lines/lost-leads", test_lost_leads);
         g_test_add_func("/core/lines/loser-stands-last", test_loser_stands_last);
+        g_test_add_func("/core/lines/restarts-split-no-vote", test_restarts_split_no_vote);
         g_test_add_func("/core/lines/behind", test_behind);
         g_test_add_func("/core/lines/majority-behind", test_majority_behind);
         g_test_add_data_func("/core/lines/one-copy/offered", NULL, test_one_copy);
