@@ -206,7 +206,7 @@ const char *http_head_challenger(const HttpHead *head) {
                 if (value && (!marks[i].value || g_ascii_strcasecmp(value, marks[i].value) == 0))
                         return marks[i].service;
         }
-        return NULL;
+        return head->challenger;
 }
 
 char *http_head_challenge_text(const HttpHead *head) {

@@ -10,12 +10,13 @@
 #include "base/cleanup.h"
 
 typedef struct HttpHead {
-        const char *wanted; /* the name of a header; a literal, set by the owner; may be NULL */
-        unsigned status;    /* 0: invalid */
-        unsigned version;   /* in tenths: 11 is HTTP/1.1 */
-        char *reason;       /* NULL or "": HTTP/2 has none */
-        char *value;        /* of the wanted header; NULL: the server did not send it */
-        GString *fields;    /* the name and the value of each header, each with a NUL; may be NULL */
+        const char *wanted;     /* the name of a header; a literal, set by the owner; may be NULL */
+        unsigned status;        /* 0: invalid */
+        unsigned version;       /* in tenths: 11 is HTTP/1.1 */
+        char *reason;           /* NULL or "": HTTP/2 has none */
+        char *value;            /* of the wanted header; NULL: the server did not send it */
+        GString *fields;        /* the name and the value of each header, each with a NUL; may be NULL */
+        const char *challenger; /* a literal, set by the owner if the body is a challenge for bots */
         size_t n_bytes;
         bool has_frames; /* HTTP/2, which marks the end of a body itself */
         bool is_complete;

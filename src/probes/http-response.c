@@ -9,6 +9,7 @@
 #include "base/pattern.h"
 #include "base/text.h"
 #include "net/clock.h"
+#include "probes/challenge-page.h"
 #include "probes/expectations.h"
 #include "probes/html-text.h"
 #include "probes/http-charset.h"
@@ -42,6 +43,7 @@ struct HttpResponse {
         bool lacks_memory;
         StreamSearch *refusal; /* only over TLS 1.3 */
         bool is_refused;
+        ChallengePage *challenge; /* NULL: the body cannot be one */
 };
 
 static bool expects_json(const Check *check) {
@@ -79,6 +81,7 @@ HttpResponse *http_response_free(HttpResponse *response) {
         if (response->undecoded)
                 (void) g_string_free(response->undecoded, /* free_segment= */ TRUE);
         (void) stream_search_free(response->refusal);
+        (void) challenge_page_free(response->challenge);
         release(response, response->body);
         release(response, response->bytes);
         g_free(response);
@@ -112,9 +115,12 @@ void http_response_over_tls13(HttpResponse *response) {
         response->refusal = stream_search_new(POST_HANDSHAKE_REFUSAL);
 }
 
+static bool may_be_refusal(const HttpResponse *response) {
+        return response->refusal && response->head.is_complete && response->head.status == 403;
+}
+
 static bool reads_error_page(const HttpResponse *response) {
-        return response->refusal && response->head.is_complete && response->head.status == 403 &&
-               !is_expected(response);
+        return (may_be_refusal(response) || response->challenge) && !is_expected(response);
 }
 
 bool http_response_is_settled(const HttpResponse *response) {
@@ -217,6 +223,8 @@ static void prepare_body(HttpResponse *response) {
         response->is_layered =
                         count_codings(head, "content-encoding") + count_codings(head, "transfer-encoding") >
                         1;
+        if (!is_followed(response))
+                response->challenge = challenge_page_new(head);
         if (response->match && may_be_markup(response)) {
                 g_autofree char *plain = html_plain_spaces(response->check->body_match);
 
@@ -355,11 +363,13 @@ static bool is_time_to_search(HttpResponse *response) {
 /* ---- the body ---- */
 
 static bool read_error_page(HttpResponse *response, const char *piece, size_t n) {
-        const size_t window = MIN(n, ERROR_PAGE_MAX_BYTES - response->body_bytes);
+        const size_t limit = response->challenge ? BODY_ANNOUNCED_MAX_BYTES : ERROR_PAGE_MAX_BYTES;
+        const size_t window = MIN(n, limit - response->body_bytes);
 
         response->body_bytes += window;
-        response->is_refused = stream_search_feed(response->refusal, piece, window);
-        return !response->is_refused && response->body_bytes < ERROR_PAGE_MAX_BYTES;
+        response->is_refused =
+                        may_be_refusal(response) && stream_search_feed(response->refusal, piece, window);
+        return !response->is_refused && response->body_bytes < limit;
 }
 
 static void keep(HttpResponse *response, GString *kept, const char *piece, size_t n) {
@@ -396,6 +406,10 @@ bool http_response_body(HttpResponse *response, const char *piece, size_t n) {
 
         assert(response);
 
+        if (response->challenge)
+                response->head.challenger = challenge_page_feed(response->challenge, piece, n);
+        if (response->head.challenger)
+                return false;
         if (reads_error_page(response))
                 return read_error_page(response, piece, n);
         window = MIN(n, BODY_MATCH_WINDOW_BYTES - response->body_bytes);

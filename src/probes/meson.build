@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
+        'challenge-page.c',
         'dns-reply.c',
         'dns.c',
         'domain.c',

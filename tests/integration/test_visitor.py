@@ -95,6 +95,28 @@ def test_nginx_before_apache():
         world.quctl("alert test ops")
 
 
+def test_challenges_that_only_the_body_marks():
+    incident = "Request unsuccessful. Incapsula incident ID: 1-2"
+    azure = '<script src="/.azwaf/jsc/challenge.js"></script>'
+    rows = [
+        (200, "Set-Cookie bm_sz=1", '<div id="sec-if-cpt-container">', "abstained: Akamai *"),
+        (403, "X-Azure-Ref 1", "$filler" * 20 + azure, "abstained: Azure WAF * allow the addresses *"),
+        (200, "Set-Cookie _fs_ch_st_a=1", "<title>Client Challenge</title>", "abstained: Fastly *"),
+        (403, "X-Iinfo 1", incident, "abstained: Imperva *"),
+        (200, "X-Sucuri-ID 1", "<script>var sucuri_cloudproxy_js=1</script>", "abstained: Sucuri *"),
+        (503, "X-Iinfo 1", incident, "failed: status 503 *"),
+        (404, "X-Azure-Ref 1", "$filler" * 100, "failed: status 404 *"),
+        (200, "X-Azure-Ref 1", "welcome", UP),
+        (200, "X-Other 1", azure, UP),
+    ]
+    with World() as world:
+        world.issue("good")
+        places = "".join(f"location /{i} {{ add_header {header} always; return {status} '{body}'; }}"
+                         for i, (status, header, body, _) in enumerate(rows))
+        nginx(world, f"listen {world['web']}; set $filler {'x' * 1000}; {places}")
+        world.expect({f"http http://{{web}}/{i}": vote for i, (*_, vote) in enumerate(rows)})
+
+
 def test_a_redirecting_webhook_gets_a_message_twice_at_most():
     with Cluster(3) as cluster:
         node, hook = cluster.up().nodes[0], Webhook().start()
