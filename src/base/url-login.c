@@ -9,6 +9,11 @@ static bool has(const char *begin, const char *end, char c) {
         return memchr(begin, c, (size_t) (end - begin));
 }
 
+/* What follows the "@" of "logo@2x.png" or "package@1.0". */
+static bool is_scale_or_version(const char *text) {
+        return g_regex_match_simple("^(\\dx\\.|\\d+(\\.\\d+){0,2}(/|\\s|$))[^@]*$", text, G_REGEX_RAW, 0);
+}
+
 /* text: begins with "NAME:". rest: the first "/", "?" or "#", which an "@" follows. */
 static bool password_continues(const char *text, const char *colon, const char *rest) {
         const char *at = strchr(rest, '@');
@@ -23,7 +28,8 @@ static bool password_continues(const char *text, const char *colon, const char *
                 return false;
         if (*rest == '?')
                 return true;
-        return !has_login && !has_host && at > rest + 1 && !has(rest + 1, at, '/');
+        return !has_login && !has_host && at > rest + 1 && !has(rest + 1, at, '/') &&
+               !is_scale_or_version(at + 1);
 }
 
 const char *url_login_end(const char *text, size_t n, LoginReading reading) {

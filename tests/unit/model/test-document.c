@@ -106,6 +106,10 @@ static void test_target_masked(void) {
         assert_masked("https://h:80/@a", "https://h:80/@a");
         assert_masked("https://h:80?to=a@b", "https://h:80?to=a@b");
         assert_masked("https://h.test:80/a@2x.png", "https://h.test:80/a@2x.png");
+        assert_masked("https://h:80/a@2x.png", "https://h:80/a@2x.png");
+        assert_masked("https://h:80/a@1.2.3/b", "https://h:80/a@1.2.3/b");
+        assert_masked("https://u:2024/x@192.0.2.1/", "https://***@192.0.2.1/");
+        assert_masked("https://u:2024/x@1/y@h/", "https://***@h/");
         assert_masked("https://@h", "https://***@h");
 }
 
