@@ -59,17 +59,43 @@ static size_t append_reference(const char *source, size_t n, bool is_last, GStri
         return length;
 }
 
-size_t html_decode(const char *source, size_t n, bool is_last, GString *text) {
-        const char *p = source, *end = source + n, *ampersand;
-
-        while ((ampersand = memchr(p, '&', (size_t) (end - p)))) {
-                g_string_append_len(text, p, ampersand - p);
-                p = ampersand + append_reference(ampersand, (size_t) (end - ampersand), is_last, text);
-                if (p == ampersand)
-                        return (size_t) (p - source);
+/* The two characters that append_seen() changes, if the source has them as they are. Returns 0 if more
+ * bytes are needed. */
+static size_t append_literal(const char *source, size_t n, bool is_last, GString *text) {
+        if (n < 2 && !is_last)
+                return 0;
+        if (n < 2 || (source[1] != NO_BREAK_SPACE[1] && source[1] != SOFT_HYPHEN[1])) {
+                g_string_append_c(text, *source);
+                return 1;
         }
-        g_string_append_len(text, p, end - p);
-        return n;
+        append_seen(text, (const char[]){ source[0], source[1], 0 });
+        return 2;
+}
+
+size_t html_plain_length(const char *source, size_t n) {
+        size_t length = 0;
+
+        while (length < n && source[length] != '&' && source[length] != NO_BREAK_SPACE[0])
+                length++;
+        return length;
+}
+
+size_t html_decode(const char *source, size_t n, bool is_last, GString *text) {
+        size_t done = 0, step = 1;
+
+        while (done < n && step > 0) {
+                const char *p = source + done;
+
+                step = html_plain_length(p, n - done);
+                if (step > 0)
+                        g_string_append_len(text, p, (gssize) step);
+                else if (*p == '&')
+                        step = append_reference(p, n - done, is_last, text);
+                else
+                        step = append_literal(p, n - done, is_last, text);
+                done += step;
+        }
+        return done;
 }
 
 char *html_plain_spaces(const char *text) {

@@ -20,5 +20,7 @@ extern const size_t html_n_entities;
 /* Appends to `text`, and returns how many bytes it has used. Unless is_last, it leaves a reference that may
  * continue. */
 size_t html_decode(const char *source, size_t n, bool is_last, GString *text);
+/* How many bytes at the beginning certainly need no decoding. */
+size_t html_plain_length(const char *source, size_t n);
 /* A text from a browser, as html_decode() would give it. The caller frees. */
 char *html_plain_spaces(const char *text);

@@ -292,12 +292,12 @@ static const GString *original_bytes(const HttpResponse *response) {
         return response->bytes && !g_string_equal(response->bytes, response->body) ? response->bytes : NULL;
 }
 
-/* NULL: the body has no character references. */
+/* NULL: the body needs no decoding. */
 static GString *shown_body(const HttpResponse *response, bool may_continue) {
         const GString *body = response->body;
         GString *shown;
 
-        if (!may_be_markup(response) || !memchr(body->str, '&', body->len))
+        if (!may_be_markup(response) || html_plain_length(body->str, body->len) == body->len)
                 return NULL;
         shown = g_string_sized_new(body->len);
         (void) html_decode(body->str, body->len, /* is_last= */ !may_continue, shown);
