@@ -86,9 +86,9 @@ static const Gap kinds[_GAP_KIND_MAX] = {
         [GAP_DELAYED_DEPENDENCY] = { .remedy = "give both checks the same --after, or remove it from the "
                                                "dependency" },
         [GAP_STAR_KEY] = { .remedy = "for every element of an array write [*], and for the key write \\*" },
-        [GAP_DATABASE_PORT] = { .is_transient = true,
-                        .remedy = "raise max_connect_errors on the server to 4294967295, or use an exec "
-                                  "check with check_mysql" },
+        [GAP_DATABASE_PORT] = { .remedy = "use an exec check with check_mysql, or raise max_connect_errors "
+                                          "on the server to 4294967295 and name that setting in "
+                                          "--description" },
         [GAP_UNCLEAR_LOGIN] = { .is_transient = true,
                         .remedy = "if it ends a password, use --user and --password" },
         [GAP_NEAR_TAG] = { .remedy = "correct --tags" },
@@ -581,6 +581,12 @@ static bool may_be_mysql(const Check *check) {
                strstr(lower, "mariadb");
 }
 
+/* A node cannot read the server's setting, so the description ends the warning. */
+static bool risks_lockout(const Check *check) {
+        return (check->type == CHECK_TCP || check->type == CHECK_TLS) && !check->invert &&
+               may_be_mysql(check) && !strstr(check->description ?: "", "max_connect_errors");
+}
+
 static bool has_unclear_login(const char *url) {
         const char *scheme = strstr(url, "://"), *login = scheme ? scheme + strlen("://") : "";
         const size_t n = strlen(login);
@@ -589,8 +595,7 @@ static bool has_unclear_login(const char *url) {
 }
 
 static void survey_target(Survey *survey, const Check *check) {
-        if ((check->type == CHECK_TCP || check->type == CHECK_TLS) && may_be_mysql(check) &&
-                        is_new(survey, GAP_DATABASE_PORT, check->id, check->target))
+        if (risks_lockout(check) && is_new(survey, GAP_DATABASE_PORT, check->id, check->target))
                 report(survey, GAP_DATABASE_PORT, "check", check->name,
                                 "check %s does not log in, so MariaDB or MySQL blocks a node's host after "
                                 "100 probes",

@@ -140,6 +140,7 @@ static TrialProbe *start(TrialProbes *probes, const char *origin, const TryParam
 
         log_start(probes->local, origin, run->check);
         run->probe = probe_start(run->context, run->check, /* round= */ 0, now_boottime(), on_probed, run);
+        probe_set_trial(run->probe);
         if (params->is_lone_voter)
                 probe_set_lone_voter(run->probe);
         return run;

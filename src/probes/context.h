@@ -74,7 +74,7 @@ struct Probe {
         Probe *parent;
         const char *pinned_host, *pinned_address;
 
-        bool is_lone_voter;
+        bool is_lone_voter, is_trial;
         bool has_reached;      /* see probe_note_reached() */
         UplinkControl *uplink; /* while a lone voter waits for a public name to answer */
 

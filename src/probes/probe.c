@@ -317,6 +317,10 @@ Probe *probe_start_pinned(
         return probe;
 }
 
+void probe_set_trial(Probe *probe) {
+        probe->is_trial = true;
+}
+
 void probe_set_lone_voter(Probe *probe) {
         probe->is_lone_voter = true;
 }

@@ -53,6 +53,9 @@ Probe *probe_start(ProbeContext *context, const Check *check, uint64_t round, us
 /* Call it right after probe_start(). If a public name does not answer, the probe tests the uplink of this
  * node, and abstains if that is dead. It may then end half a second after its timeout. */
 void probe_set_lone_voter(Probe *probe);
+/* Likewise. A person reads the result, so a port check briefly waits for a greeting that it should warn
+ * of. */
+void probe_set_trial(Probe *probe);
 Probe *probe_cancel(Probe *probe); /* no call-back follows; NULL is fine; returns NULL */
 
 /* One per kind of check. A probe ends by calling probe_finish(). */

@@ -13,15 +13,31 @@
 #include "net/detail.h"
 #include "probes/context.h"
 
+#define GREETING_WAIT_USEC (250 * USEC_PER_MSEC)
+#define LOCKOUT                                                                                             \
+        "MariaDB or MySQL blocks this host after 100 probes; raise max_connect_errors, or use check_mysql"
+
 typedef struct Tcp {
         Dial *dial;
         int fd;
-        sd_event_source *io;
+        sd_event_source *io, *greeting_timer;
         usec_t connected_usec;
         char *send, *match;
         size_t send_size, match_size, n_sent;
         GString *reply;
 } Tcp;
+
+/* A length of three bytes, the sequence number 0, the protocol version 10, and the server's version. */
+static bool is_mysql_greeting(const GString *reply) {
+        return reply->len > 5 && memcmp(reply->str + 1, "\0\0\0\x0a", 4) == 0 &&
+               g_ascii_isdigit(reply->str[5]);
+}
+
+static void tcp_pass(Probe *probe) {
+        const Tcp *tcp = probe->work;
+
+        probe_finish(probe, OBSERVATION_OK, is_mysql_greeting(tcp->reply) ? LOCKOUT : "");
+}
 
 /* A wrong reply tells more than the way in which the connection ended. */
 static void tcp_fail(Probe *probe, const char *without_reply) {
@@ -29,6 +45,8 @@ static void tcp_fail(Probe *probe, const char *without_reply) {
         g_autofree char *quote = NULL, *detail = NULL;
         size_t n = MIN(reply->len, QUOTE_MAX_BYTES);
 
+        if (probe->answered_usec > 0) /* it needs no greeting */
+                return tcp_pass(probe);
         if (reply->len == 0)
                 return probe_finish(probe, OBSERVATION_FAILED, without_reply);
         while (n > 0 && g_ascii_isspace(reply->str[n - 1]))
@@ -68,11 +86,11 @@ static void tcp_read(Probe *probe) {
 
         if (n < 0)
                 return tcp_error(probe, errno);
-        if (n > 0 && reply->len == 0)
+        if (n > 0 && reply->len == 0 && tcp->match_size > 0)
                 probe->observation->first_byte = now_boottime() - tcp->connected_usec;
         g_string_append_len(reply, buffer, n);
         if (memmem(reply->str + searched, reply->len - searched, tcp->match, tcp->match_size))
-                probe_finish(probe, OBSERVATION_OK, "");
+                tcp_pass(probe);
         else if (n == 0 || reply->len == sizeof buffer)
                 tcp_fail(probe, "connection closed without a reply");
 }
@@ -88,17 +106,28 @@ static int on_ready(sd_event_source *source, int fd, uint32_t events, void *user
         return 0;
 }
 
+static int on_no_greeting(sd_event_source *source, uint64_t usec, void *userdata) {
+        tcp_pass(userdata);
+        return 0;
+}
+
 static void on_dialled(void *userdata, const DialOutcome *outcome) {
         Probe *probe = userdata;
         Tcp *tcp = probe->work;
+        const bool only_connects = tcp->send_size + tcp->match_size == 0;
 
         tcp->dial = NULL;
         probe_note_dial(probe, outcome);
-        if (outcome->result != DIAL_CONNECTED || tcp->send_size + tcp->match_size == 0)
+        if (outcome->result != DIAL_CONNECTED || (only_connects && !probe->is_trial))
                 return probe_finish(probe, probe_result_of_dial(outcome->result), outcome->detail);
 
         tcp->fd = TAKE_FD(*outcome->fd);
         tcp->connected_usec = now_boottime();
+        if (only_connects) { /* without the timer, the probe's timeout ends the wait */
+                probe->answered_usec = tcp->connected_usec;
+                (void) sd_event_add_time_relative(probe->context->network->event, &tcp->greeting_timer,
+                                CLOCK_BOOTTIME, GREETING_WAIT_USEC, USEC_PER_MSEC, on_no_greeting, probe);
+        }
         if (sd_event_add_io(probe->context->network->event, &tcp->io, tcp->fd,
                             tcp->send_size > 0 ? EPOLLOUT : EPOLLIN, on_ready, probe) < 0)
                 probe_finish(probe, OBSERVATION_ABSTAINED, "out of memory");
@@ -138,6 +167,7 @@ static void tcp_cancel(Probe *probe) {
                 return;
         (void) dial_cancel(tcp->dial);
         (void) sd_event_source_disable_unref(tcp->io);
+        (void) sd_event_source_disable_unref(tcp->greeting_timer);
         (void) close_fd(tcp->fd);
         (void) g_string_free(tcp->reply, /* free_segment= */ TRUE);
         g_free(tcp->send);

@@ -3,6 +3,7 @@
 
 import json
 import socket
+import threading
 
 import harness
 import netns
@@ -128,9 +129,35 @@ def test_a_redirecting_webhook_gets_a_message_twice_at_most():
         assert 1 <= len(hook.requests) <= 2, json.dumps(hook.requests)
 
 
+def test_characters_that_a_browser_hides():
+    with World() as world:
+        world.issue("good")
+        nginx(world, f"listen {world['web']}; default_type text/html; return 200 'to\u00adday: 10\u00a0\u00b0C';")
+        world.expect({"http http://{web}/ --body-match 'today: 10 \u00b0C'": UP,
+                      "http http://{web}/ --body-regex 'today: [0-9]+ '": UP,
+                      "http http://{web}/ --body-match 'to day'": "failed: body does not contain *"})
+
+
+def test_a_trial_knows_a_database_by_its_greeting():
+    with World() as world, socket.create_server(("127.0.0.1", world.port("db"))) as server:
+        def greet() -> None:
+            with server.accept()[0] as connection:
+                connection.sendall(b"\x5a\0\0\0\x0a8.4.0\0")
+
+        def warns() -> bool:
+            threading.Thread(target=greet, daemon=True).start()
+            return "max_connect_errors" in world.quctl("check add tcp db {db} --dry-run").stdout
+        wait_for("the warning", warns)
+        assert "max_connect_errors" not in world.quctl("check add tcp silent {db} --dry-run").stdout
+
+
 def test_harmful_targets_are_named():
     with World() as world:
         assert "max_connect_errors" in world.quctl("check add tcp mariadb {dead}").stderr
+        assert "max_connect_errors" in world.quctl("doctor", check=False).stdout
+        world.quctl("check edit mariadb --description 'max_connect_errors is raised'")
+        world.quctl("check add tcp mariadb-closed {dead} --invert")
+        assert "max_connect_errors" not in world.quctl("doctor", check=False).stdout
         refusal = world.quctl("check add http web 'http://localhost:2024#winter@{dead}/'", check=False)
         assert refusal.returncode != 0 and "--password" in refusal.stderr and "winter" not in refusal.stderr
 
