@@ -14,14 +14,27 @@
 
 /* ---- URLs ---- */
 
+/* What follows "://", or NULL. In quoted JSON, backslashes may precede each slash. */
+static const char *find_authority(const char *p, const char *end) {
+        while ((p = memchr(p, ':', (size_t) (end - p)))) {
+                unsigned n_slashes = 0;
+
+                for (p++; p < end && n_slashes < 2 && (*p == '/' || *p == '\\'); p++)
+                        n_slashes += *p == '/';
+                if (n_slashes == 2)
+                        return p;
+        }
+        return NULL;
+}
+
 /* Where the hidden part of a word begins, or NULL. The question mark that ends a sentence begins none. */
 static const char *find_query(const char *word, const char *end) {
-        const char *scheme = g_strstr_len(word, end - word, "://");
+        const char *authority = find_authority(word, end);
         const char *equals = memrchr(word, '=', (size_t) (end - word));
         bool has_slash = false;
 
         for (const char *p = word; p < end; p++) {
-                if (*p == '#' && scheme && p > scheme)
+                if (*p == '#' && authority && p >= authority)
                         return p + 1;
                 if (*p == '?' && (has_slash || (equals && equals > p)))
                         return p + 1;
@@ -43,11 +56,10 @@ static const char *find_query_end(const char *word, const char *query, const cha
 }
 
 static void append_without_login(GString *masked, const char *word, const char *end, const char *word_end) {
-        const char *scheme;
+        const char *host;
 
-        while ((scheme = g_strstr_len(word, end - word, "://"))) {
-                const char *host = scheme + strlen("://"),
-                           *at = url_login_end(host, (size_t) (word_end - host), LOGIN_LIKELY);
+        while ((host = find_authority(word, end))) {
+                const char *at = url_login_end(host, (size_t) (word_end - host), LOGIN_LIKELY);
 
                 g_string_append_len(masked, word, host - word);
                 if (at)

@@ -11,6 +11,8 @@
 
 static void test_mask(void) {
         static const char *const cases[][2] = {
+                { "mysql:\\/\\/shop:plum@db\\/orders", "mysql:\\/\\/***@db\\/orders" },
+                { "a:\\\\/\\\\/shop:plum@db#key", "a:\\\\/\\\\/***@db#***" },
                 { "https://a.example/p?token=S", "https://a.example/p?***" },
                 { "https://a.example?S", "https://a.example?***" },
                 { "https://a.example/#S", "https://a.example/#***" },
