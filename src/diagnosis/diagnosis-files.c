@@ -9,9 +9,9 @@
 #include "node/identity-files.h"
 #include "node/remains.h"
 #include "store/nodefile.h"
+#include "store/schema.h"
 
 #define NAME "next start"
-#define DATABASE_PAGE_BYTES 4096
 
 /* The file never shrinks. It must not be opened here, because closing it would drop SQLite's lock. */
 static char *database_problem(const IdentityFiles *files) {
@@ -22,7 +22,7 @@ static char *database_problem(const IdentityFiles *files) {
                 return g_strdup_printf("%s: %s", path, g_strerror(errno));
         if (now.st_ino != files->database.st_ino)
                 return g_strdup_printf("%s was replaced", path);
-        if (now.st_size < files->database.st_size || now.st_size % DATABASE_PAGE_BYTES != 0)
+        if (now.st_size < files->database.st_size || now.st_size % REGISTER_PAGE_BYTES != 0)
                 return g_strdup_printf("%s was cut short", path);
         return NULL;
 }

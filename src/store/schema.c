@@ -139,7 +139,8 @@ int schema_connect(const char *path, sqlite3 **ret, char **reterr_text) {
 }
 
 int schema_connect_register(const char *path, sqlite3 **ret, char **reterr_text) {
-        return connect_with(path, "PRAGMA page_size = 2048;", ret, reterr_text);
+        return connect_with(
+                        path, "PRAGMA page_size = " G_STRINGIFY(REGISTER_PAGE_BYTES) ";", ret, reterr_text);
 }
 
 sqlite3 *schema_disconnect(sqlite3 *db) {

@@ -14,6 +14,8 @@
 /* 0 or -errno for an SQLite result code; the connection (may be NULL) knows the errno of an I/O error */
 int schema_errno(sqlite3 *db, int code);
 
+#define REGISTER_PAGE_BYTES 2048 /* older files have a multiple of it */
+
 /* Opens (the file must exist) and sets up: WAL, synchronous=FULL, held exclusively until closed. */
 int schema_connect(const char *path, sqlite3 **ret, char **reterr_text);
 /* The same, but a new file gets small pages, because most transactions change a few short rows. */
