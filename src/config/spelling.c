@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/cleanup.h"
+#include "base/limits.h"
 #include "base/text.h"
 #include "base/usec.h"
 #include "base/zone.h"
@@ -132,15 +133,16 @@ char *spelling_of_statuses(const char *statuses) {
 }
 
 /* The parts of one duration get smaller, and each has another unit. */
-static bool is_list_of_durations(char *const *words) {
+bool spelling_lists_durations(const char *text) {
+        g_auto(GStrv) words = text_words(text);
         usec_t previous = USEC_INFINITY, usec;
         const char *previous_unit = "";
         bool is_list = false;
 
-        for (; *words; words++) {
-                const char *unit = *words + strspn(*words, G_CSET_DIGITS ".");
+        for (char **word = words; *word; word++) {
+                const char *unit = *word + strspn(*word, G_CSET_DIGITS ".");
 
-                if (!*unit || usec_from_duration(*words, &usec) < 0)
+                if (!*unit || usec_from_duration(*word, &usec) < 0)
                         return false;
                 is_list = is_list || usec >= previous || g_str_equal(unit, previous_unit);
                 previous = usec;
@@ -149,16 +151,30 @@ static bool is_list_of_durations(char *const *words) {
         return is_list;
 }
 
-char **spelling_of_durations(char *const *list) {
+static bool are_reminders(char **list) {
+        usec_t earliest = USEC_PER_MINUTE, usec;
+
+        for (char **entry = list; *entry; entry++) {
+                if (usec_from_duration(*entry, &usec) < 0 || usec < earliest)
+                        return false;
+                earliest = usec_add(usec, 1);
+        }
+        return g_strv_length(list) <= REMINDERS_MAX;
+}
+
+/* 1.0.0 added the words up, so a split must not cause a refusal. */
+char **spelling_of_durations(char *const *typed) {
+        g_auto(GStrv) split = NULL;
         g_autoptr(GStrvBuilder) durations = g_strv_builder_new();
 
-        for (; *list; list++) {
+        for (char *const *list = typed; *list; list++) {
                 g_auto(GStrv) words = text_words(*list);
 
-                if (is_list_of_durations(words))
+                if (spelling_lists_durations(*list))
                         g_strv_builder_addv(durations, (const char **) words);
                 else
                         g_strv_builder_add(durations, *list);
         }
-        return g_strv_builder_end(durations);
+        split = g_strv_builder_end(durations);
+        return are_reminders(split) ? TAKE_PTR(split) : g_strdupv((char **) typed);
 }

@@ -6,6 +6,7 @@
 
 #include "base/calendar.h"
 #include "base/secret.h"
+#include "base/text.h"
 #include "base/zone.h"
 #include "config/spelling.h"
 #include "ctl/beat-token.h"
@@ -35,6 +36,18 @@ static void warn_of_utc(const Verb *verb, const Arguments *arguments) {
         if (schedule && calendar_new(usual, &calendar, NULL) >= 0 && !calendar_names_zone(calendar))
                 warn("The schedule is in UTC. If the job uses local time, add its zone: \"%s %s\".",
                                 schedule, g_str_has_suffix(zone, "UTC") ? "Europe/Berlin" : zone);
+}
+
+static void warn_of_reminders(const Verb *verb, const Arguments *arguments) {
+        char *const *typed =
+                        flag_find(verb->flags, "remind", 0) ? arguments_list(arguments, "remind") : NULL;
+        g_auto(GStrv) stored = typed ? spelling_of_durations(typed) : NULL;
+
+        for (; typed && *typed; typed++)
+                if (spelling_lists_durations(*typed))
+                        warn("\"%s\" was %s. Separate reminders with commas, in ascending order.", *typed,
+                                        strv_has(stored, *typed) ? "added up to one duration"
+                                                                 : "read as a list");
 }
 
 /* These settings mean nothing without the first one, so clearing that clears them too. */
@@ -69,8 +82,10 @@ ExitStatus change_call(Context *context, GString *json_consumed, const Arguments
         if (status != STATUS_DONE)
                 return status;
         status = daemon_try(context, context->verb->method, text, ret, &error);
-        if (!error.text && status == STATUS_DONE)
+        if (!error.text && status == STATUS_DONE) {
                 warn_of_utc(context->verb, arguments);
+                warn_of_reminders(context->verb, arguments);
+        }
         if (!error.text)
                 return status;
 

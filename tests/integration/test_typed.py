@@ -29,8 +29,10 @@ def test_values() -> None:
                 ("page add shop --tags shop --time-zone EUROPE/ISLE_OF_MAN", "Europe/Isle_of_Man")):
             node.quctl(*shlex.split(command))
             assert stored in node.quctl("config", "show").stdout, command
-        for typed, n in ("1h 4h 24h", 3), ("30m 2h", 2), ("1h 30m", 1), ("2 hours", 1):
-            node.quctl("alert", "edit", "pager", "--remind", typed)
+        for typed, n, warning in (("1h 4h 24h", 3, "a list"), ("30m 2h", 2, "a list"), ("1h 30m", 1, ""),
+                                  ("2 hours", 1, ""), ("4h 1h", 1, "added up"), ("30s 1m", 1, "added up")):
+            said = node.quctl("alert", "edit", "pager", "--remind", typed).stderr
+            assert warning in said and bool(said) == bool(warning), (typed, said)
             assert len(rows(node, "config", "show")["alerts"][1]["remind"]) == n, typed
 
         for option, typed, warning in (
