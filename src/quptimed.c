@@ -370,14 +370,16 @@ static int recover_files(const Paths *paths, const char *damage, int damage_code
                 return refuse(error, r);
 
         syslog(LOG_DAEMON | LOG_WARNING, "Recovered the only node from its intact files.");
-        (void) puts("Recovered this node with its configuration and history. It has a new key.");
+        (void) printf("Recovered this node with its configuration%s. It has a new key.\n",
+                        remains->has_history ? " and history" : ", but found no history");
         if (!remains->is_current)
                 (void) puts("The states of checks and jobs, and pending notifications, are lost.\n"
                             "A check that is still down is reported again.");
         if (!remains->config || !remains->config->state_id)
                 (void) printf("Review the address and port in the new %s/" FILE_NODE ".\n",
                                 paths->config_dir);
-        (void) puts("Run \"systemctl start quptime\".");
+        (void) puts("If these files are from before other nodes joined, reset this node and add it again,\n"
+                    "or two clusters send notifications. Otherwise run \"systemctl start quptime\".");
         return EXIT_SUCCESS;
 }
 

@@ -97,6 +97,7 @@ static int find_state(const Paths *paths, Remains *remains, Value **ret, char **
         r = extent_read(path, cluster_id, &history);
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot read %s: %s.", path, g_strerror(-r));
+        remains->has_history = history != NULL;
         if (history && (!known || known->next < history->next))
                 remains->is_current = false;
         if (remains->is_current) {

@@ -15,7 +15,8 @@ typedef struct Remains {
         char *document_error; /* why that is NULL */
         Durable *durable;
         int database_error;
-        bool is_current; /* no other file is ahead of the database */
+        bool is_current;  /* no other file is ahead of the database */
+        bool has_history; /* set by a rebuild */
 } Remains;
 
 /* The daemon must not have the database open. */

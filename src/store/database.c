@@ -123,10 +123,13 @@ static int create(Database *database, const char *state_id) {
 }
 
 static int fail_open(int r, const char *path, char **reterr_text) {
+        g_autofree char *advice = file_owner_advice(path);
+
         if (reterr_text)
                 *reterr_text = r == -EBUSY    ? g_strdup_printf("%s is in use by another quptimed.", path)
                                : r == -ENOENT ? g_strdup_printf("%s does not exist.", path)
-                                              : g_strdup_printf("Cannot open %s: %s.", path, g_strerror(-r));
+                                              : g_strdup_printf("Cannot open %s: %s.%s", path,
+                                                                g_strerror(-r), advice);
         return r;
 }
 

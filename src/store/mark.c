@@ -69,8 +69,8 @@ static int parse(const char *text, char **ret_state_id, uint64_t *ret_generation
 static int fail_damaged(const char *path, char **reterr_text) {
         return FAIL(-EBADMSG, reterr_text,
                         "%s is damaged, so the daemon cannot check that the database is current. If "
-                        "no data was lost or restored on this disk, delete the file. Otherwise run "
-                        "\"quptimed --reset\" and add the node again.",
+                        "no data was lost or restored on this disk, delete the file. Otherwise "
+                        "run " RESET_COMMAND ".",
                         path);
 }
 
@@ -88,8 +88,11 @@ int mark_check(const char *path, const char *database_path, const char *state_id
         r = file_read(path, SMALL_FILE_MAX_BYTES, &text, &size);
         if (r == -ENOENT)
                 return 0;
-        if (r < 0)
-                return FAIL(r, reterr_text, "Cannot read %s: %s.", path, g_strerror(-r));
+        if (r < 0) {
+                g_autofree char *advice = file_owner_advice(path);
+
+                return FAIL(r, reterr_text, "Cannot read %s: %s.%s", path, g_strerror(-r), advice);
+        }
         if (strlen(text) != size || parse(text, &marked_id, &marked) < 0)
                 return fail_damaged(path, reterr_text);
         if (strcmp(marked_id, state_id) != 0 || generation >= marked)

@@ -14,12 +14,13 @@
 #include "store/file.h"
 
 static int fail_read(int r, const char *path, char **reterr_text) {
-        g_autofree char *about = NULL;
+        g_autofree char *about = NULL, *advice = NULL;
 
         if (r == -ENOENT)
                 return FAIL(r, reterr_text, "%s does not exist.", path);
         about = file_describe(path);
-        return FAIL(r, reterr_text, "Cannot read %s (%s): %s.", path, about, g_strerror(-r));
+        advice = file_owner_advice(path);
+        return FAIL(r, reterr_text, "Cannot read %s (%s): %s.%s", path, about, g_strerror(-r), advice);
 }
 
 /* A secret that other users can read may have leaked. Continuing would hide that. */

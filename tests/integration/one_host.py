@@ -42,7 +42,7 @@ def outage(node: Any, target: harness.HttpTarget, name: str = "web") -> None:
 
 
 def commands(text: str) -> list[str]:
-    return re.findall(r'"((?:quptimed|quctl|systemctl) [^"]*)"', text)
+    return re.findall(r'"((?:quptimed|quctl|systemctl|chown) [^"]*)"', text)
 
 
 def shell(node: harness.Node, command: str) -> subprocess.CompletedProcess[str]:

@@ -111,6 +111,25 @@ def test_doctor_names_what_the_next_start_needs() -> None:
         wait_until("a new node gets the whole history", lambda: len(outages(second)) == 2)
 
 
+def test_doctor_accepts_a_database_of_any_number_of_pages() -> None:
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        path = node.dir / "state/register.db"
+        for _ in range(2):
+            assert not findings(node, "next start")
+            content = path.read_bytes()
+            os.truncate(path, len(content) + int.from_bytes(content[16:18], "big"))
+
+
+def test_a_recovery_says_what_it_cannot_know() -> None:
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.stop()
+        shutil.rmtree(node.dir / "state")
+        said = shell(node, "quptimed --recover").stdout
+        assert "no history" in said and "two clusters" in said, said
+
+
 def test_a_file_backup_of_the_state() -> None:
     with Cluster(1, timing=TIMING) as cluster:
         node, target = cluster.up().nodes[0], harness.HttpTarget().start()

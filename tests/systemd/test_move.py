@@ -27,7 +27,9 @@ def test_move_break_and_grow() -> None:
         new.sh(enable)
         assert new.is_active("quptime-http.socket") and history and is_whole(new)
 
-        new.sh("systemctl stop quptime; truncate -s 5000 /var/lib/quptime/register.db; ! systemctl start quptime")
+        new.sh("systemctl stop quptime; cd /var/lib/quptime; truncate -s 5000 register.db; chown root register.db; "
+               "! systemctl start quptime")
+        new.sh(commands(new.show("StatusText"))[0] + " && ! systemctl start quptime")
         start, = commands(new.sh(commands(new.show("StatusText"))[0]))
         new.sh(start)
         becomes(new, "web", "up")
