@@ -184,6 +184,9 @@
     <!-- BeatMessage: The message of the last beat, or empty. -->
     <property name="BeatMessage" type="s" access="read"/>
 
+    <!-- BeatFailed: True if the last beat reported a failure. -->
+    <property name="BeatFailed" type="b" access="read"/>
+
     <!-- RunningSince: The time of a start that no beat has followed yet, or empty. -->
     <property name="RunningSince" type="s" access="read"/>
 

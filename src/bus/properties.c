@@ -80,6 +80,7 @@ static void show_beat(CheckInfo *info, const Beat *beat) {
         info->last_beat = beat->number > 0 ? beat->at : 0;
         info->beat_duration = beat->duration;
         info->beat_message = g_strdup(beat->message);
+        info->beat_failed = beat->failed;
         info->running_since = beat->started_at;
 }
 

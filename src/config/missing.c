@@ -86,3 +86,36 @@ void document_keep_missing(Document *backup, const Document *current, GHashTable
                 drop_present(&document_lists[i], backup, current, new_ids);
         (void) references_rename(&document_type, backup, new_ids);
 }
+
+static void add_ids_and_names(GHashTable *set, const DocumentList *list, const Document *document) {
+        const GPtrArray *objects = document_list_get(list, document);
+
+        FOREACH (const void, object, objects) {
+                (void) g_hash_table_add(set, (char *) document_list_id(list, object));
+                (void) g_hash_table_add(set, (char *) document_list_label(list, object));
+        }
+}
+
+GPtrArray *document_find_unlinked(const Document *backup, const Document *missing) {
+        g_autoptr(GHashTable) added = g_hash_table_new(g_str_hash, g_str_equal);
+        _cleanup_(document_freep) Document *copy = document_copy(backup);
+        GPtrArray *unlinked = g_ptr_array_new_with_free_func(g_free);
+
+        add_ids_and_names(added, &document_lists[DOCUMENT_CHECKS], missing);
+        add_ids_and_names(added, &document_lists[DOCUMENT_ALERTS], missing);
+
+        for (size_t i = DOCUMENT_CHECKS; i < DOCUMENT_N_LISTS; i++) {
+                const DocumentList *list = &document_lists[i];
+                const GPtrArray *objects = document_list_get(list, copy);
+                g_autoptr(GHashTable) restored = document_list_index(list, missing);
+
+                /* A set maps each text to itself, so this only searches. */
+                FOREACH (void, object, objects)
+                        if (!g_hash_table_contains(restored, document_list_id(list, object)) &&
+                                        references_rename(list->type, object, added))
+                                g_ptr_array_add(unlinked,
+                                                g_strdup_printf("%s %s", list->type->name,
+                                                                document_list_label(list, object)));
+        }
+        return unlinked;
+}

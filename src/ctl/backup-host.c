@@ -14,18 +14,15 @@
 
 /* ---- jobs ---- */
 
-#define FAILED_DETAIL "the job failed"
-
 static BackupJob job_of(const CheckInfo *info) {
-        const bool has_failed = g_str_has_prefix(info->detail ?: "", FAILED_DETAIL);
         const bool is_unfinished = info->last_beat == 0 || info->running_since > 0;
 
         /* No beat shows that a job has never run, or hangs. Its outage must continue all the same. */
-        if (info->state == CHECK_DOWN && is_unfinished && !has_failed)
+        if (info->state == CHECK_DOWN && is_unfinished && !info->beat_failed)
                 return (BackupJob){
                         .check = info->check.id, .at = info->since, .failed = true, .message = info->detail
                 };
-        return (BackupJob){ info->check.id, info->last_beat, info->beat_duration, has_failed,
+        return (BackupJob){ info->check.id, info->last_beat, info->beat_duration, info->beat_failed,
                 info->beat_message };
 }
 

@@ -117,6 +117,36 @@ def test_missing_and_windows() -> None:
         assert shell(node, end).returncode == 0
 
 
+def test_missing_names_what_it_leaves_out() -> None:
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        for name in "gone", "app", "other":
+            node.quctl("check", "add", "beat", name, "--every", "1d")
+        node.quctl("check", "edit", "app", "--depends-on", "gone")
+        node.quctl("page", "add", "shop", "--checks", "gone,app")
+        node.quctl("cluster", "edit", "--beat-url", "https://old.example.com")
+        text = backup(node)
+        assert "left out" not in node.quctl("restore", "--missing", "-", input=text).stderr
+        node.quctl("check", "remove", "gone")
+        node.quctl("cluster", "edit", "--beat-url", "", "--election-timeout", "3s")
+        said = node.quctl("restore", "--missing", "--dry-run", "-", input=text, check=False).stderr
+        assert said.count("left out") == 3, said
+        assert all(part in said for part in ("beat_url", "check app", "page shop")), said
+
+        node.quctl("config", "apply", "--adopt", "-", input="checks: []\n")
+        assert "election_timeout: 3s" in node.quctl("config", "show").stdout
+
+
+def test_a_backup_has_the_last_beat_and_not_the_verdict() -> None:
+    with Cluster(1) as cluster:
+        node = cluster.up().nodes[0]
+        node.quctl("check", "add", "beat", "job", "--every", "1d")
+        for failed in True, False:
+            node.quctl("beat", "job", *["--fail"] * failed)
+            job, = json.loads(backup(node).splitlines()[0])["jobs"]
+            assert job.get("failed", False) == failed, job
+
+
 def test_jobs_keep_their_last_beat() -> None:
     with Cluster(2, timing=TIMING) as cluster:
         old = begin(cluster.nodes[0])

@@ -17,6 +17,8 @@
 #include "model/document-list.h"
 #include "wire/codec.h"
 
+#define UNLINKED_SHOWN 10U
+
 typedef struct Restore {
         Context *context;
         bool only_missing;
@@ -72,11 +74,31 @@ static void review_windows(const Restore *restore, GPtrArray *windows) {
         }
 }
 
+static void review_missing(const Restore *restore, const Document *missing) {
+        g_autoptr(GPtrArray) unlinked = document_find_unlinked(restore->saved, missing);
+
+        for (size_t i = 0; i < document_type.n_fields; i++) {
+                const Field *field = &document_type.fields[i];
+
+                if (field->help && !object_field_is_empty(field, restore->saved) &&
+                                object_field_is_empty(field, restore->current))
+                        warn("The setting %s is left out. See \"quctl cluster edit --help\".", field->name);
+        }
+        for (unsigned i = 0; i < MIN(unlinked->len, UNLINKED_SHOWN); i++)
+                warn("In the backup, %s refers to a check or alert that comes back. That reference is left "
+                     "out, so add it again.",
+                                (const char *) unlinked->pdata[i]);
+        if (unlinked->len > UNLINKED_SHOWN)
+                warn("The same applies to %u more.", unlinked->len - UNLINKED_SHOWN);
+}
+
 static char *choose_configuration(const Restore *restore) {
         _cleanup_(document_freep) Document *chosen = document_copy(restore->saved);
 
-        if (restore->only_missing)
+        if (restore->only_missing) {
                 document_keep_missing(chosen, restore->current, restore->new_ids);
+                review_missing(restore, chosen);
+        }
         review_windows(restore, chosen->maintenance);
         /* In another cluster, feed readers would otherwise show all entries again. */
         FOREACH (Page, page, chosen->pages)
@@ -180,7 +202,8 @@ static ExitStatus fail_restore(ExitStatus status, const Draft *draft, const Clie
         if (advice)
                 return fail(status,
                                 "Cannot restore %s: the name %.*s. Rename or remove that entry of this "
-                                "cluster, and try again. To keep the entry instead, use --missing.",
+                                "cluster, and try again. If it was created again, you can instead use "
+                                "--missing.",
                                 draft->label, (int) (advice - error->problem), error->problem);
         return fail(status, "Cannot restore %s: %s%s%s", draft->label, error->field ?: "",
                         error->field ? ": " : "", error->problem);
