@@ -662,9 +662,12 @@ static void survey_hours(Survey *survey, const Alert *alert) {
 
 static void survey_alert(Survey *survey, const Alert *alert) {
         const EndedService *ended = ended_service_of(alert);
+        g_autofree char *pasted = near_miss_of_settings(alert);
 
         survey_nodes(survey, GAP_NO_SENDER, alert->id, alert->name, alert->senders);
         survey_hours(survey, alert);
+        if (pasted && is_new(survey, GAP_PASTED, alert->id, pasted))
+                report(survey, GAP_PASTED, "alert", alert->name, "alert %s %s", alert->name, pasted);
         if (!alert->is_default)
                 survey_tags(survey, "alert", alert->id, alert->name, alert->tags);
         else if (alert->tags && *alert->tags && is_new(survey, GAP_NEEDLESS_TAGS, alert->id, NULL))

@@ -5,6 +5,7 @@
 
 #include "base/list.h"
 #include "base/text.h"
+#include "model/setting.h"
 #include "wire/comparison.h"
 
 /* ---- tags ---- */
@@ -148,6 +149,17 @@ char *near_miss_of_paste(const Check *check) {
                 if (c != 0)
                         return g_strdup_printf("has the typographic or invisible character U+%04X in %s", c,
                                         field->name);
+        }
+        return NULL;
+}
+
+char *near_miss_of_settings(const Alert *alert) {
+        FOREACH (const Setting, setting, alert->settings) {
+                const bool is_exact = !setting->is_public || strstr(setting->value ?: "", "://");
+
+                if (is_exact && find_pasted(setting->value, /* is_prose= */ false) != 0)
+                        return g_strdup_printf(
+                                        "has a typographic or invisible character in %s", setting->name);
         }
         return NULL;
 }

@@ -12,3 +12,4 @@ GHashTable *near_miss_index_tags(const Document *document);
 char *near_miss_of_tag(const Check *check, const char *tag, GHashTable *selected);
 char *near_miss_of_json(const char *entry);
 char *near_miss_of_paste(const Check *check);
+char *near_miss_of_settings(const Alert *alert); /* pasted URLs and tokens */

@@ -43,6 +43,7 @@ def test_values() -> None:
                 ("--body-match", "a\xa0b", "U+00A0")):
             said = node.quctl("check", "edit", "web", option, typed).stderr
             assert warning in said and bool(said) == bool(warning), (typed, said)
+        assert "invisible character in url" in node.quctl("alert", "edit", "pager", "--url", URL + "\u200b").stderr
         assert "--replace" in node.quctl("config", "apply", "-", input="checks: []\n", check=False).stderr
 
 
