@@ -184,7 +184,7 @@ def demo(cluster, processes, once):
     say("Start three nodes on this machine, and join them to a cluster")
     world = subprocess.Popen([sys.executable, "-B", __file__, "--world", str(BASE / "world.sock")],
                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=open(BASE / "world.log", "w"),
-                             start_new_session=True, text=True, preexec_fn=harness.die_with_parent if once else None).with_real_elections()
+                             start_new_session=True, text=True, preexec_fn=harness.die_with_parent if once else None)
     processes.append(world.pid)
     remember(processes)
     for node in cluster.nodes:
@@ -335,7 +335,7 @@ def run(once):
     make_base(once)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # tears down, as Ctrl-C does
     # with --once no user works with the cluster, so it may confirm outages sooner
-    cluster = harness.Cluster(3, base=BASE, timing="confirm-delay=500ms" if once else None)
+    cluster = harness.Cluster(3, base=BASE, timing="confirm-delay=500ms" if once else None).with_real_elections()
     processes = []
     try:
         killed = demo(cluster, processes, once)
