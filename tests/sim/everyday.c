@@ -10,6 +10,7 @@
 #define NAME_CACHED MINUTES(4) /* a resolver without an uplink still answers that long */
 #define CONNECTING 3           /* a node reaches the others that much later than the mail server */
 #define LOOK_EVERY 3
+#define NEXT_MAIL 15 /* one that has waited behind another follows within this time */
 
 typedef struct Probe {
         Host *host;
@@ -22,7 +23,7 @@ typedef struct Probe {
 static struct {
         const Day *day;
         Evidence *evidence;
-        int t;
+        int t, mailed_at;
         GQueue probes;           /* of Probe: those that have no answer yet */
         GHashTable *undelivered; /* IDs of the mails that were tried */
         uint64_t n_changes;
@@ -115,6 +116,7 @@ static void deliver(Host *host, const CoreEffect *effect) {
         if (!holds(MAIL_FAILS) && is_online(host, world.t) &&
                         core_may_deliver(host->core, host_now(host), effect->number)) {
                 outcome.result = ATTEMPT_DELIVERED;
+                world.mailed_at = world.t;
                 (void) g_hash_table_remove(world.undelivered, mail->notice_id);
                 for (int level = 0; level < N_LEVELS; level++)
                         if (alert->after_usec == (usec_t) level_delays[level] * SEC)
@@ -260,7 +262,7 @@ static bool is_over(void) {
                 return false;
         if (since_end > RETRY_PAUSE + CALM)
                 return true;
-        return !evidence_unended(world.evidence) &&
+        return world.t > world.mailed_at + NEXT_MAIL && !evidence_unended(world.evidence) &&
                (g_hash_table_size(world.undelivered) == 0 || since_end > RETRY_PAUSE);
 }
 
