@@ -352,6 +352,23 @@ static void test_stopped_host(void) {
         assert_gap_is_admitted();
 }
 
+/* The second RECOVERED waits until the check has been up for ten minutes. */
+static void test_gap_is_not_up(const void *is_stopped) {
+        begin(1);
+        for (unsigned i = 0; i < 4; i++) {
+                set_failing(i % 2 == 0);
+                cluster_play(MINUTE);
+        }
+        if (is_stopped)
+                host_stop(0);
+        cluster.now += 10 * MINUTE;
+        if (is_stopped)
+                host_start(0);
+        assert_mails(9 * MINUTE, "");
+        assert_mails(2 * MINUTE, "RECOVERED web");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/core/clock/median", test_median);
@@ -372,5 +389,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/clock/moved-schedule", test_moved_schedule);
         g_test_add_func("/core/clock/paused-host", test_paused_host);
         g_test_add_func("/core/clock/stopped-host", test_stopped_host);
+        g_test_add_data_func("/core/clock/pause-is-not-up", NULL, test_gap_is_not_up);
+        g_test_add_data_func("/core/clock/stop-is-not-up", "stopped", test_gap_is_not_up);
         return g_test_run();
 }

@@ -286,6 +286,7 @@ static void test_outage_that_ends_in_a_gap(Scene *scene, const void *unused) {
         outage(scene, A, -60, -20);
         timeline_cover(scene->pasts[A].timeline, TIME_BLIND, AT(-50), AT(-20));
         assert_incidents(scene, "-60..-20 A");
+        g_assert_true(newest(scene)->at_least);
         ((PastIncident *) scene->pasts[A].incidents->pdata[0])->has_recovered = false;
         assert_incidents(scene, "-60..-50 A");
         g_assert_true(newest_outage(scene)->unobserved && newest(scene)->at_least);

@@ -260,6 +260,7 @@ static void test_failover_after_a_restart(void) {
         cluster_play(2 * SEC); /* the history does not call the check blind yet */
         g_assert_true(core_is_master(cluster.hosts[0].core, host_now(&cluster.hosts[0])));
         host_stop(0);
+        cluster_play(SEC / 2); /* so it ignores the other candidate, and leads again */
         host_start(0);
         for (unsigned i = 0; i < 100; i++, cluster_play(SEC / 10)) {
                 g_assert_cmpint(cluster_doubt_on(1), ==, DOUBT_NONE);
