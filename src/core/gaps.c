@@ -4,7 +4,7 @@
  *
  * No single node knows that: it may have been cut off from a master that worked. So each node reports its
  * last contact to each new leader. A majority includes a node that worked with the last master. A node that
- * was restarted does not know when. If no node knows, the history says where the gap began. */
+ * was restarted does not know when. If no node knows, the gap counts as long. */
 
 #include <string.h>
 
@@ -99,9 +99,6 @@ static void find_gap(Core *core, Instant now, uint64_t term) {
                 return;
         if (from > 0) /* otherwise a later report may know it */
                 gaps->found_term = term;
-        else
-                from = recorder_gap_from(core->history.recorder,
-                                usec_sub(gaps->master_since, HISTORY_BLIND_MIN_USEC));
         (void) set_gap(core, from, gaps->master_since);
 }
 

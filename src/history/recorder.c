@@ -29,16 +29,15 @@ struct Recorder {
         usec_t worked_clock; /* the cluster's time at its last work */
         usec_t clocked_at;   /* the same instant */
         uint64_t worked_term;
-        Skipped skipped;         /* until then */
-        usec_t sure_at;          /* Watch.unsure_from ends at the latest */
-        usec_t gap_from, gap_to; /* the last gap, by the cluster's clock */
-        bool is_due;             /* a proposal should not wait for the minute */
-        bool has_proposed;       /* and has not been able to commit again since */
-        uint64_t term;           /* in which it has compared History.sum */
-        usec_t repair_at;        /* at the earliest */
-        bool blind_differs;      /* the records from the votes */
-        usec_t blind_at;         /* when these were last compared */
-        usec_t blind_due;        /* when a check becomes blind unless votes arrive */
+        Skipped skipped;    /* until then */
+        usec_t sure_at;     /* Watch.unsure_from ends at the latest */
+        bool is_due;        /* a proposal should not wait for the minute */
+        bool has_proposed;  /* and has not been able to commit again since */
+        uint64_t term;      /* in which it has compared History.sum */
+        usec_t repair_at;   /* at the earliest */
+        bool blind_differs; /* the records from the votes */
+        usec_t blind_at;    /* when these were last compared */
+        usec_t blind_due;   /* when a check becomes blind unless votes arrive */
         uint64_t blind_progress;
 };
 
@@ -298,10 +297,6 @@ static usec_t work(Recorder *recorder, const RecorderNow *now) {
         /* If a slow commit caused the gap, recording it at once would cause the next one. */
         if (watch_work(&recorder->watch, clock, idle_time(recorder, now)) && !recorder->has_proposed)
                 recorder->is_due = true;
-        if (recorder->watch.gap_to > 0) {
-                recorder->gap_from = recorder->watch.gap_from;
-                recorder->gap_to = recorder->watch.gap_to;
-        }
         recorder->has_proposed = false;
         recorder->worked_clock = clock;
         recorder->worked_at = recorder->led_at = recorder->clocked_at = now->boottime;
@@ -348,10 +343,6 @@ bool recorder_look(Recorder *recorder, const RecorderNow *now) {
                         now->boottime + CLAMP(usec_sub(minute, clock), LOOK_EVERY_USEC, WATCH_COMMIT_USEC);
         recorder->deadline = MIN(recorder->deadline, next_blind_look(recorder, now));
         return recorder->is_due;
-}
-
-usec_t recorder_gap_from(const Recorder *recorder, usec_t since) {
-        return recorder->gap_to >= since ? recorder->gap_from : 0;
 }
 
 usec_t recorder_deadline(const Recorder *recorder) {

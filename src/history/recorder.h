@@ -37,8 +37,6 @@ Delta *recorder_complete(
                 Recorder *recorder, const RecorderNow *now, const Value *accepted, const Value *proposed);
 
 /* questions */
-/* The start of the last gap that this node has found, if that ended at `since` or later; otherwise 0. */
-usec_t recorder_gap_from(const Recorder *recorder, usec_t since);
 usec_t recorder_deadline(const Recorder *recorder);                      /* of recorder_look() */
 void recorder_tell(const Recorder *recorder, HistoryStanding *standing); /* fills in until and watched */
 /* On the master: History.skipped, with what is not committed yet. */

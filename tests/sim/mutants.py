@@ -424,7 +424,7 @@ MUTANTS = {
     "a pause of a single host is no gap": (
         "core/gaps.c", "gaps->is_lost || has_overslept(core, now)", "gaps->is_lost"),
     "a stop of all nodes is no gap": (
-        "history/recorder.c", "recorder->gap_to >= since ?", "false ?"),
+        "core/gaps.c", "(void) set_gap(core, from,", "if (from > 0) set_gap(core, from,"),
     "an outage has no duration after a correction": (
         "history/recorder.c", "run_ahead(recorder, now);", ""),
     "short terms count as watched": (
