@@ -17,6 +17,7 @@ typedef struct Play {
         Consensus *consensus;
         usec_t now;
         uint64_t write; /* under way; 0: none */
+        bool is_whole;  /* that write */
         unsigned n_writes;
         unsigned n_sent, n_urgent;
         unsigned n_committed;
@@ -64,6 +65,7 @@ static void take(Play *play, ConsensusEffects *effects) {
                 case CONSENSUS_PERSIST:
                         g_assert_cmpuint(play->write, ==, 0); /* one at a time */
                         play->write = effect->write->number;
+                        play->is_whole = effect->write->whole;
                         play->n_writes++;
                         break;
                 case CONSENSUS_SEND:
@@ -258,6 +260,7 @@ static void test_a_failed_write_is_as_if_nothing_had_happened(void) {
         g_assert_cmpuint(play.n_sent, ==, 0);
         advance(&play, 3 * E);
         g_assert_cmpuint(play.write, >, 0);
+        g_assert_true(play.is_whole);
         finish_write(&play, 0);
         g_assert_false(play.disk_failed);
         hear(&play, "n1", CONSENSUS_METHOD_VOTE, &vote_request_type, &request);
@@ -727,6 +730,75 @@ static void follow_to(Play *play, uint64_t seq) {
         g_assert_cmpuint(play->shown_seq, ==, seq);
 }
 
+static void test_an_offer_of_an_old_term_makes_no_leader(void) {
+        const VoteRequest request = { .term = 5, .accepted_term = 1, .accepted_seq = 1 };
+        const Offer offer = { .term = 2, .value_term = 2, .value_seq = 2, .hash = (char *) "0" };
+        Play play;
+
+        start(&play, "n2", 3);
+        play.now += E;
+        hear(&play, "n3", CONSENSUS_METHOD_VOTE, &vote_request_type, &request);
+        finish_write(&play, 0);
+        hear(&play, "n1", CONSENSUS_METHOD_OFFER, &offer_type, &offer);
+        g_assert_cmpstr(consensus_leader(play.consensus), ==, "");
+        stop(&play);
+}
+
+static void test_a_handover_can_be_delayed(void) {
+        Pong pong = { .term = 2,
+                .election_timeout = E,
+                .durable_term = 2,
+                .durable_seq = 2,
+                .held_term = 2,
+                .held_seq = 2 };
+        const Heartbeat heartbeat = { .incarnation = 1, .term = 2, .hears_majority = true };
+        Play play;
+
+        lead(&play);
+        consensus_resign(play.consensus, true);
+        consensus_delay_handover(play.consensus, play.now + 4 * E);
+        for (unsigned i = 0; i < 40; i++) {
+                g_assert_true(consensus_acts(play.consensus, play.now));
+                advance(&play, E / 10);
+                pong.sent = play.now;
+                hear(&play, "n2", CONSENSUS_METHOD_HEARTBEAT, &heartbeat_type, &heartbeat);
+                hear(&play, "n2", CONSENSUS_METHOD_PONG, &pong_type, &pong);
+        }
+        g_assert_false(consensus_acts(play.consensus, play.now));
+        stop(&play);
+}
+
+static void test_one_voter_leaves_with_each_commit(void) {
+        const Change changes[] = {
+                { .id = (char *) "a",
+                                .kind = CHANGE_REMOVE,
+                                .object_kind = (char *) "peer",
+                                .target = (char *) "n3" },
+                { .id = (char *) "b",
+                                .kind = CHANGE_REMOVE,
+                                .object_kind = (char *) "peer",
+                                .target = (char *) "n2" },
+        };
+        Pong pong = { .term = 2,
+                .election_timeout = E,
+                .durable_term = 2,
+                .durable_seq = 2,
+                .held_term = 2,
+                .held_seq = 2 };
+        ConsensusEffects effects = CONSENSUS_EFFECTS_INIT;
+        Play play;
+
+        lead(&play);
+        advance(&play, E * 4 / 5); /* both wait for the lease */
+        for (size_t i = 0; i < G_N_ELEMENTS(changes); i++)
+                consensus_submit(play.consensus, play.now, &changes[i], play.now + 60 * E, &effects);
+        take(&play, &effects);
+        pong.sent = play.now;
+        hear(&play, "n2", CONSENSUS_METHOD_PONG, &pong_type, &pong);
+        g_assert_cmpuint(value_n_voters(consensus_accepted(play.consensus)), ==, 2);
+        stop(&play);
+}
+
 static void test_what_was_committed_during_an_absence_is_marked(void) {
         Play play;
 
@@ -1106,5 +1178,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/consensus/removal-needs-a-majority", test_a_removal_needs_a_majority);
         g_test_add_func("/consensus/fetched-lie", test_a_fetched_lie_does_not_last);
         g_test_add_func("/consensus/liars", test_liars);
+        g_test_add_func("/consensus/old-offer", test_an_offer_of_an_old_term_makes_no_leader);
+        g_test_add_func("/consensus/delayed-handover", test_a_handover_can_be_delayed);
+        g_test_add_func("/consensus/one-voter-at-a-time", test_one_voter_leaves_with_each_commit);
         return g_test_run();
 }

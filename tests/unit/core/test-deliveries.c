@@ -131,11 +131,73 @@ static void test_a_failure_is_committed_by_the_next_master(void) {
         cluster_end();
 }
 
+static void test_a_request_of_a_follower(void) {
+        begin_outage(hold_request_to_b);
+        A->sending_fails = true;
+        play_until(request_to_b);
+        g_assert_cmpint(core_receive(B->core, cluster_now(), cluster.hosts[2].id, METHOD_DELIVER,
+                                        request_to_b, strlen(request_to_b), NULL),
+                        ==, 0);
+        cluster_play(5 * SEC);
+        g_assert_cmpuint(B->n_attempts, ==, 0);
+        g_clear_pointer(&request_to_b, g_free);
+        cluster_end();
+}
+
+static void test_a_request_without_an_answer(void) {
+        begin_outage(hold_request_to_b);
+        A->sending_fails = cluster.hosts[2].sending_fails = true;
+        play_until(request_to_b);
+        g_assert_false(first_recipient(A)->in_doubt);
+        host_stop(1);
+        cluster_play(2 * SEC);
+        g_assert_true(first_recipient(A)->in_doubt);
+        g_clear_pointer(&request_to_b, g_free);
+        cluster_end();
+}
+
+static void test_an_outcome_outlasts_a_failed_commit(void) {
+        begin_outage(hold_attempts);
+        play_until(held_number > 0);
+        A->is_cut_off = true;
+        core_delivered(A->core, cluster_now(), held_number,
+                        &(AttemptOutcome){ .result = ATTEMPT_DELIVERED, .answer = "" });
+        cluster_play(20 * SEC);
+        g_assert_false(core_is_settled(A->core));
+        A->is_cut_off = false;
+        play_until(core_is_settled(A->core));
+        cluster_end();
+}
+
+static void test_a_notification_needs_its_template(void) {
+        _cleanup_(delta_freep) Delta *delta = delta_new();
+        Notice *notice;
+        Change *change;
+        size_t n;
+
+        begin_outage(hold_attempts);
+        play_until(held_number > 0);
+        notice = notice_copy(value_slice(cluster_value(), RECORD_NOTICE, &n)[0]->object);
+        g_free(notice->body_template_hash);
+        notice->body_template_hash = g_strdup("deleted");
+        delta_put_object(delta, RECORD_NOTICE, notice);
+        change = change_from_delta(cluster_value(), delta);
+        change->id = g_strdup("late");
+        core_submit(A->core, cluster_now(), change, cluster.now + SEC);
+        cluster_play(SEC);
+        assert_refused(cluster.outcome, "was removed in the meantime");
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/deliveries/lease-ends", test_the_lease_ends_before_the_last_bytes);
         g_test_add_func("/deliveries/request-again", test_a_request_comes_again);
         g_test_add_func("/deliveries/newer-alert", test_a_request_for_a_newer_alert);
         g_test_add_func("/deliveries/late-failure", test_a_failure_is_committed_by_the_next_master);
+        g_test_add_func("/deliveries/request-of-a-follower", test_a_request_of_a_follower);
+        g_test_add_func("/deliveries/no-answer", test_a_request_without_an_answer);
+        g_test_add_func("/deliveries/failed-commit", test_an_outcome_outlasts_a_failed_commit);
+        g_test_add_func("/deliveries/lost-template", test_a_notification_needs_its_template);
         return g_test_run();
 }

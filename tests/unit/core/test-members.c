@@ -413,6 +413,16 @@ static void test_unknown_level(void) {
         cluster_end();
 }
 
+/* A node that lags gets the hellos of members before the value that has them. */
+static void test_levels_of_coming_members(void) {
+        cluster_begin(1);
+        core_connected(cluster.hosts[0].core, cluster_now(), "id-1", LEVEL_OWN);
+        core_connected(cluster.hosts[0].core, cluster_now(), "id-2", LEVEL_OWN);
+        cluster_play(SEC);
+        g_assert_nonnull(strstr(cluster.hosts[0].levels, "id-1"));
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_data_func("/core/members/full-disk-of-the-master", GUINT_TO_POINTER(0), test_full_disk);
@@ -434,5 +444,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/core/members/fields-need-a-level", test_fields_need_a_level);
         g_test_add_func("/core/members/master-judges-other-changes", test_master_judges_other_changes);
         g_test_add_func("/core/members/no-gate-is-ignored", test_no_gate_is_ignored);
+        g_test_add_func("/core/members/coming-levels", test_levels_of_coming_members);
         return g_test_run();
 }

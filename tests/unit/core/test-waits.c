@@ -936,6 +936,57 @@ static void test_cannot_probe_is_gathered_and_climbs(void) {
         cluster_end();
 }
 
+/* ---- the ends of holds ---- */
+
+static void begin_behind_gateway(void) {
+        begin(1);
+        add_check("gateway", "");
+        edit("check", "web", "{'depends_on':['gateway']}");
+        cluster_play(MINUTE);
+}
+
+static void test_dependency_holds_for_an_hour(void) {
+        begin_behind_gateway();
+        edit("alert", "ops", "{'remind':['24h']}");
+        set_failing(true);
+        assert_sent(59 * MINUTE, "ops: DOWN gateway");
+        assert_sent(3 * MINUTE, "ops: DOWN web");
+        cluster_end();
+}
+
+static void test_window_of_a_dependency_holds_longer(void) {
+        begin_behind_gateway();
+        assert_done(cluster_change(CHANGE_ADD, "window", NULL, "{'checks':['gateway'],'duration':'2h'}"));
+        set_failing(true);
+        assert_sent(90 * MINUTE, "");
+        cluster_end();
+}
+
+static void test_disabling_confirms_no_recovery(void) {
+        begin(1);
+        for (unsigned i = 0; i < 4; i++) {
+                set_failing(i % 2 == 0);
+                cluster_play(15 * SEC);
+        }
+        g_ptr_array_set_size(cluster.mails, 0);
+        edit("check", "web", "{'disabled':true}");
+        cluster_play(MINUTE);
+        g_assert_cmpuint(cluster.mails->len, ==, 1);
+        g_assert_cmpstr(((const Message *) cluster.mails->pdata[0])->subject, ==, "UNWATCHED web");
+        cluster_end();
+}
+
+static void test_reminder_has_no_old_reason(void) {
+        begin(1);
+        edit("alert", "ops", "{'remind':['5m']}");
+        set_failing(true);
+        assert_sent(MINUTE, "ops: DOWN web");
+        cluster.hosts[0].cannot_probe = true;
+        assert_sent(6 * MINUTE, "ops: STILL DOWN web");
+        g_assert_null(strstr(body(0), "404"));
+        cluster_end();
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/waits/delay/short-outage", test_short_outage);
@@ -989,5 +1040,9 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/window/missed-beat", test_window_excuses_a_missed_beat_once);
         g_test_add_func("/waits/window/earlier-beat", test_window_excuses_no_earlier_beat);
         g_test_add_func("/waits/cannot-probe", test_cannot_probe_is_gathered_and_climbs);
+        g_test_add_func("/waits/holds/dependency", test_dependency_holds_for_an_hour);
+        g_test_add_func("/waits/holds/window-of-dependency", test_window_of_a_dependency_holds_longer);
+        g_test_add_func("/waits/holds/disabled", test_disabling_confirms_no_recovery);
+        g_test_add_func("/waits/holds/reminder", test_reminder_has_no_old_reason);
         return g_test_run();
 }
