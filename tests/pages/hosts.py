@@ -38,6 +38,12 @@ quctl check add icmp gateway gw.example.com --suppress-alerts ops
 EDITOR = '#!/bin/sh\nexec sed -i "$EDIT" "$1"\n'
 
 
+def three_nodes():
+    """The blocks of the README that form a cluster of three."""
+    readme = Page("README.md")
+    return readme.take("Create a cluster") + readme.take("Grow to three hosts")
+
+
 class Hosts:
     def __init__(self, b):
         self.bed = b
@@ -87,7 +93,7 @@ class Hosts:
 
     def start_cluster(self):
         """Starts the service, as the package does, and joins the nodes."""
-        self.run(Page("docs/installation.md").take("Verify the installation") + Page("README.md").take("Create a cluster"))
+        self.run(Page("docs/installation.md").take("Verify the installation") + three_nodes())
 
     def add_checks_and_alerts(self):
         self.run([Block("", None, CHECKS_AND_ALERTS)])

@@ -7,11 +7,11 @@ from page import Page
 
 def test_troubleshooting():
     with booted() as hosts, Page("docs/troubleshooting.md") as page:
-        hosts.run(Page("docs/installation.md").take("Verify the installation"))
-        hosts.run(Page("README.md").take("Create a cluster", 2))
+        hosts.start_cluster()
         hosts.alpha.quctl("node", "remove", "charlie")
         assert "node reset" in hosts.charlie.quctl("join", hosts.token, check=False).stderr
-        hosts.run(page.take("A node cannot be added"))
+        hosts.charlie.quctl("node", "reset", "--yes")
+        hosts.charlie.quctl("join", hosts.alpha.quctl("-q", "node", "invite").stdout.strip())
         hosts.add_checks_and_alerts()
 
         hosts.charlie.sh("systemctl stop quptime; chown -R root: /etc/quptime; chmod -R go+r /etc/quptime")

@@ -6,7 +6,7 @@ import re
 import socket
 import subprocess
 
-from hosts import NAMES, bed, booted, harness, main, wait_for
+from hosts import NAMES, bed, booted, harness, main, three_nodes, wait_for
 from page import PAGES, ROOT, Page
 
 QU_CONFIGURATION = """version: 41
@@ -26,9 +26,9 @@ def as_installed():
 def test_readme():
     with booted() as hosts, Page("README.md") as page:
         hosts.run(as_installed() + page.take("Create a cluster"))
-        hosts.wait_until_healthy()  # bravo and charlie connect to each other shortly after the join
-        hosts.run(page.take("Add a check and an alert"))
+        hosts.run(page.take("Add a check and an alert"), on="alpha")
         assert len(hosts.smtp.subjects("TEST")) == 1
+        hosts.run(page.take("Grow to three hosts"))
         hosts.wait_until_healthy()
         hosts.bed.all_see("website", "up", [hosts.alpha])
         assert "ops after 1m" in hosts.alpha.quctl("why", "website").stdout
@@ -92,18 +92,32 @@ def test_overview_and_its_pages():
             hosts.alpha.run("man", "-w", section, name)
 
 
+def preview_and_apply(hosts, blocks):
+    """A pasted block only shows the plan. The reader then repeats it without --dry-run."""
+    before = hosts.alpha.status()["version"]
+    hosts.run(blocks, status=5)
+    assert hosts.alpha.status()["version"] == before
+    return hosts.run(blocks, status=5, replace={" --dry-run": ""})
+
+
 def test_migrating_and_installation():
     with booted() as hosts, Page("docs/migrating.md") as page, Page("docs/installation.md") as installation:
         hosts.alpha.sh("cat >/etc/quptime/cluster.yaml", input=QU_CONFIGURATION)
         hosts.run(page.take("Move the files of qu"))
         for node in hosts.bed.nodes:
             node.run("sh", "-s", input=(ROOT / "units" / "post-install").read_text())
-        hosts.run(installation.take("Verify the installation") + Page("README.md").take("Create a cluster"))
+        hosts.run(installation.take("Verify the installation") + three_nodes())
         for_qu = {"uptime-kuma data/kuma.db": "qu /etc/quptime.qu/cluster.yaml"}
-        assert "timeout is out of range" in hosts.run(page.take("Import checks and alerts"), replace=for_qu)
+        assert "timeout is out of range" in hosts.run(page.take("Import checks and alerts", 1), replace=for_qu)
+        preview_and_apply(hosts, page.take("Import checks and alerts"))
+        hosts.run(Page(page.path).take("Move the files of qu"))
+        hosts.alpha.sh("test -e /etc/quptime/node.yaml && quctl alert test ops")
         assert {mail.sender for mail in hosts.smtp.mails} == {"qu@example.com"}
         with Page("docs/git.md") as git:
-            assert hosts.run(git.take("Apply a directory")).count('removed  check "website"') == 2
+            hosts.run(git.take("Apply a directory", 1))
+            plan = preview_and_apply(hosts, git.take("Apply a directory"))
+        assert 'check "homepage"' in plan and "removed" not in plan, plan
+        hosts.alpha.sh("quctl check list website homepage && quctl alert test ops")
 
 
 def port_is_public(hosts):
@@ -113,9 +127,9 @@ def port_is_public(hosts):
 
 
 def deploy_in_public(hosts, page):
-    hosts.run(page.take("With systemd"))
+    hosts.run(as_installed())
     assert not port_is_public(hosts)
-    hosts.run(Page("README.md").take("Create a cluster"))
+    hosts.run(three_nodes())
     wait_for("an open port", lambda: port_is_public(hosts))
     hosts.run(page.take("On the public internet"))
     assert not port_is_public(hosts)

@@ -5,11 +5,24 @@ import re
 import subprocess
 
 from hosts import harness
-from page import PAGES, PART, ROOT, Page
+from page import PAGES, PART, ROOT, Page, blocks_of
 
 
 def test_the_readme_is_short():
     assert len((ROOT / "README.md").read_text().splitlines()) <= 150
+
+
+def test_the_readme_lists_every_page():
+    index = (ROOT / "README.md").read_text().partition("\n## Documentation\n")[2]
+    for path in (ROOT / "docs").rglob("*.md"):
+        assert f"]({path.relative_to(ROOT)})" in index, path
+
+
+def test_no_block_removes_checks_or_packages():
+    removal = re.compile(r"apply --replace(?!.*--dry-run)|check remove|node reset|rm -r.* /(etc|var/lib)/quptime"
+                         r"|apt-get (remove|purge|install(?!.*--no-remove))")
+    found = [(path, block.section) for path in PAGES for block in blocks_of(path) if removal.search(block.text)]
+    assert not found, found
 
 
 def test_each_page_with_commands_has_a_test():

@@ -28,7 +28,7 @@ def unit_findings(node):
 
 
 def follow_the_pages(hosts, page):
-    """Returns the block that sends a beat, and the end of its URL."""
+    """Returns the printed command that sends a beat."""
     readme = Page("README.md")
     hosts.run(readme.take("Create a cluster", 1))  # one host is enough, and has no elections
     hosts.wait_until_healthy(["alpha"])
@@ -40,11 +40,12 @@ def follow_the_pages(hosts, page):
     hosts.bravo.run("curl", "-sS", f"http://{SITE}:9902/")
 
     hosts.run(page.take("Serve the page"))
-    add, send = page.take("Send a beat from another host")
-    return send, re.search(rf" https://{SITE}/beat/(\S+)", hosts.run([add]))[1]
+    hosts.run(Page("docs/jobs.md").take("Monitor a cron job"), on="alpha")
+    printed = hosts.alpha.quctl("check", "edit", "backup", "--new-token").stdout
+    return re.search(rf"curl .* https://{SITE}/beat/\S+", printed)[0]
 
 
-def assert_all_three_work(hosts, send, ending):
+def assert_all_three_work(hosts, send):
     def curl(*arguments):
         return hosts.bravo.run("curl", "-sS", "--include", "--max-time", 30, *arguments).stdout
 
@@ -60,7 +61,7 @@ def assert_all_three_work(hosts, send, ending):
         return json.loads(hosts.alpha.quctl("--json=short", "check", "list", "backup").stdout)[0]["last_beat"]
 
     before = last_beat()
-    hosts.run([send], replace={"ID/TOKEN": ending})
+    hosts.bravo.sh(send)
     wait_for("the beat", lambda: last_beat() != before)
     assert unit_findings(hosts.alpha) == []
 
@@ -109,10 +110,10 @@ def test_web():
         hosts.alpha.sh("install -D -m 644 /dev/stdin /usr/share/doc/quptime-http/examples/nginx.conf",
                        input=(ROOT / "docs" / "examples" / "nginx.conf").read_text())
         beat = follow_the_pages(hosts, page)
-        assert_all_three_work(hosts, *beat)
+        assert_all_three_work(hosts, beat)
         assert_down_links_to_the_check(hosts)
         hosts.alpha.reboot()
-        assert_all_three_work(hosts, *beat)
+        assert_all_three_work(hosts, beat)
         assert_doctor_and_package_mend_sockets(hosts.alpha)
     return None
 
