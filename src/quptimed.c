@@ -387,12 +387,13 @@ static int recover(void) {
         _cleanup_(recovery_freep) Recovery *recovery = NULL;
         _cleanup_(paths_freep) Paths *paths = NULL;
         g_autofree char *error = NULL, *name = NULL;
+        bool is_damaged = false;
         int r;
 
         r = paths_new(&paths); /* first, because they depend on the user, which recovery_new() changes */
         if (r >= 0)
-                r = recovery_new(&recovery, &error);
-        if (r < 0 && error && strstr(error, RESET_COMMAND))
+                r = recovery_new(&recovery, &is_damaged, &error);
+        if (is_damaged)
                 return recover_files(paths, error, r);
         if (r < 0)
                 return refuse(error, r);

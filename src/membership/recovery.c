@@ -47,7 +47,7 @@ static int become_owner(const Paths *paths, char **reterr_text) {
         return 0;
 }
 
-static int open_files(Recovery *recovery, char **reterr_text) {
+static int open_files(Recovery *recovery, bool *reterr_is_damaged, char **reterr_text) {
         _cleanup_(paths_freep) Paths *paths = NULL;
         int r;
 
@@ -57,7 +57,7 @@ static int open_files(Recovery *recovery, char **reterr_text) {
         if (r < 0)
                 return r;
 
-        r = identity_files_open_at(TAKE_PTR(paths), &recovery->files, reterr_text);
+        r = identity_files_open_at(TAKE_PTR(paths), &recovery->files, reterr_is_damaged, reterr_text);
         if (r == -EBUSY) {
                 g_free(*reterr_text);
                 return FAIL(r, reterr_text, "The daemon is running. Run \"systemctl stop quptime\" first.");
@@ -68,19 +68,23 @@ static int open_files(Recovery *recovery, char **reterr_text) {
         return r;
 }
 
-int recovery_new(Recovery **ret, char **reterr_text) {
+int recovery_new(Recovery **ret, bool *reterr_is_damaged, char **reterr_text) {
         _cleanup_(recovery_freep) Recovery *recovery = g_new0(Recovery, 1);
         const Peer *self;
         int r;
 
-        r = open_files(recovery, reterr_text);
+        r = open_files(recovery, reterr_is_damaged, reterr_text);
         if (r >= 0)
                 r = sd_event_new(&recovery->event);
-        if (r >= 0)
-                r = identity_files_open_database(recovery->files, recovery->event, &recovery->store,
-                                &recovery->durable, reterr_text);
         if (r < 0)
                 return r;
+
+        r = identity_files_open_database(
+                        recovery->files, recovery->event, &recovery->store, &recovery->durable, reterr_text);
+        if (r < 0) {
+                *reterr_is_damaged = r == -ENOENT || r == -EBADMSG || r == -ESTALE;
+                return r;
+        }
 
         self = recovery_survivor(recovery);
         if (!self || self->joining)

@@ -9,8 +9,9 @@
 
 typedef struct Recovery Recovery;
 
-/* Locks and reads the node's files. Root becomes their owner first, so that the daemon can use new files. */
-int recovery_new(Recovery **ret, char **reterr_text);
+/* Locks and reads the node's files. Root becomes their owner first, so that the daemon can use new files.
+ * Sets reterr_is_damaged to true if a file is lost, invalid or out of date. */
+int recovery_new(Recovery **ret, bool *reterr_is_damaged, char **reterr_text);
 Recovery *recovery_free(Recovery *recovery);
 DEFINE_CLEANUP(Recovery, recovery_free);
 

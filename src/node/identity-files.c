@@ -119,6 +119,7 @@ static int prepare_mark(const Paths *paths, char **reterr_text) {
 }
 
 int identity_files_open(IdentityFiles **ret, char **reterr_text) {
+        bool is_damaged;
         Paths *paths;
         int r;
 
@@ -127,10 +128,17 @@ int identity_files_open(IdentityFiles **ret, char **reterr_text) {
                 return FAIL(r, reterr_text,
                                 "A path in the environment (" ENV_DIR ", " ENV_SOCKET
                                 ", XDG_…) is not absolute.");
-        return identity_files_open_at(paths, ret, reterr_text);
+        return identity_files_open_at(paths, ret, &is_damaged, reterr_text);
 }
 
-int identity_files_open_at(Paths *paths_consumed, IdentityFiles **ret, char **reterr_text) {
+/* Without a permission, the file may be intact. */
+static int note_damage(int r, bool *reterr_is_damaged) {
+        *reterr_is_damaged = r != -EACCES;
+        return r;
+}
+
+int identity_files_open_at(
+                Paths *paths_consumed, IdentityFiles **ret, bool *reterr_is_damaged, char **reterr_text) {
         _cleanup_(identity_files_closep) IdentityFiles *files = NULL;
         int r;
 
@@ -152,23 +160,24 @@ int identity_files_open_at(Paths *paths_consumed, IdentityFiles **ret, char **re
                 g_clear_pointer(reterr_text, g_free);
                 r = check_never_initialized(files->paths, reterr_text);
                 if (r < 0)
-                        return r;
+                        return note_damage(r, reterr_is_damaged);
                 *ret = TAKE_PTR(files);
                 return 0;
         }
         if (r < 0)
-                return fail_file(r,
+                return fail_file(note_damage(r, reterr_is_damaged),
                                 "Fix the file or restore it from a backup. Otherwise run " RESET_COMMAND ".",
                                 reterr_text);
         r = check_state_id(files, reterr_text);
-        if (r >= 0)
-                r = environment_apply(files->config, reterr_text);
+        if (r < 0)
+                return note_damage(r, reterr_is_damaged);
+        r = environment_apply(files->config, reterr_text);
         if (r < 0)
                 return r;
 
         r = load_identity(files, reterr_text);
         if (r < 0)
-                return r;
+                return note_damage(r, reterr_is_damaged);
 
         (void) trust_file_free(files->trust);
         files->trust = NULL;

@@ -23,7 +23,9 @@ typedef struct IdentityFiles {
 
 /* Locks the directory and reads the files, if they exist. */
 int identity_files_open(IdentityFiles **ret, char **reterr_text);
-int identity_files_open_at(Paths *paths_consumed, IdentityFiles **ret, char **reterr_text);
+/* Sets reterr_is_damaged to true if node.yaml or the key is lost or invalid. */
+int identity_files_open_at(
+                Paths *paths_consumed, IdentityFiles **ret, bool *reterr_is_damaged, char **reterr_text);
 IdentityFiles *identity_files_close(IdentityFiles *files);
 DEFINE_CLEANUP(IdentityFiles, identity_files_close);
 
