@@ -29,6 +29,7 @@
 #include "manager/manager.h"
 #include "manager/rebuild.h"
 #include "membership/recovery.h"
+#include "model/phrases.h"
 #include "node/identity-files.h"
 #include "store/error.h"
 #include "store/file.h"
@@ -229,7 +230,8 @@ static int refuse(const char *text, int r) {
 
         journal_event(EVENT_START_REFUSED, NULL, "%s", why);
         /* A second line would be parsed as another variable. */
-        (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=refused to start: %.*s", -r, (int) strcspn(why, "\n"), why);
+        (void) sd_notifyf(0, "ERRNO=%d\nSTATUS=" PHRASE_START_REFUSED "%.*s", -r, (int) strcspn(why, "\n"),
+                        why);
         return is_permanent(r) ? EXIT_CONFIG : EXIT_FAILURE;
 }
 

@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "cluster/voters.h"
 #include "model/document.h"
+#include "model/phrases.h"
 #include "verdict/ballot.h"
 
 /* ---- this node's data ---- */
@@ -48,7 +49,7 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
         e->decided_detail = g_strdup(status->detail);
         e->could_quote_body = status->state == CHECK_DOWN && !from->check->quote_body &&
                               check_can_quote_body(from->check) && status->detail &&
-                              g_str_has_prefix(status->detail, "status ");
+                              g_str_has_prefix(status->detail, PHRASE_HTTP_STATUS);
 }
 
 static void fill_beat(Explanation *e, const ExplanationSources *from) {

@@ -16,6 +16,7 @@
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/voters.h"
+#include "model/phrases.h"
 #include "wire/codec.h"
 
 /* The rest of a record is left for one more item and for the recipients. */
@@ -198,7 +199,7 @@ static void note_doubts(const Holds *holds, const Due *due, NoticeItem *item) {
                 return;
         if (incident->phase == INCIDENT_OPEN && verdict_is_unprobed(holds->verdict, due->check->id) &&
                         !job_has_reported_failure(holds->value, due->check))
-                add_note(item, NOTE_UNCONFIRMED);
+                add_note(item, PHRASE_UNCONFIRMED);
         if (holds->is_disputed)
                 add_note(item, "the clocks of the nodes disagree");
 }

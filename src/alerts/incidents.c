@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "cluster/voters.h"
 #include "model/beat.h"
+#include "model/phrases.h"
 
 Check *check_for_message(const Check *check) {
         static const char *const shown[] = { "id", "name", "type", "interval", "timeout", "expect_status",
@@ -104,13 +105,12 @@ static char *make_id(const char *subject_id, const char *kind, uint64_t number) 
 
 static Incident *open_incident(const Value *value, IncidentKind kind, const Check *check,
                 const Transition *transition, uint64_t number) {
-        static const char *const kinds[] = { "", "-certificate", "-failing", "-unprobed" };
         Incident *incident = incident_new();
 
         /* A check that was removed and restored counts its transitions from 1 again. */
         do {
                 g_free(incident->id);
-                incident->id = make_id(check->id, kinds[kind], number++);
+                incident->id = make_id(check->id, phrase_of_incident(kind), number++);
         } while (value_find(value, RECORD_INCIDENT, incident->id));
         incident->kind = kind;
         incident->since = transition_began(transition);

@@ -6,6 +6,7 @@
 #include "alerts/rules.h"
 #include "alerts/time-text.h"
 #include "base/text.h"
+#include "model/phrases.h"
 
 static const char *why_closed(const Value *value, const Incident *incident) {
         static const char *const texts[] = {
@@ -85,7 +86,7 @@ static char *make_note(Holds *holds, const Incident *incident, const Check *chec
         if (event != NOTICE_DOWN)
                 return NULL;
         if (sent->again)
-                g_string_append(note, ", again");
+                g_string_append(note, ", " PHRASE_AGAIN);
         if (check)
                 note_wait(note, holds, incident, check, alert, sent);
         if (sent->maintenance)

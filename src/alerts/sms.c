@@ -4,8 +4,10 @@
 #include <glib.h>
 #include <string.h>
 
+#include "model/phrases.h"
+
 #define DOTS "..."
-#define CUT_LOG "the job failed: " DOTS /* from core/beats.c */
+#define CUT_LOG PHRASE_JOB_FAILED ": " DOTS
 
 static size_t units_of(gunichar c) {
         return c > 0xffff || g_utf8_strchr("^{}\\[~]|€", -1, c) ? 2 : 1;

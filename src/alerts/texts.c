@@ -11,9 +11,10 @@
 #include "alerts/wording.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/phrases.h"
 #include "template/template.h"
 
-#define CUT_LOG "the job failed: …" /* from core/beats.c */
+#define CUT_LOG PHRASE_JOB_FAILED ": …"
 
 enum {
         LINE_UNITS = 200,              /* of a title, and of a line of a default text */
@@ -108,7 +109,8 @@ static char *sequel_text(const NoticeItem *item, const TemplateContext *variable
 static char *calm_text(const NoticeItem *item) {
         g_autofree char *calm = NULL;
 
-        if (item->event != NOTICE_DOWN || item->down == 0 || !g_str_has_prefix(item->note ?: "", "again"))
+        if (item->event != NOTICE_DOWN || item->down == 0 ||
+                        !g_str_has_prefix(item->note ?: "", PHRASE_AGAIN))
                 return NULL;
         calm = span_text(rule_timing_default.calm);
         return g_strconcat("the all-clear follows once it has been up for ", calm, NULL);
@@ -297,8 +299,8 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
         add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);
         add_part(remarks, ", ", writer->is_mail ? mail_time_text(item, writer->zones) : NULL);
         add_part(remarks, ", ", writer->is_mail ? short_lateness(writer, item, v) : NULL);
-        if (strstr(item->note ?: "", NOTE_UNCONFIRMED) && !strstr(remarks->str, NOTE_UNCONFIRMED))
-                add_part(remarks, ", ", g_strdup(NOTE_UNCONFIRMED));
+        if (strstr(item->note ?: "", PHRASE_UNCONFIRMED) && !strstr(remarks->str, PHRASE_UNCONFIRMED))
+                add_part(remarks, ", ", g_strdup(PHRASE_UNCONFIRMED));
         add_part(remarks, ", ", writer->is_mail ? calm_text(item) : NULL);
         add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
@@ -378,13 +380,15 @@ static MessageContext *write_several(Writer *writer, const GPtrArray *items, con
 
 /* The event that began what the item ends. If it ends nothing, its own event. */
 static NoticeEvent beginning_of(const NoticeItem *item) {
-        const char *closed = item->event == NOTICE_CLOSED && item->incident ? item->incident : "";
+        const IncidentKind closed = item->event == NOTICE_CLOSED && item->incident
+                                                    ? phrase_incident_kind(item->incident)
+                                                    : INCIDENT_OUTAGE;
 
-        if (item->wording > 0 && (item->event == NOTICE_PROBED_AGAIN || strstr(closed, "-unprobed-")))
+        if (item->wording > 0 && (item->event == NOTICE_PROBED_AGAIN || closed == INCIDENT_UNPROBED))
                 return NOTICE_CANNOT_PROBE;
-        if (item->wording > 0 && (item->event == NOTICE_RENEWED || strstr(closed, "-certificate-")))
+        if (item->wording > 0 && (item->event == NOTICE_RENEWED || closed == INCIDENT_CERTIFICATE))
                 return NOTICE_EXPIRING;
-        if (item->wording > 0 && (item->event == NOTICE_ALERT_WORKING || strstr(closed, "-failing-")))
+        if (item->wording > 0 && (item->event == NOTICE_ALERT_WORKING || closed == INCIDENT_ALERT))
                 return NOTICE_ALERT_FAILING;
         return item->event == NOTICE_RECOVERED || item->event == NOTICE_CLOSED ? NOTICE_DOWN : item->event;
 }

@@ -6,6 +6,7 @@
 #include "alerts/message-zone.h"
 #include "base/text.h"
 #include "base/zone.h"
+#include "model/phrases.h"
 
 typedef struct Unit {
         usec_t size;
@@ -150,10 +151,9 @@ static char *older_lateness_text(const NoticeItem *item, const char *note, const
 
         count = count_text(item);
         since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
-        if (!text_is_set(note) || g_str_equal(note, "again"))
+        note = phrase_after_again(note);
+        if (!*note)
                 return g_strdup_printf("down again, %s since %s", count, since);
-        if (g_str_has_prefix(note, "again, "))
-                note += strlen("again, ");
         return g_strdup_printf("down again for %s, %s since %s, %s", span, count, since, note);
 }
 
@@ -177,10 +177,9 @@ char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *z
 
         outages = outages_text(item);
         since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
-        if (!text_is_set(note) || g_str_equal(note, "again"))
+        note = phrase_after_again(note);
+        if (!*note)
                 return g_strdup_printf("%s since %s", outages, since);
-        if (g_str_has_prefix(note, "again, "))
-                note += strlen("again, ");
         return g_strdup_printf("down for %s; %s since %s, %s", span, outages, since, note);
 }
 

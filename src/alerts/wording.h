@@ -18,9 +18,6 @@ typedef enum EventClass {
 } EventClass;
 DECLARE_STRTAB(event_class, EventClass);
 
-/* In the note of a DOWN or REMINDER whose check has no verdict. */
-#define NOTE_UNCONFIRMED "not confirmed: the check is not observed now"
-
 typedef struct Wording {
         EventClass event_class;
         const char *verb;

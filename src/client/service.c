@@ -11,11 +11,11 @@
 #include "base/usec.h"
 #include "client/connection.h"
 #include "client/internal.h"
+#include "model/phrases.h"
 
 #define SYSTEMD "org.freedesktop.systemd1"
 #define SERVICE "quptime_2eservice"
 #define CONTROL_SOCKET "quptime_2dcontrol_2esocket"
-#define REFUSED "refused to start: " /* prefix of STATUS= in quptimed.c */
 #define ANSWER_USEC (5 * USEC_PER_SEC)
 #define GREETING_USEC (2 * USEC_PER_SEC) /* the socket also works without the bus */
 #define START_USEC (15 * USEC_PER_SEC)
@@ -55,12 +55,12 @@ static char *find_failure(sd_bus *bus) {
         g_autofree char *result = NULL;
         bool again = g_strcmp0(detail, "auto-restart") == 0, refused;
 
-        refused = status && g_str_has_prefix(status, REFUSED);
+        refused = status && g_str_has_prefix(status, PHRASE_START_REFUSED);
         /* a daemon that ran and crashed is started again within a second */
         if (g_strcmp0(state, "failed") != 0 && !(again && (refused || !status || !*status)))
                 return NULL;
         if (refused)
-                return g_strdup(status + strlen(REFUSED));
+                return g_strdup(status + strlen(PHRASE_START_REFUSED));
         result = unit_text(bus, SERVICE, "Service", "Result");
         return g_strdup_printf(
                         "systemd reports \"%s\". See \"systemctl status quptime\".", result ?: "failed");

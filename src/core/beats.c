@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "cluster/changed-checks.h"
 #include "core/state.h"
+#include "model/phrases.h"
 #include "wire/codec.h"
 
 #define SUBMIT_EVERY_USEC USEC_PER_SEC        /* for one check; reports in between are merged */
@@ -336,7 +337,7 @@ static ObservationResult judge(const BeatWatch *watch, Instant now, char **ret_d
                                 beat_message(beat->failed ? beat->message : beat->replaced_message,
                                                 /* failed= */ true, BEAT_REASON_MAX_BYTES);
 
-                *ret_detail = g_strdup_printf("the job failed%s%s", *message ? ": " : "", message);
+                *ret_detail = g_strdup_printf(PHRASE_JOB_FAILED "%s%s", *message ? ": " : "", message);
                 return OBSERVATION_FAILED;
         }
         if (runs_too_long(watch, now)) {

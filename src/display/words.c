@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "client/hold-text.h"
 #include "display/cells.h"
+#include "model/phrases.h"
 
 /* ---- checks ---- */
 
@@ -43,17 +44,16 @@ char *check_phrase(const CheckInfo *check, usec_t now_realtime) {
         return state_phrase(check->state, /* stale= */ NULL, usec_sub(now_realtime, check->since));
 }
 
-/* The daemon writes "3 abstain: REASON". */
 static char *plain_reason(const char *detail, bool is_beat) {
-        const int n_digits = (int) strspn(detail, "0123456789");
-        const bool is_one = g_str_has_prefix(detail, "1 abstains: ");
-        const char *colon = strchr(detail, ':');
+        const char *reason = phrase_after_abstentions(detail);
+        const uint64_t n = g_ascii_strtoull(detail, /* endptr= */ NULL, 10);
 
-        if (!colon || !(is_one || g_str_has_prefix(detail + n_digits, " abstain: ")))
+        if (!reason)
                 return g_strdup(detail);
         if (is_beat)
-                return g_strdup(colon + strlen(": "));
-        return g_strdup_printf("%.*s node%s cannot probe%s", n_digits, detail, is_one ? "" : "s", colon);
+                return g_strdup(reason);
+        return g_strdup_printf(
+                        "%" G_GUINT64_FORMAT " node%s cannot probe: %s", n, n == 1 ? "" : "s", reason);
 }
 
 char *check_reason(const CheckInfo *check, usec_t now_realtime) {
@@ -98,11 +98,11 @@ char *hint_without_commands(const char *hint) {
         GString *facts = g_string_new(NULL);
 
         for (char **clause = clauses; *clause; clause++) {
-                char *reference = strstr(*clause, ": see \"");
+                char *reference = strstr(*clause, PHRASE_SEE "\"");
 
                 if (reference)
                         *reference = '\0';
-                if (!strstr(*clause, "ctl ") && !strstr(*clause, "\"man "))
+                if (!phrase_names_command(*clause))
                         g_string_append_printf(facts, "%s%s", facts->len > 0 ? "; " : "", *clause);
         }
         return g_string_free(facts, /* free_segment= */ FALSE);

@@ -17,6 +17,7 @@
 #include "manager/core-loop.h"
 #include "manager/internal.h"
 #include "model/credential.h"
+#include "model/phrases.h"
 #include "node/identity-files.h"
 #include "transport/identity.h"
 
@@ -47,15 +48,15 @@ static const char *find_hint(const Manager *m, const ManagerStatus *status, bool
         if (clock_problem(core_clock(m->local.core)))
                 return clock_problem(core_clock(m->local.core));
         if (uncounted)
-                return "a live node does not count: see \"quctl doctor\"";
+                return "a live node does not count" PHRASE_SEE "\"quctl doctor\"";
         if (core_heartbeat_problem(m->local.core))
-                return "no node can call heartbeat_url: see \"quctl doctor\"";
+                return "no node can call heartbeat_url" PHRASE_SEE "\"quctl doctor\"";
         for (RecordKind kind = 0; kind < _RECORD_KIND_MAX; kind++)
                 if (value_first_newer(m->local.value, kind, NULL))
                         return "the cluster uses features of a newer version; upgrade this node, and see "
                                "\"quctl doctor\"";
         if (prober_is_overloaded(m->prober))
-                return "this node cannot keep up with its checks: see \"quctl doctor\"";
+                return "this node cannot keep up with its checks" PHRASE_SEE "\"quctl doctor\"";
         if (status->n_voters == 1 && advertises_other_port(m))
                 return "this node does not listen on its advertised port; unless that port is forwarded, "
                        "correct the address with \"quctl node edit\"";
@@ -117,7 +118,7 @@ static const char *add_hints(Manager *m, const char *hint, size_t *ret_cluster_l
         *ret_cluster_length = text->len;
         if (has_rejected_edit(m))
                 g_string_append_printf(text,
-                                "%san edit of " FILE_CLUSTER " was rejected: see \"quctl doctor\"",
+                                "%san edit of " FILE_CLUSTER " was rejected" PHRASE_SEE "\"quctl doctor\"",
                                 text->len > 0 ? "; " : "");
         if (note && text->len + strlen(note) + 2 <= DETAIL_MAX_BYTES)
                 g_string_append_printf(text, "%s%s", text->len > 0 ? "; " : "", note);

@@ -27,6 +27,7 @@ room_sources = files(
         'page-data.c',
         'page.c',
         'peer.c',
+        'phrases.c',
         'plugin-output.c',
         'preset.c',
         'proxy.c',

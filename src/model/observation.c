@@ -5,8 +5,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
-
-#define EXCERPT_MARK "; body: "
+#include "model/phrases.h"
 
 DEFINE_STRTAB(observation_result, ObservationResult, "ok", "failed", "abstained");
 
@@ -37,20 +36,20 @@ const ObjectType observation_type = OBJECT_TYPE(Observation, "observation", obse
 char *detail_with_excerpt(const char *detail, const char *excerpt) {
         g_autofree char *both = NULL;
 
-        if (!text_is_set(excerpt) || strlen(detail) + strlen(EXCERPT_MARK) >= DETAIL_MAX_BYTES)
+        if (!text_is_set(excerpt) || strlen(detail) + strlen(PHRASE_EXCERPT) >= DETAIL_MAX_BYTES)
                 return g_strdup(detail);
-        both = g_strconcat(detail, EXCERPT_MARK, excerpt, NULL);
+        both = g_strconcat(detail, PHRASE_EXCERPT, excerpt, NULL);
         return text_clean(both, DETAIL_MAX_BYTES); /* the excerpt may come from a lying peer */
 }
 
 const char *detail_excerpt(const char *reason) {
-        const char *mark = strstr(reason, EXCERPT_MARK);
+        const char *mark = strstr(reason, PHRASE_EXCERPT);
 
-        return mark ? mark + strlen(EXCERPT_MARK) : NULL;
+        return mark ? mark + strlen(PHRASE_EXCERPT) : NULL;
 }
 
 char *detail_without_excerpt(const char *reason) {
-        const char *mark = strstr(reason, EXCERPT_MARK);
+        const char *mark = strstr(reason, PHRASE_EXCERPT);
 
         return mark ? g_strndup(reason, (size_t) (mark - reason)) : g_strdup(reason);
 }

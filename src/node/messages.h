@@ -19,8 +19,6 @@
 #define METHOD_JOIN_OFFER "join.offer"     /* call to a new node, which changes nothing: JoinOffer -> {} */
 #define METHOD_JOIN_ADOPT "join.adopt"     /* call to a new node, which then joins: JoinOffer -> {} */
 
-#define NO_SUCH_METHOD_TEXT "no such method" /* the same in all releases */
-
 typedef struct TestAlertParams {
         char *alert;
 } TestAlertParams;

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/phrases.h"
 
 size_t majority_of(size_t n_voters) {
         return n_voters / 2 + 1;
@@ -279,7 +280,7 @@ static void append_abstentions(GString *s, const GArray *counts) {
         for (guint i = 0; i < counts->len; i++) {
                 const DetailCount *count = &g_array_index(counts, DetailCount, i);
 
-                g_string_append_printf(s, "%s%zu abstain%s", s->len > 0 ? "; " : "", count->n,
+                g_string_append_printf(s, "%s%zu" PHRASE_ABSTAIN "%s", s->len > 0 ? "; " : "", count->n,
                                 count->n == 1 ? "s" : "");
                 if (*count->text)
                         g_string_append_printf(s, ": %s", count->text);

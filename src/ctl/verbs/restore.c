@@ -15,6 +15,7 @@
 #include "ctl/transfer.h"
 #include "ctl/verbs.h"
 #include "model/document-list.h"
+#include "model/phrases.h"
 #include "wire/codec.h"
 
 #define UNLINKED_SHOWN 10U
@@ -195,7 +196,7 @@ static void show_plan(const Context *context, const Backup *backup, const GPtrAr
 
 /* The positions are those in the configuration, which is only one line of the file. */
 static ExitStatus fail_restore(ExitStatus status, const Draft *draft, const ClientError *error) {
-        const char *advice = strstr(error->problem ?: "", "; choose another name");
+        const char *advice = strstr(error->problem ?: "", PHRASE_NAME_TAKEN);
 
         if (error->line == 0)
                 return draft_fail(status, draft, error);

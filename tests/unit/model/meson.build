@@ -7,4 +7,5 @@ unit_tests += [
         ['model-field', files('test-field.c'), pure_dep],
         ['model-peer', files('test-peer.c'), pure_dep],
         ['model-plugin-output', files('test-plugin-output.c'), pure_dep],
+        ['model-phrases', files('test-phrases.c'), pure_dep],
 ]

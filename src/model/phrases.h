@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Facts that released nodes store or send only within a text. These phrases are therefore formats, and never
+ * change. Writers and readers take them from here. A new fact gets a field instead. */
+
+#include "model/incident.h"
+
+/* in the reason of a check */
+#define PHRASE_HTTP_STATUS "status "       /* the server has answered */
+#define PHRASE_JOB_FAILED "the job failed" /* followed by ": " and the log, if there is one */
+#define PHRASE_EXCERPT "; body: "
+#define PHRASE_ABSTAIN " abstain" /* after the number of nodes */
+
+/* in the note of a notification */
+#define PHRASE_AGAIN "again" /* comes first */
+#define PHRASE_UNCONFIRMED "not confirmed: the check is not observed now"
+
+/* in errors */
+#define PHRASE_NO_QUORUM "No quorum" /* counts only if a node sends no error code */
+#define PHRASE_NO_SUCH_METHOD "no such method"
+#define PHRASE_NAME_TAKEN "; choose another name"
+#define PHRASE_START_REFUSED "refused to start: " /* in the status of the service */
+
+/* in the hint of a node, between a fact and a command */
+#define PHRASE_SEE ": see "
+
+/* "3 abstain: REASON" gives REASON, and any other text NULL. */
+const char *phrase_after_abstentions(const char *detail);
+/* "again, after maintenance" gives "after maintenance". NULL gives "". */
+const char *phrase_after_again(const char *note);
+bool phrase_names_command(const char *clause);
+
+/* The ID of an incident is its subject, this phrase, a hyphen and a number. */
+const char *phrase_of_incident(IncidentKind kind);
+IncidentKind phrase_incident_kind(const char *incident_id);
