@@ -12,6 +12,7 @@
 #include "base/list.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "template/template.h"
 #include "wire/codec.h"
 
@@ -341,16 +342,13 @@ static void add_login(HttpRequest *request, const char *login, size_t n) {
 static void list_secrets(Builder *builder) {
         FOREACH (const PresetField, field, builder->preset->fields) {
                 const char *value = field->secret ? preset_value(field, builder->alert) : "";
-                const char *host = field->is_url ? strstr(value, "://") : NULL;
+                const UrlParts url = url_split(value, LOGIN_STRICT);
 
-                if (host) { /* the host is not secret */
-                        const char *at;
-
-                        host += strlen("://");
-                        value = host + strcspn(host, "/?");
-                        at = memrchr(host, '@', (size_t) (value - host));
-                        if (at)
-                                add_login(builder->request, host, (size_t) (at - host));
+                if (field->is_url && url.has_scheme) { /* the host is not secret */
+                        value = url.path;
+                        if (url.login_end)
+                                add_login(builder->request, url.authority,
+                                                (size_t) (url.login_end - url.authority));
                 }
                 if (*value && !g_str_equal(value, "/"))
                         add_secret(builder->request, value, strlen(value));

@@ -10,6 +10,7 @@
 #include "alerts/time-text.h"
 #include "alerts/wording.h"
 #include "base/limits.h"
+#include "base/short-list.h"
 #include "base/text.h"
 #include "model/phrases.h"
 #include "template/template.h"
@@ -271,8 +272,8 @@ static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_tem
                 g_string_append(separate(title, ", "), own ?: message_context_get(context)->title.bytes);
                 if (writer->is_mail && item->wording > 2 && !own && end - i <= NAMED_IN_SUBJECT_MAX)
                         add_names(title, items, i + 1, end);
-                else if (end - i > 1)
-                        g_string_append_printf(title, " and %u more", end - i - 1);
+                else
+                        short_list_end(title, end - i - 1);
         }
         return g_string_free(title, /* free_segment= */ FALSE);
 }

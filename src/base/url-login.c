@@ -46,3 +46,13 @@ const char *url_login_end(const char *text, size_t n, LoginReading reading) {
                 return strict;
         return reading == LOGIN_POSSIBLE || password_continues(text, colon, rest) ? last : strict;
 }
+
+UrlParts url_split(const char *url, LoginReading reading) {
+        const char *slashes = strstr(url, "://");
+        UrlParts parts = { .has_scheme = slashes, .authority = slashes ? slashes + strlen("://") : url };
+
+        parts.login_end = url_login_end(parts.authority, strlen(parts.authority), reading);
+        parts.host = parts.login_end ? parts.login_end + 1 : parts.authority;
+        parts.path = parts.host + strcspn(parts.host, "/?#");
+        return parts;
+}

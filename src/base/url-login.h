@@ -4,6 +4,7 @@
 /* Where the user and password of a URL end. By RFC 3986 they contain no "/", "?" or "#". But people paste
  * passwords as they are, and those must be hidden too. */
 
+#include <stdbool.h>
 #include <stddef.h>
 
 typedef enum LoginReading {
@@ -14,3 +15,15 @@ typedef enum LoginReading {
 
 /* text: the n bytes after "://". Returns the "@" after the login, or NULL. */
 const char *url_login_end(const char *text, size_t n, LoginReading reading);
+
+/* Positions in "scheme://login@host:port/path". */
+typedef struct UrlParts {
+        bool has_scheme;
+        const char *authority; /* after "://", or the whole text */
+        const char *login_end; /* the "@", or NULL */
+        const char *host;
+        const char *path; /* the "/", "?" or "#" after the host, or the end */
+} UrlParts;
+
+/* Accepts any text, because the secrets of an invalid URL must be hidden too. */
+UrlParts url_split(const char *url, LoginReading reading);

@@ -9,6 +9,7 @@
 #include "api/json.h"
 #include "base/names.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "bus/deprecated.h"
 #include "bus/internal.h"
 #include "cluster/periods.h"
@@ -143,10 +144,10 @@ void *show_check(Bus *bus, const void *object) {
 /* ---- alerts ---- */
 
 static char *endpoint_of(const Alert *alert) {
-        const char *host = strstr(alert->preset_origin ?: "", "://");
+        const UrlParts origin = url_split(alert->preset_origin ?: "", LOGIN_STRICT);
 
-        if (host)
-                return g_strdup(host + strlen("://"));
+        if (origin.has_scheme)
+                return g_strdup(origin.host);
         if (!alert->smtp_host || !*alert->smtp_host)
                 return g_strdup(alert->command);
         return address_join(alert->smtp_host, (uint16_t) alert_smtp_port(alert));

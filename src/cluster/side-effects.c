@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/list.h"
+#include "base/short-list.h"
 #include "base/text.h"
 #include "cluster/beat-url.h"
 #include "cluster/dependencies.h"
@@ -39,10 +40,7 @@ static void say_list(Comparison *c, const char *subject, const char *verb, const
                 return;
         text = g_string_new(NULL);
         g_string_printf(text, "%s %s ", subject, verb);
-        for (unsigned i = 0; i < MIN(entries->len, NAMED_MAX); i++)
-                g_string_append_printf(text, "%s%s", i > 0 ? ", " : "", (const char *) entries->pdata[i]);
-        if (entries->len > NAMED_MAX)
-                g_string_append_printf(text, " and %u more", entries->len - NAMED_MAX);
+        short_list_append(text, entries, NAMED_MAX);
         say(c, g_string_free(text, /* free_segment= */ FALSE));
 }
 

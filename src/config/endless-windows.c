@@ -4,6 +4,7 @@
 #include "base/calendar.h"
 #include "base/limits.h"
 #include "base/list.h"
+#include "base/short-list.h"
 #include "base/text.h"
 
 #define SAMPLE_USEC (35 * USEC_PER_DAY) /* has every day of a month */
@@ -94,14 +95,13 @@ static bool selects(const Maintenance *window, const Check *check) {
 }
 
 static char *names_of(const GPtrArray *windows) {
-        GString *names = g_string_new(NULL);
+        g_autoptr(GPtrArray) names = g_ptr_array_new();
+        GString *text = g_string_new(NULL);
 
-        for (unsigned i = 0; i < MIN(windows->len, NAMES_SHOWN_MAX); i++)
-                g_string_append_printf(names, "%s%s", i > 0 ? ", " : "",
-                                ((const Recurring *) windows->pdata[i])->window->name);
-        if (windows->len > NAMES_SHOWN_MAX)
-                g_string_append_printf(names, " and %u more", windows->len - NAMES_SHOWN_MAX);
-        return g_string_free(names, /* free_segment= */ FALSE);
+        FOREACH (const Recurring, recurring, windows)
+                g_ptr_array_add(names, recurring->window->name);
+        short_list_append(text, names, NAMES_SHOWN_MAX);
+        return g_string_free(text, /* free_segment= */ FALSE);
 }
 
 const char *endless_windows_of(EndlessWindows *endless, const Check *check) {

@@ -3,15 +3,16 @@
 
 #include <string.h>
 
+#include "base/url-login.h"
 #include "model/invitation.h"
 
 static void append_quoted(GString *s, const char *quoted) {
-        const char *token = strstr(quoted, JOIN_TOKEN_PREFIX), *scheme = strstr(quoted, "://");
-        const char *host = scheme ? scheme + strlen("://") : NULL;
-        const char *secret = token               ? token + strlen(JOIN_TOKEN_PREFIX)
-                             : !host             ? ""
-                             : strchr(host, '@') ? host
-                                                 : host + strcspn(host, "/?#");
+        const char *token = strstr(quoted, JOIN_TOKEN_PREFIX);
+        const UrlParts url = url_split(quoted, LOGIN_STRICT);
+        const char *secret = token                        ? token + strlen(JOIN_TOKEN_PREFIX)
+                             : !url.has_scheme            ? ""
+                             : strchr(url.authority, '@') ? url.authority
+                                                          : url.path;
 
         if (!*secret || g_str_equal(secret, "/"))
                 g_string_append(s, quoted);

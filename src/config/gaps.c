@@ -588,10 +588,9 @@ static bool risks_lockout(const Check *check) {
 }
 
 static bool has_unclear_login(const char *url) {
-        const char *scheme = strstr(url, "://"), *login = scheme ? scheme + strlen("://") : "";
-        const size_t n = strlen(login);
+        const UrlParts likely = url_split(url, LOGIN_LIKELY);
 
-        return url_login_end(login, n, LOGIN_POSSIBLE) != url_login_end(login, n, LOGIN_LIKELY);
+        return likely.has_scheme && likely.host != url_split(url, LOGIN_POSSIBLE).host;
 }
 
 static void survey_target(Survey *survey, const Check *check) {

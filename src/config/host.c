@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "base/url-login.h"
 
 static bool is_host_name(const char *host, size_t length) {
         if (length == 0 || length > 253 || host[0] == '.' || host[0] == '-')
@@ -45,15 +46,11 @@ char *host_with_port(const char *text, uint16_t port) {
         return NULL;
 }
 
-static int split_authority(
-                const char *authority, size_t length, char **ret_host, const char **reterr_problem) {
-        const char *host = authority, *end = authority + length, *port = NULL;
+static int split_authority(UrlParts url, char **ret_host, const char **reterr_problem) {
+        const char *host = url.host, *end = url.path, *port = NULL;
         g_autofree char *digits = NULL;
         guint64 number;
 
-        for (const char *p = authority; p < end; p++)
-                if (*p == '@')
-                        host = p + 1;
         if (host < end && *host == '[') {
                 const char *bracket = memchr(host, ']', (size_t) (end - host));
 
@@ -85,7 +82,6 @@ static int split_authority(
 
 int text_split_url(const char *url, bool *ret_tls, char **ret_host, const char **reterr_problem) {
         g_autofree char *host = NULL;
-        const char *authority;
         bool tls;
         int r;
 
@@ -102,8 +98,7 @@ int text_split_url(const char *url, bool *ret_tls, char **ret_host, const char *
                 return -EINVAL;
         }
 
-        authority = strstr(url, "://") + strlen("://");
-        r = split_authority(authority, strcspn(authority, "/?#"), &host, reterr_problem);
+        r = split_authority(url_split(url, LOGIN_STRICT), &host, reterr_problem);
         if (r < 0)
                 return r;
 

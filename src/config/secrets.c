@@ -55,27 +55,20 @@ void secret_mask(const ObjectType *type, void *object) {
 
 /* A URL's user information: "https://[user:password]@host"; false when there is none. */
 static bool user_information(const char *target, size_t *ret_begin, size_t *ret_length) {
-        const char *scheme = target ? strstr(target, "://") : NULL;
-        const char *at;
-        size_t begin;
+        const UrlParts url = url_split(target ?: "", LOGIN_LIKELY);
 
-        if (!scheme)
-                return false;
-        begin = (size_t) (scheme - target) + strlen("://");
-        at = url_login_end(target + begin, strlen(target + begin), LOGIN_LIKELY);
-        if (!at)
+        if (!url.has_scheme || !url.login_end)
                 return false;
 
-        *ret_begin = begin;
-        *ret_length = (size_t) (at - target) - begin;
+        *ret_begin = (size_t) (url.authority - target);
+        *ret_length = (size_t) (url.login_end - url.authority);
         return true;
 }
 
 /* Everything that decides which server receives the secrets of a check. */
 static char *destination_of(const Check *check) {
         g_autofree char *target = check_target_masked(check);
-        const char *scheme = strstr(target, "://"), *host = scheme ? scheme + strlen("://") : target;
-        GString *s = g_string_new_len(target, host - target + (gssize) strcspn(host, "/?#"));
+        GString *s = g_string_new_len(target, url_split(target, LOGIN_STRICT).path - target);
 
         for (char **header = check->headers; header && *header; header++)
                 if (g_ascii_strncasecmp(*header, "host:", strlen("host:")) == 0)

@@ -31,15 +31,12 @@ static int refuse(Diagnostic **reterr, int error, const char *name, char *text_c
 
 /* "https://host:port" without user and password; NULL if it is not a URL. */
 static char *origin_of(const char *url) {
-        const char *start = strstr(url, "://"), *end, *host;
+        const UrlParts parts = url_split(url, LOGIN_STRICT);
 
-        if (!start)
+        if (!parts.has_scheme)
                 return NULL;
-        start += strlen("://");
-        host = url_login_end(start, strlen(start), LOGIN_STRICT);
-        host = host ? host + 1 : start;
-        end = host + strcspn(host, "/?#");
-        return g_strdup_printf("%.*s%.*s", (int) (start - url), url, (int) (end - host), host);
+        return g_strdup_printf("%.*s%.*s", (int) (parts.authority - url), url,
+                        (int) (parts.path - parts.host), parts.host);
 }
 
 /* These return an error that the caller frees, or NULL. The value may be secret, so it is never quoted. */
@@ -54,7 +51,7 @@ static char *url_problem(const Preset *preset, const PresetField *field, const c
                 return g_strdup_printf("the URL %s", phrase);
         if (strpbrk(url, " #"))
                 return g_strdup("the URL contains a space or #; percent-encode it");
-        if (!field->secret && memchr(url, '@', strlen("https://") + strcspn(url + strlen("https://"), "/?")))
+        if (!field->secret && url_split(url, LOGIN_STRICT).login_end)
                 return g_strdup("this URL is not secret, so it cannot contain a user and password");
         /* Other services may run in a private network. "quctl doctor" warns about those. */
         if (g_str_equal(preset->name, "discord"))

@@ -7,6 +7,7 @@
 
 #include "base/limits.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "base/zone.h"
 #include "config/host.h"
 #include "config/validate.h"
@@ -122,9 +123,7 @@ static const char *link_problem(const char *url) {
                 return strchr(url, '@') && !strchr(url, ' ') ? NULL : "must be like mailto:help@example.org";
         if (text_split_url(url, /* ret_tls= */ NULL, /* ret_host= */ NULL, &problem) < 0)
                 return problem;
-        return memchr(url, '@', scheme + strcspn(url + scheme, "/?#"))
-                               ? "must not have a login, because it is public"
-                               : NULL;
+        return url_split(url, LOGIN_STRICT).login_end ? "must not have a login, because it is public" : NULL;
 }
 
 static int validate_link(const Page *page, unsigned index, Diagnostic **reterr) {

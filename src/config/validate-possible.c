@@ -98,12 +98,10 @@ static Diagnostic *impossible_login(const Check *check) {
 
 /* Outputs would show one host, and probes would send the check's secrets to another. */
 static Diagnostic *misread_login(const Check *check, const Check *base) {
-        const char *scheme = strstr(check->target ?: "", "://"),
-                   *login = scheme ? scheme + strlen("://") : "";
-        const size_t n = strlen(login);
+        const UrlParts likely = url_split(check->target ?: "", LOGIN_LIKELY);
 
         if (check->type != CHECK_HTTP || (base && g_strcmp0(base->target, check->target) == 0) ||
-                        url_login_end(login, n, LOGIN_LIKELY) == url_login_end(login, n, LOGIN_STRICT))
+                        !likely.has_scheme || likely.host == url_split(check->target, LOGIN_STRICT).host)
                 return NULL;
         return REFUSE("target", "the password in the URL seems to contain #, ? or /; use --user and "
                                 "--password, or write an @ after the host as %%40");

@@ -8,6 +8,7 @@
 #include "base/calendar.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "base/url-login.h"
 #include "config/host.h"
 #include "config/newer.h"
 #include "config/secrets.h"
@@ -311,7 +312,7 @@ static int validate_token_url(const char *url, Diagnostic **reterr) {
                 return refuse(reterr, "oauth_url", "the secret would be sent unencrypted; use https://");
         if (strpbrk(url, " #"))
                 return refuse(reterr, "oauth_url", "the URL contains a space or #; percent-encode it");
-        if (memchr(url, '@', strlen("https://") + strcspn(url + strlen("https://"), "/?")))
+        if (url_split(url, LOGIN_STRICT).login_end)
                 return refuse(reterr, "oauth_url",
                                 "the URL cannot contain a user and password; use oauth_client and "
                                 "oauth_secret");

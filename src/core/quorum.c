@@ -8,6 +8,7 @@
 #include "alerts/notices.h"
 #include "alerts/retry.h"
 #include "base/limits.h"
+#include "base/short-list.h"
 #include "base/text.h"
 #include "core/loss.h"
 #include "core/quorum-turns.h"
@@ -100,16 +101,8 @@ Quorum *quorum_free(Quorum *quorum) {
 
 /* "a", "a and b", "a, b and c", "a, b, c, d and 3 more" */
 static void append_names(GString *text, const char *prefix, const GPtrArray *names) {
-        unsigned n = names->len > NAMES_SHOWN_MAX ? NAMES_SHOWN_MAX - 1 : names->len;
-
-        for (unsigned i = 0; i < n; i++)
-                g_string_append_printf(text, "%s%s",
-                                i == 0               ? prefix
-                                : i + 1 < names->len ? ", "
-                                                     : " and ",
-                                (const char *) g_ptr_array_index(names, i));
-        if (n < names->len)
-                g_string_append_printf(text, " and %u more", names->len - n);
+        if (names->len > 0)
+                short_list_append_prose(g_string_append(text, prefix), names, NAMES_SHOWN_MAX);
 }
 
 static PeerProblem problem_of(const Core *core, Instant now, const char *node_id) {

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/short-list.h"
 #include "base/text.h"
 #include "cluster/voters.h"
 #include "core/state.h"
@@ -225,8 +226,7 @@ static char *join(const char *prefix, const GPtrArray *entries, const char *suff
                         break;
                 g_string_append_printf(text, "%s%s", n++ > 0 ? ", " : "", entry);
         }
-        if (n < entries->len)
-                g_string_append_printf(text, " and %u more", entries->len - n);
+        short_list_end(text, entries->len - n);
         return g_string_free(g_string_append(text, suffix), /* free_segment= */ FALSE);
 }
 

@@ -533,10 +533,11 @@ static void blank(char *text, size_t n) {
 
 /* https://user:password@host, with or without the scheme */
 static void blank_user_information(char *word) {
-        char *scheme = strstr(word, "://"), *start = scheme ? scheme + strlen("://") : word;
-        const char *at = url_login_end(start, strlen(start), scheme ? LOGIN_POSSIBLE : LOGIN_LIKELY);
+        const UrlParts url = url_split(word, LOGIN_POSSIBLE);
+        const char *at = url.has_scheme ? url.login_end : url_split(word, LOGIN_LIKELY).login_end;
+        char *start = word + (url.authority - word);
 
-        if (at && (scheme || memchr(start, ':', (size_t) (at - start))))
+        if (at && (url.has_scheme || memchr(start, ':', (size_t) (at - start))))
                 blank(start, (size_t) (at - start));
 }
 

@@ -26,13 +26,9 @@ static const char *kind_of(const char *target) {
 
 /* As quptime-import names a check: without the parts that may be secrets. */
 static char *name_of(const char *target) {
-        const char *scheme = strstr(target, "://"), *start = scheme ? scheme + strlen("://") : target;
-        const char *login_end = url_login_end(start, strlen(start), LOGIN_LIKELY);
-        size_t n;
+        const char *start = url_split(target, LOGIN_LIKELY).host;
+        const size_t n = strcspn(start, "?#");
 
-        if (login_end)
-                start = login_end + 1;
-        n = strcspn(start, "?#");
         return g_strndup(start, n > 0 && start[n - 1] == '/' ? n - 1 : n);
 }
 

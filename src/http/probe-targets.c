@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/text.h"
+#include "base/url-login.h"
 #include "config/host.h"
 #include "model/peer.h"
 
@@ -32,7 +33,7 @@ struct ProbeTargets {
 static char *key_of(const char *target) {
         g_autofree char *masked = check_target_masked(&(Check){ .target = (char *) target });
         char *key = g_strdup(g_str_has_prefix(masked, "http://") ? masked + strlen("http://") : masked);
-        const char *host = strstr(key, "://") ? strstr(key, "://") + strlen("://") : key;
+        const char *host = url_split(key, LOGIN_STRICT).host;
         const size_t length = strlen(key);
 
         if (length > 0 && strchr(host, '/') == key + length - 1)

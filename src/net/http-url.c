@@ -132,17 +132,15 @@ static void append_encoded(GString *text, const char *resource) {
 }
 
 static char *encode_absolute(const char *url) {
-        const char *slashes = strstr(url, "://"), *authority = slashes ? slashes + strlen("://") : url;
-        const char *resource = authority + strcspn(authority, "/?#");
-        const char *login_end = url_login_end(authority, strlen(authority), LOGIN_STRICT);
-        GString *text = g_string_new_len(url, authority - url);
+        const UrlParts parts = url_split(url, LOGIN_STRICT);
+        GString *text = g_string_new_len(url, parts.authority - url);
 
-        for (const char *p = authority; p < resource; p++)
-                if (*p == '@' && p != login_end) /* libcurl would end the login at the first one */
+        for (const char *p = parts.authority; p < parts.path; p++)
+                if (*p == '@' && p != parts.login_end) /* libcurl would end the login at the first one */
                         g_string_append(text, "%40");
                 else
                         g_string_append_c(text, *p);
-        append_encoded(text, resource);
+        append_encoded(text, parts.path);
         return g_string_free(text, /* free_segment= */ FALSE);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/short-list.h"
 #include "base/text.h"
 #include "base/zone.h"
 #include "model/availability.h"
@@ -134,18 +135,17 @@ static const char *name_of(View *view, const PageService *service) {
 }
 
 const char *view_names(View *view, char *const *ids) {
-        const unsigned n = count(ids), n_named = n <= NAMES_MAX ? n : NAMES_MAX - 1;
+        const unsigned n = count(ids);
+        g_autoptr(GPtrArray) names = g_ptr_array_sized_new(n);
         g_autoptr(GString) text = g_string_new(n == 0 ? "All services" : "");
 
-        for (unsigned i = 0; i < n_named; i++) {
+        for (unsigned i = 0; i < MIN(n, NAMES_MAX); i++) {
                 const PageService *service = g_hash_table_lookup(view->services, ids[i]);
 
-                if (i > 0)
-                        g_string_append(text, i == n - 1 ? " and " : ", ");
-                g_string_append(text, service ? name_of(view, service) : "");
+                g_ptr_array_add(names, (char *) (service ? name_of(view, service) : ""));
         }
-        if (n_named < n)
-                g_string_append_printf(text, " and %u more", n - n_named);
+        g_ptr_array_set_size(names, (int) n); /* the others are only counted */
+        short_list_append_prose(text, names, NAMES_MAX);
         return view_text(view, "%s", text->str);
 }
 

@@ -5,6 +5,7 @@
 #include <resolv.h>
 
 #include "base/limits.h"
+#include "base/short-list.h"
 #include "model/dns-answer.h"
 #include "net/dns-name.h"
 
@@ -292,8 +293,7 @@ static char *missing(const DnsRecordType *type, const char *answer, const GPtrAr
         for (unsigned i = 0; i < MIN(records->len, 3); i++)
                 g_string_append_printf(s, "%s \"%.*s\"", i > 0 ? "," : "", QUOTE_MAX_BYTES,
                                 (char *) records->pdata[i]);
-        if (records->len > 3)
-                g_string_append_printf(s, " and %u more", records->len - 3);
+        short_list_end(s, records->len - MIN(records->len, 3));
         return g_string_free(s, /* free_segment= */ FALSE);
 }
 

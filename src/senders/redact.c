@@ -6,6 +6,7 @@
 
 #include "base/list.h"
 #include "base/secret.h"
+#include "base/url-login.h"
 #include "model/setting.h"
 #include "net/detail.h"
 
@@ -41,7 +42,8 @@ static void redact_password(GString *text, const char *user, const char *passwor
 
 /* A server may echo only the token from the path or query. */
 static void redact_url(GString *text, const char *url) {
-        const char *host = url ? strstr(url, "://") : NULL, *path = host ? strchr(host + 3, '/') : NULL;
+        const UrlParts split = url_split(url ?: "", LOGIN_STRICT);
+        const char *path = split.has_scheme ? strchr(split.path, '/') : NULL;
         g_autofree char *place = NULL;
         g_auto(GStrv) parts = NULL;
         const char *last;

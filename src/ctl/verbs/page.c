@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/short-list.h"
 #include "base/text.h"
 #include "client/units.h"
 #include "ctl/call.h"
@@ -151,16 +152,14 @@ static void print_services(Context *context, const char *id) {
         _cleanup_(answer_freep) Answer *answer = NULL;
         g_autoptr(GString) labels = g_string_new(NULL);
         g_autofree char *blocked = NULL;
-        unsigned n = 0;
+        g_autoptr(GPtrArray) names = g_ptr_array_new();
 
         if (client_call(context->client, "GetPage", json, &answer, &ignored) < 0 || !answer->page)
                 return;
         FOREACH (const PageService, service, answer->page->services)
-                if (n++ < NAMED_MAX)
-                        g_string_append_printf(labels, "%s%s", n > 1 ? ", " : "", service->label);
-        if (n > NAMED_MAX)
-                g_string_append_printf(labels, " and %u more", n - NAMED_MAX);
-        if (n > 0)
+                g_ptr_array_add(names, service->label);
+        short_list_append(labels, names, NAMED_MAX);
+        if (names->len > 0)
                 inform(context, "it shows: %s", labels->str);
         else
                 warn("The page shows no check. Select some with \"quctl page edit %s --checks CHECK\" or "
