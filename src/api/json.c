@@ -365,14 +365,6 @@ int message_append_object(sd_bus_message *m, const ObjectType *type, const void 
         return message_append_json(m, "a{sv}", type, json->str, json->len);
 }
 
-int message_read_object(sd_bus_message *m, const ObjectType *type, void **ret, char **reterr_text) {
-        g_autoptr(GString) json = g_string_sized_new(1024);
-        int r;
-
-        r = message_read_json(m, "a{sv}", json, reterr_text);
-        return r < 0 ? r : codec_decode_as(type, json->str, json->len, CODEC_SHOWN, ret, reterr_text);
-}
-
 /* ---- all arguments of a message ---- */
 
 int message_read_arguments(sd_bus_message *m, const char *arguments, GString *json, char **reterr_text) {

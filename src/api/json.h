@@ -30,8 +30,6 @@ const char *field_signature(const Field *field); /* "s", "aa{sv}", … */
 int message_append_field(sd_bus_message *m, const Field *field, const void *object);
 /* Appends a whole object as a{sv}. */
 int message_append_object(sd_bus_message *m, const ObjectType *type, const void *object);
-/* The reverse of message_append_object(). */
-int message_read_object(sd_bus_message *m, const ObjectType *type, void **ret, char **reterr_text);
 
 /* Appends more entries to the open dictionary of an object of this type, which is given as JSON. */
 typedef int message_keys_t(sd_bus_message *m, const ObjectType *type, const char *json, size_t size);

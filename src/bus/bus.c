@@ -100,11 +100,6 @@ void bus_check_ready(Bus *bus) {
         (void) sd_event_add_defer(bus->event, &bus->ready_source, on_ready, bus);
 }
 
-bool bus_is_ready(const Bus *bus) {
-        assert(bus);
-        return bus->is_ready;
-}
-
 /* ---- lifecycle ---- */
 
 static int add_sources(Bus *bus) {

@@ -33,8 +33,3 @@ typedef struct BusOptions {
 int bus_new(sd_event *event, Manager *manager, const BusOptions *options, Bus **ret, char **reterr_text);
 Bus *bus_free(Bus *bus);
 DEFINE_CLEANUP(Bus, bus_free);
-
-/* questions */
-
-/* Whether the first attempt to own the bus name has ended. */
-bool bus_is_ready(const Bus *bus);

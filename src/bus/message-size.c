@@ -102,7 +102,7 @@ static size_t text_size(const char *text) {
         return aligned(sizeof(uint32_t) + strlen(text ?: "") + 1, sizeof(uint32_t));
 }
 
-size_t message_dictionary_size(const ObjectType *type, const void *object) {
+static size_t message_dictionary_size(const ObjectType *type, const void *object) {
         size_t size = 2 * sizeof(uint32_t); /* the length, and padding */
 
         for (size_t i = 0; object && i < type->n_fields; i++)

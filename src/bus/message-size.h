@@ -9,7 +9,6 @@
 
 /* The bytes of a field as an entry of an a{sv}: never too few, and hardly too many. */
 size_t message_entry_size(const Field *field, const void *object);
-size_t message_dictionary_size(const ObjectType *type, const void *object); /* likewise, a whole a{sv} */
 
 /* The memory that a received message occupies. Rewinds the message. -E2BIG: it has more values. */
 int message_measure(sd_bus_message *message, unsigned parts_max, size_t *ret);

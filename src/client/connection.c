@@ -310,7 +310,7 @@ int connection_open_again(Connection *connection) {
         }
 }
 
-void connection_close(Connection *connection) {
+void connection_disconnect(Connection *connection) {
         assert(connection);
 
         connection->bus = sd_bus_close_unref(connection->bus);
@@ -318,7 +318,7 @@ void connection_close(Connection *connection) {
 }
 
 void connection_done(Connection *connection) {
-        connection_close(connection);
+        connection_disconnect(connection);
         g_clear_pointer(&connection->address, g_free);
         g_free((char *) connection->options.where);
         connection->options.where = NULL;

@@ -23,7 +23,7 @@ int connection_open(Connection *connection, const ClientOptions *options, Client
 /* Reconnects to the same place without waiting. The first call shows whether a daemon is there. 0 or
  * -errno. */
 int connection_open_again(Connection *connection);
-void connection_close(Connection *connection);
+void connection_disconnect(Connection *connection);
 void connection_done(Connection *connection);
 
 /* Waits for the greeting of the bus. sd_bus_call() and sd_bus_flush() would wait 90 s, whatever the

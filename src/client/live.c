@@ -549,7 +549,7 @@ static void reconnect(Live *live) {
                                 "\"quctl status\".");
         drop_slots(live);
         live->denied = false;
-        connection_close(connection);
+        connection_disconnect(connection);
         r = connection_open_again(connection);
         if (r >= 0)
                 r = sd_bus_attach_event(connection->bus, live->client->event, SD_EVENT_PRIORITY_NORMAL);

@@ -21,7 +21,7 @@ const void *plan_find(const Plan *plan, const DocumentList *list, const char *id
 }
 
 /* Lookups accept IDs and names alike, so neither may match the ID or name of another object. */
-bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
+static bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object, const char *own_id) {
         const char *texts[] = { document_list_id(list, object), document_list_label(list, object) };
 
         for (size_t i = 0; i < G_N_ELEMENTS(texts); i++) {
@@ -46,7 +46,7 @@ static bool references_exist(Plan *plan, const Check *check, char **references, 
         return true;
 }
 
-bool plan_references(Plan *plan, const Check *check) {
+static bool plan_references(Plan *plan, const Check *check) {
         return plan_dependencies(plan, check) &&
                references_exist(plan, check, check->alert_ids, "alert_ids") &&
                references_exist(plan, check, check->suppress_alert_ids, "suppress_alert_ids");

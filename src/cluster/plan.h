@@ -61,8 +61,6 @@ bool plan_take_own(Plan *plan, const ObjectType *type, void *object, const void 
 /* Restores the kept settings of an alert and binds it to its preset. Accepts any other object. */
 bool plan_bind(Plan *plan, const ObjectType *type, void *object, const void *base, bool reloads_preset);
 bool plan_is_valid(Plan *plan, const ObjectType *type, const void *object); /* by the rules of its fields */
-bool plan_may_be_named(Plan *plan, const DocumentList *list, const void *object, const char *own_id);
-bool plan_references(Plan *plan, const Check *check);
 bool plan_dependencies(Plan *plan, const Check *check);
 bool plan_survives_outage(Plan *plan); /* config/outage-size.h */
 bool plan_stays_readable(Plan *plan);  /* config/document-size.h; the delta must be complete */

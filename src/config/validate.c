@@ -465,7 +465,7 @@ int peer_validate(const Peer *peer, Diagnostic **reterr) {
 
 /* maintenance windows */
 
-int maintenance_validate(const Maintenance *window, Diagnostic **reterr) {
+static int maintenance_validate(const Maintenance *window, Diagnostic **reterr) {
         bool selects = (window->checks && *window->checks) || (window->tags && *window->tags);
         char *text;
         int r;

@@ -17,7 +17,6 @@ Diagnostic *resolvers_problem(char *const *resolvers);                /* NULL: v
 Diagnostic *certificates_problem(const char *field, const char *pem); /* likewise */
 int proxy_validate(const char *url, Diagnostic **reterr);
 int probes_validate(const char *probes, Diagnostic **reterr);
-int maintenance_validate(const Maintenance *window, Diagnostic **reterr);
 int page_validate(const Page *page, Diagnostic **reterr);
 /* Checks the references that base, which may be NULL, does not have. Older ones may name no check, and then
  * must not block another change. checks: all of them, with IDs. */

@@ -153,7 +153,7 @@ static void stand(Consensus *c, bool trial) {
                 become_leader(c);
 }
 
-void election_stand(Consensus *c, uint64_t handover) {
+static void election_stand(Consensus *c, uint64_t handover) {
         c->handover = handover;
         trouble_note_handover(c, handover);
         stand(c, handover == 0);

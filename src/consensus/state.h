@@ -285,7 +285,6 @@ void election_follow(Consensus *c, const char *leader);
 void election_step_down(Consensus *c);
 void election_forget_leader(Consensus *c);
 void election_timeout(Consensus *c);
-void election_stand(Consensus *c, uint64_t handover);
 void election_requested(Consensus *c, const char *from, const VoteRequest *request);
 void election_answered(Consensus *c, const char *from, const VoteAnswer *answer);
 void election_handed_over(Consensus *c, const char *from, const Handover *handover);
@@ -365,7 +364,6 @@ bool membership_answer_barred(Consensus *c, const char *from);
 void view_note_pause(Consensus *c, usec_t now); /* before Consensus.now advances */
 void view_identities_step(Consensus *c);
 void view_step(Consensus *c);
-bool view_hears_majority(const Consensus *c);
 bool view_is_stalled(const Consensus *c); /* other nodes must not take its copy for current */
 /* The two hosts, if this node saw both itself; otherwise NULL. */
 const char *view_seen_twice(const Consensus *c, usec_t now, const char *node_id);

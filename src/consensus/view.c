@@ -12,7 +12,7 @@
 
 #define REPORT_AGAIN_USEC (10 * USEC_PER_MINUTE) /* that two hosts use one identity */
 
-bool view_hears_majority(const Consensus *c) {
+static bool view_hears_majority(const Consensus *c) {
         const Value *value = c->memory.accepted.value;
         usec_t recent = c->timing.heartbeat * 5 / 2;
         size_t n = 0;

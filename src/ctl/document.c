@@ -17,7 +17,7 @@
 
 /* ---- calls ---- */
 
-ExitStatus draft_get(Context *context, char **ret_text, uint64_t *ret_version) {
+ExitStatus draft_fetch(Context *context, char **ret_text, uint64_t *ret_version) {
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
@@ -35,7 +35,7 @@ ExitStatus draft_get(Context *context, char **ret_text, uint64_t *ret_version) {
 ExitStatus draft_get_document(Context *context, Document **ret) {
         g_autofree char *text = NULL;
         uint64_t version;
-        const ExitStatus status = draft_get(context, &text, &version);
+        const ExitStatus status = draft_fetch(context, &text, &version);
 
         if (status != STATUS_DONE)
                 return status;

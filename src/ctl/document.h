@@ -18,7 +18,7 @@ typedef struct Draft {
 } Draft;
 
 /* the caller frees */
-ExitStatus draft_get(Context *context, char **ret_text, uint64_t *ret_version);
+ExitStatus draft_fetch(Context *context, char **ret_text, uint64_t *ret_version);
 ExitStatus draft_get_document(Context *context, Document **ret); /* with masked secrets */
 /* These return org.quptime1.Error.* in *reterr. Print the error with draft_fail(). */
 ExitStatus draft_check(Context *context, const Draft *draft, GPtrArray **ret_differences,

@@ -27,7 +27,7 @@ static char *master_text(const NodeInfo *node) {
         return g_strdup(node->master_name);
 }
 
-void show_node(const NodeInfo *node) {
+void show_node_info(const NodeInfo *node) {
         g_autofree char *term = NULL, *master = NULL, *quorum = NULL, *version = NULL;
 
         assert(node);

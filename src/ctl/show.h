@@ -7,7 +7,7 @@
 #include "display/text.h"
 #include "model/info.h"
 
-void show_node(const NodeInfo *node);
+void show_node_info(const NodeInfo *node);
 void show_peers(const Context *context, const GPtrArray *peers);
 Color check_state_color(const CheckInfo *check);
 void show_checks(const Context *context, const GPtrArray *checks, bool with_tags, usec_t now_realtime);

@@ -7,7 +7,6 @@ room_sources = files(
         'figures.c',
         'numbers.c',
         'recorder.c',
-        'replay.c',
         'retention.c',
         'timeline.c',
         'watch.c',

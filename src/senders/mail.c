@@ -177,7 +177,8 @@ char *mail_quoted_printable(const char *text) {
         return g_string_free(out, FALSE);
 }
 
-char *mail_date(usec_t realtime_usec) {
+/* "Tue, 12 May 2026 15:01:32 +0000", whatever the locale */
+static char *mail_date(usec_t realtime_usec) {
         static const char *const days[] = { "Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat" };
         static const char *const months[] = { "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep",
                 "Oct", "Nov", "Dec" };

@@ -17,5 +17,3 @@ char *mail_header(const char *name, const char *text);
 char *mail_address_header(const char *name, const char *address);
 /* LF becomes CRLF, RFC 2045 section 6.7 */
 char *mail_quoted_printable(const char *text);
-/* "Tue, 12 May 2026 15:01:32 +0000", whatever the locale */
-char *mail_date(usec_t realtime_usec);

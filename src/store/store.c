@@ -494,16 +494,6 @@ void store_submit(Store *store, ConsensusWrite *batch_consumed, store_done_t don
         push(store, job);
 }
 
-void store_reset(Store *store, const char *state_id, store_done_t done, void *userdata) {
-        ConsensusWrite *batch;
-
-        assert(state_id);
-
-        batch = g_new0(ConsensusWrite, 1);
-        batch->new_state_id = g_strdup(state_id);
-        store_submit(store, batch, done, userdata);
-}
-
 void store_put_document(
                 Store *store, uint64_t version, const char *text, store_done_t done, void *userdata) {
         Job *job;

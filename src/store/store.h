@@ -43,8 +43,6 @@ int store_archive_as(const char *path, char **ret_moved_to); /* unchanged if the
 /* steps */
 
 void store_submit(Store *store, ConsensusWrite *batch_consumed, store_done_t done, void *userdata);
-/* Drops all content and sets another state ID. */
-void store_reset(Store *store, const char *state_id, store_done_t done, void *userdata);
 
 /* texts of cluster.yaml by version: the last DOCUMENTS_KEPT, at most DOCUMENTS_KEPT_BYTES when packed */
 void store_put_document(Store *store, uint64_t version, const char *text, store_done_t done, void *userdata);

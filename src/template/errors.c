@@ -23,12 +23,6 @@ TemplateError *template_error_free(TemplateError *error) {
         return NULL;
 }
 
-char *template_error_to_string(const TemplateError *error) {
-        assert(error);
-
-        return g_strdup_printf("%u:%u: %s", error->line, error->column, error->text);
-}
-
 /* Copies at most n_chars of s[0..n). Unprintable characters become a space or U+FFFD. */
 static char *make_printable(const char *s, size_t n, size_t n_chars) {
         g_autoptr(GString) to = g_string_new(NULL);

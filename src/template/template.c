@@ -47,18 +47,6 @@ Template *template_free(Template *template) {
         return NULL;
 }
 
-bool template_used_superset(const Template *template) {
-        assert(template);
-
-        return template->used_superset;
-}
-
-size_t template_size(const Template *template) {
-        assert(template);
-
-        return arena_size(template->arena);
-}
-
 const Definition *template_find(const Template *template, Bytes name) {
         for (const Definition *definition = template->definitions; definition; definition = definition->next)
                 if (bytes_equal(definition->name, name))

@@ -34,18 +34,11 @@ typedef struct TemplateError {
 TemplateError *template_error_free(TemplateError *error);
 DEFINE_CLEANUP(TemplateError, template_error_free);
 
-/* "2:14: function "upper" not defined"; caller frees with g_free() */
-char *template_error_to_string(const TemplateError *error);
-
 /* name: "subject" or "body". Name and text are copied. Returns -EINVAL, or -E2BIG if a limit is exceeded.
  * reterr may be NULL. */
 int template_parse(const char *name, const char *text, size_t n, Template **ret, TemplateError **reterr);
 Template *template_free(Template *template);
 DEFINE_CLEANUP(Template, template_free);
-
-/* whether it parses only thanks to the exception above */
-bool template_used_superset(const Template *template);
-size_t template_size(const Template *template); /* bytes of memory */
 
 /* Appends to `to`, which keeps partial output on failure. steps_max limits the work identically on every
  * node. Errors are as for template_parse(). */

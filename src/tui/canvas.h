@@ -53,8 +53,6 @@ unsigned canvas_height(const Canvas *canvas);
 const Cell *canvas_cell(const Canvas *canvas, unsigned y, unsigned x);
 /* Returns false if the cursor is hidden. */
 bool canvas_where_cursor(const Canvas *canvas, unsigned *ret_y, unsigned *ret_x);
-/* For tests: all lines, without trailing spaces. Caller frees. */
-char *canvas_dump(const Canvas *canvas);
 /* Width of the escaped text, in columns. */
 unsigned canvas_text_width(const char *utf8);
 

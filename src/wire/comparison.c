@@ -113,7 +113,8 @@ static bool read_number(const char *text, double *ret) {
         return !*end;
 }
 
-bool numbers_compare(const char *a, const char *b, int *ret_order) {
+/* Compares two decimal numbers, and integers exactly. false: one is not a number. */
+static bool numbers_compare(const char *a, const char *b, int *ret_order) {
         gint64 i, j;
         double x, y;
 
@@ -148,7 +149,7 @@ static bool number_passes(const Comparison *comparison, const char *text) {
 
 /* ---- questions ---- */
 
-bool comparison_is_ordering(const Comparison *comparison) {
+static bool comparison_is_ordering(const Comparison *comparison) {
         return comparison->op >= OPERATOR_LESS && comparison->op <= OPERATOR_AT_LEAST;
 }
 

@@ -42,7 +42,6 @@ void comparison_done(Comparison *comparison);
 
 /* Why the value does not fit the operator, or NULL. The caller frees. */
 char *comparison_problem(const Comparison *comparison);
-bool comparison_is_ordering(const Comparison *comparison);
 /* A subject that is missing passes only "!exists". */
 bool comparison_allows_missing(const Comparison *comparison);
 /* text: the subject, with a NUL after its size. Returns 1 or 0, or -ETIME if a search hit its limit. */
@@ -52,6 +51,3 @@ bool comparison_holds_for_length(const Comparison *comparison, size_t length);
 bool comparisons_conflict(const Comparison *a, const Comparison *b);
 /* Describes a failure. found: NULL if it must not be quoted. The caller frees. */
 char *comparison_failure(const Comparison *comparison, const char *found);
-
-/* Compares two decimal numbers, and integers exactly. false: one is not a number. */
-bool numbers_compare(const char *a, const char *b, int *ret_order);

@@ -39,9 +39,6 @@ void frame_reader_done(FrameReader *reader);
 int frame_reader_feed(FrameReader *reader, const void *bytes, size_t size, GBytes **ret);
 bool frame_reader_is_within(const FrameReader *reader); /* a message has begun to arrive */
 
-/* The bytes of one message as frames, for tests and simple callers. */
-GBytes *frame_encode(const void *body, size_t size);
-
 /* The send queue of one connection. */
 typedef struct FrameQueue {
         GQueue urgent; /* of GBytes, each at most FRAME_PIECE */

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "../template/inspect.h"
 #include "alerts/sample.h"
 #include "alerts/template-rules.h"
 #include "base/limits.h"

@@ -7,6 +7,7 @@
 #include <sys/socket.h>
 #include <systemd/sd-bus.h>
 
+#include "../unit/api/read-object.h"
 #include "api/json.h"
 #include "base/names.h"
 #include "base/text.h"

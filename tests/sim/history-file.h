@@ -5,7 +5,7 @@
  * an entry to its Record. */
 
 #include "core/history.h"
-#include "history/replay.h"
+#include "history-replay.h"
 
 GTree *history_file_new(void);
 const Record *history_file_find(GTree *file, uint64_t number);

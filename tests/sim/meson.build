@@ -9,6 +9,7 @@ quptime_sim = executable(
                 'editors.c',
                 'faults.c',
                 'history-file.c',
+                'history-replay.c',
                 'jobs.c',
                 'liars.c',
         'lines.c',
@@ -85,7 +86,7 @@ test(
         'sim-month',
         executable(
                 'quptime-month',
-                files('month.c', 'history-file.c', '../unit/core/archives.c', '../unit/core/cluster.c'),
+                files('month.c', 'history-file.c', 'history-replay.c', '../unit/core/archives.c', '../unit/core/cluster.c'),
                 dependencies: pure_dep,
                 link_args: ['-Wl,--wrap=consensus_new', '-Wl,--wrap=recorder_look'],
         ),
@@ -128,7 +129,7 @@ test('truth', quptime_truth, suite: ['sim', 'plain'], args: ['--assert', '--chec
 
 quptime_judge = executable(
         'quptime-judge',
-        files('judge.c', 'judge-laws.c', 'judge-script.c', 'everyday.c', 'everyday-outputs.c', 'history-file.c'),
+        files('judge.c', 'judge-laws.c', 'judge-script.c', 'everyday.c', 'everyday-outputs.c', 'history-file.c', 'history-replay.c'),
         files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
         link_with: libquptime_api,
         dependencies: [pure_dep, libsystemd],

@@ -9,6 +9,7 @@
 
 #include "base/limits.h"
 #include "data.h"
+#include "inspect.h"
 #include "template/template.h"
 
 typedef enum Outcome { OUTCOME_TEXT, OUTCOME_PARSE_ERROR, OUTCOME_EXEC_ERROR } Outcome;

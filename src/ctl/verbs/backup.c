@@ -42,7 +42,7 @@ static ExitStatus read_if_current(Context *context, const char *path, char **ret
         uint64_t version;
         int r;
 
-        status = draft_get(context, &shown, &version);
+        status = draft_fetch(context, &shown, &version);
         if (status != STATUS_DONE)
                 return status;
         r = read_value(context, path, (size_t) DOCUMENT_MAX_BYTES, &text);

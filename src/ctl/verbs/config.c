@@ -66,7 +66,7 @@ static ExitStatus run_show(Context *context, const Arguments *arguments) {
         ExitStatus status;
         uint64_t version;
 
-        status = draft_get(context, &text, &version);
+        status = draft_fetch(context, &text, &version);
         if (status == STATUS_DONE && is_portable)
                 status = make_portable(&text);
         if (status != STATUS_DONE)

@@ -97,7 +97,7 @@ static Next edit_on_new_base(Edit *edit) {
         uint64_t version;
         Next next;
 
-        edit->status = draft_get(edit->context, &now, &version);
+        edit->status = draft_fetch(edit->context, &now, &version);
         if (edit->status != STATUS_DONE)
                 return NEXT_KEEP;
         text = rebase(edit->base, edit->text, now, conflicts);
@@ -270,7 +270,7 @@ static ExitStatus run_edit(Context *context, const Arguments *arguments) {
         uint64_t version;
         int r;
 
-        status = draft_get(context, &edit.base, &version);
+        status = draft_fetch(context, &edit.base, &version);
         if (status != STATUS_DONE)
                 return status;
         r = editor_open("cluster.yaml", &edit.editor);

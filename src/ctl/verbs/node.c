@@ -128,7 +128,7 @@ static ExitStatus run_list(Context *context, const Arguments *arguments) {
 
         pager_open(context);
         if (context->json == JSON_OFF) {
-                show_node(node);
+                show_node_info(node);
                 (void) printf("\nNODES\n");
                 show_peers(context, peers);
                 return STATUS_DONE;

@@ -160,7 +160,7 @@ static ExitStatus print_text(Report *report, Context *context) {
         g_autoptr(GPtrArray) checks = NULL;
         ExitStatus status;
 
-        show_node(report->node);
+        show_node_info(report->node);
         (void) printf("\nNODES\n");
         show_peers(context, report->peers);
         show_failing_alerts(report->alerts, "\nALERTS\n");

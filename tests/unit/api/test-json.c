@@ -8,6 +8,7 @@
 #include "api/methods.h"
 #include "base/names.h"
 #include "model/info.h"
+#include "read-object.h"
 #include "wire/codec.h"
 
 static sd_bus *bus; /* nobody is at its other end: messages are only made */

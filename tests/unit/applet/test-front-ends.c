@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "../tui/canvas-dump.h"
 #include "applet/board.h"
 #include "ctl/summary.h"
 #include "display/cells.h"

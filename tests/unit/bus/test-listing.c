@@ -4,6 +4,7 @@
 
 #include <glib.h>
 
+#include "../api/read-object.h"
 #include "api/json.h"
 #include "base/limits.h"
 #include "base/names.h"
@@ -140,7 +141,7 @@ static void test_limit_of_the_bus(void) {
         world_up(&w, there ? BUS_SYSTEM : BUS_NONE);
         if (!there)
                 return;
-        WORLD_UNTIL(&w, bus_is_ready(w.bus));
+        WORLD_UNTIL(&w, w.bus->is_ready);
         shared = world_client(&w, b.address);
         add_large_checks(&w, 0, 33);
         ask(shared, &replies);

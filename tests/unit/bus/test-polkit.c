@@ -11,6 +11,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "broker.h"
+#include "bus/internal.h"
 
 #define SOMEBODY ((uid_t) 65534)
 
@@ -125,7 +126,7 @@ static void set_up(Fixture *f, gconstpointer data) {
         }
         broker_start_and_wait(&f->broker);
         world_up(&f->world, BUS_SYSTEM);
-        WORLD_UNTIL(&f->world, bus_is_ready(f->world.bus));
+        WORLD_UNTIL(&f->world, f->world.bus->is_ready);
         f->world.manager->outcome = CHANGE_NOT_FOUND; /* so that who got as far as the manager can be told */
         f->authority.sd = world_client(&f->world, f->broker.address);
         g_assert_cmpint(sd_bus_add_object_vtable(f->authority.sd, NULL, POLKIT_PATH, POLKIT_INTERFACE,

@@ -10,6 +10,7 @@
 #include "base/limits.h"
 #include "base/names.h"
 #include "broker.h"
+#include "bus/internal.h"
 #include "harness.h"
 #include "loop/journal.h"
 
@@ -21,7 +22,7 @@ static bool shared_up(Broker *b, World *w) {
                 broker_start_and_wait(b);
         world_up(w, there ? BUS_SYSTEM : BUS_NONE);
         if (there)
-                WORLD_UNTIL(w, bus_is_ready(w->bus));
+                WORLD_UNTIL(w, w->bus->is_ready);
         return there;
 }
 
@@ -55,8 +56,8 @@ static void test_name(void) {
         if (!there)
                 return;
         n_journal_events = 0;
-        g_assert_false(bus_is_ready(w.bus));
-        WORLD_UNTIL(&w, bus_is_ready(w.bus));
+        g_assert_false(w.bus->is_ready);
+        WORLD_UNTIL(&w, w.bus->is_ready);
         g_assert_true(owns_name(&w, b.address));
         g_assert_cmpuint(n_journal_events, ==, 0);
 
@@ -78,7 +79,7 @@ static void test_no_bus(void) {
         (void) broker_up(&b);
         n_journal_events = 0;
         world_up(&w, BUS_SYSTEM);
-        WORLD_UNTIL(&w, bus_is_ready(w.bus));
+        WORLD_UNTIL(&w, w.bus->is_ready);
         client = world_client(&w, w.address);
         assert_done(manager_call(&w, client, "TestAlert", "s", "pager"));
         (void) sd_bus_close_unref(client);
@@ -100,7 +101,7 @@ static void test_silent_bus(void) {
         n_journal_events = 0;
         world_up(&w, BUS_SYSTEM);
         world_patience_usec = 0;
-        WORLD_UNTIL(&w, bus_is_ready(w.bus));
+        WORLD_UNTIL(&w, w.bus->is_ready);
         g_assert_cmpuint(n_journal_events, ==, 1);
         g_assert_cmpint(kill(b.pid, SIGCONT), ==, 0);
         WORLD_UNTIL(&w, n_journal_events == 2); /* on the bus again */
@@ -123,7 +124,7 @@ static void test_lost_and_found(void) {
                 broker_start_and_wait(&b);
                 WORLD_UNTIL(&w, n_journal_events == 2);
                 g_assert_true(owns_name(&w, b.address));
-                g_assert_true(bus_is_ready(w.bus));
+                g_assert_true(w.bus->is_ready);
         }
 }
 
@@ -142,7 +143,7 @@ static void test_name_taken(void) {
         world_up(&w, there ? BUS_SYSTEM : BUS_NONE);
         if (!there)
                 return;
-        WORLD_UNTIL(&w, bus_is_ready(w.bus));
+        WORLD_UNTIL(&w, w.bus->is_ready);
         g_assert_cmpuint(n_journal_events, ==, 1);
         other = sd_bus_flush_close_unref(other);
         WORLD_UNTIL(&w, n_journal_events == 2); /* it is ours now */

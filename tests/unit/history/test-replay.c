@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "../../sim/history-replay.h"
 #include "base/zone.h"
 #include "history/figures.h"
-#include "history/replay.h"
 #include "wire/codec.h"
 
 #define SNAPSHOT "{'kind':'snapshot','entries':1}"

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "reset.h"
 #include "store/mark.h"
 
 #include <errno.h>

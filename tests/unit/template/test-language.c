@@ -3,6 +3,7 @@
  * tests/data/template/. Besides: errors with their place, and limits. */
 #include <string.h>
 
+#include "../../template/inspect.h"
 #include "base/limits.h"
 #include "template/template.h"
 

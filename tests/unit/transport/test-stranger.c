@@ -16,6 +16,7 @@
 #include <time.h>
 
 #include "../net/costly-key.h"
+#include "../wire/frame-encode.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "harness.h"

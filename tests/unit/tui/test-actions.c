@@ -9,6 +9,7 @@
 
 #include "../client/server.h"
 #include "api/json.h"
+#include "canvas-dump.h"
 #include "keys.h"
 #include "tui/actions.h"
 #include "tui/canvas.h"

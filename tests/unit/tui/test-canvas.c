@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <glib.h>
 
+#include "canvas-dump.h"
 #include "tui/canvas.h"
 
 static void assert_dump(const Canvas *canvas, const char *expected) {

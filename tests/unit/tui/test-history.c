@@ -7,6 +7,7 @@
 #include "../client/server.h"
 #include "api/json.h"
 #include "base/names.h"
+#include "canvas-dump.h"
 #include "tui/past-lines.h"
 #include "tui/recent-hours.h"
 #include "wire/codec.h"

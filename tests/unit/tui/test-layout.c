@@ -2,6 +2,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "canvas-dump.h"
 #include "tui/layout.h"
 
 #define NOW (UINT64_C(1700000000) * USEC_PER_SEC)

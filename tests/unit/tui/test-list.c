@@ -2,6 +2,7 @@
 #include <glib.h>
 #include <string.h>
 
+#include "canvas-dump.h"
 #include "tui/list.h"
 
 /* a row is a text: its id, and in the first column as it is, in the second its length */

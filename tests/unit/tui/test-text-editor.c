@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "canvas-dump.h"
 #include "tui/text-editor.h"
 
 #include <string.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include <string.h>
 
+#include "canvas-dump.h"
 #include "keys.h"
 #include "tui/canvas.h"
 #include "tui/help.h"

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "frame-encode.h"
 #include "wire/frame.h"
 
 static GBytes *bytes_of(char c, size_t size) {

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "history/replay.h"
+#include "history-replay.h"
 
 struct Replay {
         GArray *lists[SCOPE_CHECK + 1]; /* of DatedEvent, by scope */
