@@ -275,6 +275,7 @@ static int run(const Arguments *arguments) {
                         &(BusOptions){
                                         .control_fd = control_fd,
                                         .socket_path = paths->socket,
+                                        .unprivileged_path = g_getenv(ENV_UNPRIVILEGED_SOCKET),
                                         .kind = arguments->private_only  ? BUS_NONE
                                                 : arguments->session_bus ? BUS_SESSION
                                                                          : BUS_SYSTEM,

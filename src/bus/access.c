@@ -48,8 +48,9 @@ static bool may_do_all(uid_t uid) {
 
 static int refuse(Connection *c, uid_t uid, const char *member, const char *action, sd_bus_error *reterr) {
         audit_refused(c->bus, uid, member, action);
-        return bus_error_setf(reterr, SD_BUS_ERROR_ACCESS_DENIED,
-                        "Access denied (%s). Only root and the daemon's user are authorized.", action);
+        return bus_error_setf(reterr, SD_BUS_ERROR_ACCESS_DENIED, "Access denied (%s). %s", action,
+                        c->unprivileged ? "This socket is unprivileged. Use the private socket."
+                                        : "Only root and the daemon's user are authorized.");
 }
 
 static int too_many(sd_bus_error *reterr) {
@@ -318,7 +319,7 @@ int access_check(Connection *connection, sd_bus_message *message, const char *me
                                        g_strcmp0(connection->granted_action, action) == 0))
                 return 1;
         if (connection->private) {
-                if (!may_do_all(connection->uid))
+                if (connection->unprivileged || !may_do_all(connection->uid))
                         return refuse(connection, connection->uid, member, action, reterr);
                 if (connection->granted == message)
                         return 1;

@@ -2,7 +2,8 @@
 #pragma once
 
 /* Authorizes calls without blocking. Root and the daemon's user may do everything. For other users on the
- * system bus, polkit decides. Without polkit they are denied. Denials are logged. */
+ * system bus, polkit decides. Without polkit they are denied. So are all clients of the unprivileged
+ * socket. Denials are logged. */
 
 #include "bus/connection.h"
 

@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "base/limits.h"
+#include "base/text.h"
 #include "bus/internal.h"
 #include "bus/long-reply.h"
 #include "bus/private-socket.h"
@@ -157,6 +158,12 @@ int bus_new(sd_event *event, Manager *manager, const BusOptions *options, Bus **
                 if (r < 0)
                         return r;
         }
+        if (text_is_set(options->unprivileged_path)) {
+                r = private_socket_new_unprivileged(
+                                bus, options->unprivileged_path, &bus->unprivileged_socket, reterr_text);
+                if (r < 0)
+                        return r;
+        }
         bus_observe(bus);
         if (options->kind != BUS_NONE)
                 bus->shared = shared_bus_new(
@@ -173,6 +180,7 @@ Bus *bus_free(Bus *bus) {
         if (bus->alerts)
                 bus_observe_stop(bus);
         bus->socket = private_socket_free(bus->socket);
+        bus->unprivileged_socket = private_socket_free(bus->unprivileged_socket);
         bus->system = NULL;
         while (bus->connections->len > 0)
                 (void) connection_free(g_ptr_array_steal_index_fast(bus->connections, 0));

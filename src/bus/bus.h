@@ -17,8 +17,9 @@ typedef enum BusKind {
 } BusKind;
 
 typedef struct BusOptions {
-        int control_fd;          /* the private socket from systemd, consumed; or -1 */
-        const char *socket_path; /* used without control_fd; may be NULL */
+        int control_fd;                /* the private socket from systemd, consumed; or -1 */
+        const char *socket_path;       /* used without control_fd; may be NULL */
+        const char *unprivileged_path; /* of a second socket; may be NULL or empty */
         BusKind kind;
         usec_t retry_usec; /* first pause before the bus is tried again; 0: one second */
         /* for a silent bus; 0: five seconds */

@@ -14,12 +14,13 @@ typedef struct Bus Bus;
 typedef struct Connection {
         Bus *bus;
         sd_bus *sd;
-        bool private;    /* a client of the private socket */
-        bool greeted;    /* the client has sent a message; an earlier signal would confuse sd-bus */
-        bool dead;       /* nothing more is sent; freed in the next turn */
-        unsigned number; /* names a private client: ":1.number" */
-        uid_t uid;       /* of the client, or of the last authorized caller */
-        pid_t pid;       /* likewise; 0: not known */
+        bool private;      /* a client of the private socket */
+        bool unprivileged; /* private, but never authorized, whatever its user */
+        bool greeted;      /* the client has sent a message; an earlier signal would confuse sd-bus */
+        bool dead;         /* nothing more is sent; freed in the next turn */
+        unsigned number;   /* names a private client: ":1.number" */
+        uid_t uid;         /* of the client, or of the last authorized caller */
+        pid_t pid;         /* likewise; 0: not known */
         sd_event_source *greeting; /* until a private client has authenticated */
         SignalQueue queue;
         unsigned holds_signals;     /* flags of SignalHold */

@@ -30,6 +30,7 @@ struct Bus {
         GPtrArray *connections; /* of Connection, private and shared */
         unsigned n_connections_ever;
         PrivateSocket *socket;
+        PrivateSocket *unprivileged_socket;
         SharedBus *shared;
         sd_bus *system;         /* of `shared`, while it owns the name on the system bus; else NULL */
         sd_event_source *turn;  /* at once, when something is to be sent */

@@ -12,14 +12,38 @@
 #include <unistd.h>
 
 #include "base/limits.h"
+#include "base/list.h"
+#include "base/names.h"
 #include "bus/objects.h"
 #include "loop/journal.h"
 #include "store/error.h"
 
 #define LISTEN_BACKLOG 64
 
+typedef struct SocketKind {
+        const char *variable; /* that sets the path */
+        mode_t mode;
+        unsigned connections_max;
+        bool unprivileged;
+} SocketKind;
+
+static const SocketKind control_kind = {
+        .variable = ENV_SOCKET,
+        .mode = 0600,
+        .connections_max = BUS_CONNECTIONS_MAX,
+};
+
+/* Each connection has its own limits on calls, so there are few. A web server needs one. */
+static const SocketKind unprivileged_kind = {
+        .variable = ENV_UNPRIVILEGED_SOCKET,
+        .mode = 0666,
+        .connections_max = 8,
+        .unprivileged = true,
+};
+
 struct PrivateSocket {
         Bus *bus;
+        const SocketKind *kind;
         int fd;
         char *path; /* NULL if systemd owns the socket */
         dev_t device;
@@ -29,16 +53,16 @@ struct PrivateSocket {
 
 /* ---- connections ---- */
 
-static unsigned n_private(const Bus *bus) {
+static unsigned n_connections(const PrivateSocket *s) {
         unsigned n = 0;
 
-        for (unsigned i = 0; i < bus->connections->len; i++)
-                n += ((Connection *) g_ptr_array_index(bus->connections, i))->private;
+        FOREACH (const Connection, c, s->bus->connections)
+                n += c->private && c->unprivileged == s->kind->unprivileged;
         return n;
 }
 
 /* connected_fd: consumed */
-static int serve(Bus *bus, int connected_fd, const struct ucred *peer) {
+static int serve(const PrivateSocket *s, int connected_fd, const struct ucred *peer) {
         _cleanup_(closep) int fd = connected_fd;
         _cleanup_(sd_bus_unrefp) sd_bus *sd = NULL;
         Connection *connection;
@@ -61,16 +85,20 @@ static int serve(Bus *bus, int connected_fd, const struct ucred *peer) {
         r = sd_bus_set_anonymous(sd, false); /* EXTERNAL only */
         if (r < 0)
                 return r;
-        r = sd_bus_set_trusted(sd, true); /* on_connect() checked the UID */
+        r = sd_bus_negotiate_fds(sd, !s->kind->unprivileged);
+        if (r < 0)
+                return r;
+        r = sd_bus_set_trusted(sd, !s->kind->unprivileged); /* on_connect() checked the UID */
         if (r < 0)
                 return r;
 
-        r = connection_new(bus, sd, /* private= */ true, peer->uid, peer->pid, &connection);
+        r = connection_new(s->bus, sd, /* private= */ true, peer->uid, peer->pid, &connection);
         if (r < 0)
                 return r;
+        connection->unprivileged = s->kind->unprivileged;
         r = sd_bus_start(sd);
         if (r >= 0)
-                r = sd_bus_attach_event(sd, bus->event, SD_EVENT_PRIORITY_NORMAL);
+                r = sd_bus_attach_event(sd, s->bus->event, SD_EVENT_PRIORITY_NORMAL);
         if (r < 0)
                 connection_close(connection, strerror(-r));
         return 0;
@@ -88,16 +116,16 @@ static int on_connect(sd_event_source *source, int listen_fd, uint32_t events, v
                 return 0; /* the client disconnected, or no descriptor is free */
         if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) < 0)
                 return 0;
-        if (peer.uid != 0 && peer.uid != geteuid()) {
+        if (!s->kind->unprivileged && peer.uid != 0 && peer.uid != geteuid()) {
                 journal_debug("Rejected user %u on the private socket.", (unsigned) peer.uid);
                 return 0;
         }
-        if (n_private(s->bus) >= BUS_CONNECTIONS_MAX) {
-                journal_debug("Rejected a client: the private socket already has %d connections.",
-                                BUS_CONNECTIONS_MAX);
+        if (n_connections(s) >= s->kind->connections_max) {
+                journal_debug("Rejected a client: the socket already has %u connections.",
+                                s->kind->connections_max);
                 return 0;
         }
-        r = serve(s->bus, TAKE_FD(fd), &peer);
+        r = serve(s, TAKE_FD(fd), &peer);
         if (r < 0)
                 journal_debug("Cannot serve a client of the private socket: %s.", strerror(-r));
         return 0;
@@ -133,8 +161,8 @@ static int is_answered(const struct sockaddr_un *address, socklen_t size) {
         return errno == EAGAIN ? 1 : -errno; /* EAGAIN: the listener's backlog is full */
 }
 
-static int remove_stale(
-                const char *path, const struct sockaddr_un *address, socklen_t size, char **reterr_text) {
+static int remove_stale(const SocketKind *kind, const char *path, const struct sockaddr_un *address,
+                socklen_t size, char **reterr_text) {
         struct stat st;
         int r;
 
@@ -143,24 +171,23 @@ static int remove_stale(
                                        : FAIL(-errno, reterr_text, "Cannot use %s: %s.", path,
                                                          strerror(errno));
         if (!S_ISSOCK(st.st_mode))
-                return FAIL(-EEXIST, reterr_text,
-                                "%s exists and is not a socket. Move it, or set QUPTIME_SOCKET.", path);
+                return FAIL(-EEXIST, reterr_text, "%s exists and is not a socket. Move it, or set %s.", path,
+                                kind->variable);
         r = is_answered(address, size);
         if (r < 0)
                 return FAIL(r, reterr_text, "Cannot check whether another daemon is listening on %s: %s.",
                                 path, strerror(-r));
         if (r > 0)
                 return FAIL(-EADDRINUSE, reterr_text,
-                                "Another daemon is listening on %s. Stop it, or set QUPTIME_SOCKET to "
-                                "another path.",
-                                path);
+                                "Another daemon is listening on %s. Stop it, or set %s to another path.",
+                                path, kind->variable);
         if (unlink(path) < 0 && errno != ENOENT)
                 return FAIL(-errno, reterr_text, "Cannot remove the old socket %s: %s.", path,
                                 strerror(errno));
         return 0;
 }
 
-static int bind_path(const char *path, int *ret, char **reterr_text) {
+static int bind_path(const SocketKind *kind, const char *path, int *ret, char **reterr_text) {
         struct sockaddr_un address = { .sun_family = AF_UNIX };
         _cleanup_(closep) int fd = -1, folder_fd = -1;
         g_autofree char *folder = g_path_get_dirname(path);
@@ -169,17 +196,16 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
 
         if (strlen(path) >= sizeof(address.sun_path))
                 return FAIL(-ENAMETOOLONG, reterr_text,
-                                "The socket path %s is longer than %zu bytes. Set QUPTIME_SOCKET to a "
-                                "shorter path.",
-                                path, sizeof(address.sun_path) - 1);
+                                "The socket path %s is longer than %zu bytes. Set %s to a shorter path.",
+                                path, sizeof(address.sun_path) - 1, kind->variable);
         (void) memcpy(address.sun_path, path, strlen(path) + 1);
         size = (socklen_t) (offsetof(struct sockaddr_un, sun_path) + strlen(path) + 1);
 
-        if (g_mkdir_with_parents(folder, 0700) < 0)
+        if (!kind->unprivileged && g_mkdir_with_parents(folder, 0700) < 0)
                 return FAIL(-errno, reterr_text, "Cannot create the directory %s: %s.", folder,
                                 strerror(errno));
         folder_fd = lock_folder(folder);
-        r = remove_stale(path, &address, size, reterr_text);
+        r = remove_stale(kind, path, &address, size, reterr_text);
         if (r < 0)
                 return r;
 
@@ -187,14 +213,15 @@ static int bind_path(const char *path, int *ret, char **reterr_text) {
         if (fd < 0)
                 return FAIL(-errno, reterr_text, "Cannot use %s: %s.", path, strerror(errno));
         /* chmod() does not race: connect() fails until listen(). */
-        if (bind(fd, (const struct sockaddr *) &address, size) < 0 || chmod(path, 0600) < 0 ||
+        if (bind(fd, (const struct sockaddr *) &address, size) < 0 || chmod(path, kind->mode) < 0 ||
                         listen(fd, LISTEN_BACKLOG) < 0)
                 return FAIL(-errno, reterr_text, "Cannot listen on %s: %s.", path, strerror(errno));
         *ret = TAKE_FD(fd);
         return 0;
 }
 
-int private_socket_new(Bus *bus, int control_fd, const char *path, PrivateSocket **ret, char **reterr_text) {
+static int socket_new(Bus *bus, const SocketKind *kind, int control_fd, const char *path,
+                PrivateSocket **ret, char **reterr_text) {
         _cleanup_(closep) int fd = control_fd;
         PrivateSocket *s;
         struct stat st;
@@ -208,13 +235,13 @@ int private_socket_new(Bus *bus, int control_fd, const char *path, PrivateSocket
                 (void) fcntl(fd, F_SETFL, fcntl(fd, F_GETFL) | O_NONBLOCK);
                 path = NULL;
         } else {
-                r = bind_path(path, &fd, reterr_text);
+                r = bind_path(kind, path, &fd, reterr_text);
                 if (r < 0)
                         return r;
         }
 
         s = g_new0(PrivateSocket, 1);
-        *s = (PrivateSocket){ .bus = bus, .fd = TAKE_FD(fd) };
+        *s = (PrivateSocket){ .bus = bus, .kind = kind, .fd = TAKE_FD(fd) };
         if (path && stat(path, &st) >= 0) {
                 s->path = g_strdup(path);
                 s->device = st.st_dev;
@@ -228,6 +255,16 @@ int private_socket_new(Bus *bus, int control_fd, const char *path, PrivateSocket
         (void) sd_event_source_set_description(s->source, "private-socket");
         *ret = s;
         return 0;
+}
+
+int private_socket_new(Bus *bus, int control_fd, const char *path, PrivateSocket **ret, char **reterr_text) {
+        return socket_new(bus, &control_kind, control_fd, path, ret, reterr_text);
+}
+
+int private_socket_new_unprivileged(Bus *bus, const char *path, PrivateSocket **ret, char **reterr_text) {
+        if (!g_path_is_absolute(path))
+                return FAIL(-EINVAL, reterr_text, ENV_UNPRIVILEGED_SOCKET " must be an absolute path.");
+        return socket_new(bus, &unprivileged_kind, /* control_fd= */ -1, path, ret, reterr_text);
 }
 
 PrivateSocket *private_socket_free(PrivateSocket *socket) {
