@@ -3,24 +3,82 @@
 /* quptime-http serves metrics, status pages and the private view, and accepts beats. It is an unprivileged
  * client, like quctl. */
 
+#include <getopt.h>
 #include <glib-unix.h>
 #include <glib.h>
 #include <signal.h>
 #include <stdio.h>
-#include <string.h>
+#include <stdlib.h>
 #include <systemd/sd-daemon.h>
 
+#include "http/listener.h"
 #include "http/server.h"
 
 /* FileDescriptorName= of the sockets */
 #define PUBLIC_NAME "public"
 #define PRIVATE_NAME "private"
-#define USAGE                                                                                               \
-        "quptime-http gets its socket from systemd.\n"                                                      \
-        "For metrics:                systemctl enable --now quptime-http.socket\n"                          \
-        "For status pages and beats: systemctl enable --now quptime-http-public.socket\n"                   \
-        "For the private view:       systemctl enable --now quptime-http-private.socket\n"                  \
-        "For a test: systemd-socket-activate -l 127.0.0.1:9900 [--fdname=" PUBLIC_NAME "] quptime-http\n"
+#define EXIT_USAGE 2
+
+typedef struct Listener {
+        SocketType type;
+        const char *text; /* of the option; NULL: systemd passed the socket */
+        int fd;
+} Listener;
+
+static void usage(FILE *to) {
+        (void) fputs("quptime-http [OPTION…]\n\n"
+                     "Serve the status pages, beats, metrics and private view of a quptime node.\n\n"
+                     "  --public ADDRESS   Serve status pages and beats, such as on 0.0.0.0:9902\n"
+                     "  --private ADDRESS  Serve the private view, such as on 127.0.0.1:9903\n"
+                     "  --metrics ADDRESS  Serve the metrics, such as on 127.0.0.1:9900\n"
+                     "  --version          Show the version\n"
+                     "  -h, --help         Show this help\n\n"
+                     "With systemd, enable a socket instead.\n"
+                     "For metrics:                systemctl enable --now quptime-http.socket\n"
+                     "For status pages and beats: systemctl enable --now quptime-http-public.socket\n"
+                     "For the private view:       systemctl enable --now quptime-http-private.socket\n",
+                        to);
+}
+
+/* Returns false to exit with *ret_code. */
+static bool parse(int argc, char **argv, GArray *listeners, int *ret_code) {
+        static const struct option options[] = {
+                { "public", required_argument, NULL, SOCKET_PUBLIC },
+                { "private", required_argument, NULL, SOCKET_PRIVATE },
+                { "metrics", required_argument, NULL, SOCKET_METRICS },
+                { "version", no_argument, NULL, 'v' },
+                { "help", no_argument, NULL, 'h' },
+                { NULL, 0, NULL, 0 },
+        };
+        int c;
+
+        *ret_code = EXIT_SUCCESS;
+        while ((c = getopt_long(argc, argv, "h", options, NULL)) >= 0)
+                switch (c) {
+                case SOCKET_PUBLIC:
+                case SOCKET_PRIVATE:
+                case SOCKET_METRICS:
+                        g_array_append_vals(listeners, &(Listener){ (SocketType) c, optarg, -1 }, 1);
+                        break;
+                case 'v':
+                        *ret_code = puts("quptime-http version " QUPTIME_VERSION) < 0;
+                        return false;
+                case 'h':
+                        usage(stdout);
+                        return false;
+                default:
+                        usage(stderr);
+                        *ret_code = EXIT_USAGE;
+                        return false;
+                }
+        if (optind < argc) {
+                (void) fputs("error: Unexpected argument.\n", stderr);
+                usage(stderr);
+                *ret_code = EXIT_USAGE;
+                return false;
+        }
+        return true;
+}
 
 static gboolean on_end(gpointer loop) {
         g_main_loop_quit(loop);
@@ -33,46 +91,75 @@ static SocketType type_of(const char *name) {
         return g_str_equal(name, PUBLIC_NAME) ? SOCKET_PUBLIC : SOCKET_METRICS;
 }
 
-/* Returns the number of sockets. */
-static int start_server(Server **ret) {
-        _cleanup_(server_freep) Server *server = NULL;
+/* The following functions return an exit status. */
+
+static int take_sockets(GArray *listeners) {
         g_auto(GStrv) names = NULL;
         const int n = sd_listen_fds_with_names(/* unset_environment= */ 1, &names);
-        bool with_lists = false;
 
-        if (n <= 0)
-                return n;
         for (int i = 0; i < n; i++)
-                with_lists |= type_of(names[i]) != SOCKET_PUBLIC;
-        server = server_new(with_lists);
-        for (int i = 0; i < n; i++) {
-                int r = server_listen(server, type_of(names[i]), SD_LISTEN_FDS_START + i);
+                g_array_append_vals(listeners,
+                                &(Listener){ type_of(names[i]), NULL, SD_LISTEN_FDS_START + i }, 1);
+        if (n >= 0 && listeners->len > 0)
+                return EXIT_SUCCESS;
+        (void) fprintf(stderr, "error: Cannot listen: %s.\n",
+                        n < 0 ? g_strerror(-n) : "no socket was passed, and no address was given");
+        usage(stderr);
+        return EXIT_FAILURE;
+}
 
-                if (r < 0)
-                        return r;
+static int add_listener(Server *server, const Listener *listener) {
+        g_autoptr(GSocketAddress) address = listener->text ? listener_parse(listener->text) : NULL;
+        int r;
+
+        if (listener->text && !address) {
+                (void) fprintf(stderr,
+                                "error: Invalid address \"%s\". Use IP:PORT, such as 127.0.0.1:9902 or "
+                                "[::]:9902.\n",
+                                listener->text);
+                return EXIT_USAGE;
+        }
+        r = address ? listener_open(address) : listener->fd;
+        if (r >= 0)
+                r = server_listen(server, listener->type, r);
+        if (r >= 0)
+                return EXIT_SUCCESS;
+        (void) fprintf(stderr, "error: Cannot listen on %s: %s.\n", listener->text ?: "a passed socket",
+                        g_strerror(-r));
+        return EXIT_FAILURE;
+}
+
+static int start_server(const GArray *listeners, Server **ret) {
+        _cleanup_(server_freep) Server *server = NULL;
+        bool serves[_SOCKET_TYPE_MAX] = { false };
+
+        for (unsigned i = 0; i < listeners->len; i++)
+                serves[g_array_index(listeners, Listener, i).type] = true;
+        server = server_new(serves);
+        for (unsigned i = 0; i < listeners->len; i++) {
+                const int code = add_listener(server, &g_array_index(listeners, Listener, i));
+
+                if (code != EXIT_SUCCESS)
+                        return code;
         }
         *ret = TAKE_PTR(server);
-        return n;
+        return EXIT_SUCCESS;
 }
 
 int main(int argc, char *argv[]) {
+        g_autoptr(GArray) listeners = g_array_new(FALSE, FALSE, sizeof(Listener));
         g_autoptr(GMainLoop) loop = NULL;
         _cleanup_(server_freep) Server *server = NULL;
-        int r;
+        int code;
 
-        if (argc > 1 && strcmp(argv[1], "--version") == 0)
-                return printf("quptime-http version %s\n", QUPTIME_VERSION) < 0;
-        if (argc > 1) {
-                (void) fputs(USAGE, strcmp(argv[1], "--help") == 0 ? stdout : stderr);
-                return strcmp(argv[1], "--help") == 0 ? 0 : 2;
-        }
+        if (!parse(argc, argv, listeners, &code))
+                return code;
+        code = take_sockets(listeners);
+        if (code == EXIT_SUCCESS)
+                code = start_server(listeners, &server);
+        if (code != EXIT_SUCCESS)
+                return code;
 
-        r = start_server(&server);
-        if (r <= 0) {
-                (void) fprintf(stderr, "error: Cannot listen: %s.\n" USAGE,
-                                r < 0 ? g_strerror(-r) : "no socket was passed");
-                return 1;
-        }
         loop = g_main_loop_new(/* context= */ NULL, /* is_running= */ FALSE);
         (void) g_unix_signal_add(SIGTERM, on_end, loop);
         (void) g_unix_signal_add(SIGINT, on_end, loop);

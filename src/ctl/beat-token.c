@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/random.h>
 
+#include "base/names.h"
 #include "base/text.h"
 #include "client/units.h"
 #include "cluster/beat-url.h"
@@ -60,6 +61,15 @@ static char *url_of_setting(const char *setting) {
         return g_string_free(url, /* free_segment= */ FALSE);
 }
 
+static const char *advice_without_unit(void) {
+        if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
+                return "\nThe node accepts it while \"quptime-http --public\" runs. To have another "
+                       "address\n"
+                       "printed, run \"quctl cluster edit --beat-url https://HOST/beat/\".\n";
+        return "\nThe node accepts it after you install the package quptime-http and run\n"
+               "\"systemctl enable --now " PUBLIC_SOCKET_UNIT "\". For TLS, see quptime-web(7).\n";
+}
+
 /* The URL up to the ID. ret_advice: what is missing before other hosts can use it, or "". */
 static char *find_url(Context *context, const char **ret_advice) {
         _cleanup_(client_error_done) ClientError ignored = {};
@@ -77,9 +87,7 @@ static char *find_url(Context *context, const char **ret_advice) {
         addresses = bus ? unit_addresses(bus, PUBLIC_SOCKET_UNIT) : NULL;
         address = addresses ? *addresses : NULL;
         if (!address) {
-                *ret_advice = "\nThe node accepts it after you install the package quptime-http and run\n"
-                              "\"systemctl enable --now " PUBLIC_SOCKET_UNIT
-                              "\". For TLS, see quptime-web(7).\n";
+                *ret_advice = advice_without_unit();
                 return g_strdup_printf("http://%s:%d/beat/", host, PUBLIC_PORT);
         }
         if (g_str_has_prefix(address, "[::]:") || g_str_has_prefix(address, "0.0.0.0:"))

@@ -6,6 +6,7 @@ if libsoup_server.found()
                 'beat-path.c',
                 'beats.c',
                 'exposition.c',
+                'listener.c',
                 'metered-stream.c',
                 'metrics.c',
                 'pages.c',

@@ -137,14 +137,15 @@ static void on_refreshed(void *userdata, int error) {
         private_view_refreshed(server->private);
 }
 
-static ClientLoop *follow_daemon(Server *server, bool with_lists) {
+static ClientLoop *follow_daemon(Server *server, const bool serves[static _SOCKET_TYPE_MAX]) {
         static const ClientObserver of_lists = {
                 .on_demand = true, .changed = on_changed, .refreshed = on_refreshed
         };
         static const ClientObserver of_node = { .node_only = true, .changed = on_changed };
+        const bool with_lists = serves[SOCKET_METRICS] || serves[SOCKET_PRIVATE];
         const ClientOptions options = {
                 .way = text_is_set(getenv(ENV_SOCKET)) ? CLIENT_CHOOSE : CLIENT_SYSTEM,
-                .timeout_usec = with_lists ? LISTS_CALL_TIMEOUT_USEC : PUBLIC_CALL_TIMEOUT_USEC,
+                .timeout_usec = serves[SOCKET_PUBLIC] ? PUBLIC_CALL_TIMEOUT_USEC : LISTS_CALL_TIMEOUT_USEC,
         };
 
         return client_loop_new(&options, with_lists ? &of_lists : &of_node, /* idle= */ NULL, server);
@@ -152,11 +153,11 @@ static ClientLoop *follow_daemon(Server *server, bool with_lists) {
 
 /* ---- lifecycle ---- */
 
-Server *server_new(bool with_lists) {
+Server *server_new(const bool serves[static _SOCKET_TYPE_MAX]) {
         static const RequestHandler handler = { .begin = on_begin, .serve = on_serve };
         Server *server = g_new0(Server, 1);
 
-        server->loop = follow_daemon(server, with_lists);
+        server->loop = follow_daemon(server, serves);
         /* A request must see the changes that the daemon announced before it. */
         client_loop_set_priority(server->loop, G_PRIORITY_HIGH);
         server->scrapes = scrapes_new(server->loop);

@@ -17,8 +17,8 @@ typedef enum SocketType {
 
 typedef struct Server Server;
 
-/* The public socket alone does not need the lists of the daemon. */
-Server *server_new(bool with_lists);
+/* serves: the types of the sockets that will be added. */
+Server *server_new(const bool serves[static _SOCKET_TYPE_MAX]);
 Server *server_free(Server *server);
 DEFINE_CLEANUP(Server, server_free);
 

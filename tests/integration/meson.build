@@ -46,6 +46,7 @@ foreach t : [
         'doctor',
         'status_page',
         'http',
+        'http_alone',
         'prometheus',
         'proxy_example',
         'history',

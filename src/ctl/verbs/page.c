@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/limits.h"
+#include "base/names.h"
 #include "base/short-list.h"
 #include "base/text.h"
 #include "client/units.h"
@@ -177,6 +178,8 @@ static void print_address(Context *context, const char *name) {
 
         if (addresses && *addresses)
                 inform(context, "this node serves it at /%s/ on %s", name, *addresses);
+        else if (text_is_set(g_getenv(ENV_UNPRIVILEGED_SOCKET))) /* as in a container */
+                inform(context, "\"quptime-http --public\" serves it at /%s/", name);
         else
                 inform(context, "to serve it at /%s/, install and enable quptime-http: see quptime-web(7)",
                                 name);
