@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/limits.h"
 #include "base/names.h"
@@ -274,7 +275,18 @@ const Verb verb_join = {
         .run = run_join,
 };
 
+/* Children inherit the variable, such as a shell in a terminal that is a service. */
+static bool is_started_by_systemd(void) {
+        g_autofree char *pid = g_strdup_printf("%d", getpid());
+
+        return g_strcmp0(g_getenv("SYSTEMD_EXEC_PID"), pid) == 0;
+}
+
 static ExitStatus run_serve(Context *context, const Arguments *arguments) {
+        if (is_started_by_systemd())
+                return fail(STATUS_FAILED, "This service monitors nothing, because \"serve\" does not start "
+                                           "the daemon. "
+                                           "Remove its unit, and run \"systemctl enable --now quptime\".");
 
         (void) printf("The daemon is a separate program, quptimed. To start it, run one of:\n"
                       "  systemctl start quptime   (as a service)\n"

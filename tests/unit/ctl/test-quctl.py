@@ -481,6 +481,13 @@ class Init(Case):
     def test_no_daemon(self):
         self.assertIn("systemctl start quptime", self.error("init", status=3))
 
+    def test_serve_as_a_service(self):
+        done = subprocess.run(["sh", "-c", 'SYSTEMD_EXEC_PID=$$ exec "$0" serve', QUCTL], capture_output=True,
+                              text=True, timeout=WAIT, env=self.env)
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("monitors nothing", done.stderr)
+        self.assertIn("quptimed", self.out("serve", env={"SYSTEMD_EXEC_PID": str(os.getpid())}))
+
     def test_serve(self):
         text = self.out("serve")
         self.assertIn("systemctl start quptime", text)
