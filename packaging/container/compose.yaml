@@ -1,34 +1,37 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-# Three nodes on one host, to try quptime. For real use, run each node on its own host. See docs/containers.md.
-x-node: &node
-  image: localhost/quptime
+# One node with its web server. Set the variables in the file .env beside this one. See docs/containers.md.
+x-confined: &confined
+  image: ${QUPTIME_IMAGE:-localhost/quptime}
   restart: always
   read_only: true
   cap_drop: [ALL]
   security_opt: [no-new-privileges]
-  sysctls:
-    - net.ipv4.ping_group_range=9901 9901
 
 services:
-  alpha:
-    <<: *node
-    container_name: alpha
-    hostname: alpha
+  node:
+    <<: *confined
+    container_name: quptime
     environment:
-      QUPTIME_ADVERTISE: alpha:9901
-    volumes: ['alpha:/data']
-  bravo:
-    <<: *node
-    container_name: bravo
-    hostname: bravo
-    volumes: ['bravo:/data']
-  charlie:
-    <<: *node
-    container_name: charlie
-    hostname: charlie
-    volumes: ['charlie:/data']
+      QUPTIME_NAME: ${QUPTIME_NAME:-alpha}
+      QUPTIME_ADVERTISE: ${QUPTIME_ADVERTISE:-127.0.0.1:9901}
+      QUPTIME_UNPRIVILEGED_SOCKET: /run/quptime-web/socket
+    sysctls:
+      - net.ipv4.ping_group_range=9901 9901 # for ICMP checks
+    ports: ['9901:9901']
+    volumes: ['data:/data', 'socket:/run/quptime-web']
+
+  # Never give this service the volume "data". It has all secrets, and a socket with all rights.
+  web:
+    <<: *confined
+    container_name: quptime-web
+    user: '9902:9902'
+    command: quptime-http --public 0.0.0.0:9902 --private 0.0.0.0:9903 --metrics 0.0.0.0:9900
+    environment:
+      QUPTIME_SOCKET: /run/quptime-web/socket
+    # The private view and the metrics have no login.
+    ports: ['9902:9902', '127.0.0.1:9903:9903', '127.0.0.1:9900:9900']
+    volumes: ['socket:/run/quptime-web:ro']
 
 volumes:
-  alpha:
-  bravo:
-  charlie:
+  data:
+  socket:

@@ -2,15 +2,19 @@
 """docs/containers.md with Podman. The base image is made here, so that no registry is needed."""
 
 import ctypes
+import functools
 import json
 import os
+import re
+import socket
 import subprocess
 
 from packages import MAIL, ROOT, WORK, WORLD, harness, output, run, wait_for
 from page import Page
+from test_http import get
 
 NAMES = ("alpha", "bravo", "charlie")
-COMPOSE = ("podman-compose", "-f", ROOT / "packaging/container/compose.yaml")
+COMPOSE = ("podman-compose", "-f", ROOT / "packaging/container/three-nodes.yaml")
 CLONE_NEWNS, CLONE_NEWNET = 0x20000, 0x40000000
 
 
@@ -46,15 +50,63 @@ def quctl(name, *arguments):
     return output("podman", "exec", name, "quctl", *arguments)
 
 
-def test_three_containers_alert():
+@functools.cache
+def prepare():
     isolate_podman()
     build_image()
     isolate_network()
+
+
+def follow(section):
+    """Runs the commands of a section, and returns their output."""
+    with Page("docs/containers.md", "package test") as page:
+        sections = {name: page.take(name) for name in ("Run a node", "Try three nodes")}
+    return "".join(output("sh", "-ec", block.text, cwd=ROOT, timeout=300 * harness.PATIENCE)
+                   for block in sections[section])
+
+
+def in_web(*command, user="9902"):
+    return subprocess.run(["podman", "exec", "--user", user, "quptime-web", *command], capture_output=True, text=True)
+
+
+def test_a_node_with_its_web_server():
+    prepare()
+    try:
+        said = follow("Run a node")
+        assert "systemctl" not in said, said
+        beat = re.search(r"http://127.0.0.1:9902/beat/[\w/-]+", said)[0]
+        wait_for("the page", lambda: "backup" in get(f"http://{WORLD}:9902/status/")[1], 60)
+        assert (get(beat)[0], get(beat + "0")[0]) == (200, 404)
+        wait_for("the beat in the metrics", lambda: re.search(
+            r'quptime_check_up{.*name="backup".*} 1', get("http://127.0.0.1:9900/metrics")[1]))
+        assert get("http://localhost:9903/check/backup")[0] == 200
+        for port in (9900, 9903):
+            with socket.socket() as client:
+                assert client.connect_ex((WORLD, port)) != 0, port
+
+        process = in_web("cat", "/proc/1/status").stdout
+        assert "Uid:\t9902\t" in process and "CapBnd:\t0000000000000000" in process, process
+        for user in ("9902", "9901", "0"):
+            done = in_web("quctl", "check", "add", "tcp", "db", "127.0.0.1:9", user=user)
+            assert done.returncode != 0 and "This socket is unprivileged" in done.stderr, done
+        assert in_web("find", "/data", "/run/quptime-web", "-mindepth", "1", user="9901").stdout == \
+            "/run/quptime-web/socket\n"
+
+        run("podman", "restart", "quptime")
+        wait_for("a beat after the restart", lambda: get(beat)[0] == 200, 60)
+        for verb in (["down"], ["up", "-d"]):
+            run("podman-compose", "-f", ROOT / "packaging/container/compose.yaml", *verb)
+        wait_for("a beat in new containers", lambda: get(beat)[0] == 200, 60)
+    finally:
+        subprocess.run("podman logs -n --tail=20 quptime quptime-web >&2", shell=True)
+        run("sh", "-c", "podman rm --all --force; podman volume rm --all")
+
+
+def test_three_containers_alert():
+    prepare()
     smtp, web = harness.SmtpReceiver(WORLD, 25).start(), harness.HttpTarget(WORLD, 8080).start()
     try:
-        with Page("docs/containers.md", "package test") as page:
-            for block in page.take("Try three nodes"):
-                run("sh", "-ec", block.text, cwd=ROOT, timeout=300 * harness.PATIENCE)
+        follow("Try three nodes")
         for name in NAMES:
             process = output("podman", "exec", name, "cat", "/proc/1/status")
             assert "Uid:\t9901\t" in process and "CapBnd:\t0000000000000000" in process, process
