@@ -165,6 +165,23 @@
     </method>
 
     <!--
+      ListFields: Describes a form. The object is "check" or "alert", and the kind is its type, such as "http". For an
+      empty kind, the only row is the field type, with all kinds as choices. Each row has:
+      - name (s): the key for AddCheck() or AddAlert()
+      - label, help, default, example (s): texts for the user
+      - input (s): "line", "duration", "text", "file", "choice", "bool", or for a list "words" or "lines"
+      - choices, titles (as): the values of a choice, and optionally a text for each
+      - refers_to (s): "checks", "alerts" or "nodes" if the list contains their names
+      - required, everyday (b): whether it must be set, and whether it belongs in a short form
+      - secret, credential (b): whether it is write-only, and whether it can name a credential
+    -->
+    <method name="ListFields">
+      <arg type="s" name="object" direction="in"/>
+      <arg type="s" name="kind" direction="in"/>
+      <arg type="aa{sv}" name="fields" direction="out"/>
+    </method>
+
+    <!--
       ListTrust: Lists the keys that this node trusts. Each row has node_id, address, fingerprint and added_at.
     -->
     <method name="ListTrust">
@@ -498,6 +515,7 @@
       - checks, tags (as), or all (b): the selected checks
       - duration (s): at most "365d"; "12h" if it is missing or "0s"
       - reason (s): a text for other users
+      - user (s): the user on whose behalf root calls
 
       Requires the polkit action org.quptime1.on-call.
     -->

@@ -130,13 +130,14 @@ int read_extend(const ChangeArguments *arguments, Change **ret, sd_bus_error *re
 
 #define ACKNOWLEDGE_DEFAULT_USEC (12 * USEC_PER_HOUR)
 
-/* What a caller may set. It cannot choose the name of the user. */
+/* What a caller may set. Only root can choose the name of the user. */
 static const Field request_fields[] = {
         FIELD(Acknowledgement, checks, FIELD_STRV, .max = CHANGE_AFFECTED_MAX),
         FIELD(Acknowledgement, tags, FIELD_STRV, .max = REFERENCES_MAX),
         FIELD(Acknowledgement, all, FIELD_BOOL),
         FIELD_AS("duration", Acknowledgement, until, FIELD_DURATION),
         FIELD(Acknowledgement, reason, FIELD_STRING),
+        FIELD_AS("user", Acknowledgement, by, FIELD_STRING, .max = NAME_MAX_BYTES),
 };
 static const ObjectType request_type = OBJECT_TYPE(Acknowledgement, "request", request_fields);
 
@@ -150,13 +151,16 @@ static int read_acknowledgement(const ChangeArguments *a, bool begins, Change **
         if (request->all == ((request->checks && *request->checks) || (request->tags && *request->tags)))
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID,
                                 "Either name checks or tags, or select all checks.");
+        if (request->by && a->connection->uid != 0)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "user: only root can name a user");
         if (request->until > HOLD_MAX_USEC)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "duration: too long; use at most 365d");
 
         request->until = begins ? manager_time(a->connection->bus->manager) +
                                                          (request->until ?: ACKNOWLEDGE_DEFAULT_USEC)
                                 : 0;
-        request->by = user_name(a->connection->uid);
+        if (!request->by)
+                request->by = user_name(a->connection->uid);
         *ret = new_change(a, CHANGE_ACKNOWLEDGE);
         (*ret)->body = codec_encode_text(&acknowledgement_type, request);
         return 0;

@@ -353,6 +353,7 @@ static const Verb verbs[] = {
         { "GetCounters", get_counters },
         { "ListAlerts", list_alerts },
         { "ListAlertTypes", list_alert_types },
+        { "ListFields", list_fields },
         { "ListTrust", list_trust },
         { "ExplainCheck", call_manager, .question = ASK_EXPLAIN_CHECK },
         { "AddCheck", change_object, .read_change = read_add, .type = &check_type },

@@ -20,6 +20,8 @@ typedef struct Request {
         const char *cursor;
         const char *duration;
         const char *fingerprint;
+        const char *kind;
+        const char *object;
         const char *state;
         const char *text;
         const char *token;

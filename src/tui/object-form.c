@@ -7,6 +7,7 @@
 #include "alerts/message.h"
 #include "alerts/sample.h"
 #include "alerts/template-rules.h"
+#include "api/form-fields.h"
 #include "base/limits.h"
 #include "base/secret.h"
 #include "config/json-entries.h"
@@ -17,7 +18,6 @@
 #include "ctl/call.h"
 #include "ctl/verbs.h"
 #include "model/credential.h"
-#include "model/node-check.h"
 #include "wire/codec.h"
 
 #define FEW_LINES 2
@@ -38,12 +38,13 @@ static InputKind kind_of(const Field *field) {
                 return INPUT_SET;
         if (field->flags & FIELD_SECRET)
                 return INPUT_SECRET;
-        if (field->flags & (FIELD_TEXT | FIELD_REPEATED))
+        switch (form_field_input(field)) {
+        case FORM_TEXT:
+        case FORM_LINES:
                 return INPUT_LINES;
-        switch (field->type) {
-        case FIELD_BOOL:
+        case FORM_BOOL:
                 return INPUT_BOOL;
-        case FIELD_STRV:
+        case FORM_WORDS:
                 return INPUT_WORDS;
         default:
                 return INPUT_LINE;
@@ -99,22 +100,9 @@ static char *hint_of(const char *text) {
         return g_string_free(hint, /* free_segment= */ FALSE);
 }
 
-/* Help after a semicolon is about the command line and is omitted. */
 static char *help_of(const Field *field) {
-        if (field->type == FIELD_STRV && field->flags & FIELD_REPEATED)
-                return g_strdup_printf("%.*s, one %s in each line", (int) strcspn(field->help, ";"),
-                                field->help, field->value);
-        switch (kind_of(field)) {
-        case INPUT_SET:
-                return g_strdup_printf("%s (Space selects)", field->help);
-        case INPUT_WORDS:
-                return g_strdup_printf(
-                                "%.*s, separated by commas", (int) strcspn(field->help, ";"), field->help);
-        case INPUT_SECRET:
-                return g_strndup(field->help, strcspn(field->help, ";"));
-        default:
-                return g_strdup(field->help);
-        }
+        return kind_of(field) == INPUT_SET ? g_strdup_printf("%s (Space selects)", field->help)
+                                           : form_field_help(field);
 }
 
 /* Choices of a set: ids and names, in turn. Only alerts that apply by default or by a tag can be
@@ -172,11 +160,6 @@ static Input *make_credential_input(const Field *field, const void *row) {
                         credential_in(field, row));
 }
 
-static const Preset *preset_of(const ObjectType *type) {
-        return type != &alert_type && type->name == alert_type.name ? ((const PresetTable *) type)->preset
-                                                                    : NULL;
-}
-
 /* The object of a PresetTable is an Alert, followed by one member for each field of the preset. */
 static bool is_of_preset(const Field *field) {
         return field->offset >= sizeof(Alert);
@@ -214,11 +197,6 @@ static Alert *alert_of_row(const ObjectType *type, const void *row) {
         return alert;
 }
 
-/* Chat messages have no subject. */
-static bool has_subject(const ObjectType *type) {
-        return !preset_of(type) || preset_of(type)->has_subject;
-}
-
 Form *object_form_make(const ObjectType *type, const char *kind, const void *row, const GPtrArray *alerts) {
         g_autofree char *title = NULL;
         Form *form;
@@ -231,10 +209,7 @@ Form *object_form_make(const ObjectType *type, const char *kind, const void *row
         for (size_t i = 0; i < type->n_fields; i++) {
                 const Field *field = &type->fields[i];
 
-                if (type == &check_type && strcmp(kind, "node") == 0 && !node_check_may_edit(field))
-                        continue;
-                if (!field->help || field->flags & FIELD_FILE || !field_is_of_kind(field, kind) ||
-                                (!has_subject(type) && g_str_equal(field->name, FIELD_SUBJECT_TEMPLATE)))
+                if (!form_has_field(type, kind, field) || form_field_input(field) == FORM_FILE)
                         continue;
                 form_add(form, make_input(field, row, alerts));
                 if (field->flags & FIELD_CREDENTIAL)
@@ -357,8 +332,8 @@ static int validate_alert(
         g_autoptr(GPtrArray) presets = g_ptr_array_new();
         int r;
 
-        if (preset_of(type))
-                g_ptr_array_add(presets, (void *) preset_of(type));
+        if (form_preset(type))
+                g_ptr_array_add(presets, (void *) form_preset(type));
         secret_assume_kept_in_alert(alert);
         object_normalize(&alert_type, alert);
         r = alert_validate(alert, reterr);
@@ -457,7 +432,7 @@ bool object_form_rebase(Form *form, const ObjectType *type, const void *row) {
 
 /* Only a mail has a footer. Other kinds with a subject look like a command. */
 static AlertKind layout_of(const ObjectType *type, const char *kind) {
-        if (!has_subject(type))
+        if (!form_has_subject(type))
                 return ALERT_PRESET;
         return alert_kind_from_string(kind) == ALERT_SMTP ? ALERT_SMTP : ALERT_COMMAND;
 }
@@ -476,7 +451,7 @@ char **object_form_preview(const Form *form, const ObjectType *type, const char 
         notice = sample_event(CHECK_HTTP, NOTICE_DOWN, node_id, now_realtime);
         message = message_make(layout_of(type, kind), notice, /* cluster_id= */ NULL,
                         alert->subject_template, alert->body_template, &flags, faults);
-        if (has_subject(type))
+        if (form_has_subject(type))
                 g_string_append_printf(text, "Subject: %s\n\n", message->subject);
         g_string_append(text, message->body);
         for (unsigned i = 0; i < faults->len; i++) {

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* How a table of fields becomes a form. The dashboard asks these functions, and other front ends get their
+ * answers from ListFields(). A type is check_type, alert_type, or that of a PresetTable. */
+
+#include "model/preset.h"
+
+typedef enum FormInput {
+        FORM_LINE,
+        FORM_DURATION,
+        FORM_TEXT,  /* one text of several lines */
+        FORM_FILE,  /* likewise, usually from a file */
+        FORM_WORDS, /* a list, separated by commas */
+        FORM_LINES, /* a list with one entry in each line */
+        FORM_BOOL,
+        FORM_CHOICE
+} FormInput;
+
+const Preset *form_preset(const ObjectType *type); /* NULL unless the type is that of a PresetTable */
+bool form_has_subject(const ObjectType *type);
+bool form_has_field(const ObjectType *type, const char *kind, const Field *field);
+FormInput form_field_input(const Field *field);
+char *form_field_help(const Field *field); /* the caller frees */
+
+/* A row of ListFields(). */
+typedef struct FormField {
+        char *name;
+        char *label;
+        char *input;
+        char *help;
+        char *standard;
+        char *example;
+        char **choices;
+        char **titles; /* of the choices; may be NULL */
+        char *refers_to;
+        bool required;
+        bool everyday;
+        bool secret;
+        bool credential;
+} FormField;
+DECLARE_OBJECT(FormField, form_field);
+
+/* Of FormField; the caller frees. object: "check" or "alert". For the kind "", the only row is the choice of
+ * the kind. Returns NULL if the object or the kind is unknown. */
+GPtrArray *form_fields_list(const char *object, const char *kind, const GPtrArray *presets);
