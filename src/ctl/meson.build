@@ -69,5 +69,6 @@ room_sources = files(
         'verbs/tui.c',
         'verbs/why.c',
         'votes.c',
+        'why-json.c',
 )
 install_data('../../docs/examples/monthly-report', install_dir: get_option('datadir') / 'doc' / 'quptime' / 'examples')

@@ -5,6 +5,7 @@
 #include "ctl/output.h"
 #include "ctl/pager.h"
 #include "ctl/verbs.h"
+#include "ctl/why-json.h"
 #include "model/explanation.h"
 
 static void show(const Context *context, const Explanation *explanation) {
@@ -27,6 +28,9 @@ static ExitStatus run_why(Context *context, const Arguments *arguments) {
         _cleanup_(answer_freep) Answer *answer = NULL;
         ExitStatus status;
 
+        if (arguments_bool(arguments, "summary") && context->json == JSON_OFF)
+                return fail(STATUS_USAGE, "--summary needs --json.");
+
         status = daemon_call(context, "ExplainCheck", json, &answer);
         if (status != STATUS_DONE)
                 return status;
@@ -36,14 +40,28 @@ static ExitStatus run_why(Context *context, const Arguments *arguments) {
                 show(context, answer->explanation);
                 return STATUS_DONE;
         }
+        if (arguments_bool(arguments, "summary")) {
+                g_autofree char *summary = why_summary_json(context, answer->explanation);
+
+                json_print(summary, context->json);
+                return STATUS_DONE;
+        }
         json_print_object(&explanation_type, answer->explanation, /* names= */ NULL, context->json);
         return STATUS_DONE;
 }
+
+static const Flag why_flags[] = {
+        { .name = "summary",
+                        .type = FLAG_BOOL,
+                        .help = "Print the text and the history as JSON, for front ends" },
+        {},
+};
 
 const Verb verb_why = {
         .name = "why",
         .args = "ID|NAME",
         .help = "Explain the state of a check",
         .listed_by = "ListChecks",
+        .flags = why_flags,
         .run = run_why,
 };
