@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// One field of a form: its label, widget, help and error.
+
+import { el } from "../ui/dom.js";
+import { makeWidget } from "./widgets.js";
+
+/** @param {unknown} a @param {unknown} b */
+export const isSame = (a, b) => JSON.stringify(a) === JSON.stringify(b);
+
+export class Control {
+    /** @param {Field} field @param {any} initial */
+    constructor(field, initial) {
+        const id = `field-${field.name}`;
+        this.field = field;
+        this.initial = initial;
+        this.widget = makeWidget(field, initial, {
+            id,
+            name: field.name,
+            autocomplete: "off",
+            autocapitalize: "off",
+            spellcheck: "false",
+            "aria-required": field.required,
+            "aria-describedby": `${id}-problem ${id}-help`,
+        });
+        this.untouched = this.widget.read();
+        this.problem = el("p", { id: `${id}-problem`, role: "alert" });
+
+        const mark = field.required && el("span", { class: "bad", "aria-hidden": true }, " *");
+        this.element = el("div", { class: "field", "data-input": field.input },
+            el("label", { for: id }, field.label, mark),
+            el("div", {},
+                this.widget.content,
+                this.problem,
+                el("p", { id: `${id}-help`, class: "small dim" }, field.help)));
+    }
+
+    get input() {
+        return /** @type {HTMLInputElement?} */ (this.element.querySelector("input, select, textarea"));
+    }
+
+    get isChanged() {
+        return !isSame(this.widget.read(), this.untouched);
+    }
+
+    get isEmpty() {
+        return this.widget.read().length === 0;
+    }
+
+    /** An untouched value stays exact, although a text box changes its line ends. */
+    get value() {
+        return this.isChanged ? this.widget.read() : this.initial ?? this.untouched;
+    }
+
+    /**
+     * @param {string} text "" removes it
+     * @param {Tone} tone
+     */
+    showProblem(text, tone = "bad") {
+        this.problem.textContent = text;
+        this.problem.className = `small ${tone}`;
+        this.input?.setAttribute("aria-invalid", String(text !== "" && tone === "bad"));
+        if (text)
+            this.element.closest("details")?.setAttribute("open", "");
+    }
+}

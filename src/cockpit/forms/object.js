@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// What checks and alerts share. Their fields come from ListFields().
+
+import { change } from "../access.js";
+import { list } from "../host.js";
+import { showError, showMessage } from "../ui/messages.js";
+import { openForm } from "./form.js";
+
+/** @typedef {"Check" | "Alert"} Noun as in the names of the methods */
+
+const REMOVAL_EFFECTS = {
+    Check: "The check is no longer probed, and its settings are lost.",
+    Alert: "Its settings and its pending notifications are lost.",
+    Window: "The maintenance ends, with all its future occurrences.",
+};
+
+/** @param {Noun} noun @param {string} kind @returns {Promise<Field[]>} */
+export const fieldsOf = (noun, kind) => list("ListFields", noun.toLowerCase(), kind);
+
+/**
+ * The target comes before the name, which is derived from it.
+ * @param {Noun} noun
+ * @param {string} kind
+ */
+export async function fieldsOfNew(noun, kind) {
+    const [choiceOfKind, fields] = await Promise.all([fieldsOf(noun, ""), fieldsOf(noun, kind)]);
+    const target = fields.filter(field => field.name === "target");
+    return [...choiceOfKind, ...target, ...fields.filter(field => !target.includes(field))];
+}
+
+/**
+ * Shows the fields of the kind that is now selected.
+ * @param {import("./form.js").Form} form
+ * @param {Noun} noun
+ */
+export async function followKind(form, noun) {
+    const kind = form.values().type;
+    const fields = await fieldsOfNew(noun, kind);
+    if (form.values().type === kind)
+        form.setFields(fields, form.values(control => !control.isEmpty && !control.field.secret));
+}
+
+/**
+ * Folds no field that has a value of its own.
+ * @param {Field[]} fields
+ * @param {Row} row
+ */
+export function unfoldSet(fields, row) {
+    return fields.map(field => {
+        const unset = ["", "0", "0s", "false", field.default];
+        return { ...field, everyday: field.everyday || !unset.includes(String(row[field.name] ?? "")) };
+    });
+}
+
+/**
+ * Confirms a change, with the daemon's warnings about it.
+ * @param {string} text
+ * @param {number} version
+ */
+export function report(text, version) {
+    showMessage(text);
+    list("ListWarnings", version).then(rows => rows.forEach(row => showMessage(row.text, "notice")), showError);
+}
+
+/**
+ * Sends only the changed fields, and fails after another user's edit.
+ * @param {Noun} noun
+ * @param {() => Promise<Row>} read
+ */
+export async function editObject(noun, read) {
+    const row = await read();
+    let revision = row.revision;
+    const form = openForm({
+        title: `Edit ${row.name}`,
+        fields: unfoldSet(await fieldsOf(noun, row.type), row),
+        values: row,
+        verb: "Save",
+        submit: () => save().catch(rebaseOnConflict),
+    });
+
+    async function save() {
+        if (Object.keys(form.changes()).length === 0)
+            return;
+        const [version] = await change("configure", `Edit${noun}`, row.id, { ...form.changes(), revision });
+        report(`Saved ${row.name}.`, version);
+    }
+
+    /** @param {Error} error */
+    async function rebaseOnConflict(error) {
+        if (error.name === "org.quptime1.Error.Conflict") {
+            const current = await read();
+            revision = current.revision;
+            form.rebase(current);
+        }
+        throw error;
+    }
+
+    return form;
+}
+
+/** @param {Row[]} rows @param {string} id */
+export function rowWithId(rows, id) {
+    const found = rows.find(row => row.id === id);
+    if (!found)
+        throw new Error("Another user has removed this entry.");
+    return found;
+}
+
+/** @param {Noun} noun @param {Row} object @param {boolean} isEnabled */
+export async function setEnabled(noun, object, isEnabled) {
+    const verb = isEnabled ? "Enable" : "Disable";
+    const [version] = await change("pause", verb + noun, object.id);
+    report(`${verb}d ${object.name}.`, version);
+}
+
+/** @param {Noun | "Window"} noun @param {Row} object */
+export function removeObject(noun, object) {
+    openForm({
+        title: `Remove ${object.name}?`,
+        intro: REMOVAL_EFFECTS[noun],
+        verb: "Remove",
+        isDangerous: true,
+        async submit() {
+            const [version] = await change(noun === "Window" ? "on-call" : "configure", `Remove${noun}`, object.id);
+            report(`Removed ${object.name}.`, version);
+            cockpit.location.go(cockpit.location.path.slice(0, 1));
+        },
+    });
+}

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// The ways to the host: D-Bus and programs, both through Cockpit's connection.
+
+const NAME = "org.quptime1";
+const PATH = "/org/quptime1";
+const MANAGER = "org.quptime1.Manager";
+const BUS = "org.freedesktop.DBus";
+const PROPERTIES = "org.freedesktop.DBus.Properties";
+const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
+const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
+
+const bus = cockpit.dbus(BUS, { bus: "system" });
+/** @type {BusClient | null} */
+let daemon = null;
+
+/** Dispatches "change" if the daemon may have something new. */
+export const events = new EventTarget();
+export const announceChange = () => events.dispatchEvent(new Event("change"));
+
+bus.subscribe({ member: "NameOwnerChanged", arg0: NAME }, announceChange);
+bus.addEventListener("close", announceChange);
+
+/** @param {any} value @returns {any} */
+function withoutVariants(value) {
+    if (Array.isArray(value))
+        return value.map(withoutVariants);
+    if (typeof value !== "object")
+        return value;
+    return Object.fromEntries(Object.entries(value).map(([key, variant]) => [key, withoutVariants(variant.v)]));
+}
+
+/** @param {any} value @returns {{t: string, v: unknown}} */
+function variantOf(value) {
+    if (Array.isArray(value))
+        return { t: "as", v: value };
+    switch (typeof value) {
+    case "boolean":
+        return { t: "b", v: value };
+    case "number":
+        return { t: "t", v: value };
+    case "object":
+        return { t: "a{sv}", v: Object.fromEntries(Object.entries(value).map(([key, v]) => [key, variantOf(v)])) };
+    default:
+        return { t: "s", v: value };
+    }
+}
+
+/**
+ * @param {BusClient} client
+ * @param {string} iface
+ * @param {string} method
+ * @param {unknown[]} args
+ */
+async function send(client, iface, method, args) {
+    const variants = args.map(variantOf);
+    const options = { type: variants.map(variant => variant.t).join(""), timeout: CALL_TIMEOUT_MS };
+    return withoutVariants(await client.call(PATH, iface, method, variants.map(variant => variant.v), options));
+}
+
+/** @returns {Promise<boolean>} */
+export async function isRunning() {
+    const [hasOwner] = await bus.call("/org/freedesktop/DBus", BUS, "NameHasOwner", [NAME]);
+    return hasOwner;
+}
+
+/** Even opening a channel would start a daemon that an administrator has stopped. */
+async function connect() {
+    if (!await isRunning())
+        throw new Error("quptime is not running on this host.");
+    if (!daemon) {
+        daemon = cockpit.dbus(NAME, { bus: "system" });
+        daemon.subscribe({ path: PATH, member: "PropertiesChanged" }, announceChange);
+        daemon.subscribe({ path: PATH, member: "CheckStateChanged" }, announceChange);
+        daemon.addEventListener("close", () => { daemon = null; });
+    }
+    return daemon;
+}
+
+/** @returns {Promise<Row>} */
+export async function readProperties() {
+    const [properties] = await send(await connect(), PROPERTIES, "GetAll", [MANAGER]);
+    return properties;
+}
+
+/** @param {string} method @param {unknown[]} args @returns {Promise<any[]>} */
+export async function call(method, ...args) {
+    return send(await connect(), MANAGER, method, args);
+}
+
+/** @param {string} method @param {unknown[]} args @returns {Promise<any[]>} */
+export async function callAsRoot(method, ...args) {
+    await connect();
+    const client = cockpit.dbus(NAME, { bus: "system", superuser: "require" });
+    return send(client, MANAGER, method, args).finally(() => client.close());
+}
+
+/**
+ * @param {string} method
+ * @param {unknown[]} args
+ * @returns {Promise<any[]>} the rows of the first result
+ */
+export async function list(method, ...args) {
+    const [rows] = await call(method, ...args);
+    return rows;
+}
+
+/** @param {string[]} argv @param {{asRoot?: boolean, accepted?: number[]}} options @returns {Promise<string>} */
+export function run(argv, { asRoot = false, accepted = [] } = {}) {
+    const options = { err: "message", environ: ["LC_ALL=C.UTF-8"], superuser: asRoot ? "require" : undefined };
+    return new Promise((resolve, reject) => cockpit.spawn(argv, options).then(resolve, (error, output) => {
+        if (output && accepted.includes(Number(error.exit_status)))
+            resolve(output);
+        else
+            reject(new Error(error.message.replace(/^error: /, "")));
+    }));
+}
+
+/**
+ * quctl words the states, and reads long lists much faster than Cockpit does.
+ * @param {string[]} args
+ */
+export async function quctl(...args) {
+    return JSON.parse(await run(["quctl", "--system", "--json=short", ...args], { accepted: UNHEALTHY_STATUSES }));
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Keeps a reading of the cluster current. A daemon that hangs sends no signal, so this also polls.
+
+import { events, isRunning, list, quctl, readProperties } from "./host.js";
+
+const POLL_MS = 5000;
+const MIN_PAUSE_MS = 200;
+const PATIENCE_MS = 15000;
+
+/** @type {Reading | null} */
+let reading = null;
+let readAt = 0;
+
+/** null: there is no recent one. */
+export const currentReading = () => reading;
+/** Draws the page again, from the same reading. */
+export const redraw = () => events.dispatchEvent(new Event("redraw"));
+
+/** @param {Reading | null} next */
+function publish(next) {
+    reading = next;
+    readAt = Date.now();
+    redraw();
+}
+
+/** @returns {Promise<Reading>} */
+async function read() {
+    if (!await isRunning())
+        return { phase: "stopped" };
+    const node = await readProperties();
+    if (!node.Initialized)
+        return { phase: "new" };
+    const [summary, alerts] = await Promise.all([quctl("status", "--summary"), list("ListAlerts")]);
+    return { phase: "ready", cluster: { summary, alerts, hasQuorum: node.Quorum } };
+}
+
+async function refresh() {
+    /** @param {string} problem */
+    const fail = problem => publish({ phase: "silent", problem });
+    const timer = setTimeout(fail, PATIENCE_MS, "The daemon hangs, or the connection to the host is lost.");
+    await read().then(publish, error => fail(error.message));
+    clearTimeout(timer);
+}
+
+/** After the page was hidden or the device slept, the old states must not pass for current ones. */
+function dropOldReading() {
+    if (reading?.phase === "ready" && Date.now() - readAt > 2 * PATIENCE_MS)
+        publish(null);
+}
+
+/** @param {number} ms */
+const sleep = ms => new Promise(resolve => setTimeout(resolve, ms));
+
+export async function keepReading() {
+    let wake = () => {};
+    events.addEventListener("change", () => wake());
+    cockpit.addEventListener("visibilitychange", () => wake());
+
+    for (;;) {
+        const woken = new Promise(resolve => { wake = () => resolve(null); });
+        const start = performance.now();
+        dropOldReading();
+        if (!cockpit.hidden)
+            await refresh();
+
+        // A large cluster takes longer to read, and is read less often.
+        const cost = performance.now() - start;
+        await sleep(Math.min(MIN_PAUSE_MS + cost, POLL_MS));
+        await Promise.race([woken, sleep(Math.min(POLL_MS + 4 * cost, PATIENCE_MS))]);
+    }
+}

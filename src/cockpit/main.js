@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: LGPL-2.1-or-later
+// Draws the view that the address names, whenever there is a new reading.
+
+import { watchAccess } from "./access.js";
+import { events } from "./host.js";
+import { currentReading, keepReading } from "./live.js";
+import { byId, el, update } from "./ui/dom.js";
+import { showError } from "./ui/messages.js";
+import { emptyState } from "./ui/parts.js";
+import { followTheme } from "./ui/theme.js";
+import { alertsView } from "./views/alerts.js";
+import { checkView } from "./views/check.js";
+import { checksView } from "./views/checks.js";
+import { header } from "./views/header.js";
+import { maintenanceView } from "./views/maintenance.js";
+import { nodesView } from "./views/nodes.js";
+import { notesView } from "./views/notes.js";
+import { unavailableView } from "./views/welcome.js";
+
+/** @type {{name: string, title: string, view: View}[]} */
+const TABS = [
+    { name: "checks", title: "Checks", view: (cluster, id) => id ? checkView(cluster, id) : checksView(cluster) },
+    { name: "alerts", title: "Alerts", view: alertsView },
+    { name: "maintenance", title: "Maintenance", view: maintenanceView },
+    { name: "notes", title: "Notes", view: notesView },
+    { name: "nodes", title: "Nodes", view: nodesView },
+];
+
+const loading = () => el("p", { class: "empty dim" }, "Loading…");
+let lastStarted = 0;
+let lastShown = 0;
+
+/**
+ * A slow view must not replace one that was started later.
+ * @param {number} turn
+ * @param {Content} content
+ */
+function show(turn, content) {
+    if (turn > lastShown) {
+        lastShown = turn;
+        update(byId("view"), content);
+    }
+}
+
+async function draw() {
+    const turn = ++lastStarted;
+    const reading = currentReading();
+    if (reading?.phase !== "ready") {
+        update(byId("header"), null);
+        show(turn, reading ? unavailableView(reading) : loading());
+        return;
+    }
+
+    const [name, id] = cockpit.location.path;
+    const tab = TABS.find(candidate => candidate.name === name) ?? TABS[0];
+    document.body.classList.toggle("in-doubt", !reading.cluster.hasQuorum);
+    update(byId("header"), header(reading.cluster.summary, TABS, tab.name));
+    try {
+        show(turn, await tab.view(reading.cluster, id));
+    } catch (error) {
+        show(turn, emptyState("This cannot be shown", /** @type {Error} */ (error).message));
+    }
+}
+
+function navigate() {
+    show(++lastStarted, loading());
+    byId("view").focus({ preventScroll: true });
+    scrollTo(0, 0);
+    draw();
+}
+
+followTheme();
+keepReading();
+watchAccess(draw).catch(showError).then(() => {
+    events.addEventListener("redraw", draw);
+    cockpit.addEventListener("locationchanged", navigate);
+    draw();
+});
