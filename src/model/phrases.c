@@ -12,7 +12,7 @@ static const char *const incident_phrases[] = {
 };
 
 static const char *after(const char *text, const char *prefix) {
-        return g_str_has_prefix(text, prefix) ? text + strlen(prefix) : NULL;
+        return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
 }
 
 const char *phrase_after_abstentions(const char *detail) {
