@@ -73,7 +73,7 @@ FormInput form_field_input(const Field *field) {
         }
 }
 
-/* For lists and secrets, the help after a semicolon is about the command line. */
+/* For lists, secrets and a command, the help after a semicolon is about the command line. */
 char *form_field_help(const Field *field) {
         const int n = (int) strcspn(field->help, ";");
 
@@ -83,7 +83,9 @@ char *form_field_help(const Field *field) {
         case FORM_WORDS:
                 return g_strdup_printf("%.*s, separated by commas", n, field->help);
         default:
-                return field->flags & FIELD_SECRET ? g_strndup(field->help, n) : g_strdup(field->help);
+                if (field->flags & FIELD_SECRET || field == object_field(&alert_type, "command"))
+                        return g_strndup(field->help, n);
+                return g_strdup(field->help);
         }
 }
 

@@ -6,6 +6,7 @@ const PATH = "/org/quptime1";
 const MANAGER = "org.quptime1.Manager";
 const BUS = "org.freedesktop.DBus";
 const PROPERTIES = "org.freedesktop.DBus.Properties";
+const ENVIRONMENT = ["LC_ALL=C.UTF-8", `TZ=${Intl.DateTimeFormat().resolvedOptions().timeZone}`];
 const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
 const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
 
@@ -106,7 +107,7 @@ export async function list(method, ...args) {
 
 /** @param {string[]} argv @param {{asRoot?: boolean, accepted?: number[]}} options @returns {Promise<string>} */
 export function run(argv, { asRoot = false, accepted = [] } = {}) {
-    const options = { err: "message", environ: ["LC_ALL=C.UTF-8"], superuser: asRoot ? "require" : undefined };
+    const options = { err: "message", environ: ENVIRONMENT, superuser: asRoot ? "require" : undefined };
     return new Promise((resolve, reject) => cockpit.spawn(argv, options).then(resolve, (error, output) => {
         if (output && accepted.includes(Number(error.exit_status)))
             resolve(output);

@@ -100,7 +100,7 @@ interface ProcessError {
 
 declare const cockpit: {
     hidden: boolean;
-    location: { path: string[], go(path: string[]): void };
+    location: { path: string[], go(path: string[]): void, replace(path: string[]): void };
     addEventListener(event: "locationchanged" | "visibilitychange", handler: () => void): void;
     dbus(name: string | null, options: object): BusClient;
     spawn(argv: string[], options: object): {

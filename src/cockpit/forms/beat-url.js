@@ -29,7 +29,7 @@ export async function showNewBeatUrl(id, name) {
         intro: [
             el("p", {}, "The job requests this URL after each run. Copy it now, because it is not shown again."),
             copyable("URL", url.replaceAll("\\%", "%")),
-            copyable("Example for cron", `0 2 * * * your-job && ${command}`),
+            copyable("For cron, with your times and job", `0 2 * * * your-job && ${command}`),
             advice.trim() && callout("notice", advice.trim().replaceAll("\n", " ")),
         ],
     });

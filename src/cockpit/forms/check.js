@@ -148,6 +148,8 @@ export async function copyCheck(id) {
 
 /** @param {string} id */
 export async function editCheck(id) {
+    if (cockpit.location.path[1] !== id) // an address with the name would not survive a new name
+        cockpit.location.replace(["checks", id]);
     const form = await editObject("Check", () => readCheck(id));
     addTryButton(form, () => tryCheck(form, id, form.changes()));
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // One field of a form: its label, widget, help and error.
 
-import { el } from "../ui/dom.js";
+import { el, update } from "../ui/dom.js";
 import { makeWidget } from "./widgets.js";
 
 /** @param {unknown} a @param {unknown} b */
@@ -23,7 +23,7 @@ export class Control {
             "aria-describedby": `${id}-problem ${id}-help`,
         });
         this.untouched = this.widget.read();
-        this.problem = el("p", { id: `${id}-problem`, role: "alert" });
+        this.problem = el("div", { id: `${id}-problem`, role: "alert" });
 
         const mark = field.required && el("span", { class: "bad", "aria-hidden": true }, " *");
         this.element = el("div", { class: "field", "data-input": field.input },
@@ -32,6 +32,7 @@ export class Control {
                 this.widget.content,
                 this.problem,
                 el("p", { id: `${id}-help`, class: "small dim" }, field.help)));
+        this.element.addEventListener("input", () => this.showProblem(""));
     }
 
     get input() {
@@ -56,7 +57,8 @@ export class Control {
      * @param {Tone} tone
      */
     showProblem(text, tone = "bad") {
-        this.problem.textContent = text;
+        const [sentence, ...excerpt] = text.split("\n");
+        update(this.problem, [sentence, excerpt.length > 0 && el("pre", {}, excerpt.join("\n"))]);
         this.problem.className = `small ${tone}`;
         this.input?.setAttribute("aria-invalid", String(text !== "" && tone === "bad"));
         if (text)

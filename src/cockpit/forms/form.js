@@ -132,6 +132,6 @@ export function openForm(spec) {
     if (spec.isDangerous)
         form.cancelButton.focus();
     else
-        form.controls[0]?.input?.focus();
+        (form.controls.find(control => control.input)?.input ?? form.mainButton).focus();
     return form;
 }

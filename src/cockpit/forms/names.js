@@ -6,20 +6,22 @@ import { el, update } from "../ui/dom.js";
 
 const OFFERED_MAX = 12;
 
-/** @param {Field["refers_to"]} what @returns {string[]} */
-function existingNames(what) {
+/** @param {Field["refers_to"]} what @returns {Row[]} */
+function existing(what) {
     const reading = currentReading();
     if (reading?.phase !== "ready" || !what)
         return [];
     const { summary, alerts } = reading.cluster;
     if (what === "tags")
-        return summary.checks.flatMap(check => check.tags);
-    return (what === "alerts" ? alerts : summary[what]).map((/** @type {Row} */ row) => row.name);
+        return summary.checks.flatMap(check => check.tags).map(name => ({ name }));
+    return what === "alerts" ? alerts : summary[what];
 }
 
 /** @param {Field} field @param {string[]} value @returns {Widget} */
 export function namesWidget(field, value) {
-    const names = [...new Set([...value, ...existingNames(field.refers_to).sort()])];
+    const rows = existing(field.refers_to);
+    const defaults = rows.filter(row => row.default).map(row => row.name);
+    const names = [...new Set([...value, ...rows.map(row => row.name).sort()])];
     const chosen = new Set(value);
     const boxes = el("div", { class: "actions" });
     const search = el("input", { type: "search", placeholder: "Search", "aria-label": `${field.label}: search` });
@@ -28,7 +30,9 @@ export function namesWidget(field, value) {
     function checkbox(name) {
         const onchange = () => chosen.has(name) ? chosen.delete(name) : chosen.add(name);
         return el("label", { class: "chip", "data-key": name },
-            el("input", { type: "checkbox", checked: chosen.has(name), onchange }), name);
+            el("input", { type: "checkbox", checked: chosen.has(name), onchange }),
+            name,
+            defaults.includes(name) && el("span", { class: "small dim" }, "(default)"));
     }
 
     function offer() {

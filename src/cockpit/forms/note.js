@@ -16,7 +16,7 @@ const UPDATE_FIELDS = [
     {
         name: "impact", label: "Impact", input: "choice",
         choices: ["", "none", "minor", "major"],
-        titles: ["no change", "none: only a notice", "minor: degraded", "major: disrupted"],
+        titles: ["not stated", "none: only a notice", "minor: degraded", "major: disrupted"],
     },
 ];
 
@@ -25,7 +25,7 @@ const NOTE_FIELDS = [
     { name: "title", label: "Title", input: "line" },
     ...UPDATE_FIELDS,
     { name: "checks", label: "Checks", input: "words", refers_to: "checks" },
-    { name: "all", label: "All services", input: "bool" },
+    { name: "all", label: "All pages", input: "bool" },
 ];
 
 /** The threads and their notes come newest first. */

@@ -82,7 +82,7 @@ export async function editObject(noun, read) {
         if (Object.keys(form.changes()).length === 0)
             return;
         const [version] = await change("configure", `Edit${noun}`, row.id, { ...form.changes(), revision });
-        report(`Saved ${row.name}.`, version);
+        report(`Saved ${form.values().name ?? row.name}.`, version);
     }
 
     /** @param {Error} error */

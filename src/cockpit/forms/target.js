@@ -16,6 +16,8 @@ export function kindOf(target) {
  * @param {string} target
  */
 export function nameOf(target) {
-    const start = /^\w+:\/\/(.*@)?/;
-    return target.trim().replace(start, "").replace(/[?#\s].*/, "").replace(/\/$/, "");
+    const login = /^([^/?#]*|[^/?#:]*:(?!\d+\/).*)@/; // a password may contain a slash
+    const [, afterScheme] = target.match(/^\s*\w+:\/\/(.*)/) ?? [];
+    const rest = afterScheme?.replace(login, "") ?? target.trim();
+    return rest.replace(/[?#\s].*/, "").replace(/\/$/, "");
 }

@@ -81,7 +81,7 @@ function secretWidget(field, value, attributes) {
         (value?.kept || field.example) && el("option", { value: "none" }, "None"));
     /** @type {Row} */
     const placeholders = {
-        secret: value?.kept ? "Stored. Type to replace it." : box.placeholder,
+        secret: value?.kept ? "Unchanged" : box.placeholder,
         credential: "Name of a systemd credential",
         none: "",
     };

@@ -4,6 +4,7 @@
 import { el } from "./dom.js";
 import { showError } from "./messages.js";
 
+const TIMES = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 /** @type {Record<string, Tone>} */
 const TONES = { up: "good", ok: "good", down: "bad", fail: "bad", failed: "bad", warn: "notice", stale: "notice" };
 
@@ -21,7 +22,9 @@ export const callout = (tone, text) => el("div", { class: `callout ${tone}` }, e
 /** @param {Content[]} content */
 export const actions = (...content) => el("div", { class: "actions" }, content);
 /** @param {string | number} time */
-export const timeText = time => new Date(time).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+export const timeText = time => TIMES.format(new Date(time));
+/** @param {string} from @param {string} until */
+export const periodText = (from, until) => TIMES.formatRange(new Date(from), new Date(until));
 
 /**
  * Ignores a second click, but keeps the focus.

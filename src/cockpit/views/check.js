@@ -77,12 +77,12 @@ export async function checkView(cluster, id) {
     return [
         overview(check),
         votes,
-        check.bars && card("Availability", el("p", { class: "dim" }, check.figures),
+        details,
+        check.bars && card(`Last ${check.bars.length} days`, el("p", { class: "dim" }, check.figures),
             bars(check.bars, "The state of each day"), barsLegend(check.bars)),
         why.response && card("Response times from this node", el("p", { class: "dim" }, why.response),
             why.response_times.length > 0 && responseChart(why.response_times, cluster.summary.time)),
         card("Incidents", null, drawLines(why.incidents)),
-        details,
         others,
     ];
 }

@@ -6,7 +6,7 @@ import { removeObject } from "../forms/object.js";
 import { endMaintenance, extendMaintenance, startMaintenance } from "../forms/on-call.js";
 import { list } from "../host.js";
 import { el } from "../ui/dom.js";
-import { badge, button, card, emptyState, item, timeText } from "../ui/parts.js";
+import { badge, button, card, emptyState, item, periodText } from "../ui/parts.js";
 
 /** @param {Row} period */
 function row(period) {
@@ -15,9 +15,9 @@ function row(period) {
         el("b", {}, period.name),
         period.active && badge("active", "notice"),
         period.schedule && badge(period.schedule),
-        el("p", {}, period.from && `${timeText(period.from)} – ${timeText(period.until)}`),
+        el("p", {}, period.from && periodText(period.from, period.until)),
         el("p", { class: "small dim" },
-            period.all ? "All checks" : period.checks.join(", "),
+            `Covers ${period.all ? "all checks" : period.checks.join(", ")}`,
             period.tags.map((/** @type {string} */ tag) => badge(tag))),
         el("p", { class: "small" }, period.reason),
         el("p", { class: "small" }, period.announce && `Announced: ${period.announce}`),

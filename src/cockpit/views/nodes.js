@@ -25,7 +25,7 @@ async function diagnose() {
 /** @param {Summary["nodes"][0]} node */
 function nodeRow(node) {
     return item(node.node_id, icon(toneOf(node.state)), [
-        el("a", { href: `#/checks/${node.node_id}` }, node.name),
+        el("b", {}, node.name),
         node.self && badge("this host"),
         el("p", { class: "small dim" }, node.text || node.state),
         el("p", { class: "small bad" }, node.problem),

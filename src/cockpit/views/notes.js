@@ -25,7 +25,7 @@ function threadRow(thread, checks) {
     const names = checks.filter(check => last.checks.includes(check.id)).map(check => check.name);
     const content = [
         el("b", {}, thread.find(note => note.title)?.title ?? "Note"),
-        el("p", { class: "small dim" }, last.all ? "All services" : names.join(", ")),
+        el("p", { class: "small dim" }, last.all ? "All pages" : names.join(", ")),
         thread.map(noteRow),
     ];
     return item(last.thread, null, content, may("announce") && button("Add an update", () => continueThread(last)));

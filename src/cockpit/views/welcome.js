@@ -25,6 +25,8 @@ const INIT_FIELDS = [
 
 let isGuiding = false;
 
+const start = () => run(["systemctl", "enable", "--now", "quptime"], { asRoot: true });
+
 function initialize() {
     openForm({
         title: "Set up this host",
@@ -54,7 +56,7 @@ export function unavailableView({ phase, problem }) {
     switch (phase) {
     case "stopped":
         return wholePage("quptime is not running", "This host monitors nothing, and knows no states.",
-            administratorButton("Start quptime", () => run(["systemctl", "start", "quptime"], { asRoot: true })));
+            administratorButton("Start and enable", start));
     case "new":
         return wholePage("Welcome to quptime", "Monitor websites, servers and jobs, and get notified if they fail.",
             administratorButton("Set up this host", initialize),
