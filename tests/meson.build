@@ -101,6 +101,7 @@ endforeach
 # Tests start in this order. Those that wait come first; those that compute use the processors meanwhile.
 subdir('systemd')
 subdir('pages')
+subdir('cockpit')
 subdir('integration')
 subdir('versions')
 subdir('tui')

@@ -15,7 +15,7 @@ PACKAGES = {
     **{name: name for name in (
         "apprise", "borgmatic", "curl", "dbus-daemon", "fish", "glewlwyd", "gpg", "mandoc", "microsocks", "openssl",
         "prometheus", "prometheus-blackbox-exporter", "slapd", "squid", "strace", "tmux", "wireguard-go", "xdotool",
-        "zsh")},
+        "zsh", "chromium-headless-shell", "cockpit-bridge", "sudo")},
     "/usr/lib/dovecot/imap-login": "dovecot-imapd",
     "/usr/lib/dovecot/pop3-login": "dovecot-pop3d",
     "/usr/lib/dovecot/submission-login": "dovecot-submissiond",

@@ -276,6 +276,8 @@ CHECKS = [
     no(USAGE, "check enable", "Too few arguments"),
     ok("why database", r"(?s)check +database \(tcp\)\n.*RULE\n.*VOTES\n.*ROUNDS\n.*NOTIFICATIONS\n.*"),
     ok("--json=short why database", keys=["id", "name", "state", "votes", "rounds", "deliveries", "rounds_needed"]),
+    ok("--json=short why database --summary", r'."lines":.*"VOTES".*"incidents":.*"response_times":.*\n'),
+    no(USAGE, "why database --summary", "needs --json"),
     no(REFUSED, "why nobody", '"nobody"'),
     no(USAGE, "why", "Too few arguments"),
     ok("check remove 'two words'", "removed check two words — " + VERSION),

@@ -34,6 +34,15 @@ foreach linter, args : {'clang-tidy': [meson.project_build_root()], 'flake8': []
                 timeout: 1800,
         )
 endforeach
+foreach linter : ['eslint', 'tsc']
+        test(
+                'lint-' + linter,
+                files('javascript.sh')[0],
+                args: [linter, lint_root / 'src' / 'cockpit'],
+                suite: ['lint', 'plain'],
+                timeout: 600,
+        )
+endforeach
 
 test(
         'lint-lints',

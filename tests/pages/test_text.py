@@ -27,7 +27,7 @@ def test_no_block_removes_checks_or_packages():
 
 def test_each_page_with_commands_has_a_test():
     tests = "".join(path.read_text() for path in (ROOT / "tests" / "pages").glob("test_*.py"))
-    for path in set(PAGES) - {"docs/dbus.md"}:  # tests/systemd/test_busctl.py runs that page
+    for path in set(PAGES) - {"docs/dbus.md", "docs/cockpit.md"}:  # test_busctl.py and tests/cockpit/ run these
         assert not Page(path).left or f'Page("{path}") as ' in tests, path
         assert not re.search("```(console|bash|shell)", (ROOT / path).read_text()), f'{path}: use "sh" for commands'
 

@@ -1,0 +1,156 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The page in real Cockpit on a booted node, as a user operates it. The browser is in that node's network."""
+
+import json
+import secrets
+
+from browser import Browser
+from harness import Failure, wait_for
+from page import Page
+
+URL = "http://localhost:9090"
+PASSWORD = secrets.token_hex(12)
+PATIENCE_SECONDS = 60
+
+# Each script sees the frame of the page, and as "scope" the open dialog or else all of the page.
+PRELUDE = """
+    const frame = top.document.querySelector('iframe[name$="/quptime"]');
+    const window = frame.contentWindow, document = window.document;
+    const scope = document.querySelector("dialog[open]") ?? document.body;
+    const field = name => scope.querySelector(`label[for=field-${name}]`)?.parentElement;
+    const input = name => scope.querySelector(`[name=${name}]`);
+    const chips = name => [...field(name).querySelectorAll(".chip")];
+    const property = value => typeof value == "boolean" ? "checked" : "value";
+    const typed = (name, value) => value.join?.(input(name).rows ? "\\n" : ", ") ?? value.credential ?? value;
+"""
+
+
+def start_cockpit(node):
+    """By the commands of the manual, which make ann an operator."""
+    examples = node.sh("ls -d /usr/local/share/doc/quptime || echo /usr/share/doc/quptime")
+    with Page("docs/cockpit.md") as manual:
+        for block in manual.take("Install") + manual.take("Give a colleague a role"):
+            node.run("sh", "-ec", block.text.replace("/usr/share/doc/quptime", examples), input=f"{PASSWORD}\n" * 2)
+    node.sh("useradd -ms /bin/bash -G sudo admin1 && useradd -ms /bin/bash reader1 && chpasswd",
+            input=f"admin1:{PASSWORD}\nreader1:{PASSWORD}\n")
+    # Loading Cockpit's own pages in the background would cost more than the tests.
+    node.sh("cat >/etc/cockpit/systemd.override.json", input='{"preload": []}')
+    node.sh("systemctl daemon-reload && systemctl restart cockpit.socket")
+    assert node.show("Listen", "cockpit.socket") == "127.0.0.1:9090 (Stream)"
+
+
+class CockpitPage(Browser):
+    def __init__(self, node):
+        super().__init__(f"/proc/{node.bed.testbed('leader', node.name).stdout.strip()}/ns/net")
+        self.user = None
+
+    def log_in(self, user):
+        """Only admin1 gets administrative access."""
+        self.open(f"{URL}/quptime")
+        wait_for("login", lambda: self.evaluate("document.activeElement.id == 'login-user-input'"), PATIENCE_SECONDS)
+        self.evaluate(f"""
+            localStorage.setItem("superuser:{user}", "{'any' if user == 'admin1' else 'none'}");
+            document.getElementById("login-user-input").value = "{user}";
+            document.getElementById("login-password-input").value = "{PASSWORD}";
+            document.getElementById("login-button").click();""")
+        self.until("return document.querySelector('h1').checkVisibility()")
+        self.user = user
+
+    def run(self, script, **variables):
+        return self.evaluate(f"(async ({{{', '.join(variables)}}}) => {{{PRELUDE}{script}}})({json.dumps(variables)})")
+
+    def until(self, script, **variables):
+        try:
+            return wait_for(str(variables or script), lambda: self.run(script, **variables), PATIENCE_SECONDS)
+        except Failure as failure:
+            raise Failure(f"{failure}\nThe page says:\n{self.text()}\n{self.exceptions}") from None
+
+    def text(self, selector="body"):
+        return self.run("return document.querySelector(selector).innerText", selector=selector)
+
+    def sees(self, text, selector="body"):
+        self.until("return document.querySelector(selector).innerText.includes(text)", text=text, selector=selector)
+
+    def go(self, path):
+        self.run("""
+            scope.close?.();
+            if (window.location.hash != hash)
+                await new Promise(done => { window.onhashchange = done; window.location.hash = hash; });
+            """, hash=f"#/{path}")
+        self.until("return !!document.querySelector('main h2, main .card')")
+
+    def click(self, label, row=""):
+        """Fails if the element is covered or outside the screen. row: the name in bold beside it."""
+        self.until("""
+            const target = [...scope.querySelectorAll("a, button:not([aria-busy]), label, summary")].find(element =>
+                element.innerText == label && (!row || element.closest(".item")?.querySelector("b").innerText == row));
+            target.scrollIntoView({ block: "center" });
+            const [box] = target.getClientRects();
+            if (!target.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)))
+                return false;
+            target.focus();
+            target.click();
+            return true;""", label=label, row=row)
+
+    def fill(self, **values):
+        self.until("""
+            const set = (element, value) => {
+                element[property(value)] = value;
+                for (const event of ["input", "change"])
+                    element.dispatchEvent(new Event(event, { bubbles: true }));
+            };
+            if (!Object.keys(values).every(field))
+                return false;
+            for (const [name, value] of Object.entries(values)) {
+                if (value.credential)
+                    set(field(name).querySelector("select"), "credential");
+                if (input(name))
+                    set(input(name), typed(name, value));
+                field(name).querySelectorAll("[type=search]").forEach(search => set(search, value[0]));
+                chips(name).filter(chip => value.includes(chip.dataset.key)).forEach(chip => chip.click());
+            }
+            return true;""", values=values)
+
+    def differences(self, values):
+        """The names of the fields that show another value."""
+        return self.run("""
+            const shows = (name, value) => input(name) ? input(name)[property(value)] == typed(name, value)
+                : chips(name).filter(chip => chip.control.checked).map(chip => chip.dataset.key).join() == value;
+            return Object.keys(values).filter(name => !shows(name, values[name]));""", values=values)
+
+    def value(self, name):
+        return self.run("return input(name).value", name=name)
+
+    def choose_kind(self, kind):
+        self.until("return input('type').isOld = true")
+        self.fill(type=kind)
+        self.until("return !input('type').isOld")
+
+    def list_fields(self, noun, kind):
+        rows = self.call("ListFields", noun, kind)[0]
+        return [{key: variant["v"] for key, variant in row.items()} for row in rows]
+
+    def call(self, method, *args):
+        """With the rights of the user. Returns the results, or the name of the error."""
+        return self.run("""
+            window.testClient ??= window.cockpit.dbus("org.quptime1", { bus: "system" });
+            return window.testClient.call("/org/quptime1", "org.quptime1.Manager", method, args)
+                .catch(error => error.name);""", method=method, args=args)
+
+    def submit(self, verb, **values):
+        self.until("return scope.open")
+        self.fill(**values)
+        self.click(verb)
+        self.until("return !scope.open")
+
+    def buttons(self):
+        return self.run("return [...scope.querySelectorAll('main button:not(.chip)')].map(button => button.innerText)")
+
+    def has_green(self):
+        return self.run(r"""
+            const isGreen = color => {
+                const [red, green, blue] = color.match(/\d+/g).map(Number);
+                return green > Math.max(red, blue) + 20;
+            };
+            return [...document.querySelectorAll("header *, main *")].map(element => window.getComputedStyle(element))
+                .some(style => isGreen(style.color) || isGreen(style.backgroundColor));""")

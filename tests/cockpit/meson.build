@@ -1,0 +1,16 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# The page in Chromium, against real Cockpit on a booted node. Needs root.
+test(
+        'cockpit-page',
+        python,
+        args: ['-B', files('test_page.py')],
+        suite: ['systemd', 'plain'],
+        protocol: 'tap',
+        timeout: 1800,
+        depends: installed,
+        env: {
+                'QUPTIME_BUILD': meson.project_build_root(),
+                'QUPTIME_PATIENCE': patience,
+                'PYTHONPATH': '@0@/systemd:@0@/pages'.format(meson.project_source_root() / 'tests'),
+        },
+)

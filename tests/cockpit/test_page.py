@@ -1,0 +1,339 @@
+#!/usr/bin/python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The page for Cockpit, in Chromium. The cases share one host, which the first case sets up."""
+
+import contextlib
+import json
+import os
+import re
+import types
+
+import bed
+import harness
+import samples
+import yaml
+from harness import wait_for
+from cockpit import CockpitPage, start_cockpit
+
+MARKUP = "<img src=x><u>&amp;"
+IS_LONG = os.environ.get("QUPTIME_LONG") == "1"
+EVERYDAY_ALERTS = ("smtp", "command", "discord", "ntfy", "twilio", "webhook")  # the long form takes all presets
+world = types.SimpleNamespace()
+
+
+@contextlib.contextmanager
+def booted():
+    with bed.Bed(2) as hosts, contextlib.closing(CockpitPage(hosts.nodes[0])) as page:
+        world.hosts, world.node, world.page = hosts, hosts.nodes[0], page
+        world.http = harness.HttpTarget(bed.WORLD, 8080, hosts.world).start()
+        world.smtp = harness.SmtpReceiver(bed.WORLD, 25, hosts.world).start()
+        start_cockpit(world.node)
+        yield world
+
+
+def visit(path, user="ann"):
+    if not world.page.user:  # a single case was selected
+        test_from_an_empty_host_to_an_acknowledged_outage()
+    if world.page.user != user:
+        world.page.log_in(user)
+    world.page.go(path)
+    return world.page
+
+
+def quctl(*args):
+    return json.loads(world.node.quctl("--json=short", *args).stdout)
+
+
+def check(name):
+    return quctl("check", "list", name)[0]
+
+
+def await_mail(word):
+    wait_for(word, lambda: any(re.match(rf"\W*{word}", mail.subject) for mail in world.smtp.mails), 90)
+
+
+def test_from_an_empty_host_to_an_acknowledged_outage():
+    page = world.page
+    page.log_in("admin1")
+    page.sees("quptime is not running")
+    assert not world.node.is_active()
+    page.click("Start and enable")
+    page.click("Set up this host")
+    page.submit("Set up", name="alpha", advertise=f"{world.node.address}:9901")
+
+    page.click("Add a check")
+    page.until("return document.activeElement.name == 'target'")
+    page.type(f"{world.http.url}?key=1")
+    assert page.value("name") == f"{bed.WORLD}:8080"
+    page.fill(name="shop", tags="web")
+    page.click("Try")
+    page.sees("alpha ok", ".outcome")
+    page.submit("Add")
+
+    page.click("Add an alert")
+    page.submit("Add", name="ops", smtp_host=bed.WORLD, smtp_port="25", smtp_from="quptime@example.com",
+                smtp_to="ops@example.com", smtp_starttls=False)
+    page.click("Send a test")
+    await_mail("TEST")
+    page.sees("1 check is up", "h1")
+
+    world.http.status = 503
+    page.click("shop")
+    page.click("Probe now")
+    page.sees("shop is down", "h1")
+    page.sees("status 503", "[data-key=Votes]")
+    await_mail("DOWN")
+    page.sees("ops@example.com", "[data-key=Notifications]")
+    page.sees("ongoing", "[data-key=Incidents]")
+    page.resize(360, 740)
+    page.click("Checks")
+    page.sees("shop", ".checks")
+    page.click("Acknowledge")
+    page.sees("acknowledged by admin1")
+    page.resize(1280, 800)
+    assert "quptime_secret_" not in "".join(page.received)
+
+
+def test_a_reader_changes_nothing():
+    for path in ("checks", "checks/shop", "alerts", "maintenance", "notes"):
+        page = visit(path, "reader1")
+        assert page.buttons() == [], path
+    page.sees("You can only read")
+    refusal = page.call("DisableCheck", "shop")
+    assert re.search("AccessDenied|AuthorizationRequired", refusal) and not check("shop")["disabled"]
+
+
+def test_an_operator_acts_under_their_own_name():
+    page = visit("checks/shop")
+    page.click("Unacknowledge")
+    page.click("Acknowledge")
+    page.submit("Acknowledge", reason=MARKUP)
+    page.sees("acknowledged by ann")
+    page.sees(MARKUP, "[data-key=Details]")
+    uid = world.node.sh("id -u ann")
+    assert "Acknowledge" in world.node.log(20, f"QUPTIME_CALLER_UID={uid}")
+    refusal = page.call("Acknowledge", {"all": {"t": "b", "v": True}, "user": {"t": "s", "v": "admin1"}})
+    assert refusal == "org.quptime1.Error.Invalid"
+
+
+def test_a_failing_check_by_keyboard():
+    page = visit("checks")
+    page.click("Add check")
+    page.until("return document.activeElement.name == 'target'")
+    page.type("localhost:1")
+    page.sees("Probe this HOST:PORT")
+    for text in (MARKUP, "soon"):
+        page.press("Tab")
+        page.type(text)
+    page.press("Enter")
+    page.sees("not a duration", "#field-interval-problem")
+    assert (page.value("name"), page.value("interval")) == (MARKUP, "soon")
+    page.fill(interval="1m")
+    page.press("Enter")
+    page.sees("connection refused", ".outcome")
+    assert MARKUP not in [row["name"] for row in quctl("check", "list")]
+    page.submit("Add anyway")
+    page.click(MARKUP)
+    page.click("Disable")
+    page.sees("disabled", ".overview")
+    page.click("Remove")
+    page.sees(f"Remove {MARKUP}?")
+    page.submit("Remove")
+    assert MARKUP not in [row["name"] for row in quctl("check", "list")]
+
+
+def test_a_concurrent_edit_is_refused():
+    page = visit("checks/shop")
+    page.click("Edit")
+    page.fill(interval="45s")
+    quctl("check", "edit", "shop", "--interval", "50s", "--tags", "web,theirs")
+    page.click("Save")
+    page.sees("changed in the meantime")
+    page.sees('"50s"', "#field-interval-problem")
+    assert (check("shop")["interval"], page.value("interval")) == ("50s", "45s")
+    page.submit("Save")
+    assert check("shop")["interval"] == "45s" and "theirs" in check("shop")["tags"]
+
+
+def test_maintenance_and_notes():
+    page = visit("checks/shop")
+    page.click("Start maintenance")
+    page.submit("Start", duration="20m", reason=MARKUP)
+    page.click("Maintenance")
+    page.sees(MARKUP, "[data-key=Maintenance]")
+    page.click("Extend")
+    page.submit("Extend", duration="10m")
+    assert [row["duration"] for row in quctl("maintenance", "list")] == ["30m0s"]
+    page.click("End now")
+    page.submit("End")
+    page.sees("No maintenance")
+
+    quctl("page", "add", "store", "--checks", "shop")
+    page.go("checks/shop")
+    page.click("Write a note")
+    page.submit("Publish", title="Orders fail", text=MARKUP)
+    page.sees("Published the note on store")
+    page.click("Notes")
+    page.sees(MARKUP, ".note")
+    page.click("Add an update")
+    page.submit("Publish", text="Found it", status="identified")
+    page.sees("Found it", ".note")
+    first, second = quctl("note", "list")
+    assert first["thread"] == second["thread"]
+    page.click("Withdraw")
+    page.submit("Withdraw")
+    page.sees(MARKUP, ".note")
+
+
+def test_the_url_of_a_beat_is_shown_once():
+    page = visit("checks")
+    world.node.systemctl("start", "quptime-http-public.socket")
+    page.click("Add check")
+    page.fill(type="beat")
+    page.fill(name="backup", every="1d")
+    page.click("Add")
+    page.sees("your-job && curl")
+    url = page.text("pre")
+    page.submit("Done")
+    page.received.clear()
+    world.node.run("curl", "-fsS", url)
+    page.click("backup")
+    page.sees("up for", ".overview")
+    page.click("Edit")
+    page.submit("Save", grace="1h")
+    assert url.split("/")[-1] not in "".join(page.received)
+    world.node.run("curl", "-fsS", url)
+
+
+def stored(noun):
+    """Name -> fields, with the secrets."""
+    document = yaml.load(world.node.sh("cat /etc/quptime/cluster.yaml"), yaml.CBaseLoader)
+    for row in document["checks"]:  # the file keeps these entries apart
+        row["json"] = row.get("json", []) + row.get("json_comparisons", [])
+    return {row["name"]: row for row in document[f"{noun}s"]}
+
+
+def await_stored(noun, wanted):
+    def differences():
+        rows = stored(noun)
+        for values in yaml.load(json.dumps(wanted), yaml.CBaseLoader):
+            row = rows.get(values["name"], {})
+            yield from ((values["name"], key, row.get(key)) for key in values if row.get(key, "false") != values[key])
+
+    def are_stored():
+        if found := list(differences()):
+            raise harness.Failure(found)
+        return True
+    wait_for("the typed values in cluster.yaml", are_stored)
+
+
+def all_samples(noun):
+    for kind in world.page.list_fields(noun, "")[0]["choices"]:
+        fields = world.page.list_fields(noun, kind)
+        variants = list(samples.variants(noun, kind, fields))
+        missing = {field["name"] for field in fields}.difference(*variants)
+        assert not missing, f"samples.py needs {missing} for {kind}"
+        yield from ((kind, fields, values) for values in variants)
+
+
+def edit_and_rename(fields, values):
+    """The form shows all but the secrets."""
+    page = world.page
+    page.sees(f"Edit {values['name']}", "dialog")
+    secrets = {field["name"]: "" for field in fields if field["secret"] and isinstance(values.get(field["name"]), str)}
+    assert page.differences({**values, **secrets}) == []
+    page.submit("Save", name=values["name"] + "x")
+    assert not any(values[name] in frame for name in secrets if len(values[name]) > 8 for frame in page.received)
+    return {**values, "name": values["name"] + "x"}
+
+
+def test_every_field_of_every_check_survives_its_form():
+    page, wanted = visit("checks"), []
+    quctl("alert", "add", "webhook", "spare", "--url", "http://localhost:1/")
+    page.go("alerts")
+    page.sees("spare")
+    for kind, fields, values in all_samples("check"):
+        page.go("checks")
+        page.click("Add check")
+        page.choose_kind(kind)
+        page.fill(**values)
+        page.click("Add")
+        if page.until("return !scope.open || scope.innerText.includes('Add anyway') && 'asks'") == "asks":
+            page.submit("Add anyway")
+        page.go(f"checks/{values['name']}")
+        page.click("Edit")
+        wanted.append(edit_and_rename(fields, values))
+    await_stored("check", wanted)
+
+
+def test_every_field_of_every_alert_survives_its_form():
+    page = visit("alerts")
+    entered = [sample for sample in all_samples("alert") if IS_LONG or sample[0] in EVERYDAY_ALERTS]
+    for kind, _, values in entered:
+        page.click("Add alert")
+        page.choose_kind(kind)
+        page.submit("Add", **values)
+    wanted = []
+    for _, fields, values in entered:
+        page.click("Edit", row=values["name"])
+        wanted.append(edit_and_rename(fields, values))
+    await_stored("alert", wanted)
+
+
+def test_a_copy_asks_for_its_secrets():
+    page = visit("checks")
+    quctl("check", "add", "http", "api", world.http.url, "--expect", "200,503", "--bearer", samples.SECRET)
+    page.click("api")
+    page.click("Copy")
+    page.click("Add")
+    page.sees("enter it again", "#field-bearer-problem")
+    page.submit("Add", bearer="another")
+    await_stored("check", [{"name": "api-copy", "expect_status": "200,503", "bearer": "another"}])
+    page.sees("api-copy", ".checks")
+    assert "api-copy" in "".join(page.received) and samples.SECRET not in "".join(page.received)
+
+    page.until("document.querySelector('.toolbar input').focus(); return true")
+    page.type("COPY")
+    page.until("return [...document.querySelectorAll('.check a')].map(link => link.innerText).join() == 'api-copy'")
+    for _ in "COPY":
+        page.press("Backspace")
+    page.sees("shop", ".checks")
+
+
+def test_nothing_is_green_without_a_quorum_a_connection_or_a_daemon():
+    page = visit("checks")
+    node, other = world.hosts.nodes
+    world.http.status = 200
+    other.systemctl("start", "quptime")
+    token = quctl("node", "invite")["token"]
+    other.quctl("join", token, "--advertise", f"{other.address}:9901", timeout=120)
+    wait_for("green", page.has_green, 60)
+
+    world.hosts.testbed("pause", node.name)
+    try:
+        page.sees("the connection to the host is lost")
+        assert not page.has_green()
+    finally:
+        world.hosts.testbed("resume", node.name)
+    wait_for("green again", page.has_green, 90)
+
+    other.power_off()
+    page.sees("no quorum", "h1")
+    for path in ("checks/shop", "nodes", "checks"):
+        page.go(path)
+        assert not page.has_green(), path
+
+    node.systemctl("stop", "quptime")
+    page.sees("quptime is not running")
+    assert not page.has_green() and not node.is_active()
+
+
+def test_the_page_threw_no_exception():
+    assert [text for text in visit("checks").exceptions if "/quptime/" in text] == []
+
+
+if __name__ == "__main__":
+    if why := bed.available() or harness.lacking("chromium-headless-shell", "cockpit-bridge", "sudo"):
+        harness.main(globals(), skip=why)
+    with booted():
+        harness.main(globals())

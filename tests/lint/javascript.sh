@@ -1,0 +1,15 @@
+#!/bin/sh
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# javascript.sh eslint|tsc FOLDER: Debian's linter finds nothing, by the settings in that folder.
+set -eu
+
+if [ ! -x "/usr/bin/$1" ]; then
+        echo "needs the packages eslint and node-typescript; run tools/setup --linters"
+        exit 77
+fi
+export NODE_PATH=/usr/share/nodejs # only Debian's own Node.js looks there by itself
+case "$1" in
+eslint) exec /usr/bin/eslint --format unix "$2" ;;
+tsc) exec /usr/bin/tsc --project "$2" ;;
+*) exit 2 ;;
+esac
