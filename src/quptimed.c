@@ -31,6 +31,7 @@
 #include "membership/recovery.h"
 #include "model/phrases.h"
 #include "node/identity-files.h"
+#include "probes/converters.h"
 #include "store/error.h"
 #include "store/file.h"
 
@@ -427,6 +428,7 @@ int main(int argc, char **argv) {
                 return code;
         keep_secrets();
         limit_heap();
+        converters_use_bundled();
         code = arguments.recover ? recover() : arguments.reset ? reset() : run(&arguments);
         (void) sd_notify(0, "STOPPING=1");
         return code;

@@ -17,8 +17,10 @@
 #include "diagnosis/guard-check.h"
 #include "effects/prober.h"
 #include "effects/targets.h"
+#include "net/nss-modules.h"
 #include "node/identity-files.h"
 #include "node/local.h"
+#include "probes/converters.h"
 
 #define DESCRIPTORS_SPARE 256 /* besides one for each check and a few for each peer */
 #define DISK_WARN_BYTES (256 * 1024 * 1024)
@@ -228,6 +230,26 @@ static void check_libraries(GPtrArray *findings) {
                 finding_add(findings, "libraries", GRADE_WARN, GUARD_REMEDY, "%s", *problem);
 }
 
+static void check_converters(GPtrArray *findings) {
+        const char *missing = converters_find_missing();
+
+        if (missing)
+                finding_add(findings, "charsets", GRADE_WARN,
+                                "install the archive again, or the gconv modules of the C library, and "
+                                "restart quptime",
+                                "no converter for %s: this node abstains if it must search such a page",
+                                missing);
+}
+
+static void check_nss(const char *database, const char *effect, GPtrArray *findings) {
+        g_autofree char *problem = nss_modules_problem(NSSWITCH_CONF, database);
+
+        if (problem)
+                finding_add(findings, "nss", GRADE_WARN,
+                                "install quptime from packages or from source, or repair the module",
+                                "%s: %s", problem, effect);
+}
+
 static void check_authorities(const LocalNode *local, GPtrArray *findings) {
         const char *file;
         const unsigned n = authorities_count(local->network->authorities, &file);
@@ -315,6 +337,9 @@ void diagnosis_check_host(LocalNode *local, const DiagnosisParts *parts, GPtrArr
         check_journal(local, findings);
         check_watchdog(local, findings);
         check_libraries(findings);
+        check_converters(findings);
+        check_nss("hosts", "this node abstains from short and .local names that it cannot find", findings);
+        check_nss("passwd", "users of that module are recorded by their UID", findings);
         check_authorities(local, findings);
         check_rejected_edit(local, findings);
 }

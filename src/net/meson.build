@@ -23,6 +23,7 @@ room_sources = files(
         'key-cost.c',
         'network.c',
         'nss.c',
+        'nss-modules.c',
         'poller.c',
         'resolver.c',
         'route.c',

@@ -11,6 +11,7 @@
 #include "base/cleanup.h"
 #include "net/clock.h"
 #include "net/dns-name.h"
+#include "net/nss-modules.h"
 
 #define THREADS_FOR_FOUND 64 /* many, since a power cut makes many devices vanish at once */
 #define THREADS_FOR_OTHERS 4
@@ -70,7 +71,7 @@ static bool file_matches(const char *path, const char *pattern) {
 /* Avahi needs its module. systemd-resolved opens port 5353 only if its mDNS is on. */
 static bool host_has_mdns(void) {
         if (access("/run/avahi-daemon/socket", F_OK) >= 0)
-                return file_matches("/etc/nsswitch.conf", "^hosts:[^#\n]*mdns");
+                return file_matches(NSSWITCH_CONF, "^hosts:[^#\n]*mdns");
         return access("/run/systemd/resolve", F_OK) >= 0 && file_matches("/proc/self/net/udp", ":14E9 ");
 }
 
@@ -89,8 +90,12 @@ static void *call_run(void *userdata) {
                         memcpy(&address->in6, p->ai_addr, address->length);
                 }
                 freeaddrinfo(list);
-        } else
+        } else {
+                g_autofree char *problem = nss_modules_problem(NSSWITCH_CONF, "hosts");
+
+                answer.lacks_module = problem != NULL;
                 answer.lacks_mdns = dns_name_is_of_mdns(call->host) && !host_has_mdns();
+        }
         (void) send(call->fd, &answer, sizeof answer, MSG_NOSIGNAL);
         call_free(call);
         return NULL;

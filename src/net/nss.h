@@ -17,7 +17,8 @@ typedef struct NssLookup NssLookup;
 typedef struct NssAnswer {
         Address addresses[ADDRESSES_MAX];
         size_t n_addresses;
-        bool lacks_mdns; /* the name needs it, and this host has none */
+        bool lacks_mdns;   /* the name needs it, and this host has none */
+        bool lacks_module; /* nothing was found, and a module of the host could not be asked */
 } NssAnswer;
 
 Nss *nss_new(sd_event *event);

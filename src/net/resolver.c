@@ -28,6 +28,8 @@
 #define WAIT_FOR_NSS_USEC (15 * USEC_PER_SEC) /* not all callers have a deadline */
 
 #define NSS_IS_BUSY "too many names wait for the C library of this node"
+#define NO_NSS_MODULE                                                                                       \
+        "this node cannot load an NSS module that may know the name; run \"quctl doctor\" there"
 #define NO_MDNS "resolve: no such host, and this node has no mDNS; install avahi-daemon and libnss-mdns"
 
 struct Resolver {
@@ -75,7 +77,7 @@ struct Resolve {
         Resolve *as_written;
         NssLookup *nss;
         bool wants_nss; /* until it has answered */
-        bool lacks_mdns;
+        bool lacks_mdns, lacks_module;
         bool dns_has_failed; /* the result is set, and stands unless the C library finds the name */
         usec_t began_usec;
 
@@ -155,6 +157,13 @@ static Resolve *resolve_free(Resolve *resolve) {
 
 static void resolve_ask_nss(Resolve *resolve);
 
+static void resolve_abstain_without_module(Resolve *resolve) {
+        if (resolve->result == RESOLVE_FOUND || !resolve->lacks_module)
+                return;
+        resolve->result = RESOLVE_UNABLE;
+        resolve->detail = NO_NSS_MODULE;
+}
+
 static void resolve_finish(Resolve *resolve, ResolveResult result, const char *detail) {
         Resolver *resolver = resolve->resolver;
 
@@ -169,6 +178,7 @@ static void resolve_finish(Resolve *resolve, ResolveResult result, const char *d
         }
         if (result != RESOLVE_FOUND && resolve->lacks_mdns)
                 resolve->detail = NO_MDNS;
+        resolve_abstain_without_module(resolve);
         resolve_stop_fallbacks(resolve);
         resolve->is_finished = true;
         g_queue_unlink(&resolver->pending, &resolve->link);
@@ -299,6 +309,7 @@ static void on_nss_answer(void *userdata, const NssAnswer *answer) {
 
         resolve_stop_fallbacks(resolve);
         resolve->lacks_mdns = answer->lacks_mdns;
+        resolve->lacks_module = answer->lacks_module;
         if (answer->n_addresses > 0)
                 resolve_finish_by_fallback(resolve, answer->addresses, answer->n_addresses);
         else if (resolve->dns_has_failed)
@@ -716,6 +727,7 @@ ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail) {
                 resolve->result = RESOLVE_UNABLE;
                 resolve->detail = RESOLVER_IS_SLOW;
         }
+        resolve_abstain_without_module(resolve);
         result = resolve->result;
         *ret_detail = resolve->detail;
         (void) resolve_cancel(resolve);

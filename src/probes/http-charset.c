@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "base/western.h"
+#include "probes/converters.h"
 
 #define LABEL_CHARACTERS G_CSET_a_2_z G_CSET_DIGITS "-_."
 #define REPLACEMENT "\xef\xbf\xbd"
@@ -20,6 +21,8 @@ struct HttpCharset {
         size_t n_passed; /* until the decision: so much of the input was ASCII, and is passed on already */
         bool is_decided;
         bool has_converter;
+        bool lacks_converter; /* other hosts have one */
+        bool has_failed;
         GIConv converter;
         bool may_be_utf8;
         bool repairs;
@@ -133,11 +136,17 @@ static void decide(HttpCharset *charset) {
                 return;
         charset->converter = g_iconv_open("UTF-8", name);
         charset->has_converter = (intptr_t) charset->converter != -1;
+        charset->lacks_converter = !charset->has_converter && converter_is_missing(name);
         /* Many servers declare it by default, whatever they send. */
         charset->may_be_utf8 = g_str_equal(name, WESTERN);
 }
 
 /* ---- converting ---- */
+
+/* Text of such bytes needs no converter. UTF-16 has zeros between them. */
+static bool is_plain(unsigned char byte) {
+        return byte != 0 && byte != ESCAPE && byte < 0x80;
+}
 
 static void pass_ascii(HttpCharset *charset, GString *text) {
         const GString *input = charset->input;
@@ -171,7 +180,9 @@ static void pass_on(HttpCharset *charset, bool is_last, GString *text) {
         GString *input = charset->input;
         size_t n = input->len;
 
-        if (charset->repairs)
+        for (size_t i = 0; charset->lacks_converter && i < n; i++)
+                charset->has_failed |= !is_plain((unsigned char) input->str[i]);
+        if (charset->repairs && !charset->lacks_converter)
                 n = western_repair(input->str, input->len, is_last, text);
         else
                 g_string_append_len(text, input->str, (gssize) n);
@@ -219,6 +230,10 @@ void http_charset_convert(HttpCharset *charset, const char *piece, size_t n, boo
                 pass_utf8(charset, is_last, text);
         if (!charset->may_be_utf8)
                 convert(charset, is_last, text);
+}
+
+bool http_charset_has_failed(const HttpCharset *charset) {
+        return charset->has_failed;
 }
 
 /* ---- lifecycle ---- */

@@ -16,3 +16,5 @@ void http_charset_repair(HttpCharset *charset);
 
 /* Appends to `text` what can be converted so far. is_last: nothing follows the piece, which may be empty. */
 void http_charset_convert(HttpCharset *charset, const char *piece, size_t n, bool is_last, GString *text);
+/* The text is wrong, because this host lacks the converter that it needs. */
+bool http_charset_has_failed(const HttpCharset *charset);

@@ -521,6 +521,9 @@ ResponseVerdict http_response_judge(HttpResponse *response, bool whole, char **r
                                 ret_detail);
         if (response->lacks_memory)
                 return because(RESPONSE_UNABLE, "too many large responses at once on this node", ret_detail);
+        if (response->charset && http_charset_has_failed(response->charset))
+                return because(RESPONSE_UNABLE,
+                                "this node has no converter for the character set of the body", ret_detail);
         if (!whole && !response->is_cut)
                 return judge_beginning(response, ret_detail);
         verdict = judge_body(response, ret_detail);

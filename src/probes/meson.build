@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 room_sources = files(
         'challenge-page.c',
+        'converters.c',
         'dns-reply.c',
         'dns.c',
         'domain.c',

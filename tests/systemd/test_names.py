@@ -37,6 +37,16 @@ def expect(node: bed.Node, check: str, result: str, text: str) -> None:
     wait_for(f"{check} is {result} with {text}", has_voted, every=1)
 
 
+def assert_abstains_without_converter(node: bed.Node, target: harness.HttpTarget) -> None:
+    node.sh("rm /usr/lib/*/gconv/CP1250.so; systemctl restart quptime")
+    assert "no converter for WINDOWS-1250" in node.quctl("doctor", check=False).stdout
+    node.quctl("check", "add", "http", "page", target.url, "--body-match", "ž", *bed.FAST)
+    for body, result in ((b"<meta charset=latin2>\xbe", "ok"), (b"<meta charset=windows-1250>z", "failed"),
+                         (b"<meta charset=windows-1250>\x9e", "abstained"), (b"<meta charset=none>\xbe", "failed")):
+        target.body = body
+        expect(node, "page", result, "")
+
+
 def test_getent_and_quptime_agree():
     with bed.Bed(1) as one:
         node = one.nodes[0]
@@ -57,6 +67,17 @@ def test_getent_and_quptime_agree():
         for check, text in ("short", "no such host"), ("mdns", "this node has no mDNS"):
             expect(node, check, "failed", text)
             assert node.run("getent", "ahosts", names[check], check=False).returncode == 2
+
+        # A module that is not installed changes nothing. One that does not load might have known the name.
+        node.sh("sed -i 's/^hosts:.*/& [UNAVAIL=continue]other/' /etc/nsswitch.conf")
+        assert "NSS module" not in node.quctl("doctor", check=False).stdout
+        node.sh("touch /usr/lib/libnss_other.so.2")
+        expect(node, "short", "abstained", "NSS module")
+        expect(node, "gateway", "ok", bed.WORLD)
+        assert "NSS module other" in node.quctl("doctor", check=False).stdout
+
+        target = harness.HttpTarget(bed.WORLD, 8080, one.world).start()
+        assert_abstains_without_converter(node, target)
 
 
 if __name__ == "__main__":
