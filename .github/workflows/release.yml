@@ -5,11 +5,13 @@ on:
   push:
     tags: ['v*']
 permissions:
-  contents: write
+  contents: read
 jobs:
   release:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    permissions:
+      contents: write
     steps:
       - uses: actions/checkout@v4
         with:
@@ -26,9 +28,59 @@ jobs:
         run: |
           key="$(sudo -H gpg --with-colons --list-secret-keys | awk -F: '/^fpr:/ { print $10; exit }')"
           sudo -H tools/release "$GITHUB_REF_NAME" --key "$key" --output build-releases/new
+      - name: Try the archive on this Ubuntu
+        timeout-minutes: 5
+        run: |
+          sudo build-releases/new/install ./build-releases/new --archive
+          sudo quctl init --advertise 127.0.0.1:9901
+          sudo systemctl start quptime-http.socket
+          sudo quctl check add http metrics http://127.0.0.1:9900/metrics --body-match quptime_initialized
+          until quctl --json=short check list | grep '"state":"up"'; do sleep 1; done
+          sudo build-releases/new/install --remove
       - name: Publish
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           sed -n '/^ -- /q; s/^  //p' build-releases/new/CHANGELOG |
             gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file - build-releases/new/*
+  image:
+    needs: release
+    strategy:
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Build and start
+        run: |
+          docker build -f packaging/container/Containerfile -t quptime \
+            --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+          docker run --rm quptime quptimed --version | grep -F "${GITHUB_REF_NAME#v}"
+      - name: Publish for this architecture
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          tag="ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}-$(dpkg --print-architecture)"
+          printenv GH_TOKEN | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
+          docker tag quptime "$tag"
+          docker push "$tag"
+  manifest:
+    needs: image
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      packages: write
+    steps:
+      - name: Publish one name for both architectures
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          image="ghcr.io/${GITHUB_REPOSITORY,,}" version="${GITHUB_REF_NAME#v}"
+          printenv GH_TOKEN | docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin
+          docker buildx imagetools create -t "$image:$version" -t "$image:latest" "$image:$version"-{amd64,arm64}

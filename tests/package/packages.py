@@ -2,6 +2,8 @@
 """Packages of this checkout, and bare Debian nodes to install them on. tools/check-packages runs these tests."""
 
 import contextlib
+import functools
+import http.server
 import os
 import pathlib
 import re
@@ -9,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import threading
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path[1:1] = [str(ROOT / "tests" / name) for name in ("systemd", "pages")]
@@ -18,7 +21,7 @@ from bed import WORLD, harness, wait_for  # noqa: E402,F401
 WORK = pathlib.Path(os.environ["QUPTIME_WORK"])
 DEBIAN_ROOT = ROOT / "tools" / "debian-root"
 OLD, NEW = "9.0.1", "9.0.2"
-LAST_RELEASE = "560bc772"
+LAST_RELEASE = "20666248"
 NEW_FIELD = "server_name"
 MAIL = ("--smtp-host", WORLD, "--smtp-port", "25", "--starttls=false", "--smtp-from", "quptime@example.com",
         "--smtp-to", "ops@example.com")
@@ -73,7 +76,7 @@ def bare_system(suite):
 
 
 @contextlib.contextmanager
-def booted(suite, n, *folders):
+def booted(suite, n, *folders, **environment):
     """Bare nodes with these folders in /srv. They reach no mirror, so the dependencies are in the cache of apt."""
     with bare_system(suite) as root:
         run("cp", "-r", *folders, root / "srv")
@@ -81,8 +84,31 @@ def booted(suite, n, *folders):
             run(DEBIAN_ROOT, root, folder, "sh", "-ec",
                 "apt-get -qq update; apt-get -qq install --download-only ./*_$(dpkg --print-architecture).deb")
         (root / "etc/apt/apt.conf.d/offline").write_text('Acquire::Retries "0";\n')
-        with bed.Bed(n, TESTBED_LAYER="", TESTBED_BASE=str(root), TESTBED_DISK="2G") as nodes:
+        with bed.Bed(n, TESTBED_LAYER="", TESTBED_BASE=str(root), TESTBED_DISK="2G", **environment) as nodes:
             yield nodes
+
+
+@contextlib.contextmanager
+def signing_keys():
+    """gpg has the keys right@example.org and wrong@example.org."""
+    keyring = WORK / "gnupg"
+    os.environ["GNUPGHOME"] = str(keyring)
+    try:
+        if not keyring.exists():
+            keyring.mkdir(mode=0o700)
+            for user in ("right", "wrong"):
+                run("gpg", "--batch", "--passphrase", "", "--quick-generate-key", f"{user}@example.org", "ed25519")
+        yield
+    finally:
+        run("gpgconf", "--kill", "all")
+
+
+def serve(bed, folder):
+    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=folder)
+    with harness.in_namespace(bed.world):
+        server = http.server.ThreadingHTTPServer(("", 80), handler)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    return f"http://{WORLD}/"
 
 
 def apt(node, arguments):

@@ -1,33 +1,28 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""tools/release, and the two ways to install its result."""
+"""tools/release, and the ways to install its result."""
 
-import functools
-import http.server
 import os
+import pathlib
 import re
-import threading
+import tempfile
 
-from packages import NEW, ROOT, WORK, WORLD, booted, checkout, for_each_suite, harness, output, ports, run
+from packages import (DEBIAN_ROOT, NEW, ROOT, WORK, WORLD, bare_system, booted, checkout, for_each_suite, harness,
+                      output, ports, run, serve, signing_keys)
 from page import Page
 
-KEYRING = WORK / "gnupg"
-os.environ["GNUPGHOME"] = str(KEYRING)
+OPTIONS = ["--no-sources"] if os.environ.get("QUPTIME_NO_SOURCES") else []
 
 
-def release(name="release", umask=0o022, **environment):
-    if not KEYRING.exists():
-        KEYRING.mkdir(mode=0o700)
-        for user in ("right", "wrong"):
-            run("gpg", "--batch", "--passphrase", "", "--quick-generate-key", f"{user}@example.org", "ed25519")
+def release(name="release", umask=0o022, cache=("--ccache",), **environment):
     if not (WORK / name).exists():
         with checkout() as source:
-            run(source / "tools" / "release", NEW, "--key", "right@example.org", "--output", WORK / name,
-                umask=umask, env={**os.environ, **environment})
+            run(source / "tools" / "release", NEW, "--key", "right@example.org", "--output", WORK / name, *OPTIONS,
+                *cache, umask=umask, env={**os.environ, **environment})
     return WORK / name
 
 
 def test_two_builds_are_the_same():
-    first, second = release(), release("again", umask=0o077, TZ="Asia/Tokyo", LC_ALL="C")
+    first, second = release(), release("again", umask=0o077, cache=(), TZ="Asia/Tokyo", LC_ALL="C")
     run("diff", "-r", first, second)
     run("sh", "-ec", "gpg --verify SHA256SUMS.asc SHA256SUMS; sha256sum --check SHA256SUMS", cwd=first)
 
@@ -42,17 +37,58 @@ def test_the_programs_are_hardened():
             assert not re.search(r" v?(f|sn?)?printf@", text), f"{arch}: {program} is not fortified"
 
 
-def serve(bed):
-    handler = functools.partial(http.server.SimpleHTTPRequestHandler, directory=release())
-    with harness.in_namespace(bed.world):
-        server = http.server.ThreadingHTTPServer(("", 80), handler)
-    threading.Thread(target=server.serve_forever, daemon=True).start()
-    return f"http://{WORLD}/"
+def unpack_archive(arch, folder):
+    run("tar", "-xf", release() / f"quptime-{NEW}-standalone-{arch}.tar.gz", "--strip-components=2", "-C", folder)
+
+
+def libraries():
+    """Yields the name, licence and source of each package in the archives."""
+    for arch in ("amd64", "arm64"):
+        with tempfile.TemporaryDirectory(dir=WORK) as place:
+            unpack_archive(arch, place)
+            notices = pathlib.Path(place, "usr/local/share/doc/quptime/libraries")
+            rows = [line.split() for line in (notices / "versions").read_text().splitlines()]
+            assert {"libc6", "libgnutls30", "libnss-mdns"} <= {row[0] for row in rows}
+            for package, _, source in rows:
+                yield package, (notices / f"{package}.copyright").read_text(), source
+
+
+def test_each_library_has_its_licence():
+    for package, licence, _ in libraries():
+        assert "copyright" in licence.lower(), package
+
+
+def test_each_library_has_its_source():
+    if OPTIONS:
+        return "QUPTIME_NO_SOURCES is set"
+    files = output("tar", "-tf", release() / f"quptime-{NEW}-library-sources.tar").split()
+    for package, _, source in libraries():
+        assert "library-sources/" + re.sub(r"=(\d+:)?", "_", source) + ".dsc" in files, package
+
+
+def test_the_arm64_archive_probes_under_emulation():
+    """The system has no library for arm64, and the probe needs a converter."""
+    target = harness.HttpTarget().start()
+    target.body = "<meta charset=windows-1251>Привет".encode("cp1251")
+    with bare_system("bookworm") as root:
+        unpack_archive("arm64", root)
+        run(DEBIAN_ROOT, root, WORK, "timeout", "600", "sh", "-ec", f"""
+            apt-get -qq update; apt-get -qq install qemu-user
+            export QUPTIME_DIR=/tmp/node QUPTIME_SOCKET=/tmp/socket
+            quctl() {{ qemu-aarch64 /usr/local/bin/quctl "$@"; }}
+            port={harness.free_port()}
+            QUPTIME_ADVERTISE=127.0.0.1:$port QUPTIME_BIND_ADDR=127.0.0.1 QUPTIME_BIND_PORT=$port \\
+                qemu-aarch64 /usr/local/bin/quptimed --private-only &
+            until quctl -q status --check=quorum; do kill -0 $!; sleep 1; done
+            quctl check add http page {target.url} --body-match Привет --interval 3s
+            until quctl --json=short check list | grep -q '"state":"up"'; do kill -0 $!; sleep 1; done
+            qemu-aarch64 /usr/local/bin/quptime-http --version""")
+    assert target.requests
 
 
 def install(suite):
     with booted(suite, 1, release()) as bed:
-        node, url = bed.nodes[0], serve(bed)
+        node, url = bed.nodes[0], serve(bed, release())
         for user in ("right", "wrong"):
             node.sh(f"cat >/srv/{user}.asc", input=output("gpg", "--export", "--armor", f"{user}@example.org") + "\n")
 
@@ -81,7 +117,10 @@ def install(suite):
         script("/srv/release", "--unsigned")
         assert node.is_active() and not node.sh("find /etc/apt -name 'quptime*'")
 
-        node.sh("dpkg --purge quptime && sed -i /^_quptime/d /etc/passwd /etc/group /etc/*shadow")
+        node.sh("dpkg --purge quptime")
+        script(url, "--key", "/srv/right.asc", "--archive")
+        assert node.sh(f"readlink /proc/{node.pid()}/exe") == "/usr/local/bin/quptimed"
+        node.sh("/usr/local/lib/quptime/setup remove && sed -i /^_quptime/d /etc/passwd /etc/group /etc/*shadow")
         with Page("docs/installation.md", "package test") as page:
             node.run("env", "-C", "/srv/release", "sh", "-ec", page.take("From the tarball")[0].text)
         node.init()
@@ -89,7 +128,5 @@ def install(suite):
 
 
 if __name__ == "__main__":
-    try:
+    with signing_keys():
         harness.main({**for_each_suite(install), **globals()})
-    finally:
-        run("gpgconf", "--kill", "all")
