@@ -82,7 +82,8 @@ static int serve(const PrivateSocket *s, int connected_fd, const struct ucred *p
         r = sd_bus_set_server(sd, /* b= */ true, id);
         if (r < 0)
                 return r;
-        r = sd_bus_set_anonymous(sd, false); /* EXTERNAL only */
+        /* Otherwise sd-bus rejects a client whose PID it cannot see, as from another container. */
+        r = sd_bus_set_anonymous(sd, s->kind->unprivileged);
         if (r < 0)
                 return r;
         r = sd_bus_negotiate_fds(sd, !s->kind->unprivileged);
