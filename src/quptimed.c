@@ -32,7 +32,6 @@
 #include "model/phrases.h"
 #include "node/identity-files.h"
 #include "probes/converters.h"
-#include "store/error.h"
 #include "store/file.h"
 
 #define PEER_FDS_MAX 16
