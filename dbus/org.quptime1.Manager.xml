@@ -169,7 +169,7 @@
       empty kind, the only row is the field type, with all kinds as choices. Each row has:
       - name (s): the key for AddCheck() or AddAlert()
       - label, help, default, example (s): texts for the user
-      - input (s): "line", "duration", "text", "file", "choice", "bool", or for a list "words" or "lines"
+      - input (s): "line", "duration", "text", "file", "choice", "bool", or for a list "commas" or "lines"
       - choices, titles (as): the values of a choice, and optionally a text for each
       - refers_to (s): "checks", "alerts" or "nodes" if the list contains their names
       - required, everyday (b): whether it must be set, and whether it belongs in a short form

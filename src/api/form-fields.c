@@ -30,7 +30,7 @@ static const char *const input_names[] = {
         [FORM_DURATION] = "duration",
         [FORM_TEXT] = "text",
         [FORM_FILE] = "file",
-        [FORM_WORDS] = "words",
+        [FORM_COMMAS] = "commas",
         [FORM_LINES] = "lines",
         [FORM_BOOL] = "bool",
         [FORM_CHOICE] = "choice",
@@ -65,7 +65,7 @@ FormInput form_field_input(const Field *field) {
         case FIELD_ENUM:
                 return FORM_CHOICE;
         case FIELD_STRV:
-                return field->flags & FIELD_REPEATED ? FORM_LINES : FORM_WORDS;
+                return field->flags & FIELD_REPEATED ? FORM_LINES : FORM_COMMAS;
         default:
                 if (field->flags & FIELD_FILE)
                         return FORM_FILE;
@@ -80,7 +80,7 @@ char *form_field_help(const Field *field) {
         switch (form_field_input(field)) {
         case FORM_LINES:
                 return g_strdup_printf("%.*s, one %s in each line", n, field->help, field->value);
-        case FORM_WORDS:
+        case FORM_COMMAS:
                 return g_strdup_printf("%.*s, separated by commas", n, field->help);
         default:
                 if (field->flags & FIELD_SECRET || field == object_field(&alert_type, "command"))

@@ -9,10 +9,10 @@
 typedef enum FormInput {
         FORM_LINE,
         FORM_DURATION,
-        FORM_TEXT,  /* one text of several lines */
-        FORM_FILE,  /* likewise, usually from a file */
-        FORM_WORDS, /* a list, separated by commas */
-        FORM_LINES, /* a list with one entry in each line */
+        FORM_TEXT,   /* one text of several lines */
+        FORM_FILE,   /* likewise, usually from a file */
+        FORM_COMMAS, /* a list, separated by commas */
+        FORM_LINES,  /* a list with one entry in each line */
         FORM_BOOL,
         FORM_CHOICE
 } FormInput;

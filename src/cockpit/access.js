@@ -2,6 +2,7 @@
 // What the user may do. This only selects the buttons: the daemon asks polkit about each call.
 
 import { announceChange, call, callAsRoot, run } from "./host.js";
+import { redraw } from "./live.js";
 
 const ACTIONS = ["configure", "pause", "test", "on-call", "announce", "manage-trust"];
 const PRINT_GRANTED = 'for a; do if pkcheck -a "org.quptime1.$a" -p $$ >&2; then echo "$a"; fi & done; wait';
@@ -42,5 +43,5 @@ export const mayOnlyRead = () => !isAdministrator && granted.length === 0;
  */
 export function change(action, method, ...args) {
     const send = needsRoot(action) ? callAsRoot : call;
-    return send(method, ...args).finally(announceChange);
+    return send(method, ...args).finally(announceChange).finally(redraw);
 }

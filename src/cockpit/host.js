@@ -6,7 +6,6 @@ const PATH = "/org/quptime1";
 const MANAGER = "org.quptime1.Manager";
 const BUS = "org.freedesktop.DBus";
 const PROPERTIES = "org.freedesktop.DBus.Properties";
-const ENVIRONMENT = ["LC_ALL=C.UTF-8", `TZ=${Intl.DateTimeFormat().resolvedOptions().timeZone}`];
 const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
 const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
 
@@ -107,7 +106,7 @@ export async function list(method, ...args) {
 
 /** @param {string[]} argv @param {{asRoot?: boolean, accepted?: number[]}} options @returns {Promise<string>} */
 export function run(argv, { asRoot = false, accepted = [] } = {}) {
-    const options = { err: "message", environ: ENVIRONMENT, superuser: asRoot ? "require" : undefined };
+    const options = { err: "message", environ: ["LC_ALL=C.UTF-8"], superuser: asRoot ? "require" : undefined };
     return new Promise((resolve, reject) => cockpit.spawn(argv, options).then(resolve, (error, output) => {
         if (output && accepted.includes(Number(error.exit_status)))
             resolve(output);
@@ -116,10 +115,22 @@ export function run(argv, { asRoot = false, accepted = [] } = {}) {
     }));
 }
 
+/** A browser may use an old name that the host lacks, such as Asia/Calcutta. Then the present offset serves. */
+function findTimeZone() {
+    const name = Intl.DateTimeFormat().resolvedOptions().timeZone;
+    const offset = new Date().getTimezoneOffset();
+    const minutes = Math.abs(offset);
+    const fixed = `local${offset < 0 ? "-" : "+"}${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
+    return run(["test", "-e", `/usr/share/zoneinfo/${name}`]).then(() => name, () => fixed);
+}
+
+const timeZone = findTimeZone();
+
 /**
  * quctl words the states, and reads long lists much faster than Cockpit does.
  * @param {string[]} args
  */
 export async function quctl(...args) {
-    return JSON.parse(await run(["quctl", "--system", "--json=short", ...args], { accepted: UNHEALTHY_STATUSES }));
+    const argv = ["env", `TZ=${await timeZone}`, "quctl", "--system", "--json=short", ...args];
+    return JSON.parse(await run(argv, { accepted: UNHEALTHY_STATUSES }));
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Keeps a reading of the cluster current. A daemon that hangs sends no signal, so this also polls.
 
-import { events, isRunning, list, quctl, readProperties } from "./host.js";
+import { announceChange, events, isRunning, list, quctl, readProperties } from "./host.js";
 
 const POLL_MS = 5000;
 const MIN_PAUSE_MS = 200;
+const PING_MS = 2000;
 const PATIENCE_MS = 15000;
 
 /** @type {Reading | null} */
@@ -31,15 +32,24 @@ async function read() {
     if (!node.Initialized)
         return { phase: "new" };
     const [summary, alerts] = await Promise.all([quctl("status", "--summary"), list("ListAlerts")]);
-    return { phase: "ready", cluster: { summary, alerts, hasQuorum: node.Quorum } };
+    const hasQuorum = node.Quorum && (await readProperties()).Quorum; // it may have been lost in between
+    return { phase: "ready", cluster: { summary, alerts, hasQuorum } };
 }
 
+/** @param {string} problem */
+const fail = problem => publish({ phase: "silent", problem });
+
+/** Reading thousands of checks may take longer than the patience, as long as the daemon answers other calls. */
 async function refresh() {
-    /** @param {string} problem */
-    const fail = problem => publish({ phase: "silent", problem });
-    const timer = setTimeout(fail, PATIENCE_MS, "The daemon hangs, or the connection to the host is lost.");
+    let answeredAt = Date.now();
+    const watchdog = setInterval(() => {
+        if (Date.now() - answeredAt > PATIENCE_MS)
+            fail("The daemon hangs, or the connection to the host is lost.");
+        else
+            readProperties().then(() => { answeredAt = Date.now(); }, announceChange);
+    }, PING_MS);
     await read().then(publish, error => fail(error.message));
-    clearTimeout(timer);
+    clearInterval(watchdog);
 }
 
 /** After the page was hidden or the device slept, the old states must not pass for current ones. */

@@ -67,7 +67,7 @@ type View = (cluster: Cluster, id: string) => Content | Promise<Content>;
 interface Field {
     name: string;
     label: string;
-    input: "line" | "duration" | "text" | "file" | "words" | "lines" | "bool" | "choice" | "time";
+    input: "line" | "duration" | "text" | "file" | "commas" | "lines" | "bool" | "choice" | "time";
     help?: string;
     default?: string;
     example?: string;

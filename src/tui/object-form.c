@@ -44,7 +44,7 @@ static InputKind kind_of(const Field *field) {
                 return INPUT_LINES;
         case FORM_BOOL:
                 return INPUT_BOOL;
-        case FORM_WORDS:
+        case FORM_COMMAS:
                 return INPUT_WORDS;
         default:
                 return INPUT_LINE;

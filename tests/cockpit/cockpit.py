@@ -45,16 +45,25 @@ class CockpitPage(Browser):
         self.user = None
 
     def log_in(self, user):
-        """Only admin1 gets administrative access."""
         self.open(f"{URL}/quptime")
         wait_for("login", lambda: self.evaluate("document.activeElement.id == 'login-user-input'"), PATIENCE_SECONDS)
         self.evaluate(f"""
-            localStorage.setItem("superuser:{user}", "{'any' if user == 'admin1' else 'none'}");
+            localStorage.setItem("superuser:{user}", "none");
             document.getElementById("login-user-input").value = "{user}";
             document.getElementById("login-password-input").value = "{PASSWORD}";
             document.getElementById("login-button").click();""")
         self.until("return document.querySelector('h1').checkVisibility()")
         self.user = user
+
+    def turn_on_administrative_access(self):
+        """In Cockpit's own dialog."""
+        click = """
+            [...top.document.querySelectorAll("button:enabled")].find(each => each.innerText.trim() == label).click();
+            return true;"""
+        self.until(click, label="Limited access")
+        self.until("top.document.querySelector('[type=password]').focus(); return true")
+        self.type(PASSWORD)
+        self.until(click, label="Authenticate")
 
     def run(self, script, **variables):
         return self.evaluate(f"(async ({{{', '.join(variables)}}}) => {{{PRELUDE}{script}}})({json.dumps(variables)})")

@@ -35,7 +35,7 @@ def arrange(world):
     world.node.run("sh", "-ec", COMMANDS)
     world.hosts.all_see("backup", "up", [world.node])
     import_history(world.node, OUTAGES, days=90)
-    world.page.log_in("admin1")
+    world.page.log_in("ann")
     world.page.resize(1280, 690)
     world.page.sees("Acknowledge")
     world.page.until("return document.querySelectorAll('.bars').length == 6")

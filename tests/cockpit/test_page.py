@@ -57,6 +57,8 @@ def test_from_an_empty_host_to_an_acknowledged_outage():
     page.log_in("admin1")
     page.sees("quptime is not running")
     assert not world.node.is_active()
+    assert page.buttons() == []
+    page.turn_on_administrative_access()
     page.click("Start and enable")
     page.click("Set up this host")
     page.submit("Set up", name="alpha", advertise=f"{world.node.address}:9901")

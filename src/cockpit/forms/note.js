@@ -24,7 +24,7 @@ const UPDATE_FIELDS = [
 const NOTE_FIELDS = [
     { name: "title", label: "Title", input: "line" },
     ...UPDATE_FIELDS,
-    { name: "checks", label: "Checks", input: "words", refers_to: "checks" },
+    { name: "checks", label: "Checks", input: "commas", refers_to: "checks" },
     { name: "all", label: "All pages", input: "bool" },
 ];
 

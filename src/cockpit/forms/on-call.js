@@ -13,8 +13,8 @@ const DURATION = { name: "duration", label: "Duration", input: "duration", defau
 
 /** @type {Field[]} */
 const WINDOW_FIELDS = [
-    { name: "checks", label: "Checks", input: "words", refers_to: "checks" },
-    { name: "tags", label: "Tags", input: "words", refers_to: "tags" },
+    { name: "checks", label: "Checks", input: "commas", refers_to: "checks" },
+    { name: "tags", label: "Tags", input: "commas", refers_to: "tags" },
     { name: "all", label: "All checks", input: "bool" },
     DURATION,
     REASON,

@@ -111,10 +111,10 @@ function secretWidget(field, value, attributes) {
 const MAKERS = {
     bool: boolWidget,
     choice: choiceWidget,
+    commas: listWidget,
     duration: durationWidget,
     lines: listWidget,
     time: timeWidget,
-    words: listWidget,
 };
 
 /** @type {Maker} */
