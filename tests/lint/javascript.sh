@@ -8,8 +8,9 @@ if [ ! -x "/usr/bin/$1" ]; then
         exit 77
 fi
 export NODE_PATH=/usr/share/nodejs # only Debian's own Node.js looks there by itself
+cd "$2"
 case "$1" in
-eslint) exec /usr/bin/eslint --format unix "$2" ;;
-tsc) exec /usr/bin/tsc --project "$2" ;;
+eslint) exec /usr/bin/eslint --format unix . ;;
+tsc) exec /usr/bin/tsc --project . ;;
 *) exit 2 ;;
 esac
