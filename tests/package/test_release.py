@@ -13,16 +13,16 @@ from page import Page
 OPTIONS = ["--no-sources"] if os.environ.get("QUPTIME_NO_SOURCES") else []
 
 
-def release(name="release", umask=0o022, cache=("--ccache",), **environment):
+def release(name="release", umask=0o022, **environment):
     if not (WORK / name).exists():
         with checkout() as source:
             run(source / "tools" / "release", NEW, "--key", "right@example.org", "--output", WORK / name, *OPTIONS,
-                *cache, umask=umask, env={**os.environ, **environment})
+                umask=umask, env={**os.environ, **environment})
     return WORK / name
 
 
 def test_two_builds_are_the_same():
-    first, second = release(), release("again", umask=0o077, cache=(), TZ="Asia/Tokyo", LC_ALL="C")
+    first, second = release(), release("again", umask=0o077, TZ="Asia/Tokyo", LC_ALL="C")
     run("diff", "-r", first, second)
     run("sh", "-ec", "gpg --verify SHA256SUMS.asc SHA256SUMS; sha256sum --check SHA256SUMS", cwd=first)
 
