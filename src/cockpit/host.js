@@ -6,12 +6,14 @@ const PATH = "/org/quptime1";
 const MANAGER = "org.quptime1.Manager";
 const BUS = "org.freedesktop.DBus";
 const PROPERTIES = "org.freedesktop.DBus.Properties";
+const ENVIRONMENT = ["LC_ALL=C.UTF-8", "QUPTIME_NO_START=1"];
 const CALL_TIMEOUT_MS = 90000; // a trial may take a minute
 const UNHEALTHY_STATUSES = [1, 4, 6]; // with these, "status" and "doctor" may still print their answer
 
 const bus = cockpit.dbus(BUS, { bus: "system" });
 /** @type {BusClient | null} */
 let daemon = null;
+let daemonName = "";
 
 /** Dispatches "change" if the daemon may have something new. */
 export const events = new EventTarget();
@@ -63,15 +65,24 @@ export async function isRunning() {
     return hasOwner;
 }
 
-/** Even opening a channel would start a daemon that an administrator has stopped. */
+/** Unlike a message to NAME, one to the unique name never starts a daemon that an administrator has stopped. */
+async function uniqueName() {
+    try {
+        const [name] = await bus.call("/org/freedesktop/DBus", BUS, "GetNameOwner", [NAME]);
+        return name;
+    } catch {
+        throw new Error("The daemon is not reachable.");
+    }
+}
+
 async function connect() {
-    if (!await isRunning())
-        throw new Error("quptime is not running on this host.");
-    if (!daemon) {
-        daemon = cockpit.dbus(NAME, { bus: "system" });
+    const name = await uniqueName();
+    if (!daemon || name !== daemonName) {
+        daemon?.close();
+        daemon = cockpit.dbus(name, { bus: "system" });
+        daemonName = name;
         daemon.subscribe({ path: PATH, member: "PropertiesChanged" }, announceChange);
         daemon.subscribe({ path: PATH, member: "CheckStateChanged" }, announceChange);
-        daemon.addEventListener("close", () => { daemon = null; });
     }
     return daemon;
 }
@@ -89,8 +100,7 @@ export async function call(method, ...args) {
 
 /** @param {string} method @param {unknown[]} args @returns {Promise<any[]>} */
 export async function callAsRoot(method, ...args) {
-    await connect();
-    const client = cockpit.dbus(NAME, { bus: "system", superuser: "require" });
+    const client = cockpit.dbus(await uniqueName(), { bus: "system", superuser: "require" });
     return send(client, MANAGER, method, args).finally(() => client.close());
 }
 
@@ -106,7 +116,7 @@ export async function list(method, ...args) {
 
 /** @param {string[]} argv @param {{asRoot?: boolean, accepted?: number[]}} options @returns {Promise<string>} */
 export function run(argv, { asRoot = false, accepted = [] } = {}) {
-    const options = { err: "message", environ: ["LC_ALL=C.UTF-8"], superuser: asRoot ? "require" : undefined };
+    const options = { err: "message", environ: ENVIRONMENT, superuser: asRoot ? "require" : undefined };
     return new Promise((resolve, reject) => cockpit.spawn(argv, options).then(resolve, (error, output) => {
         if (output && accepted.includes(Number(error.exit_status)))
             resolve(output);

@@ -325,8 +325,13 @@ def test_nothing_is_green_without_a_quorum_a_connection_or_a_daemon():
         page.go(path)
         assert not page.has_green(), path
 
+    # Each change of the address makes the page call the daemon, also while that stops.
+    page.run("""let n = 0;
+        window.clicker = window.setInterval(() => window.location.hash = n++ % 2 ? "#/checks/shop" : "#/notes", 200)""")
     node.systemctl("stop", "quptime")
     page.sees("quptime is not running")
+    page.run("window.clearInterval(window.clicker)")
+    assert node.run("env", "QUPTIME_NO_START=1", "quctl", "--system", "status", check=False).returncode == 3
     assert not page.has_green() and not node.is_active()
 
 
