@@ -9,6 +9,8 @@
 #include "cluster/changed-checks.h"
 #include "cluster/voters.h"
 
+#define PAUSE_USEC (5 * USEC_PER_SEC) /* if a probe is that late, the node did not run */
+
 /* A probe's slot is an instant determined by check ID, rank and wall clock. The probe is due slightly later,
  * after jitter and rounding to a tick. The next slot is computed from the slot, so delays do not
  * accumulate. */
@@ -120,6 +122,15 @@ static void entry_plan_repeat(Schedule *schedule, Entry *entry, usec_t now_usec)
 
         entry->repeats = true;
         if (check_interval(entry->check) > USEC_PER_MINUTE && tick_up(when) < entry->due)
+                entry_plan_at_once(schedule, entry, now_usec + 1, when);
+}
+
+/* As after a start. Otherwise the state from before the pause would count as observed until the next slot.
+ * The check of a node waits, because no node was heard during the pause. */
+static void entry_plan_after_pause(Schedule *schedule, Entry *entry, usec_t now_usec, size_t position) {
+        const usec_t when = now_usec + position * SCHEDULE_START_SPREAD_USEC;
+
+        if (entry->check->type != CHECK_NODE && tick_up(when) < entry->due)
                 entry_plan_at_once(schedule, entry, now_usec + 1, when);
 }
 
@@ -287,6 +298,7 @@ void schedule_repeat(Schedule *schedule, const char *check_id, usec_t now_usec) 
 }
 
 size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {
+        const bool was_paused = usec_sub(now_usec, schedule_next_deadline(schedule)) >= PAUSE_USEC;
         size_t n_dropped = 0;
 
         assert(schedule);
@@ -310,6 +322,8 @@ size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes) {
                         entry_plan_retry(schedule, entry, now_usec);
                         if (entry->repeats)
                                 entry_plan_repeat(schedule, entry, now_usec);
+                        if (was_paused)
+                                entry_plan_after_pause(schedule, entry, now_usec, n_dropped);
                         continue;
                 }
 

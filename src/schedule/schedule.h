@@ -12,7 +12,7 @@
  *
  * Due times are rounded to ticks of 100 ms, because waking up costs more than probing. A late probe is
  * dropped, to avoid a burst. Two in a row are never dropped, or an overloaded host would not probe at
- * all. */
+ * all. After a pause of the host, the dropped probes follow one another as after a start. */
 
 #include "cluster/value.h"
 

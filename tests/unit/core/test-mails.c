@@ -170,6 +170,24 @@ static void test_an_outage_that_began_in_a_gap(void) {
         cluster_end();
 }
 
+/* The daemons keep running, as on a virtual machine that is paused. They wake at each phase of the
+ * interval. */
+static void test_an_outage_that_began_in_a_pause(void) {
+        for (unsigned n_nodes = 1; n_nodes <= 3; n_nodes += 2)
+                for (usec_t pause = 150 * SEC; pause < 180 * SEC; pause += 5 * SEC) {
+                        begin(n_nodes);
+                        assert_done(cluster_change(CHANGE_EDIT, "check", "web", "{'interval':'30s'}"));
+                        cluster_play(MINUTE);
+                        cluster.now += pause;
+                        play_targets(/* fail= */ true, /* lasts= */ 0);
+                        assert_mails(MINUTE, "DOWN web");
+                        assert_matches(mail_with("DOWN web")->body, "\ndown since " MOMENT " or earlier\n");
+                        play_targets(/* fail= */ false, MINUTE);
+                        assert_matches(mail_with("RECOVERED web")->body, "^was down for \\d+ s or more\n");
+                        cluster_end();
+                }
+}
+
 static void test_a_gap_between_two_outages(void) {
         begin(3);
         play_targets(/* fail= */ true, 30 * SEC);
@@ -375,6 +393,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/mails/gaps/in-an-outage", test_gap_in_an_outage);
         g_test_add_func("/mails/gaps/before-and-in-an-outage", test_gaps_before_and_in_an_outage);
         g_test_add_func("/mails/gaps/outage-began-in-it", test_an_outage_that_began_in_a_gap);
+        g_test_add_func("/mails/gaps/pause", test_an_outage_that_began_in_a_pause);
         g_test_add_func("/mails/gaps/between-outages", test_a_gap_between_two_outages);
         g_test_add_func("/mails/gaps/cut-link", test_an_outage_behind_a_cut_link);
         g_test_add_func("/mails/durations/node", test_the_outage_of_a_node);

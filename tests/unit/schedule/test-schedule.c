@@ -243,11 +243,13 @@ static void test_missed_ticks_are_dropped(void) {
         usec_t now = BOOT + 3600 * SEC + 50;
 
         (void) run(schedule, BOOT + 60 * SEC, NULL, NULL);
-        /* the machine slept an hour: nothing is caught up, everything goes on in its place */
+        /* the machine slept an hour: the probes do not begin together */
         g_assert_cmpuint(schedule_take_due(schedule, now, probes), >, 450);
         g_assert_cmpuint(probes->len, <, 50);
         g_assert_cmpuint(schedule_next_deadline(schedule), >, now);
-        g_assert_cmpuint(run(schedule, now + 31 * SEC, NULL, NULL), >=, 490);
+        g_assert_cmpuint(run(schedule, now + SEC, NULL, NULL), <, 150);
+        g_assert_cmpuint(run(schedule, now + 6 * SEC, NULL, NULL), >=, 350);
+        g_assert_cmpuint(run(schedule, now + 45 * SEC, NULL, NULL), >=, 490);
 }
 
 static void test_never_two_dropped_in_a_row(void) {
