@@ -2,6 +2,7 @@
 
 #include "ctl/check-trial.h"
 
+#include "base/names.h"
 #include "ctl/ask.h"
 #include "ctl/call.h"
 #include "ctl/change.h"
@@ -10,6 +11,16 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/votes.h"
+
+/* Several targets can give the same name. */
+static void advise_on_name(const Verb *verb, ClientError *error) {
+        g_autofree char *text = NULL;
+
+        if (verb->run != check_try_and_add || g_strcmp0(error->name, BUS_ERROR_EXISTS) != 0)
+                return;
+        text = error->text;
+        error->text = g_strconcat(text, " Choose another name with --name.", NULL);
+}
 
 /* Tries what the command line would save, and shows the result. */
 static ExitStatus try_change(Context *context, const Arguments *arguments, Answer **ret) {
@@ -30,6 +41,7 @@ static ExitStatus try_change(Context *context, const Arguments *arguments, Answe
         status = daemon_try(context, "TryCheck", text, ret, &error);
         if (error.text) {
                 change_name_option(verb, &error);
+                advise_on_name(verb, &error);
                 return error_print(&error);
         }
         if (status == STATUS_DONE)

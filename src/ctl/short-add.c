@@ -24,12 +24,21 @@ static const char *kind_of(const char *target) {
         return NULL;
 }
 
-/* As quptime-import names a check: without the parts that may be secrets. */
-static char *name_of(const char *target) {
+static char *host_and_path(const char *target) {
         const char *start = url_split(target, LOGIN_LIKELY).host;
         const size_t n = strcspn(start, "?#");
 
         return g_strndup(start, n > 0 && start[n - 1] == '/' ? n - 1 : n);
+}
+
+/* Status pages show names. So a name ends before a segment of the path that may be a token: one of 16
+ * characters, or of 8 with a digit or a capital. quptime-import has the same rule. */
+static char *name_of(const char *target) {
+        g_autofree char *whole = host_and_path(target);
+        g_auto(GStrv) parts =
+                        g_regex_split_simple("/([^/]{16}|(?=[^/]{8})[^/]*[0-9A-Z])", whole, G_REGEX_RAW, 0);
+
+        return g_strdup(parts[0] ?: "");
 }
 
 static const Flag *with_own_flags(const Flag *flags) {
@@ -101,7 +110,7 @@ void short_add_name(const Verb *verb, Arguments *arguments) {
 }
 
 char *short_add_advice(const char *word) {
-        g_autofree char *name = name_of(word), *host = g_strndup(name, strcspn(name, ":/"));
+        g_autofree char *name = host_and_path(word), *host = g_strndup(name, strcspn(name, ":/"));
 
         if (!strchr(host, '.') && !g_str_equal(host, "localhost"))
                 return NULL;

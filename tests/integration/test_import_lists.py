@@ -143,5 +143,12 @@ def test_further_columns():
            {"a.test": ({"interval": "5m"}, "as seconds"), "b.test": ({"interval": "5m"}, "as minutes")})
 
 
+def test_names_end_before_a_token():
+    paths = "v1/hush4711/status", "v1/hushHush", "v2/hush-hush-hush-hush", "v3/healthcheck"
+    done = convert("csv", "".join(f"https://a.test/{path}\n" for path in paths))
+    assert [check["name"] for check in yaml.safe_load(done.stdout)["checks"]] == [
+        "a.test/v1", "a.test/v1 (2)", "a.test/v2", "a.test/v3/healthcheck"]
+
+
 if __name__ == "__main__":
     main(globals())

@@ -146,6 +146,11 @@ def test_the_short_form_and_several_names():
         node.quctl("check", "remove", "--tags", "old")
         assert saved("disabled") == {"login": False}
         assert "Did you mean --target?" in refusal(node, "edit", "login", "--url", web.url)
+
+        for path in "v1/hush4711/status", "v2/hushHush", "v3/hush-hush-hush-hush", "v4/healthcheck":
+            node.quctl("check", "add", "--yes", f"http://{address}/{path}")
+        assert set(saved("type")) == {"login", *(f"{address}/{path}" for path in ("v1", "v2", "v3", "v4/healthcheck"))}
+        assert "--name" in refusal(node, "add", "--yes", f"http://{address}/v1/hush4712")
         node.stop()
 
 
