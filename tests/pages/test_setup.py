@@ -100,9 +100,23 @@ def preview_and_apply(hosts, blocks):
     return hosts.run(blocks, status=5, replace={" --dry-run": ""})
 
 
+def refuse_a_unit_of_qu(node):
+    """Neither the package nor the archive installs over it, and it fails through the link."""
+    unit = "/etc/systemd/system/qu-serve.service"
+    for name, script in ("preinst", "debian/quptime.preinst"), ("setup", "archive/setup"):
+        node.sh(f"mkdir -p /run/new/tree; cat >/run/new/{name}", input=(ROOT / "packaging" / script).read_text())
+    node.sh(f"cat >{unit}", input="[Service]\nExecStart=/usr/local/bin/qu serve\n")
+    for name in "preinst", "setup":
+        assert f"{unit} starts qu" in node.sh(f"! sh /run/new/{name} install 2>&1")
+    node.sh('sh /run/new/preinst upgrade && ln -sf "$(command -v quctl)" /usr/local/bin/qu && systemctl start qu-serve')
+    wait_for("the failure of the unit", lambda: node.show("ExecMainStatus", "qu-serve.service") == "1")
+    node.sh(f"systemctl reset-failed qu-serve; rm {unit} && sh /run/new/preinst install")
+
+
 def test_migrating_and_installation():
     with booted() as hosts, Page("docs/migrating.md") as page, Page("docs/installation.md") as installation:
         hosts.alpha.sh("cat >/etc/quptime/cluster.yaml", input=QU_CONFIGURATION)
+        refuse_a_unit_of_qu(hosts.alpha)
         hosts.run(page.take("Move the files of qu"))
         for node in hosts.bed.nodes:
             node.run("sh", "-s", input=(ROOT / "units" / "post-install").read_text())
