@@ -88,6 +88,9 @@ def purge(node):
     wait_for("the static page", lambda: "Status unknown" not in node.sh(f"cat {index} {copy}"), 90)
     run("quptime.prerm", "remove")
     assert "Status unknown" in node.sh(f"cat {index}")
+    node.sh("install -D /dev/null /usr/local/lib/quptime/version")  # as if the archive had taken over
+    run("quptime.postrm", "purge")
+    node.sh("test -s /var/lib/quptime/register.db && rm /usr/local/lib/quptime/version")
     run("quptime.postrm", "purge")
     assert not node.sh("find /etc/systemd/system -name 'quptime*.timer'; find /etc /var/lib -maxdepth 1 -name 'quptime*'")
     node.sh("systemctl daemon-reload; systemd-tmpfiles --create quptime.conf")
