@@ -35,4 +35,5 @@ int client_bus_has_owner(sd_bus *bus, const char *name);
 int client_bus_can_start(sd_bus *bus, const char *name);
 
 #define START_COMMANDS                                                                                      \
-        "Start the daemon with \"systemctl start quptime\", or run \"quptimed\" in the foreground."
+        "Start the daemon with \"systemctl start quptime\", start its container, or run \"quptimed\" in "   \
+        "the foreground."

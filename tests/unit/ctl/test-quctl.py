@@ -291,6 +291,7 @@ Not healthy: 1 node is not live, 1 check is down, 1 alert is failing.
     def test_no_daemon(self):
         message = self.error("status", status=3)
         self.assertIn("systemctl start quptime", message)
+        self.assertIn("start its container", message)
         self.assertIn(self.socket, message)
 
     def test_uninitialized(self):
