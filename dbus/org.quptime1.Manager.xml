@@ -182,6 +182,16 @@
     </method>
 
     <!--
+      SuggestCheck: Returns the type and the name that "quctl check add" derives from this target. The type is empty
+      if it is not clear. The name omits the parts that may be secrets.
+    -->
+    <method name="SuggestCheck">
+      <arg type="s" name="text" direction="in"/>
+      <arg type="s" name="type" direction="out"/>
+      <arg type="s" name="name" direction="out"/>
+    </method>
+
+    <!--
       ListTrust: Lists the keys that this node trusts. Each row has node_id, address, fingerprint and added_at.
     -->
     <method name="ListTrust">
@@ -841,7 +851,8 @@
       ListWarnings: Returns the warnings about the change that resulted in this version. A warning names an effect on
       status pages, windows or beat URLs, dropped notifications, or a new setting that can never take effect. The rows
       are those of CheckDocument(). The node keeps the warnings of its clients' last 64 additions, edits, removals and
-      replacements of nodes. For any other version, the list is empty.
+      replacements of nodes. For any other version, the list is empty. If a warning concerns one field of a check or an
+      alert, field has its name.
     -->
     <method name="ListWarnings">
       <arg type="t" name="version" direction="in"/>

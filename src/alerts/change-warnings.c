@@ -70,14 +70,9 @@ static void warn_of_election_timeout(usec_t before, usec_t after, GPtrArray *war
         g_ptr_array_add(warnings, diagnostic_new(0, 0, /* field= */ NULL, text));
 }
 
-void change_warn(const Value *before, const Document *after, usec_t now, GPtrArray *warnings) {
-        _cleanup_(configuration_done) Document old = configuration_borrow(before);
-        g_autoptr(GPtrArray) none = g_ptr_array_new();
-        Document whole = *after;
-
-        whole.checks = whole.checks ?: none;
-        whole.alerts = whole.alerts ?: none;
-        FOREACH (const Alert, alert, old.alerts) {
+static void warn_of_losses(
+                const Value *before, const Document *old, const Document *after, GPtrArray *warnings) {
+        FOREACH (const Alert, alert, old->alerts) {
                 const size_t n = change_n_dropped(before, after, alert->id);
 
                 if (n > 0)
@@ -86,15 +81,30 @@ void change_warn(const Value *before, const Document *after, usec_t now, GPtrArr
                                                         dropped_text(alert, document_alert(after, alert->id),
                                                                         n)));
         }
-        warn_of_election_timeout(old.election_timeout, after->election_timeout, warnings);
+        warn_of_election_timeout(old->election_timeout, after->election_timeout, warnings);
+}
+
+void change_warn(const Value *before, const Document *after, usec_t now, GPtrArray *warnings) {
+        _cleanup_(configuration_done) Document old = configuration_borrow(before);
+        g_autoptr(GPtrArray) none = g_ptr_array_new();
+        Document whole = *after;
+
+        whole.checks = whole.checks ?: none;
+        whole.alerts = whole.alerts ?: none;
+        warn_of_losses(before, &old, after, warnings);
         gaps_warn(&whole, &old, now, warnings);
 }
 
 void change_warn_committed(Value *before, Value *after, usec_t now, GPtrArray *warnings) {
         _cleanup_(value_unrefp) Value *few_before = NULL, *few_after = NULL;
-        _cleanup_(configuration_done) Document document = {};
+        _cleanup_(configuration_done) Document old = {}, document = {};
+        g_autoptr(GPtrArray) gaps = NULL;
 
         gap_scope_reduce(before, after, now, &few_before, &few_after);
+        old = configuration_borrow(few_before);
         document = configuration_borrow(few_after);
-        change_warn(few_before, &document, now, warnings);
+        warn_of_losses(few_before, &old, &document, warnings);
+        gaps = gaps_find(&document, &old, now);
+        FOREACH (const Gap, gap, gaps)
+                g_ptr_array_add(warnings, gap_to_diagnostic(gap, gap->field));
 }

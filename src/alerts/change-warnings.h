@@ -17,5 +17,6 @@ size_t change_n_dropped(const Value *before, const Document *after, const char *
 
 /* Adds Diagnostics. now is CLOCK_REALTIME. */
 void change_warn(const Value *before, const Document *after, usec_t now, GPtrArray *warnings);
-/* The same. If the change leaves alerts and nodes alone, it usually visits only a few checks. */
+/* The same, with the field that each concerns. If the change leaves alerts and nodes alone, it usually
+ * visits only a few checks. */
 void change_warn_committed(Value *before, Value *after, usec_t now, GPtrArray *warnings);

@@ -7,5 +7,6 @@ room_sources = files(
         'measurements.c',
         'methods.c',
         'paths.c',
+        'suggestion.c',
         'trial.c',
 )

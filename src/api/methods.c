@@ -27,6 +27,7 @@ const Method methods[] = {
         { "ListAlerts", "", "aa{sv} alerts", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ListAlertTypes", "", "aa{sv} types", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ListFields", "s object, s kind", "aa{sv} fields", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
+        { "SuggestCheck", "s text", "s type, s name", NULL, METHOD_BEFORE_INIT | METHOD_SENSITIVE },
         { "ListTrust", "", "aa{sv} entries", NULL, METHOD_BEFORE_INIT | METHOD_LONG_ANSWER },
         { "ExplainCheck", "s id_or_name", "a{sv} explanation", NULL, METHOD_LONG_ANSWER },
         { "AddCheck", "a{sv} check", "s id, t version", BUS_ACTION_CONFIGURE, METHOD_SENSITIVE },

@@ -153,6 +153,8 @@ static int read_acknowledgement(const ChangeArguments *a, bool begins, Change **
                                 "Either name checks or tags, or select all checks.");
         if (request->by && a->connection->uid != 0)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "user: only root can name a user");
+        if (request->by && !*request->by)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "user: must not be empty");
         if (request->until > HOLD_MAX_USEC)
                 return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "duration: too long; use at most 365d");
 

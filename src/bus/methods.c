@@ -6,6 +6,7 @@
 
 #include "api/history.h"
 #include "api/methods.h"
+#include "api/suggestion.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/secret.h"
@@ -336,6 +337,16 @@ static int remove_trust(const Request *request, sd_bus_error *reterr) {
         return deprecated_remove_trust(request->connection->bus, request->id, reterr);
 }
 
+static int suggest_check(const Request *request, sd_bus_error *reterr) {
+        g_autofree char *name = NULL;
+
+        if (strlen(request->text) > TARGET_MAX_BYTES)
+                return sd_bus_error_set(reterr, BUS_ERROR_INVALID, "target: too long");
+        name = suggestion_name(request->text);
+        return sd_bus_reply_method_return(
+                        request->message, "ss", suggestion_kind(request->text) ?: "", name);
+}
+
 /* ---- all methods ---- */
 
 static const Verb verbs[] = {
@@ -354,6 +365,7 @@ static const Verb verbs[] = {
         { "ListAlerts", list_alerts },
         { "ListAlertTypes", list_alert_types },
         { "ListFields", list_fields },
+        { "SuggestCheck", suggest_check },
         { "ListTrust", list_trust },
         { "ExplainCheck", call_manager, .question = ASK_EXPLAIN_CHECK },
         { "AddCheck", change_object, .read_change = read_add, .type = &check_type },

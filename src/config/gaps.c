@@ -59,43 +59,58 @@ typedef enum GapKind {
 
 /* Without a topic, a gap is named after its object. */
 static const Gap kinds[_GAP_KIND_MAX] = {
-        [GAP_NO_ALERT] = { .topic = "checks", .remedy = ATTACH_REMEDY },
+        [GAP_NO_ALERT] = { .field = "alert_ids", .topic = "checks", .remedy = ATTACH_REMEDY },
         [GAP_NO_ALERT_AT_ALL] = { .topic = "checks", .remedy = "run \"quctl alert add\" with --default" },
-        [GAP_NO_NODE_ALERT] = { .topic = "node alerts",
+        [GAP_NO_NODE_ALERT] = { .field = "alert_ids",
+                        .topic = "node alerts",
                         .remedy = "run \"quctl alert default ALERT on\" or \"quctl check edit NODE --alerts "
                                   "ALERT\"" },
-        [GAP_UNUSED_ALERT] = { .topic = "unused alert", .remedy = ATTACH_REMEDY },
-        [GAP_SUPPRESSED_ALERT] = { .remedy = "remove the alert from --alerts or from --suppress-alerts" },
-        [GAP_UNCOVERED_HOURS] = { .topic = "hours",
+        [GAP_UNUSED_ALERT] = { .field = "default", .topic = "unused alert", .remedy = ATTACH_REMEDY },
+        [GAP_SUPPRESSED_ALERT] = { .field = "suppress_alert_ids",
+                        .remedy = "remove the alert from --alerts or from --suppress-alerts" },
+        [GAP_UNCOVERED_HOURS] = { .field = "hours",
+                        .topic = "hours",
                         .remedy = "add an alert without --hours, or one for the other times" },
-        [GAP_PAST_HOURS] = { .is_failure = true, .remedy = "correct --hours" },
-        [GAP_UNREADABLE_HOURS] = { .remedy = "correct --hours, or update tzdata on this node" },
-        [GAP_NEEDLESS_TAGS] = { .remedy = "remove the tags, or run \"quctl alert default ALERT off\"" },
-        [GAP_NEEDLESS_CA] = { .remedy = "use an https URL, or remove --ca" },
+        [GAP_PAST_HOURS] = { .field = "hours", .is_failure = true, .remedy = "correct --hours" },
+        [GAP_UNREADABLE_HOURS] = { .field = "hours",
+                        .remedy = "correct --hours, or update tzdata on this node" },
+        [GAP_NEEDLESS_TAGS] = { .field = "tags",
+                        .remedy = "remove the tags, or run \"quctl alert default ALERT off\"" },
+        [GAP_NEEDLESS_CA] = { .field = "ca", .remedy = "use an https URL, or remove --ca" },
         [GAP_TOO_MANY_PAIRS] = { .topic = "size",
                         .remedy = "use fewer default alerts, or a large outage takes much time and memory" },
-        [GAP_NO_PROBER] = { .is_failure = true,
+        [GAP_NO_PROBER] = { .field = "nodes",
+                        .is_failure = true,
                         .remedy = "add the node again, or choose other nodes with \"quctl check edit "
                                   "--nodes\"" },
-        [GAP_FEW_PROBES] = { .remedy = "set --probes to 3 or more" },
-        [GAP_NO_SENDER] = { .is_failure = true,
+        [GAP_FEW_PROBES] = { .field = "probes", .remedy = "set --probes to 3 or more" },
+        [GAP_NO_SENDER] = { .field = "senders",
+                        .is_failure = true,
                         .remedy = "add the node again, or choose other nodes with \"quctl alert edit "
                                   "--senders\"" },
         [GAP_UNKNOWN_NODE] = { .remedy = "add the node again, or remove it from --nodes or --senders" },
-        [GAP_DISABLED_DEPENDENCY] = { .remedy = "enable that check, or remove it from --depends-on" },
-        [GAP_DELAYED_DEPENDENCY] = { .remedy = "give both checks the same --after, or remove it from the "
-                                               "dependency" },
-        [GAP_STAR_KEY] = { .remedy = "for every element of an array write [*], and for the key write \\*" },
-        [GAP_DATABASE_PORT] = { .remedy = "use an exec check with check_mysql, or raise max_connect_errors "
-                                          "on the server to 4294967295 and name that setting in "
-                                          "--description" },
-        [GAP_UNCLEAR_LOGIN] = { .is_transient = true,
+        [GAP_DISABLED_DEPENDENCY] = { .field = "depends_on",
+                        .remedy = "enable that check, or remove it from --depends-on" },
+        [GAP_DELAYED_DEPENDENCY] = { .field = "after",
+                        .remedy = "give both checks the same --after, or remove it from the "
+                                  "dependency" },
+        [GAP_STAR_KEY] = { .field = "json",
+                        .remedy = "for every element of an array write [*], and for the key write \\*" },
+        [GAP_SEVERAL_HOSTS] = { .field = "nodes" },
+        [GAP_DATABASE_PORT] = { .field = "target",
+                        .remedy = "use an exec check with check_mysql, or raise max_connect_errors "
+                                  "on the server to 4294967295 and name that setting in "
+                                  "--description" },
+        [GAP_UNCLEAR_LOGIN] = { .field = "target",
+                        .is_transient = true,
                         .remedy = "if it ends a password, use --user and --password" },
-        [GAP_NEAR_TAG] = { .remedy = "correct --tags" },
-        [GAP_NEAR_JSON] = { .remedy = "write it as JSON does, or put the text in quotes after == or !=" },
+        [GAP_NEAR_TAG] = { .field = "tags", .remedy = "correct --tags" },
+        [GAP_NEAR_JSON] = { .field = "json",
+                        .remedy = "write it as JSON does, or put the text in quotes after == or !=" },
         [GAP_PASTED] = { .is_transient = true, .remedy = "if you pasted the value, type it again" },
         [GAP_BEAT_NEVER_DUE] = { .is_failure = true, .remedy = "correct --schedule, --every or --grace" },
-        [GAP_UNUSED_TAG] = { .remedy = "correct the tag, or run \"quctl check edit CHECK --tags TAG\"" },
+        [GAP_UNUSED_TAG] = { .field = "tags",
+                        .remedy = "correct the tag, or run \"quctl check edit CHECK --tags TAG\"" },
         [GAP_IDLE_WINDOW] = { .remedy = "enable the checks, or remove the window" },
         [GAP_PAST_WINDOW] = { .is_transient = true, .remedy = "correct its date" },
         [GAP_ENDLESS_WINDOWS] = { .topic = "maintenance", .remedy = "shorten or remove one of the windows" },
@@ -166,6 +181,21 @@ static void set_remedy(Survey *survey, GapKind kind, const char *remedy) {
                 return;
         g_free(survey->last[kind]->remedy);
         survey->last[kind]->remedy = g_strdup(remedy);
+}
+
+/* Likewise, for a kind that can concern several fields. */
+static void set_field(Survey *survey, GapKind kind, const char *field) {
+        if (survey->n[kind] <= SHOWN_MAX)
+                survey->last[kind]->field = field;
+}
+
+static void report_paste(Survey *survey, const char *noun, const char *id, const char *name, Paste paste) {
+        g_autofree char *text = paste.text;
+
+        if (!text || !is_new(survey, GAP_PASTED, id, text))
+                return;
+        report(survey, GAP_PASTED, noun, name, "%s %s %s", noun, name, text);
+        set_field(survey, GAP_PASTED, paste.field);
 }
 
 /* Of checks or alerts, by ID and by name. */
@@ -447,10 +477,12 @@ static void survey_nodes(Survey *survey, GapKind kind, const char *id, const cha
         }
         for (; nodes && *nodes; nodes++)
                 if (!has_peer(survey->document, (char *[]){ *nodes, NULL }) &&
-                                is_new(survey, GAP_UNKNOWN_NODE, id, *nodes))
+                                is_new(survey, GAP_UNKNOWN_NODE, id, *nodes)) {
                         report(survey, GAP_UNKNOWN_NODE, noun, name,
                                         "%s %s names node %s, which is not in the cluster", noun, name,
                                         *nodes);
+                        set_field(survey, GAP_UNKNOWN_NODE, kind == GAP_NO_PROBER ? "nodes" : "senders");
+                }
 }
 
 static bool has_enabled_alert(const Document *document) {
@@ -509,9 +541,11 @@ static void survey_beat(Survey *survey, const Check *check) {
                 return;
         calendar = calendar_of(survey, check->schedule);
         due = usec_add(beat_expected(check, calendar, survey->now), beat_grace(check));
-        if ((calendar || check->every > 0) && due > usec_add(survey->now, BEAT_HORIZON_USEC))
+        if ((calendar || check->every > 0) && due > usec_add(survey->now, BEAT_HORIZON_USEC)) {
                 report(survey, GAP_BEAT_NEVER_DUE, "check", check->name,
                                 "check %s expects no beat within the next 5 years", check->name);
+                set_field(survey, GAP_BEAT_NEVER_DUE, calendar ? "schedule" : "every");
+        }
 }
 
 /* id: of the check; NULL: the cluster */
@@ -559,7 +593,7 @@ static void survey_near_misses(Survey *survey, const Check *check) {
                                 near_miss_of_tag(check, *tag, survey->selected));
         for (char **entry = entries; entry && *entry; entry++)
                 report_near_miss(survey, GAP_NEAR_JSON, check, near_miss_of_json(*entry));
-        report_near_miss(survey, GAP_PASTED, check, near_miss_of_paste(check));
+        report_paste(survey, "check", check->id, check->name, near_miss_of_paste(check));
 }
 
 static void survey_json(Survey *survey, const Check *check) {
@@ -661,12 +695,10 @@ static void survey_hours(Survey *survey, const Alert *alert) {
 
 static void survey_alert(Survey *survey, const Alert *alert) {
         const EndedService *ended = ended_service_of(alert);
-        g_autofree char *pasted = near_miss_of_settings(alert);
 
         survey_nodes(survey, GAP_NO_SENDER, alert->id, alert->name, alert->senders);
         survey_hours(survey, alert);
-        if (pasted && is_new(survey, GAP_PASTED, alert->id, pasted))
-                report(survey, GAP_PASTED, "alert", alert->name, "alert %s %s", alert->name, pasted);
+        report_paste(survey, "alert", alert->id, alert->name, near_miss_of_settings(alert));
         if (!alert->is_default)
                 survey_tags(survey, "alert", alert->id, alert->name, alert->tags);
         else if (alert->tags && *alert->tags && is_new(survey, GAP_NEEDLESS_TAGS, alert->id, NULL))
@@ -785,13 +817,15 @@ GPtrArray *gaps_find(const Document *document, const Document *before, usec_t no
         return survey.gaps;
 }
 
+Diagnostic *gap_to_diagnostic(const Gap *gap, const char *field) {
+        return diagnostic_new(0, 0, field, g_strdup_printf("%s; %s", gap->text, gap->remedy));
+}
+
 void gaps_warn(const Document *document, const Document *before, usec_t now, GPtrArray *warnings) {
         g_autoptr(GPtrArray) gaps = gaps_find(document, before, now);
 
         FOREACH (const Gap, gap, gaps)
-                g_ptr_array_add(warnings,
-                                diagnostic_new(0, 0, /* field= */ NULL,
-                                                g_strdup_printf("%s; %s", gap->text, gap->remedy)));
+                g_ptr_array_add(warnings, gap_to_diagnostic(gap, /* field= */ NULL));
 }
 
 size_t gaps_count_pairs(const Document *document) {

@@ -141,25 +141,28 @@ static gunichar find_pasted_in(const Field *field, const Check *check) {
         return c;
 }
 
-char *near_miss_of_paste(const Check *check) {
+Paste near_miss_of_paste(const Check *check) {
         for (const Field *field = check_type.fields; field < check_type.fields + check_type.n_fields;
                         field++) {
                 const gunichar c = find_pasted_in(field, check);
 
                 if (c != 0)
-                        return g_strdup_printf("has the typographic or invisible character U+%04X in %s", c,
-                                        field->name);
+                        return (Paste){ .field = field->name,
+                                .text = g_strdup_printf(
+                                                "has the typographic or invisible character U+%04X in %s", c,
+                                                field->name) };
         }
-        return NULL;
+        return (Paste){};
 }
 
-char *near_miss_of_settings(const Alert *alert) {
+Paste near_miss_of_settings(const Alert *alert) {
         FOREACH (const Setting, setting, alert->settings) {
                 const bool is_exact = !setting->is_public || strstr(setting->value ?: "", "://");
 
                 if (is_exact && find_pasted(setting->value, /* is_prose= */ false) != 0)
-                        return g_strdup_printf(
-                                        "has a typographic or invisible character in %s", setting->name);
+                        return (Paste){ .field = setting->name,
+                                .text = g_strdup_printf("has a typographic or invisible character in %s",
+                                                setting->name) };
         }
-        return NULL;
+        return (Paste){};
 }

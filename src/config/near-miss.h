@@ -11,5 +11,11 @@ GHashTable *near_miss_index_tags(const Document *document);
 /* These return the rest of a sentence about the check, or NULL. The caller frees it. */
 char *near_miss_of_tag(const Check *check, const char *tag, GHashTable *selected);
 char *near_miss_of_json(const char *entry);
-char *near_miss_of_paste(const Check *check);
-char *near_miss_of_settings(const Alert *alert); /* pasted URLs and tokens */
+
+typedef struct Paste {
+        char *text;        /* as above */
+        const char *field; /* borrowed */
+} Paste;
+
+Paste near_miss_of_paste(const Check *check);
+Paste near_miss_of_settings(const Alert *alert); /* pasted URLs and tokens */

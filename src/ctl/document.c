@@ -214,9 +214,10 @@ void warnings_show(const GPtrArray *warnings, const char *label) {
 
         for (unsigned i = 0; i < warnings->len; i++) {
                 const DocumentWarning *row = g_ptr_array_index(warnings, i);
+                const bool has_path = label && row->field && *row->field; /* a position in that file */
                 const Diagnostic warning = { .line = (unsigned) row->line,
                         .column = (unsigned) row->column,
-                        .field = row->field && *row->field ? row->field : NULL,
+                        .field = has_path ? row->field : NULL,
                         .text = row->text };
                 g_autofree char *text = diagnostic_to_string(&warning, label);
 

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/url-login.h"
+#include "api/suggestion.h"
 #include "ctl/check-trial.h"
 
 static const Flag own_flags[] = {
@@ -15,31 +15,6 @@ static const Flag own_flags[] = {
         { .name = "yes", .letter = 'y', .type = FLAG_BOOL, .help = "Add the check even if it is not up" },
         {},
 };
-
-static const char *kind_of(const char *target) {
-        if (g_regex_match_simple("^\\w+://", target, G_REGEX_RAW, 0))
-                return "http";
-        if (g_regex_match_simple("^(\\w[^:/@]*|\\[.*\\]):\\d+$", target, G_REGEX_RAW, 0))
-                return "tcp";
-        return NULL;
-}
-
-static char *host_and_path(const char *target) {
-        const char *start = url_split(target, LOGIN_LIKELY).host;
-        const size_t n = strcspn(start, "?#");
-
-        return g_strndup(start, n > 0 && start[n - 1] == '/' ? n - 1 : n);
-}
-
-/* Status pages show names. So a name ends before a segment of the path that may be a token: one of 16
- * characters, or of 8 with a digit or a capital. quptime-import has the same rule. */
-static char *name_of(const char *target) {
-        g_autofree char *whole = host_and_path(target);
-        g_auto(GStrv) parts =
-                        g_regex_split_simple("/([^/]{16}|(?=[^/]{8})[^/]*[0-9A-Z])", whole, G_REGEX_RAW, 0);
-
-        return g_strdup(parts[0] ?: "");
-}
 
 static const Flag *with_own_flags(const Flag *flags) {
         GArray *all = g_array_new(/* zero_terminated= */ TRUE, /* clear_= */ FALSE, sizeof(Flag));
@@ -87,7 +62,7 @@ static const char *word_after_options(char *const *argv) {
 
 const Verb *short_add_find(char *const *argv) {
         static Verb verb; /* a process runs one verb */
-        const char *kind = kind_of(word_after_options(argv));
+        const char *kind = suggestion_kind(word_after_options(argv));
 
         if (!kind)
                 return NULL;
@@ -105,12 +80,12 @@ void short_add_name(const Verb *verb, Arguments *arguments) {
 
         if (verb->run != check_try_and_add)
                 return;
-        name = name_of(arguments_word(arguments, 0));
+        name = suggestion_name(arguments_word(arguments, 0));
         arguments_prepend_word(arguments, arguments_text(arguments, "name") ?: name);
 }
 
 char *short_add_advice(const char *word) {
-        g_autofree char *name = host_and_path(word), *host = g_strndup(name, strcspn(name, ":/"));
+        g_autofree char *name = suggestion_host_and_path(word), *host = g_strndup(name, strcspn(name, ":/"));
 
         if (!strchr(host, '.') && !g_str_equal(host, "localhost"))
                 return NULL;
