@@ -51,7 +51,8 @@ async function draw() {
         return;
     }
 
-    const [name, id] = cockpit.location.path;
+    const [name, ...rest] = cockpit.location.path;
+    const id = rest.join("/"); // as in the name example.com/health
     const tab = TABS.find(candidate => candidate.name === name) ?? TABS[0];
     document.body.classList.toggle("in-doubt", !reading.cluster.hasQuorum);
     update(byId("header"), header(reading.cluster.summary, TABS, tab.name));

@@ -152,6 +152,14 @@ class CockpitPage(Browser):
         self.click(verb)
         self.until("return !scope.open")
 
+    def save_despite_warnings(self, verb, **values):
+        self.fill(**values)
+        while verb != "closed":
+            self.click(verb)
+            verb = self.until("""
+                const labels = [...scope.querySelectorAll("button:not([aria-busy])")].map(button => button.innerText);
+                return scope.open ? ["Add anyway", "Close"].find(label => labels.includes(label)) : "closed";""")
+
     def buttons(self):
         return self.run("return [...scope.querySelectorAll('main button:not(.chip)')].map(button => button.innerText)")
 

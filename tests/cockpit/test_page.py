@@ -66,7 +66,7 @@ def test_from_an_empty_host_to_an_acknowledged_outage():
     page.click("Add a check")
     page.until("return document.activeElement.name == 'target'")
     page.type(f"{world.http.url}?key=1")
-    assert page.value("name") == f"{bed.WORLD}:8080"
+    page.until("return input('name').value == name", name=f"{bed.WORLD}:8080")
     page.fill(name="shop", tags="web")
     page.click("Try")
     page.sees("alpha ok", ".outcome")
@@ -116,6 +116,8 @@ def test_an_operator_acts_under_their_own_name():
     assert "Acknowledge" in world.node.log(20, f"QUPTIME_CALLER_UID={uid}")
     refusal = page.call("Acknowledge", {"all": {"t": "b", "v": True}, "user": {"t": "s", "v": "admin1"}})
     assert refusal == "org.quptime1.Error.Invalid"
+    assert "must not be empty" in world.node.sh("busctl call org.quptime1 /org/quptime1 org.quptime1.Manager "
+                                                "Acknowledge 'a{sv}' 2 all b true user s '' 2>&1", check=False)
 
 
 def test_a_failing_check_by_keyboard():
@@ -142,6 +144,40 @@ def test_a_failing_check_by_keyboard():
     page.sees(f"Remove {MARKUP}?")
     page.submit("Remove")
     assert MARKUP not in [row["name"] for row in quctl("check", "list")]
+
+
+def test_a_pasted_url_gets_the_name_that_quctl_gives():
+    page = visit("checks")
+    url, name = f"http://ann:hush@{bed.WORLD}:8080/hook/Ab12cd34?key=1", f"{bed.WORLD}:8080/hook"
+    page.click("Add check")
+    page.save_despite_warnings("Add", target=f" {url} ")
+    assert f'named "{name}"' in world.node.quctl("check", "add", "--yes", url, check=False).stderr
+    page.go(f"checks/{name}")
+    page.sees(name, ".overview h2")
+    quctl("check", "remove", name)
+    assert page.call("SuggestCheck", "check_db -p a@hush") == ["", "check_db"]
+    assert page.call("SuggestCheck", "check_db -H db:5432") == ["", "check_db"]
+    assert page.call("SuggestCheck", "x" * 2049) == "org.quptime1.Error.Invalid"
+
+
+def test_warnings_are_beside_their_fields():
+    page = visit("checks")
+    page.click("Add check")
+    page.fill(target=world.http.url, name="odd", expect_status="200,503", tags="a;b, c;d", probes="1")
+    for verb, outcome in ("Try", "alpha ok"), ("Add", "Added odd"):
+        page.click(verb)
+        page.sees(outcome, ".outcome")
+        assert re.search("single tag a;b.*single tag c;d", page.text("#field-tags-problem"), re.S)
+        assert "only 1 node" in page.text("#field-probes-problem")
+    page.fill(tags="a", body_match="a\u00a0b")
+    page.click("Save")
+    page.sees("U+00A0", "#field-body_match-problem")
+    page.fill(body_match="", name="shop")
+    page.click("Save")
+    page.sees("already", "#field-name-problem")
+    page.submit("Save", name="odd")
+    assert world.node.quctl("check", "edit", "odd", "--tags", "a;b").stderr.startswith("warning: check odd has")
+    quctl("check", "remove", "odd")
 
 
 def test_a_concurrent_edit_is_refused():
@@ -173,11 +209,12 @@ def test_maintenance_and_notes():
     quctl("page", "add", "store", "--checks", "shop")
     page.go("checks/shop")
     page.click("Write a note")
-    page.submit("Publish", title="Orders fail", text=MARKUP)
+    page.submit("Publish", title="Orders fail", text=MARKUP, impact="major")
     page.sees("Published the note on store")
     page.click("Notes")
     page.sees(MARKUP, ".note")
     page.click("Add an update")
+    page.sees("unchanged (major)", "#field-impact")
     page.submit("Publish", text="Found it", status="identified")
     page.sees("Found it", ".note")
     first, second = quctl("note", "list")
@@ -185,6 +222,22 @@ def test_maintenance_and_notes():
     page.click("Withdraw")
     page.submit("Withdraw")
     page.sees(MARKUP, ".note")
+
+
+def test_a_note_reaches_only_the_pages_of_its_check():
+    page = visit("checks")
+    world.node.run("sh", "-ec", f"""
+        for name in one two; do
+            quctl check add tcp $name {bed.WORLD}:8080
+            quctl page add of-$name --checks $name
+        done
+        quctl note add 'The network fails' one two""")
+    page.go("checks/one")
+    page.click("Write a note")
+    page.submit("Publish", text="Only for one")
+    assert quctl("note", "list")[-1]["checks"] == [check("one")["id"]]
+    page.click("Write a note")
+    page.sees("The last note says: Only for one")
 
 
 def test_the_url_of_a_beat_is_shown_once():
@@ -244,7 +297,7 @@ def edit_and_rename(fields, values):
     page.sees(f"Edit {values['name']}", "dialog")
     secrets = {field["name"]: "" for field in fields if field["secret"] and isinstance(values.get(field["name"]), str)}
     assert page.differences({**values, **secrets}) == []
-    page.submit("Save", name=values["name"] + "x")
+    page.save_despite_warnings("Save", name=values["name"] + "x")
     assert not any(values[name] in frame for name in secrets if len(values[name]) > 8 for frame in page.received)
     return {**values, "name": values["name"] + "x"}
 
@@ -258,10 +311,7 @@ def test_every_field_of_every_check_survives_its_form():
         page.go("checks")
         page.click("Add check")
         page.choose_kind(kind)
-        page.fill(**values)
-        page.click("Add")
-        if page.until("return !scope.open || scope.innerText.includes('Add anyway') && 'asks'") == "asks":
-            page.submit("Add anyway")
+        page.save_despite_warnings("Add", **values)
         page.go(f"checks/{values['name']}")
         page.click("Edit")
         wanted.append(edit_and_rename(fields, values))
@@ -274,7 +324,7 @@ def test_every_field_of_every_alert_survives_its_form():
     for kind, _, values in entered:
         page.click("Add alert")
         page.choose_kind(kind)
-        page.submit("Add", **values)
+        page.save_despite_warnings("Add", **values)
     wanted = []
     for _, fields, values in entered:
         page.click("Edit", row=values["name"])

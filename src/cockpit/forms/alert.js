@@ -5,7 +5,7 @@ import { change } from "../access.js";
 import { list } from "../host.js";
 import { clearMessages, showMessage } from "../ui/messages.js";
 import { openForm } from "./form.js";
-import { editObject, fieldsOfNew, followKind, report, rowWithId } from "./object.js";
+import { editObject, fieldsOfNew, followKind, reportSaved, rowWithId } from "./object.js";
 
 export async function addAlert() {
     const form = openForm({
@@ -14,8 +14,8 @@ export async function addAlert() {
         values: { type: "smtp", default: true },
         verb: "Add",
         async submit(values) {
-            const [, version] = await change("configure", "AddAlert", values);
-            report(`Added ${values.name}.`, version);
+            const [id, version] = await change("configure", "AddAlert", values);
+            await reportSaved(form, `Added ${values.name}.`, version, () => editAlert(id));
         },
     });
     form.dialog.addEventListener("input", event => {
@@ -24,8 +24,10 @@ export async function addAlert() {
     });
 }
 
-/** @param {string} id */
-export const editAlert = id => editObject("Alert", async () => rowWithId(await list("ListAlerts"), id));
+/** @param {string} id @returns {Promise<import("./form.js").Form>} */
+export function editAlert(id) {
+    return editObject("Alert", async () => rowWithId(await list("ListAlerts"), id), () => editAlert(id));
+}
 
 /**
  * @param {Row} alert

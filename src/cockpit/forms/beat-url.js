@@ -18,12 +18,16 @@ function copyable(title, text) {
     return [el("div", { class: "spread" }, el("b", {}, title), isSecureContext && copyButton), code];
 }
 
-/** @param {string} id @param {string} name */
+/**
+ * Returns when the user has closed the dialog.
+ * @param {string} id
+ * @param {string} name
+ */
 export async function showNewBeatUrl(id, name) {
     const argv = ["quctl", "--system", "check", "edit", "--new-token", "--", id];
     const output = await run(argv, { asRoot: needsRoot("configure") });
     const [, command, url, advice] = output.match(/^ +(curl .* (\S+))\n([^]*)/m) ?? [];
-    openForm({
+    const { dialog } = openForm({
         title: `The URL of ${name}`,
         verb: "Done",
         intro: [
@@ -33,6 +37,7 @@ export async function showNewBeatUrl(id, name) {
             advice.trim() && callout("notice", advice.trim().replaceAll("\n", " ")),
         ],
     });
+    await new Promise(resolve => dialog.addEventListener("close", resolve));
 }
 
 /** @param {Check} check */

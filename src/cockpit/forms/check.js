@@ -3,14 +3,14 @@
 
 import { change } from "../access.js";
 import { list } from "../host.js";
-import { el, update } from "../ui/dom.js";
+import { el } from "../ui/dom.js";
 import { showError } from "../ui/messages.js";
 import { button, callout, icon, item, toneOf } from "../ui/parts.js";
 import { showNewBeatUrl } from "./beat-url.js";
 import { isSame } from "./control.js";
 import { openForm } from "./form.js";
-import { editObject, fieldsOf, fieldsOfNew, followKind, report, rowWithId, unfoldSet } from "./object.js";
-import { kindOf, nameOf } from "./target.js";
+import { editObject, fieldsOf, fieldsOfNew, reportSaved, rowWithId, unfoldSet } from "./object.js";
+import { followTarget } from "./target.js";
 
 /** @typedef {import("./form.js").Form} Form */
 
@@ -32,9 +32,7 @@ function voteRow(vote) {
  */
 async function tryCheck(form, id, values) {
     const [trial, warnings] = await change("configure", "TryCheck", id, values);
-    update(form.outcome, [callout(toneOf(trial.state), trial.text), trial.votes.map(voteRow)]);
-    for (const { field, text } of warnings)
-        form.control(field)?.showProblem(text, "notice");
+    form.showOutcome([callout(toneOf(trial.state), trial.text), trial.votes.map(voteRow)], warnings);
     return trial;
 }
 
@@ -47,13 +45,20 @@ function addTryButton(form, action) {
     form.dialog.addEventListener("input", () => form.outcome.replaceChildren());
 }
 
-/** @param {Row} values @param {string} trialText */
-async function saveNew(values, trialText) {
+/** @param {string} id @returns {Promise<Form>} */
+async function openSaved(id) {
+    const form = await editObject("Check", () => readCheck(id), () => openSaved(id));
+    addTryButton(form, () => tryCheck(form, id, form.changes()));
+    return form;
+}
+
+/** @param {Form} form @param {Row} values @param {string} trialText */
+async function saveNew(form, values, trialText) {
     const [id, version] = await change("configure", "AddCheck", values);
     if (values.type === "beat" && !values.token)
         await showNewBeatUrl(id, values.name).catch(showError);
-    report(`Added ${values.name}. ${trialText}`, version);
     cockpit.location.go(["checks"]);
+    await reportSaved(form, `Added ${values.name}. ${trialText}`, version, () => openSaved(id));
 }
 
 /** @param {Form} form */
@@ -68,10 +73,12 @@ function requireSecrets(form) {
 function openNewCheck(title, fields, initial) {
     const form = openForm({ title, fields, values: initial, verb: "Add", submit });
     const values = () => ({ type: initial.type, ...form.values() });
+    const awaitSuggestions = form.control("type") && followTarget(form); // a copy has no choice of the kind
     /** @type {Row?} */
     let tried = null;
 
     async function tryNew() {
+        await awaitSuggestions?.();
         requireSecrets(form);
         const sent = values();
         const trial = await tryCheck(form, "", sent);
@@ -81,12 +88,13 @@ function openNewCheck(title, fields, initial) {
     }
 
     async function submit() {
+        await awaitSuggestions?.();
         const wanted = values();
         if (wanted.type === "beat" || isSame(wanted, tried))
-            return saveNew(wanted, "");
+            return saveNew(form, wanted, "");
         const trial = await tryNew();
         const isStillWanted = form.dialog.open && isSame(wanted, values());
-        return trial.state === "up" && isStillWanted && saveNew(wanted, trial.text);
+        return trial.state === "up" && isStillWanted && saveNew(form, wanted, trial.text);
     }
 
     addTryButton(form, tryNew);
@@ -97,39 +105,8 @@ function openNewCheck(title, fields, initial) {
     return form;
 }
 
-/**
- * The name and the kind follow the target, until the user sets them.
- * @param {Form} form
- */
-function followTarget(form) {
-    const setByUser = new Set();
-
-    /**
-     * @param {string} name
-     * @param {string} value
-     * @returns {boolean} whether the field has changed
-     */
-    function suggest(name, value) {
-        const input = form.control(name)?.input;
-        if (!input || !value || input.value === value || setByUser.has(name))
-            return false;
-        input.value = value;
-        return true;
-    }
-
-    form.dialog.addEventListener("input", event => {
-        const { name, value } = /** @type {HTMLInputElement} */ (event.target);
-        setByUser.add(name);
-        if (name === "target")
-            suggest("name", nameOf(value));
-        if (name === "type" || (name === "target" && suggest("type", kindOf(value))))
-            form.attempt(() => followKind(form, "Check"));
-    });
-}
-
 export async function addCheck() {
     const form = openNewCheck("Add a check", await fieldsOfNew("Check", "http"), { type: "http" });
-    followTarget(form);
     form.control("target")?.input?.focus();
 }
 
@@ -150,6 +127,5 @@ export async function copyCheck(id) {
 export async function editCheck(id) {
     if (cockpit.location.path[1] !== id) // an address with the name would not survive a new name
         cockpit.location.replace(["checks", id]);
-    const form = await editObject("Check", () => readCheck(id));
-    addTryButton(form, () => tryCheck(form, id, form.changes()));
+    await openSaved(id);
 }

@@ -2,6 +2,7 @@
 // One field of a form: its label, widget, help and error.
 
 import { el, update } from "../ui/dom.js";
+import { callout } from "../ui/parts.js";
 import { makeWidget } from "./widgets.js";
 
 /** @param {unknown} a @param {unknown} b */
@@ -23,7 +24,7 @@ export class Control {
             "aria-describedby": `${id}-problem ${id}-help`,
         });
         this.untouched = this.widget.read();
-        this.problem = el("div", { id: `${id}-problem`, role: "alert" });
+        this.problem = el("div", { id: `${id}-problem`, class: "small bad", role: "alert" });
 
         const mark = field.required && el("span", { class: "bad", "aria-hidden": true }, " *");
         this.element = el("div", { class: "field", "data-input": field.input },
@@ -52,16 +53,22 @@ export class Control {
         return this.isChanged ? this.widget.read() : this.initial ?? this.untouched;
     }
 
-    /**
-     * @param {string} text "" removes it
-     * @param {Tone} tone
-     */
-    showProblem(text, tone = "bad") {
+    /** @param {string} text "" removes it */
+    showProblem(text) {
         const [sentence, ...excerpt] = text.split("\n");
-        update(this.problem, [sentence, excerpt.length > 0 && el("pre", {}, excerpt.join("\n"))]);
-        this.problem.className = `small ${tone}`;
-        this.input?.setAttribute("aria-invalid", String(text !== "" && tone === "bad"));
-        if (text)
+        this.annotate([sentence, excerpt.length > 0 && el("pre", {}, excerpt.join("\n"))], text !== "");
+    }
+
+    /** @param {string[]} texts */
+    showWarnings(texts) {
+        this.annotate(texts.map(text => callout("notice", text)), false);
+    }
+
+    /** @param {Content} content @param {boolean} isInvalid */
+    annotate(content, isInvalid) {
+        update(this.problem, content);
+        this.input?.setAttribute("aria-invalid", String(isInvalid));
+        if (this.problem.hasChildNodes())
             this.element.closest("details")?.setAttribute("open", "");
     }
 }

@@ -86,7 +86,7 @@ export class Form {
             const theirs = row[control.field.name];
             if (!isSame(theirs, control.initial)) {
                 const value = control.field.secret ? "this field" : JSON.stringify(theirs ?? "");
-                control.showProblem(`Another user set ${value}. Saving overwrites that.`, "notice");
+                control.showWarnings([`Another user set ${value}. Saving overwrites that.`]);
             }
         }
     }
@@ -100,16 +100,29 @@ export class Form {
     async attempt(action) {
         this.controls.forEach(control => control.showProblem(""));
         this.outcome.replaceChildren();
-        await action().catch(error => this.showError(error.message));
+        await action().catch(error => this.showError(error));
+    }
+
+    /**
+     * A warning without a field in this form follows the content.
+     * @param {Content} content
+     * @param {Row[]} warnings
+     */
+    showOutcome(content, warnings) {
+        const general = warnings.filter(warning => !this.control(warning.field));
+        update(this.outcome, [content, general.map(warning => callout("notice", warning.text))]);
+        for (const control of this.controls)
+            control.showWarnings(warnings.filter(({ field }) => field === control.field.name).map(({ text }) => text));
+        this.dialog.querySelector(".field:has(.callout)")?.scrollIntoView({ block: "nearest" });
     }
 
     /**
      * The daemon begins an error with the name of the field.
-     * @param {string} message
+     * @param {Error} error
      */
-    showError(message) {
-        const [, name, text] = message.match(/^(\w+)\S*[:,] (.*)/s) ?? [];
-        const control = this.control(name);
+    showError({ name: kind, message }) {
+        const [, name, text = message] = message.match(/^(\w+)\S*[:,] (.*)/s) ?? [];
+        const control = this.control(kind === "org.quptime1.Error.Exists" ? "name" : name);
         if (!this.dialog.open) {
             showMessage(message, "bad");
         } else if (control) {

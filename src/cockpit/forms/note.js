@@ -4,10 +4,11 @@
 import { change } from "../access.js";
 import { list } from "../host.js";
 import { showMessage } from "../ui/messages.js";
+import { isSame } from "./control.js";
 import { openForm } from "./form.js";
 
-/** @type {Field[]} */
-const UPDATE_FIELDS = [
+/** @param {string} impact of the last note, or "" @returns {Field[]} */
+const updateFields = impact => [
     { name: "text", label: "Text", input: "text", required: true, help: "This text is public" },
     {
         name: "status", label: "Status", input: "choice",
@@ -16,14 +17,17 @@ const UPDATE_FIELDS = [
     {
         name: "impact", label: "Impact", input: "choice",
         choices: ["", "none", "minor", "major"],
-        titles: ["not stated", "none: only a notice", "minor: degraded", "major: disrupted"],
+        titles: [
+            impact ? `unchanged (${impact})` : "not stated",
+            "none: only a notice", "minor: degraded", "major: disrupted",
+        ],
     },
 ];
 
 /** @type {Field[]} */
 const NOTE_FIELDS = [
     { name: "title", label: "Title", input: "line" },
-    ...UPDATE_FIELDS,
+    ...updateFields(""),
     { name: "checks", label: "Checks", input: "commas", refers_to: "checks" },
     { name: "all", label: "All pages", input: "bool" },
 ];
@@ -52,7 +56,7 @@ export function continueThread(last) {
     openForm({
         title: "Add an update",
         intro: `The last note says: ${last.text}`,
-        fields: UPDATE_FIELDS,
+        fields: updateFields(last.impact),
         values: { status },
         verb: "Publish",
         submit(values) {
@@ -63,13 +67,13 @@ export function continueThread(last) {
 }
 
 /**
- * If the check has an unresolved incident with notes, this continues them.
+ * Continues the unresolved thread about this check alone. One with further checks may be on further pages.
  * @param {Check} [check]
  */
 export async function writeNote(check) {
     const threads = check ? await readThreads() : [];
     const unresolved = threads.map(([last]) => last)
-        .find(last => last.status !== "resolved" && last.impact !== "none" && last.checks.includes(check?.id));
+        .find(last => last.status !== "resolved" && last.impact !== "none" && isSame(last.checks, [check?.id]));
     if (unresolved) {
         continueThread(unresolved);
         return;

@@ -4,8 +4,10 @@
 import { change } from "../access.js";
 import { list } from "../host.js";
 import { showError, showMessage } from "../ui/messages.js";
+import { callout } from "../ui/parts.js";
 import { openForm } from "./form.js";
 
+/** @typedef {import("./form.js").Form} Form */
 /** @typedef {"Check" | "Alert"} Noun as in the names of the methods */
 
 const REMOVAL_EFFECTS = {
@@ -30,7 +32,7 @@ export async function fieldsOfNew(noun, kind) {
 
 /**
  * Shows the fields of the kind that is now selected.
- * @param {import("./form.js").Form} form
+ * @param {Form} form
  * @param {Noun} noun
  */
 export async function followKind(form, noun) {
@@ -56,18 +58,41 @@ export function unfoldSet(fields, row) {
  * Confirms a change, with the daemon's warnings about it.
  * @param {string} text
  * @param {number} version
+ * @returns {Promise<Row[]>} the warnings
  */
-export function report(text, version) {
+export async function report(text, version) {
     showMessage(text);
-    list("ListWarnings", version).then(rows => rows.forEach(row => showMessage(row.text, "notice")), showError);
+    const warnings = await list("ListWarnings", version).catch(showError) ?? [];
+    warnings.forEach(warning => showMessage(warning.text, "notice"));
+    return warnings;
+}
+
+/**
+ * If a warning concerns a field, the saved object opens again, with the warning beside that field.
+ * @param {Form} form
+ * @param {string} text
+ * @param {number} version
+ * @param {() => Promise<Form>} edit
+ */
+export async function reportSaved(form, text, version, edit) {
+    const warnings = await report(text, version);
+    const hasMovedOn = [...document.querySelectorAll("dialog")].some(dialog => dialog !== form.dialog);
+    if (hasMovedOn || !warnings.some(warning => form.control(warning.field)))
+        return;
+    await edit().then(reopened => {
+        reopened.cancelButton.replaceChildren("Close");
+        const count = warnings.length === 1 ? "is 1 warning" : `are ${warnings.length} warnings`;
+        reopened.showOutcome(callout("notice", `${text} There ${count}.`), warnings);
+    }, showError);
 }
 
 /**
  * Sends only the changed fields, and fails after another user's edit.
  * @param {Noun} noun
  * @param {() => Promise<Row>} read
+ * @param {() => Promise<Form>} editAgain
  */
-export async function editObject(noun, read) {
+export async function editObject(noun, read, editAgain) {
     const row = await read();
     let revision = row.revision;
     const form = openForm({
@@ -82,7 +107,7 @@ export async function editObject(noun, read) {
         if (Object.keys(form.changes()).length === 0)
             return;
         const [version] = await change("configure", `Edit${noun}`, row.id, { ...form.changes(), revision });
-        report(`Saved ${form.values().name ?? row.name}.`, version);
+        await reportSaved(form, `Saved ${form.values().name ?? row.name}.`, version, editAgain);
     }
 
     /** @param {Error} error */

@@ -33,7 +33,10 @@ function filePicker(box, field) {
 /** @type {Maker} */
 function textWidget(field, value, attributes) {
     const box = textBox(field, String(value || ""), attributes);
-    return { content: [box, field.input === "file" && filePicker(box, field)], read: () => box.value };
+    // Pasting and phones add spaces. They have a meaning only in optional texts, such as a pattern.
+    const isTrimmed = field.required || field.input === "duration";
+    const read = () => isTrimmed ? box.value.trim() : box.value;
+    return { content: [box, field.input === "file" && filePicker(box, field)], read };
 }
 
 /** @type {Maker} */
