@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: LGPL-2.1-or-later
 // Draws the view that the address names, whenever there is a new reading.
 
-import { watchAccess } from "./access.js";
 import { events } from "./host.js";
-import { currentReading, keepReading } from "./live.js";
+import { currentReading } from "./live.js";
+import { accessIsKnown } from "./start.js";
 import { byId, el, update } from "./ui/dom.js";
 import { showError } from "./ui/messages.js";
 import { emptyState } from "./ui/parts.js";
-import { followTheme } from "./ui/theme.js";
 import { alertsView } from "./views/alerts.js";
 import { checkView } from "./views/check.js";
 import { checksView } from "./views/checks.js";
@@ -70,9 +69,7 @@ function navigate() {
     draw();
 }
 
-followTheme();
-keepReading();
-watchAccess(draw).catch(showError).then(() => {
+accessIsKnown.catch(showError).then(() => {
     events.addEventListener("redraw", draw);
     cockpit.addEventListener("locationchanged", navigate);
     draw();
