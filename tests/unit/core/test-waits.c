@@ -316,6 +316,17 @@ static void test_alert_off_duty_keeps_no_acknowledgement(void) {
         cluster_end();
 }
 
+static void test_acknowledged_waits_for_hours(void) {
+        begin(1);
+        add_alert("day", ",'hours':'09,11:00 UTC','hours_for':'1h'");
+        set_failing(true);
+        assert_sent(until_hour(10) + MINUTE, "day: DOWN web; ops: DOWN web");
+        acknowledge(12 * HOUR);
+        assert_sent(until_hour(11) - SEC, "");
+        assert_sent(MINUTE, "day: ACKNOWLEDGED web");
+        cluster_end();
+}
+
 /* RECOVERED to the second level does not restart the third, while the first has none. */
 static void test_flapping_climbs_the_ladder(void) {
         begin_ladder(1);
@@ -1010,6 +1021,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/waits/hours/outdated-recovery", test_outdated_recovery);
         g_test_add_func("/waits/hours/past-recovery", test_past_recovery_needs_votes);
         g_test_add_func("/waits/hours/probed-again", test_probed_again_off_duty);
+        g_test_add_func("/waits/hours/acknowledged", test_acknowledged_waits_for_hours);
         g_test_add_func("/waits/hours/no-quorum", test_no_quorum_does_not_wait);
         g_test_add_func("/waits/hours/alert-failing", test_alert_failing_does_not_wait);
         g_test_add_func("/waits/hours/duty", test_duty);
