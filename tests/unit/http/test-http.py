@@ -52,6 +52,8 @@ def parse(text):
 
 
 class Case(unittest.TestCase):
+    SOCKET_NAMES = "quptime-http.socket:public"
+
     def setUp(self):
         self.dir = tempfile.mkdtemp(prefix="quptime-http-")
         self.addCleanup(shutil.rmtree, self.dir)
@@ -67,7 +69,7 @@ class Case(unittest.TestCase):
         # what systemd does: descriptors 3 and 4, and the process's own id in its environment
         self.http = subprocess.Popen(
             ["bash", "-c", 'exec 20<&"$1" 21<&"$2" 3<&20 4<&21; LISTEN_PID=$$ exec "$0"', HTTP, *map(str, descriptors)],
-            env={**self.env, "LISTEN_FDS": "2", "LISTEN_FDNAMES": "quptime-http.socket:public"}, pass_fds=descriptors)
+            env={**self.env, "LISTEN_FDS": "2", "LISTEN_FDNAMES": self.SOCKET_NAMES}, pass_fds=descriptors)
         self.addCleanup(lambda: self.assertEqual(self.http.returncode, 0))
         self.addCleanup(self.end, self.http)
 
@@ -198,6 +200,17 @@ class Metrics(Case):
         self.assertEqual(self.curl()[0], 503)
         self.daemon()
         self.metrics()
+
+    def test_silent_daemon_beside_beats(self):
+        """A beat may take 7 s, and Prometheus waits for 10 s."""
+        self.daemon("--stall=ListAlerts")
+        status, _, body = self.curl()
+        self.assertEqual(status, 503)
+        self.assertIn("Timed out after 9 s", body)
+
+
+class OnlyMetrics(Case):
+    SOCKET_NAMES = "quptime-http.socket:quptime-http.socket"
 
     def test_silent_daemon(self):
         self.daemon("--stall=ListAlerts")
