@@ -116,11 +116,9 @@ static LookupBlame blame_denial(const LookupEvidence *evidence, bool is_final) {
 
                 if (is_denial(name) && is_credible(server, is_final))
                         return blame;
-                if (name == LOOKUP_FOUND)
-                        blame = LOOKUP_BLAME_RESOLVER;
-                else if (name == LOOKUP_SILENT && !is_final)
+                if (name == LOOKUP_SILENT && !is_final)
                         blame = LOOKUP_BLAME_OPEN;
-                else if (lookup_server_is_unheard(server) && !evidence->is_shared)
+                else if (name == LOOKUP_FOUND || (lookup_server_is_unheard(server) && !evidence->is_shared))
                         blame = LOOKUP_BLAME_RESOLVER;
                 is_discredited = is_discredited || is_answer(name) || name == LOOKUP_GARBAGE;
         }
