@@ -196,24 +196,27 @@ int list_pages(const Request *request, sd_bus_error *reterr) {
         return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }
 
-int list_alert_types(const Request *request, sd_bus_error *reterr) {
+static int send_list(const Request *request, const ObjectType *type, const GPtrArray *rows) {
         _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
-        g_autoptr(GPtrArray) presets = manager_presets(request->manager);
         int r;
 
-        presets_complete(presets);
         r = new_list(request, &reply);
-        for (unsigned i = 0; r >= 0 && i < presets->len; i++)
-                r = message_append_object(reply, &preset_type, presets->pdata[i]);
+        for (unsigned i = 0; r >= 0 && i < rows->len; i++)
+                r = message_append_object(reply, type, rows->pdata[i]);
         if (r >= 0)
                 r = sd_bus_message_close_container(reply);
         return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
 }
 
+int list_alert_types(const Request *request, sd_bus_error *reterr) {
+        g_autoptr(GPtrArray) presets = manager_presets(request->manager);
+
+        presets_complete(presets);
+        return send_list(request, &preset_type, presets);
+}
+
 int list_fields(const Request *request, sd_bus_error *reterr) {
-        _cleanup_(sd_bus_message_unrefp) sd_bus_message *reply = NULL;
         g_autoptr(GPtrArray) presets = manager_presets(request->manager), rows = NULL;
-        int r;
 
         presets_complete(presets);
         rows = form_fields_list(request->object, request->kind, presets);
@@ -221,10 +224,5 @@ int list_fields(const Request *request, sd_bus_error *reterr) {
                 return bus_error_setf(reterr, BUS_ERROR_NOT_FOUND,
                                 "There is no form for the object \"%.64s\" of the kind \"%.64s\".",
                                 request->object, request->kind);
-        r = new_list(request, &reply);
-        for (unsigned i = 0; r >= 0 && i < rows->len; i++)
-                r = message_append_object(reply, &form_field_type, rows->pdata[i]);
-        if (r >= 0)
-                r = sd_bus_message_close_container(reply);
-        return r < 0 ? r : sd_bus_send(NULL, reply, NULL);
+        return send_list(request, &form_field_type, rows);
 }
