@@ -33,8 +33,8 @@ static const Verb *long_form(const char *kind) {
 
 /* The option of the short form that a word names, or NULL. Before the target, a global option wins. */
 static const Flag *find_option(const char *word) {
-        static const char *const kinds[] = { "http", "tcp" };
-        const Flag *option;
+        const Flag *const tables[] = { own_flags, long_form("http")->flags, long_form("tcp")->flags };
+        const Flag *option = NULL;
         g_autofree char *name = NULL;
 
         if (!g_str_has_prefix(word, "--"))
@@ -44,9 +44,8 @@ static const Flag *find_option(const char *word) {
         if (flag_find(output_flags, name, /* letter= */ 0) ||
                         flag_find(connection_flags, name, /* letter= */ 0))
                 return NULL;
-        option = flag_find(own_flags, name, /* letter= */ 0);
-        for (size_t i = 0; i < G_N_ELEMENTS(kinds) && !option; i++)
-                option = flag_find(long_form(kinds[i])->flags, name, /* letter= */ 0);
+        for (size_t i = 0; i < G_N_ELEMENTS(tables) && !option; i++)
+                option = flag_find(tables[i], name, /* letter= */ 0);
         return option;
 }
 

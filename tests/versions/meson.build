@@ -1,17 +1,26 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # See docs/development/compatibility.md.
 next_sources = []
-foreach name : ['model/alert', 'model/check', 'model/document', 'model/kinds', 'model/notice', 'cluster/record']
-        next_sources += custom_target(
+next_ctl_sources = []
+foreach name : [
+        'model/alert', 'model/check', 'model/document', 'model/kinds', 'model/notice', 'cluster/record',
+        'api/suggestion', 'ctl/short-add',
+]
+        renamed = custom_target(
                 output: name.underscorify() + '.c',
                 input: ['next.sed', '../../src' / name + '.c'],
                 command: ['sed', '-E', '-f', '@INPUT@'],
                 capture: true,
         )
+        if name.startswith('ctl/')
+                next_ctl_sources += renamed
+        else
+                next_sources += renamed
+        endif
 endforeach
 # The linker prefers these objects to their originals in the libraries.
 quptimed_next = executable('quptimed', '../../src/quptimed.c', next_sources, dependencies: shell_dep)
-quctl_next = executable('quctl', '../../src/quctl.c', next_sources, dependencies: ctl_dep)
+quctl_next = executable('quctl', '../../src/quctl.c', next_sources, next_ctl_sources, dependencies: ctl_dep)
 formats = executable('formats', 'formats.c', dependencies: shell_dep)
 shared_module(
         'tap',
