@@ -11,11 +11,31 @@
 #include "client/units.h"
 #include "cluster/beat-url.h"
 #include "ctl/id-prefix.h"
+#include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
 
 #define TOKEN_BYTES (BEAT_GENERATED_TOKEN_CHARS / 2)
 #define PUBLIC_PORT 9902 /* of quptime-http-public.socket */
+
+typedef struct NewToken {
+        char *id; /* NULL after an edit */
+        uint64_t version;
+        char *token;
+        char *url;
+        char *command;
+        char *advice;
+} NewToken;
+
+static const Field new_token_fields[] = {
+        FIELD(NewToken, id, FIELD_STRING),
+        FIELD(NewToken, version, FIELD_UINT),
+        FIELD(NewToken, token, FIELD_STRING),
+        FIELD(NewToken, url, FIELD_STRING),
+        FIELD(NewToken, command, FIELD_STRING),
+        FIELD(NewToken, advice, FIELD_STRING),
+};
+static const ObjectType new_token_type = OBJECT_TYPE(NewToken, "token", new_token_fields);
 
 const Flag beat_token_flag = {
         .name = FLAG_NEW_TOKEN,
@@ -101,13 +121,13 @@ static char *find_url(Context *context, const char **ret_advice) {
 }
 
 /* cron takes % for a line break. Both cron and the shell remove the backslash. */
-static char *segment_for_crontab(const char *text) {
-        g_autofree char *escaped = g_uri_escape_string(
-                        text, /* reserved_chars_allowed= */ NULL, /* allow_utf8= */ FALSE);
-        GString *segment = g_string_new(escaped);
+static char *command_for_crontab(const char *url) {
+        GString *command = g_string_new("curl -fsS -m 15 --retry 5 -o /dev/null ");
+        g_autofree char *shown_url = text_escape(url);
 
-        (void) g_string_replace(segment, "%", "\\%", /* limit= */ 0);
-        return g_string_free(segment, /* free_segment= */ FALSE);
+        g_string_append(command, shown_url);
+        (void) g_string_replace(command, "%", "\\%", /* limit= */ 0);
+        return g_string_free(command, /* free_segment= */ FALSE);
 }
 
 /* With the ID, the URL survives a rename. */
@@ -119,24 +139,44 @@ static char *segment_of_check(Context *context, const char *id_or_name) {
         if (!g_uuid_string_is_valid(id_or_name) &&
                         client_read(context->client, "ListChecks", &checks, &ignored) >= 0)
                 check = row_find(checks, &check_info_type, id_or_name);
-        return segment_for_crontab(check ? check->id : id_or_name);
+        return g_uri_escape_string(check ? check->id : id_or_name, /* reserved_chars_allowed= */ NULL,
+                        /* allow_utf8= */ FALSE);
 }
 
-void beat_token_print(Context *context, const char *id_or_name) {
-        g_autofree char *segment = NULL, *url = NULL, *shown_url = NULL;
+static void print_json(
+                const Context *context, const Answer *answer, char *url, char *command, const char *advice) {
+        static const char *const after_edit[] = { "version", "token", "url", "command", "advice", NULL };
+        g_autofree char *advice_line = g_strstrip(g_strdelimit(g_strdup(advice), "\n", ' '));
+        const NewToken shown = {
+                .id = answer->id,
+                .version = answer->version,
+                .token = context->new_token,
+                .url = url,
+                .command = command,
+                .advice = advice_line,
+        };
+
+        json_print_object(
+                        &new_token_type, &shown, text_is_set(answer->id) ? NULL : after_edit, context->json);
+}
+
+void beat_token_print(Context *context, const Answer *answer, const char *id_or_name) {
+        g_autofree char *segment = NULL, *base = NULL, *url = NULL, *command = NULL;
         const char *advice;
 
-        if (context->json != JSON_OFF) /* the results include it */
-                return;
-        if (context->quiet) {
+        if (context->quiet && context->json == JSON_OFF) {
                 (void) puts(context->new_token);
                 return;
         }
         segment = segment_of_check(context, id_or_name);
-        url = find_url(context, &advice);
-        shown_url = text_escape(url);
-        (void) printf("\nRun this after the job, for example in its crontab line. The token is not shown "
-                      "again.\n\n"
-                      "  curl -fsS -m 15 --retry 5 -o /dev/null %s%s/%s\n%s",
-                        shown_url, segment, context->new_token, advice);
+        base = find_url(context, &advice);
+        url = g_strconcat(base, segment, "/", context->new_token, NULL);
+        command = command_for_crontab(url);
+        if (context->json != JSON_OFF)
+                print_json(context, answer, url, command, advice);
+        else
+                (void) printf("\nRun this after the job, for example in its crontab line. The token is not "
+                              "shown "
+                              "again.\n\n  %s\n%s",
+                                command, advice);
 }

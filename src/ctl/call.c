@@ -77,17 +77,12 @@ ExitStatus error_print(ClientError *error) {
 static void print_results(const Context *context, const char *method, const Answer *answer) {
         g_autoptr(GPtrArray) names = g_ptr_array_new_with_free_func(g_free);
         const char *results = method_find(method)->results;
-        Answer shown = *answer;
         Argument result;
 
         while (argument_next(&results, &result))
                 g_ptr_array_add(names, g_strdup(result.name));
-        if (context->new_token) {
-                shown.token = context->new_token;
-                g_ptr_array_add(names, g_strdup("token"));
-        }
         g_ptr_array_add(names, NULL);
-        json_print_object(&answer_type, &shown, (const char *const *) names->pdata, context->json);
+        json_print_object(&answer_type, answer, (const char *const *) names->pdata, context->json);
 }
 
 static int call_with_progress(
@@ -115,7 +110,7 @@ ExitStatus daemon_try(
                         return STATUS_DONE;
                 if (!g_str_equal(method, "ApplyDocument")) /* its preview had the warnings */
                         context->changed_version = (*ret)->version;
-                if (context->json != JSON_OFF)
+                if (context->json != JSON_OFF && !context->new_token) /* see beat_token_print() */
                         print_results(context, method, *ret);
                 return STATUS_DONE;
         }

@@ -120,7 +120,7 @@ ExitStatus change_add(Context *context, const Arguments *arguments) {
                                 verb->type->name, arguments_word(arguments, 0), verb->kind, answer->id,
                                 answer->version);
         if (context->new_token)
-                beat_token_print(context, answer->id);
+                beat_token_print(context, answer, answer->id);
         return status;
 }
 
@@ -179,7 +179,7 @@ ExitStatus change_edit(Context *context, const Arguments *arguments) {
                 return status;
         print_done(context, answer, id_or_name);
         if (context->new_token)
-                beat_token_print(context, arguments_text(arguments, "name") ?: id_or_name);
+                beat_token_print(context, answer, arguments_text(arguments, "name") ?: id_or_name);
         return status;
 }
 

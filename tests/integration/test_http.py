@@ -117,7 +117,11 @@ def test_beats():
         assert get(url + "/0", ("a" + "ä" * 100000).encode()) == (200, "OK")
         assert shown()["beat_message"] == "a" + "ä" * 199
 
-        new = json.loads(node.quctl("--json=short", "check", "edit", name, "--new-token").stdout)["token"]
+        edited = json.loads(node.quctl("--json=short", "check", "edit", name, "--new-token").stdout)
+        new = edited["token"]
+        assert list(edited) == ["version", "token", "url", "command", "advice"]
+        assert edited["url"] == f"http://127.0.0.1:9902/beat/{check_id}/{new}"
+        assert edited["command"] == command.replace(token, new) and "quptime-http" in edited["advice"]
         assert get(url)[0] in (404, 429) and get(url.replace(token, new) + "/") == (200, "OK")
         renamed = node.quctl("check", "edit", name, "--name", "nightly")
         assert "stops working if it has the name db/dump 1" in renamed.stderr

@@ -24,17 +24,17 @@ function copyable(title, text) {
  * @param {string} name
  */
 export async function showNewBeatUrl(id, name) {
-    const argv = ["quctl", "--system", "check", "edit", "--new-token", "--", id];
+    const argv = ["quctl", "--system", "--json=short", "check", "edit", "--new-token", "--", id];
     const output = await run(argv, { asRoot: needsRoot("configure") });
-    const [, command, url, advice] = output.match(/^ +(curl .* (\S+))\n([^]*)/m) ?? [];
+    const { url, command, advice } = JSON.parse(output);
     const { dialog } = openForm({
         title: `The URL of ${name}`,
         verb: "Done",
         intro: [
             el("p", {}, "The job requests this URL after each run. Copy it now, because it is not shown again."),
-            copyable("URL", url.replaceAll("\\%", "%")),
+            copyable("URL", url),
             copyable("For cron, with your times and job", `0 2 * * * your-job && ${command}`),
-            advice.trim() && callout("notice", advice.trim().replaceAll("\n", " ")),
+            advice && callout("notice", advice),
         ],
     });
     await new Promise(resolve => dialog.addEventListener("close", resolve));
