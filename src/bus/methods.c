@@ -444,7 +444,7 @@ static int refuse_before_init(const Request *request, sd_bus_error *reterr) {
         if (status.initialized || request->method->flags & METHOD_BEFORE_INIT)
                 return 0;
         return sd_bus_error_set(reterr, BUS_ERROR_NOT_INITIALIZED,
-                        "This node is not initialized. Run \"quctl init\" first.");
+                        "This node is not initialized. Run \"quctl init\" or \"quctl join\" first.");
 }
 
 /* The caller may make this call. */
