@@ -142,6 +142,7 @@ def in_a_cluster(suite: str, option: str) -> None:
             input=(ROOT / "tools/install").read_text()).stderr
         node.sh(f"{installer(OLD)} {option}", timeout=300)
         assert node.is_active() and not ports(node)
+        assert OLD in node.sh("env -i PATH=/usr/bin:/bin quctl --version")  # as in a user's crontab
         form_cluster(hosts)
         web.issue("shop", "shop.test")
         start_nginx()
