@@ -153,6 +153,14 @@ def test_built_on_12_runs_on_13():
             assert "libraries" not in node.quctl("doctor", check=False).stdout
 
 
+def cockpit(suite):
+    with bare_system(suite) as root:
+        run(DEBIAN_ROOT, root, build(suite, NEW), "sh", "-ec", """
+            apt-get -qq update; apt-get -qq install ./quptime_*.deb ./cockpit-quptime_*.deb
+            cockpit-bridge --packages | grep /usr/share/cockpit/quptime
+            apt-get -qq purge cockpit-quptime; test ! -e /usr/share/cockpit/quptime; quctl --version""")
+
+
 def lintian(suite):
     run(DEBIAN_ROOT, f"build-{suite}-{output('dpkg', '--print-architecture')}", build(suite, NEW), "sh", "-ec",
         "command -v lintian || { apt-get -qq update; apt-get -qq install lintian; };"
@@ -167,4 +175,4 @@ def autopkgtest(suite):
 
 
 if __name__ == "__main__":
-    harness.main(globals() | for_each_suite(rolling_upgrade, lifecycle, lintian, autopkgtest))
+    harness.main(globals() | for_each_suite(rolling_upgrade, lifecycle, cockpit, lintian, autopkgtest))
