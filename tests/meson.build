@@ -47,6 +47,8 @@ add_test_setup('nicely', exe_wrapper: find_program('nicely'), timeout_multiplier
 programs = [quptimed, quctl, quptime_runner] + (libsoup_server.found() ? [quptime_http] : [])
 installed = programs + [interfaces_manual] + page_manuals + yaml_manuals + (adwaita.found() ? [quptime_applet] : [])
 
+inside = static_library('inside', 'inside.c', dependencies: pure_dep)
+
 subdir('template')
 # its place in the build folder is part of its promise: build/tests/template-vectors CASES.jsonl DATA.json
 template_vectors = executable(

@@ -233,8 +233,3 @@ void delivery_history_list(const DeliveryHistory *history, const char *check_id,
                 }
         }
 }
-
-size_t delivery_history_length(const DeliveryHistory *history) {
-        assert(history);
-        return history->entries.length;
-}

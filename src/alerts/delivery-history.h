@@ -35,4 +35,3 @@ const DeliveryReport *delivery_history_find(
                 const DeliveryHistory *history, const char *notice_id, const char *recipient);
 /* Appends copies of the check's reports, oldest first. */
 void delivery_history_list(const DeliveryHistory *history, const char *check_id, GPtrArray *reports);
-size_t delivery_history_length(const DeliveryHistory *history);

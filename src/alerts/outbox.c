@@ -5,6 +5,7 @@
 
 #include "alerts/alerts.h"
 #include "alerts/lane.h"
+#include "alerts/outbox-state.h"
 #include "base/limits.h"
 
 /* The delay before a refused change is retried, since the cause may persist. */
@@ -22,23 +23,6 @@ typedef struct ItemKey {
         const char *notice_id;
         const char *address;
 } ItemKey;
-
-struct Outbox {
-        usec_t gather;
-        usec_t quiet_until; /* like Lane.next_sent, for all lanes */
-        GHashTable *lanes;  /* lane_key() -> Lane */
-        bool is_master;
-        Value *value;       /* the last one that was set */
-        GTree *items;       /* ItemKey -> Item: grouped by alert, oldest first */
-        GPtrArray *running; /* of Item, borrowed: few */
-        GPtrArray *effects; /* of OutboxEffect */
-        GHashTable *held;   /* id of an alert -> usec_t *, CLOCK_BOOTTIME until which nothing is sent */
-        usec_t deadline;
-
-        GPtrArray *finished;   /* of FinishedAttempt, in order */
-        unsigned n_committing; /* how many of the first ones are being committed */
-        usec_t commit_at;      /* the next change, at the earliest */
-};
 
 static char *lane_key(const char *alert_id, const char *address) {
         return g_strconcat(alert_id, "\n", address, NULL);
@@ -575,14 +559,4 @@ usec_t outbox_next_deadline(const Outbox *outbox) {
 size_t outbox_n_owed(const Outbox *outbox) {
         assert(outbox);
         return (size_t) g_tree_nnodes(outbox->items);
-}
-
-size_t outbox_n_running(const Outbox *outbox) {
-        assert(outbox);
-        return outbox->running->len;
-}
-
-bool outbox_is_settled(const Outbox *outbox) {
-        assert(outbox);
-        return outbox->finished->len == 0;
 }

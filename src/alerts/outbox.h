@@ -84,5 +84,3 @@ void outbox_answered(Outbox *outbox, ChangeOutcome outcome, usec_t now_usec);
 usec_t outbox_free_at(const Outbox *outbox, const Alert *alert);
 usec_t outbox_next_deadline(const Outbox *outbox); /* of outbox_tick() and outbox_plan() */
 size_t outbox_n_owed(const Outbox *outbox);        /* recipients */
-size_t outbox_n_running(const Outbox *outbox);
-bool outbox_is_settled(const Outbox *outbox); /* no outcome waits to be committed */

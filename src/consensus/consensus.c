@@ -463,10 +463,6 @@ uint64_t consensus_committed_term(const Consensus *c) {
         return c->shown.at.term;
 }
 
-uint64_t consensus_committed_seq(const Consensus *c) {
-        return c->shown.at.seq;
-}
-
 usec_t consensus_election_timeout(const Consensus *c) {
         return value_election_timeout(c, c->shown.value);
 }

@@ -103,7 +103,6 @@ const char *consensus_leader(const Consensus *c);
 const char *consensus_via(const Consensus *c);  /* the peer that reported the leader; "": direct contact */
 Value *consensus_committed(const Consensus *c); /* never NULL */
 uint64_t consensus_committed_term(const Consensus *c);
-uint64_t consensus_committed_seq(const Consensus *c);
 usec_t consensus_election_timeout(const Consensus *c); /* the current E */
 bool consensus_disk_failed(const Consensus *c);        /* writes fail or hang */
 /* A peer rejects this node as removed. After a recovery, too few peers may be left to confirm that. */

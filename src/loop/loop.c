@@ -20,7 +20,6 @@ struct Loop {
         sd_event_source *watch;
 
         usec_t woke_usec; /* 0: not running */
-        usec_t longest_usec;
         usec_t stalled_usec;
 };
 
@@ -70,7 +69,6 @@ sd_event *loop_probe_event(Loop *loop) {
 static void loop_measure(Loop *loop) {
         usec_t now = now_boottime(), turn = loop->woke_usec > 0 ? now - loop->woke_usec : 0;
 
-        loop->longest_usec = MAX(loop->longest_usec, turn);
         if (turn > LOOP_STALL_USEC)
                 loop->stalled_usec = now;
 }
@@ -179,21 +177,6 @@ int loop_watch(Loop *loop, usec_t every_usec, loop_alive_t alive, void *userdata
 usec_t loop_watched(const Loop *loop) {
         assert(loop);
         return loop->watch ? loop->watch_usec : 0;
-}
-
-usec_t loop_longest_turn(Loop *loop, bool reset) {
-        usec_t longest;
-
-        assert(loop);
-
-        loop_measure(loop);
-        longest = loop->longest_usec;
-        if (reset) {
-                loop->longest_usec = 0;
-                if (loop->woke_usec > 0)
-                        loop->woke_usec = now_boottime(); /* do not count this turn twice */
-        }
-        return longest;
 }
 
 usec_t loop_stalled_usec(Loop *loop) {

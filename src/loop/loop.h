@@ -35,7 +35,5 @@ int loop_watch(Loop *loop, usec_t every_usec, loop_alive_t alive, void *userdata
 
 /* questions */
 usec_t loop_watched(const Loop *loop); /* the interval of loop_watch(), or 0 */
-/* The longest turn, from waking up to going to sleep, the present one included, since the last reset. */
-usec_t loop_longest_turn(Loop *loop, bool reset);
 /* When a turn last exceeded LOOP_STALL_USEC, including the current turn. CLOCK_BOOTTIME, or 0 for never. */
 usec_t loop_stalled_usec(Loop *loop);

@@ -342,8 +342,3 @@ usec_t schedule_next_deadline(const Schedule *schedule) {
         first = g_sequence_get_begin_iter(schedule->queue);
         return g_sequence_iter_is_end(first) ? USEC_INFINITY : ((const Entry *) g_sequence_get(first))->due;
 }
-
-size_t schedule_n_checks(const Schedule *schedule) {
-        assert(schedule);
-        return schedule->entries->len;
-}

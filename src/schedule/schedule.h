@@ -64,4 +64,3 @@ size_t schedule_take_due(Schedule *schedule, usec_t now_usec, GArray *probes);
 
 /* questions */
 usec_t schedule_next_deadline(const Schedule *schedule); /* on a tick; USEC_INFINITY: nothing to probe */
-size_t schedule_n_checks(const Schedule *schedule);

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "../inside.h"
 #include "base/uuid.h"
 #include "consensus/messages.h"
 #include "verdict/messages.h"

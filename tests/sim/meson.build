@@ -12,7 +12,7 @@ quptime_sim = executable(
                 'history-replay.c',
                 'jobs.c',
                 'liars.c',
-        'lines.c',
+                'lines.c',
                 'long-faults.c',
                 'main.c',
                 'network.c',
@@ -51,6 +51,7 @@ quptime_sim = executable(
                 'targets.c',
                 'waits.c',
         ),
+        link_with: inside,
         dependencies: pure_dep,
 )
 # In both builds: the gcc build plays many seeds, the sanitized build looks at the memory of a few.
@@ -87,6 +88,7 @@ test(
         executable(
                 'quptime-month',
                 files('month.c', 'history-file.c', 'history-replay.c', '../unit/core/archives.c', '../unit/core/cluster.c'),
+                link_with: inside,
                 dependencies: pure_dep,
                 link_args: ['-Wl,--wrap=consensus_new', '-Wl,--wrap=recorder_look'],
         ),
@@ -99,7 +101,7 @@ test(
 # With QUPTIME_LONG=1, and in tools/bench, it has 50 nodes and 20,000 checks.
 test(
         'sim-large',
-        executable('quptime-large', files('crowd.c', 'large.c'), dependencies: pure_dep),
+        executable('quptime-large', files('crowd.c', 'large.c'), link_with: inside, dependencies: pure_dep),
         suite: ['sim', 'plain'],
         timeout: 1800,
 )
@@ -131,7 +133,7 @@ quptime_judge = executable(
         'quptime-judge',
         files('judge.c', 'judge-laws.c', 'judge-script.c', 'everyday.c', 'everyday-outputs.c', 'history-file.c', 'history-replay.c'),
         files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
-        link_with: libquptime_api,
+        link_with: [libquptime_api, inside],
         dependencies: [pure_dep, libsystemd],
 )
 # A day of three nodes takes thirty times as long as a day of one. With QUPTIME_LONG=1, each test plays all of its days.

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "../inside.h"
 #include "alerts/notices.h"
 #include "core/messages.h"
 #include "oracle.h"

@@ -16,7 +16,7 @@ unit_programs = {}
 foreach t : unit_tests
         # Optimizing a test's own code takes longer than running it, except for those that mostly compute.
         options = t[0] in build_suites ? [] : ['optimization=0']
-        unit_programs += {t[0]: executable('test-' + t[0], t[1], dependencies: t[2], override_options: options)}
+        unit_programs += {t[0]: executable('test-' + t[0], t[1], dependencies: t[2], link_with: inside, override_options: options)}
         test(
                 t[0],
                 unit_programs[t[0]],

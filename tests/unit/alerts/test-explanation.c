@@ -45,6 +45,16 @@ static void tellings_free(GPtrArray *reports) {
         g_ptr_array_unref(reports);
 }
 
+static unsigned count_reports(const DeliveryHistory *history) {
+        GPtrArray *reports = g_ptr_array_new();
+        unsigned n;
+
+        delivery_history_list(history, CHECK, reports);
+        n = reports->len;
+        tellings_free(reports);
+        return n;
+}
+
 /* ---- what was told ---- */
 
 static void test_told_keeps_the_words(void) {
@@ -57,7 +67,7 @@ static void test_told_keeps_the_words(void) {
         /* it left the register in the commit that says so */
         add(history, "n", DELIVERY_DELIVERED, 0, NULL, NULL);
         add(history, "n", DELIVERY_OWED, 1, "450 busy", "node-0"); /* late news */
-        g_assert_cmpuint(delivery_history_length(history), ==, 1);
+        g_assert_cmpuint(count_reports(history), ==, 1);
         delivery_history_list(history, CHECK, reports);
         g_assert_cmpuint(reports->len, ==, 1);
         report = g_ptr_array_index(reports, 0);
@@ -109,7 +119,7 @@ static void test_told_by_another(void) {
         g_free(report->event);
         report->event = g_strdup("PARTY");
         delivery_history_receive(history, CHECK, report);
-        g_assert_cmpuint(delivery_history_length(history), ==, 1);
+        g_assert_cmpuint(count_reports(history), ==, 1);
 }
 
 static void test_told_is_bounded(void) {
@@ -122,7 +132,7 @@ static void test_told_is_bounded(void) {
                 add(history, id, DELIVERY_DELIVERED, 1, "ok", "node-0");
                 add(history, "often", DELIVERY_DELIVERED, 1, "ok", "node-0");
         }
-        g_assert_cmpuint(delivery_history_length(history), ==, DELIVERY_REPORTS_MAX);
+        g_assert_cmpuint(count_reports(history), ==, DELIVERY_REPORTS_MAX);
         delivery_history_list(history, CHECK, reports);
         g_assert_cmpstr(((DeliveryReport *) g_ptr_array_index(reports, reports->len - 1))->notice, ==,
                         "often");
@@ -347,7 +357,7 @@ static void test_a_full_memory(void) {
                 delivery_history_add(history, &notice, &sent, "node-0", WALL);
         }
         delivery_history_add(history, down, &sent, "node-0", WALL + 2 * SEC);
-        g_assert_cmpuint(delivery_history_length(history), ==, DELIVERY_REPORTS_MAX);
+        g_assert_cmpuint(count_reports(history), ==, DELIVERY_REPORTS_MAX);
         e = explain(value, 1, false, 0, history);
         explanation_merge(e, explain(value, 2, false, 0, history));
         g_assert_cmpuint(e->deliveries->len, ==, EXPLAINED_DELIVERIES_MAX);

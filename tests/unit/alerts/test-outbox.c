@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "fixture.h"
 
+#include "../../inside.h"
 #include "../cluster/planner.h"
 #include "alerts/outbox.h"
 #include "alerts/retry.h"

@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "../../inside.h"
 #include "config/yaml.h"
 #include "consensus/messages.h"
 #include "core/messages.h"

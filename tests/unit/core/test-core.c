@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "../../inside.h"
 #include "../alerts/fixture.h"
 #include "base/limits.h"
 #include "config/yaml.h"

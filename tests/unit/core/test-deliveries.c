@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "../../inside.h"
 #include "cluster.h"
 #include "core/messages.h"
 #include "wire/codec.h"

@@ -107,8 +107,6 @@ static void test_timer_and_turns(void) {
         g_assert_cmpuint(loop_stalled_usec(loop), ==, 0);
         g_assert_cmpint(sd_event_add_defer(loop_event(loop), NULL, on_slow, &told), >=, 0);
         g_assert_cmpint(loop_run(loop), ==, 0);
-        g_assert_cmpuint(loop_longest_turn(loop, /* reset= */ true), >=, LOOP_STALL_USEC);
-        g_assert_cmpuint(loop_longest_turn(loop, /* reset= */ true), <, LOOP_STALL_USEC);
         g_assert_cmpuint(loop_stalled_usec(loop), >, 0);
 }
 

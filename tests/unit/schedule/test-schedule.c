@@ -40,6 +40,19 @@ static size_t run(Schedule *schedule, usec_t end, const char *check_id, GArray *
         return n;
 }
 
+/* How many different checks are probed until `end`. */
+static unsigned count_checks(Schedule *schedule, usec_t end) {
+        g_autoptr(GArray) probes = g_array_new(FALSE, FALSE, sizeof(DueProbe));
+        g_autoptr(GHashTable) ids = g_hash_table_new(g_str_hash, g_str_equal);
+        usec_t now;
+
+        while ((now = schedule_next_deadline(schedule)) <= end)
+                g_assert_cmpuint(schedule_take_due(schedule, now, probes), ==, 0);
+        for (guint i = 0; i < probes->len; i++)
+                (void) g_hash_table_add(ids, g_array_index(probes, DueProbe, i).check->id);
+        return g_hash_table_size(ids);
+}
+
 static GArray *times_new(void) {
         return g_array_new(FALSE, FALSE, sizeof(usec_t));
 }
@@ -135,9 +148,9 @@ static void test_a_new_check_is_due_at_once(void) {
         (void) run(schedule, now, NULL, NULL);
         fixture_put(&value, RECORD_CHECK, fixture_check(7, 600 * SEC));
         schedule_configure(schedule, value, "node-0", now, WALL + 10 * SEC);
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 6);
         g_assert_cmpuint(schedule_next_deadline(schedule), ==, now);
         g_assert_cmpuint(run(schedule, now, "check-0007", NULL), ==, 1);
+        g_assert_cmpuint(count_checks(schedule, now + 1000 * SEC), ==, 6);
 }
 
 static void test_a_disabled_check_is_not_probed(void) {
@@ -153,9 +166,8 @@ static void test_a_disabled_check_is_not_probed(void) {
                 fixture_put(&value, RECORD_CHECK, check);
         }
         schedule_configure(schedule, value, "node-0", now, WALL + 10 * SEC);
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 2);
         now += 1000 * SEC;
-        g_assert_cmpuint(run(schedule, now, NULL, NULL), >=, 2);
+        g_assert_cmpuint(count_checks(schedule, now), ==, 2);
         for (unsigned i = 0; i < 5; i += 2) {
                 g_autofree char *id = g_strdup_printf("check-%04u", i);
                 _cleanup_(schedule_freep) Schedule *anew = make(value, "node-0");
@@ -166,9 +178,9 @@ static void test_a_disabled_check_is_not_probed(void) {
         /* enabled, it is due at once */
         fixture_put(&value, RECORD_CHECK, fixture_check(2, 600 * SEC));
         schedule_configure(schedule, value, "node-0", now, WALL + 1010 * SEC);
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 3);
         g_assert_cmpuint(schedule_next_deadline(schedule), <=, now + SCHEDULE_TICK_USEC);
         g_assert_cmpuint(run(schedule, now + SCHEDULE_TICK_USEC, "check-0002", NULL), ==, 1);
+        g_assert_cmpuint(count_checks(schedule, now + 1000 * SEC), ==, 3);
 }
 
 static void test_many_new_checks_do_not_start_together(void) {
@@ -201,8 +213,8 @@ static void test_an_unchanged_check_keeps_its_phase(void) {
         fixture_put(&value, RECORD_CHECK, renamed);
         fixture_delete(&value, RECORD_CHECK, "check-0004");
         schedule_configure(schedule, value, "node-0", BOOT + 100 * SEC, WALL + 100 * SEC);
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 19);
         (void) run(schedule, BOOT + 300 * SEC, "check-0003", times);
+        g_assert_cmpuint(count_checks(schedule, BOOT + 400 * SEC), ==, 19);
 
         g_assert_cmpuint(times->len, ==, expected->len);
         for (guint i = 0; i < times->len; i++)
@@ -368,14 +380,14 @@ static void test_who_is_no_voter_probes_nothing(void) {
         fixture_put(&value, RECORD_PEER, joining);
         (void) schedule_free(schedule);
         schedule = make(value, "node-5");
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 0);
+        g_assert_cmpuint(count_checks(schedule, BOOT + 60 * SEC), ==, 0);
 
         (void) schedule_free(schedule);
         schedule = make(value, "node-0");
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 10);
+        g_assert_cmpuint(count_checks(schedule, BOOT + 60 * SEC), ==, 10);
         fixture_delete(&value, RECORD_PEER, "node-0");
-        schedule_configure(schedule, value, "node-0", BOOT, WALL);
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 0);
+        schedule_configure(schedule, value, "node-0", BOOT + 60 * SEC, WALL + 60 * SEC);
+        g_assert_cmpuint(count_checks(schedule, BOOT + 120 * SEC), ==, 0);
         g_assert_null(schedule_free(NULL));
 }
 
@@ -396,7 +408,7 @@ static void test_ten_thousand_checks(void) {
         g_assert_cmpuint(run(schedule, BOOT + 90 * SEC, NULL, NULL), >=, 20000);
         for (unsigned i = 0; i < 50; i++)
                 schedule_configure(schedule, value, "node-0", BOOT + 90 * SEC, WALL + 90 * SEC);
-        g_assert_cmpuint(schedule_n_checks(schedule), ==, 10000);
+        g_assert_cmpuint(count_checks(schedule, BOOT + 150 * SEC), ==, 10000);
 }
 
 int main(int argc, char **argv) {

@@ -58,6 +58,7 @@ typedef struct Fixture {
         FakeDns dns;
         Network *network;
         SenderContext *context;
+        usec_t longest_turn; /* in turn_until() */
 } Fixture;
 
 static inline void fixture_open_with(Fixture *f, const char *trusted, const SenderOptions *options) {
@@ -128,8 +129,11 @@ static inline void turn_until(Fixture *f, const bool *flag) {
         usec_t limit = now_boottime() + BOUND_USEC;
 
         while (!*flag) {
-                g_assert_cmpuint(now_boottime(), <, limit);
+                const usec_t began = now_boottime();
+
+                g_assert_cmpuint(began, <, limit);
                 loop_turn(f->loop, 200 * USEC_PER_MSEC);
+                f->longest_turn = MAX(f->longest_turn, now_boottime() - began);
         }
 }
 

@@ -424,10 +424,11 @@ static void test_no_goodbye(void) {
 
         fixture_open(&f);
         for (size_t i = 0; i < G_N_ELEMENTS(recipients); i++) {
-                (void) loop_longest_turn(f.loop, /* reset= */ true);
+                const usec_t stalled = loop_stalled_usec(f.loop);
+
                 expect_message(&f, &alert, recipients[i], i == 0 ? ATTEMPT_DELIVERED : ATTEMPT_REFUSED,
                                 NULL);
-                g_assert_cmpuint(loop_longest_turn(f.loop, /* reset= */ true), <, LOOP_STALL_USEC);
+                g_assert_cmpuint(loop_stalled_usec(f.loop), ==, stalled);
         }
         fixture_close(&f);
 }
@@ -440,12 +441,10 @@ static void test_flood(void) {
         Fixture f;
 
         fixture_open(&f);
-        (void) loop_longest_turn(f.loop, /* reset= */ true);
         sent_start(&f, &alert, "flood@four.test", &message, &sent);
         turn_until(&f, &sent.done);
         g_assert_cmpint(sent.result, ==, ATTEMPT_DELIVERED);
-        g_assert_cmpuint(loop_longest_turn(f.loop, /* reset= */ true), <,
-                        3 * USEC_PER_SEC); /* it goes on for five */
+        g_assert_cmpuint(f.longest_turn, <, 3 * USEC_PER_SEC); /* it goes on for five */
         sent_clear(&sent);
         fixture_close(&f);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "verdict/coordinator.h"
 
+#include "../../inside.h"
 #include "../alerts/fixture.h"
 #include "alerts/outbox.h"
 #include "base/limits.h"
