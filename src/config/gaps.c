@@ -126,6 +126,8 @@ typedef struct Survey {
         GHashTable *tags;      /* of the enabled checks */
         GHashTable *checks;    /* find_check() */
         GHashTable *selected;  /* near_miss_index_tags() */
+        GHashTable *unchanged; /* the checks that both documents share */
+        bool has_same_peers;
         size_t n_pairs_before;
         GPtrArray *gaps;
         unsigned n[_GAP_KIND_MAX];
@@ -588,9 +590,6 @@ static void report_near_miss(Survey *survey, GapKind kind, const Check *check, c
 static void survey_near_misses(Survey *survey, const Check *check) {
         g_auto(GStrv) entries = json_entries_join(check);
 
-        for (char **tag = check->tags; tag && *tag; tag++)
-                report_near_miss(survey, GAP_NEAR_TAG, check,
-                                near_miss_of_tag(check, *tag, survey->selected));
         for (char **entry = entries; entry && *entry; entry++)
                 report_near_miss(survey, GAP_NEAR_JSON, check, near_miss_of_json(*entry));
         report_paste(survey, "check", check->id, check->name, near_miss_of_paste(check));
@@ -656,18 +655,27 @@ static void survey_dependency(Survey *survey, const Check *check, const Check *o
                                 check->name, other->name);
 }
 
+/* These gaps depend on nothing but the check and the nodes. */
+static void survey_settings(Survey *survey, const Check *check) {
+        survey_nodes(survey, GAP_NO_PROBER, check->id, check->name, check->nodes);
+        survey_probes(survey, check->id, "check", check->name, check->probes);
+        survey_json(survey, check);
+        survey_hosts(survey, check);
+        survey_near_misses(survey, check);
+        survey_target(survey, check);
+        if (check->type == CHECK_BEAT)
+                survey_beat(survey, check);
+}
+
 static void survey_checks(Survey *survey) {
         FOREACH (const Check, check, survey->document->checks) {
                 if (check->disabled)
                         continue;
-                survey_nodes(survey, GAP_NO_PROBER, check->id, check->name, check->nodes);
-                survey_probes(survey, check->id, "check", check->name, check->probes);
-                survey_json(survey, check);
-                survey_hosts(survey, check);
-                survey_near_misses(survey, check);
-                survey_target(survey, check);
-                if (check->type == CHECK_BEAT)
-                        survey_beat(survey, check);
+                if (!survey->has_same_peers || !g_hash_table_contains(survey->unchanged, check))
+                        survey_settings(survey, check);
+                for (char **tag = check->tags; tag && *tag; tag++)
+                        report_near_miss(survey, GAP_NEAR_TAG, check,
+                                        near_miss_of_tag(check, *tag, survey->selected));
                 for (char **p = check->depends_on; p && *p; p++)
                         survey_dependency(survey, check, find_check(survey, *p));
         }
@@ -795,11 +803,38 @@ static void survey_document(Survey *survey, const Document *document) {
         g_clear_pointer(&survey->checks, g_hash_table_unref);
 }
 
+/* Two versions of the cluster state share the objects that did not change. */
+static GHashTable *shared_objects(const GPtrArray *a, const GPtrArray *b) {
+        g_autoptr(GHashTable) in_a = g_hash_table_new(NULL, NULL);
+        GHashTable *shared = g_hash_table_new(NULL, NULL);
+
+        FOREACH (void, object, a)
+                (void) g_hash_table_add(in_a, object);
+        FOREACH (void, object, b)
+                if (g_hash_table_contains(in_a, object))
+                        (void) g_hash_table_add(shared, object);
+        return shared;
+}
+
+static bool shares_all(const GPtrArray *a, const GPtrArray *b) {
+        g_autoptr(GHashTable) shared = shared_objects(a, b);
+
+        return g_hash_table_size(shared) == MAX(list_length(a), list_length(b));
+}
+
 GPtrArray *gaps_find(const Document *document, const Document *before, usec_t now) {
         g_autoptr(GHashTable)
                         known = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
                         calendars = g_hash_table_new_full(g_str_hash, g_str_equal, NULL, calendar_free_item);
-        Survey survey = { .now = now, .learns = true, .known = known, .calendars = calendars };
+        g_autoptr(GHashTable) unchanged = shared_objects(before ? before->checks : NULL, document->checks);
+        Survey survey = {
+                .now = now,
+                .learns = true,
+                .known = known,
+                .calendars = calendars,
+                .unchanged = unchanged,
+                .has_same_peers = before && shares_all(before->peers, document->peers),
+        };
 
         if (before)
                 survey_document(&survey, before);

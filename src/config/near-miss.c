@@ -8,6 +8,8 @@
 #include "model/setting.h"
 #include "wire/comparison.h"
 
+#define TAG_JOINTS ";|/+&, "
+
 /* ---- tags ---- */
 
 /* "Prod_EU" and "prod-eu" have the same key. "v1.10" and "v11.0" do not. */
@@ -74,16 +76,26 @@ static const char *find_missed(const Check *check, const char *text, GHashTable 
         return NULL;
 }
 
-char *near_miss_of_tag(const Check *check, const char *tag, GHashTable *selected) {
-        g_autofree char *plain = g_utf8_normalize(tag, -1, G_NORMALIZE_ALL_COMPOSE);
-        g_auto(GStrv) parts = g_strsplit_set(plain, ";|/+&, ", -1);
-        const char *missed = find_missed(check, tag, selected);
+/* Likewise for the parts of a text that may be meant as several tags. */
+static const char *find_missed_part(const Check *check, const char *text, GHashTable *selected) {
+        g_auto(GStrv) parts = g_strsplit_set(text, TAG_JOINTS, -1);
+        const char *missed = NULL;
 
         for (char **part = parts; !missed && *part; part++)
                 missed = find_missed(check, *part, selected);
+        return missed;
+}
+
+char *near_miss_of_tag(const Check *check, const char *tag, GHashTable *selected) {
+        const bool is_one_word = g_str_is_ascii(tag) && !strpbrk(tag, TAG_JOINTS);
+        g_autofree char *plain = is_one_word ? NULL : g_utf8_normalize(tag, -1, G_NORMALIZE_ALL_COMPOSE);
+        const char *missed = find_missed(check, tag, selected);
+
+        if (!missed && plain)
+                missed = find_missed_part(check, plain, selected);
         if (missed)
                 return g_strdup_printf("has the tag %s, so it is not selected by the tag %s", tag, missed);
-        return strpbrk(plain, ";|, ")
+        return plain && strpbrk(plain, ";|, ")
                                ? g_strdup_printf("has the single tag %s, because only commas separate tags",
                                                  tag)
                                : NULL;

@@ -229,6 +229,26 @@ static void test_sizes(void) {
         g_assert_true(g_str_has_suffix(((Gap *) gaps->pdata[9])->text, "(and 3 more like this)"));
 }
 
+/* Both documents have the very same checks, as two versions of the cluster state do. */
+static void assert_gap_of_shared_check(const char *before_text, const char *text, const char *expected) {
+        _cleanup_(document_freep) Document *before = parse(before_text), *rest = parse(text);
+        g_autoptr(GPtrArray) gaps = NULL;
+        Document after = *rest;
+
+        after.checks = before->checks;
+        after.peers = after.peers ?: before->peers;
+        gaps = gaps_find(&after, before, NOW);
+        g_assert_cmpuint(gaps->len, ==, 1);
+        g_assert_cmpstr(((const Gap *) gaps->pdata[0])->text, ==, expected);
+}
+
+static void test_shared_checks(void) {
+        assert_gap_of_shared_check(WITH(", nodes: [alpha]", ""), "peers: [{node_id: n2, name: bravo}]",
+                        "check web is not probed: none of its nodes is in the cluster");
+        assert_gap_of_shared_check(WITH(", nodes: [bravo]", ""), "pages: [{id: p1, name: p, tags: [Shop]}]",
+                        "check web has the tag shop, so it is not selected by the tag Shop");
+}
+
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         g_test_add_func("/gaps/alerts", test_alerts);
@@ -243,5 +263,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/gaps/sizes", test_sizes);
         g_test_add_func("/gaps/tags", test_tags);
         g_test_add_func("/gaps/delays-and-hours", test_delays_and_hours);
+        g_test_add_func("/gaps/shared-checks", test_shared_checks);
         return g_test_run();
 }
