@@ -481,7 +481,7 @@ static void update_alerts(Holds *holds, GHashTable *open, const Transition *by, 
 
 static usec_t unprobed_due(const Holds *holds, const Unprobed *unprobed) {
         const Check *check = unprobed->check;
-        const bool is_down = value_is_down(holds->value, check->id); /* its ladder stands still */
+        const bool is_down = unprobed->is_down; /* its ladder stands still */
         const usec_t wait = MAX(holds->timing->cannot_probe, is_down ? 0 : 2 * check_interval(check));
 
         return usec_add(usec_sub(holds->now, unprobed->duration), wait + unprobed->to_decide);

@@ -42,6 +42,7 @@ struct Coordinator {
         uint64_t number;       /* of the current or last change */
         usec_t commit_at;      /* the next change, at the earliest */
         usec_t push_at;        /* USEC_INFINITY: nothing to push */
+        usec_t count_at;       /* the next search for stale votes, at the earliest */
         char *greet_from;      /* the check at which the greeting continues; NULL: it is complete */
         usec_t greet_at;
         uint64_t term;    /* in which this node was last master */
@@ -398,6 +399,10 @@ static void push(Coordinator *coordinator, const CoordinatorNow *now) {
                 coordinator->push_at = USEC_INFINITY;
                 return;
         }
+        if (now->now_usec >= coordinator->count_at) { /* too costly for each batch */
+                verdict_find_stale_votes(coordinator->verdict, now->now_usec);
+                coordinator->count_at = now->now_usec + PUSH_EVERY_USEC;
+        }
         for (size_t i = 0; i < n; i++) {
                 Follower *follower;
 
@@ -459,7 +464,7 @@ void coordinator_leadership(Coordinator *coordinator, const CoordinatorNow *now)
                 coordinator->term = now->term;
                 verdict_lead(coordinator->verdict, now->term, now->now_usec);
                 g_ptr_array_set_size(coordinator->followers, 0);
-                coordinator->push_at = now->now_usec;
+                coordinator->push_at = coordinator->count_at = now->now_usec;
         }
         if (now->is_master || !verdict_is_leading(coordinator->verdict))
                 coordinator->lapsed_at = 0;

@@ -229,6 +229,18 @@ static bool pushes_votes(const Verdict *verdict, const CheckVotes *votes, usec_t
                (size_t) verdict->checks->len * verdict->voters->len <= VIEWS_WITH_VOTES_MAX;
 }
 
+void verdict_find_stale_votes(Verdict *verdict, usec_t now_usec) {
+        if (!verdict->leading)
+                return;
+        FOREACH (CheckVotes, votes, verdict->checks) {
+                const Tally tally = ballot_tally(
+                                &votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
+
+                if (tally.ok + tally.not_ok + tally.abstained != votes->n_fresh)
+                        check_votes_changed(verdict, votes, now_usec);
+        }
+}
+
 uint64_t verdict_changed_views(
                 Verdict *verdict, uint64_t since, size_t max, usec_t now_usec, GPtrArray *views) {
         g_autoptr(GPtrArray) changed = g_ptr_array_new();
@@ -239,16 +251,9 @@ uint64_t verdict_changed_views(
         if (!verdict->leading)
                 return since;
 
-        for (guint i = 0; i < verdict->checks->len; i++) {
-                CheckVotes *votes = g_ptr_array_index(verdict->checks, i);
-                Tally tally = ballot_tally(
-                                &votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
-
-                if (tally.ok + tally.not_ok + tally.abstained != votes->n_fresh)
-                        check_votes_changed(verdict, votes, now_usec); /* one went stale */
+        FOREACH (CheckVotes, votes, verdict->checks)
                 if (votes->changed > since)
                         g_ptr_array_add(changed, votes);
-        }
 
         /* Oldest change first, so that the next call can continue a truncated list. */
         g_ptr_array_sort(changed, compare_changed);

@@ -76,11 +76,16 @@ GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec) {
         GArray *list = g_array_new(FALSE, FALSE, sizeof(Unprobed));
 
         FOREACH (const CheckVotes, votes, verdict->checks)
-                if (votes->unprobed_since > 0)
-                        g_array_append_val(
-                                        list, ((Unprobed){ votes->check, unprobed_duration(votes, now_usec),
-                                                              unprobed_time_to_decide(
-                                                                              verdict, votes, now_usec) }));
+                if (votes->unprobed_since > 0) {
+                        const Unprobed unprobed = {
+                                .check = votes->check,
+                                .duration = unprobed_duration(votes, now_usec),
+                                .to_decide = unprobed_time_to_decide(verdict, votes, now_usec),
+                                .is_down = check_votes_state(votes) == CHECK_DOWN,
+                        };
+
+                        g_array_append_val(list, unprobed);
+                }
         return list;
 }
 

@@ -111,6 +111,7 @@ typedef struct Unprobed {
         usec_t duration; /* without the time in which there was no master */
         /* how long the rounds may take, if a majority contradicts the state; otherwise 0 */
         usec_t to_decide;
+        bool is_down;
 } Unprobed;
 GArray *verdict_unprobed(const Verdict *verdict, usec_t now_usec); /* the caller frees the array */
 /* Of Unprobed: those with a known state that have been blind for `least` or longer, and for how long. The
@@ -156,6 +157,9 @@ int verdict_judgement(const Verdict *verdict, const char *check_id, usec_t now_u
  * false and the view has the committed state and locally known votes. The caller frees it. NULL: no such
  * check. */
 CheckView *verdict_view(const Verdict *verdict, const char *check_id, bool with_votes, usec_t now_usec);
+/* Master: a view has also changed if one of its votes has become too old. This counts the votes of all
+ * checks. */
+void verdict_find_stale_votes(Verdict *verdict, usec_t now_usec);
 /* Master: appends at most `max` views that changed after `since` (0: all) to a check_view_list_new().
  * Returns the next `since` for that follower. */
 uint64_t verdict_changed_views(

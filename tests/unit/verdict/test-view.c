@@ -146,6 +146,7 @@ static void test_unprobed_and_the_lease(void) {
 static GPtrArray *changed(uint64_t *since, size_t max) {
         GPtrArray *views = check_view_list_new();
 
+        verdict_find_stale_votes(sim.verdict, sim.now);
         *since = verdict_changed_views(sim.verdict, *since, max, sim.now, views);
         return views;
 }
