@@ -307,11 +307,13 @@ static void build_url(Builder *builder) {
         const char *base = !field                                 ? ""
                            : g_str_equal(field->name, SETTING_TO) ? builder->recipient
                                                                   : preset_value(field, builder->alert);
+        const char *source = field ? strstr(url->text, "}}") + 2 : url->text;
         _cleanup_(secret_freep) char *rest = NULL;
         size_t n = strlen(base);
 
-        preset_variables_percent_encode(builder->variables);
-        rest = render(builder, url, field ? strstr(url->text, "}}") + 2 : url->text);
+        if (strstr(source, "{{"))
+                preset_variables_percent_encode(builder->variables);
+        rest = render(builder, url, source);
         while (*rest == '/' && n > 0 && base[n - 1] == '/')
                 n--;
         if (*rest == '?' && strchr(base, '?'))
