@@ -90,15 +90,7 @@ static GPtrArray *object_list_copy(const ObjectType *type, const GPtrArray *list
         return copy;
 }
 
-void object_copy_field(const Field *field, void *to, const void *from) {
-        assert(field);
-        assert(to);
-        assert(from);
-
-        if (to == from)
-                return;
-        object_clear_field(field, to);
-
+static void copy_to_empty(const Field *field, void *to, const void *from) {
         switch (field->type) {
         case FIELD_STRING:
         case FIELD_JSON:
@@ -134,6 +126,17 @@ void object_copy_field(const Field *field, void *to, const void *from) {
         }
 }
 
+void object_copy_field(const Field *field, void *to, const void *from) {
+        assert(field);
+        assert(to);
+        assert(from);
+
+        if (to == from)
+                return;
+        object_clear_field(field, to);
+        copy_to_empty(field, to, from);
+}
+
 void *object_copy(const ObjectType *type, const void *object) {
         void *copy;
 
@@ -143,7 +146,7 @@ void *object_copy(const ObjectType *type, const void *object) {
                 return NULL;
         copy = object_new(type);
         for (size_t i = 0; i < type->n_fields; i++)
-                object_copy_field(&type->fields[i], copy, object);
+                copy_to_empty(&type->fields[i], copy, object);
         return copy;
 }
 
