@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* Who leads when. The register has its own simulator; here leadership is a list of intervals, made from the
- * same uplinks by its rules: a node whose uplink is cut, or loses most for over a second, or that does not
+ * same uplinks by its rules: a node whose uplink is cut, or loses most for over 3 s, or that does not
  * run, takes no part; without a majority nobody leads; the smallest that takes part is elected, and a
  * smaller one that has come back waits two minutes. */
 
 #include "truth.h"
 
-#define GIVEN_UP_AFTER (1 * USEC_PER_SEC) /* a burst that lasts so long breaks contact */
+#define GIVEN_UP_AFTER (3 * USEC_PER_SEC) /* a burst that lasts so long breaks contact */
 /* from lost to elected: see "Failover" in docs/development/performance.md */
-#define ELECTION_USEC (1200 * USEC_PER_MSEC)
+#define ELECTION_USEC (3 * USEC_PER_SEC)
 #define HANDOVER_USEC (50 * USEC_PER_MSEC)
 #define SETTLE_USEC (120 * USEC_PER_SEC)
 
