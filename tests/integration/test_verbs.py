@@ -75,11 +75,11 @@ def no(status, words, err, **more):
 # ---- before there is a cluster: the daemon of `delta` has no identity ----
 
 BEFORE = [
-    no(REFUSED, "status", 'Run "quctl init" first', at="delta"),
-    no(REFUSED, "--json=short status", 'Run "quctl init" first', at="delta"),
-    no(REFUSED, "node list", 'Run "quctl init" first', at="delta"),
-    no(REFUSED, "fingerprint", 'Run "quctl init" first', at="delta"),
-    no(REFUSED, "node reset", 'Run "quctl init" first', at="delta"),
+    no(REFUSED, "status", 'Run "quctl init" or "quctl join" first', at="delta"),
+    no(REFUSED, "--json=short status", 'Run "quctl init" or "quctl join" first', at="delta"),
+    no(REFUSED, "node list", 'Run "quctl init" or "quctl join" first', at="delta"),
+    no(REFUSED, "fingerprint", 'Run "quctl init" or "quctl join" first', at="delta"),
+    no(REFUSED, "node reset", 'Run "quctl init" or "quctl join" first', at="delta"),
     no(REFUSED, "check add tcp x 127.0.0.1:1", "quctl init", at="delta"),
     no(REFUSED, "init --advertise delta:1 --secret short", "not generated", at="delta"),
     no(REFUSED, "init --secret-file -", "only the value", at="delta", input="cluster_secret: more-than-twenty-characters\n"),

@@ -334,7 +334,7 @@ def test_a_daemon_that_waits_for_init():
     with Cluster(1) as cluster:
         node = cluster.nodes[0].start()
         with Terminal(node) as terminal:
-            terminal.wait('Run "quctl init" first')
+            terminal.wait('Run "quctl init" or "quctl join" first')
             node.init(cluster.secret)
             terminal.gone("the daemon waits").keys("1").wait("this node", "● live")
             terminal.keys("q").wait("ended with 0")
