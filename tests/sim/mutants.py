@@ -444,6 +444,8 @@ MUTANTS = {
     "a recurring window has no periods": (
         "cluster/window-changes.c", "if (!calendar) return true;", "return true;"),
     # the coordinator
+    "followers never learn that a vote is stale": (
+        "verdict/coordinator.c", "if (now->now_usec >= coordinator->count_at)", "if (false)"),
     "one conflict costs all their decisions": (
         "verdict/coordinator.c", "if (outcome == CHANGE_CONFLICT && coordinator->n_at_once > 1)", "if (false)"),
     "decides without a lease": (

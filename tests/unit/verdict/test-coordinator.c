@@ -17,6 +17,7 @@ static bool is_master;
 static GPtrArray *rounds;  /* of CoordinatorEffect: COORDINATOR_PROBE, ours */
 static GPtrArray *changes; /* of CoordinatorEffect: COORDINATOR_COMMIT, not answered yet */
 static unsigned n_sent;
+static unsigned n_pushed; /* messages with views */
 
 static CoordinatorNow instant(void) {
         return (CoordinatorNow){ .now_usec = now,
@@ -33,6 +34,8 @@ static void turn(void) {
         while ((effect = coordinator_next(coordinator, &i))) {
                 if (effect->kind == COORDINATOR_SEND)
                         n_sent++;
+                if (effect->kind == COORDINATOR_SEND && g_str_equal(effect->send.method, METHOD_VIEWS))
+                        n_pushed++;
                 if (effect->kind == COORDINATOR_SEND)
                         (void) coordinator_effect_free(effect);
                 else
@@ -429,6 +432,24 @@ static void test_leftover(void) {
         value = value_unref(value);
 }
 
+/* One vote is no verdict, so nothing but its age changes the view. */
+static void test_stale_vote_is_pushed(void) {
+        Observation *vote = failure("check-0000", /* round= */ 0);
+        CoordinatorNow i;
+
+        start(1);
+        i = instant();
+        vote->result = OBSERVATION_OK;
+        coordinator_seen(coordinator, vote, &i);
+        for (; now < i.now_usec + 20 * SEC; now += SEC)
+                turn();
+        n_pushed = 0;
+        for (; now < i.now_usec + 200 * SEC; now += SEC)
+                turn();
+        g_assert_cmpuint(n_pushed, ==, 2); /* once to each follower */
+        finish();
+}
+
 /* What a check's votes are is the leader's to say. */
 static void test_views_of_others(void) {
         const char *lie =
@@ -514,5 +535,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/side-by-side/texts", test_texts);
         g_test_add_func("/side-by-side/overtaken", test_overtaken);
         g_test_add_func("/side-by-side/leftover", test_leftover);
+        g_test_add_func("/side-by-side/stale-vote-is-pushed", test_stale_vote_is_pushed);
         return g_test_run();
 }

@@ -132,7 +132,12 @@ static void test_unprobed_and_the_lease(void) {
         verdict_follow(sim.verdict, sim.now);
         verdict_lead(sim.verdict, 100, sim.now += SEC);
         after = verdict_unprobed(sim.verdict, sim.now);
-        g_assert_cmpmem(before->data, sizeof(Unprobed), after->data, after->len * sizeof(Unprobed));
+        g_assert_cmpuint(after->len, ==, 1);
+        g_assert_true(g_array_index(after, Unprobed, 0).check == g_array_index(before, Unprobed, 0).check);
+        g_assert_cmpuint(g_array_index(after, Unprobed, 0).duration, ==,
+                        g_array_index(before, Unprobed, 0).duration);
+        g_assert_cmpuint(g_array_index(after, Unprobed, 0).to_decide, ==,
+                        g_array_index(before, Unprobed, 0).to_decide);
 
         sim_vote(&sim, 1, OBSERVATION_OK, "", 0);
         sim_vote(&sim, 2, OBSERVATION_OK, "", 0);
