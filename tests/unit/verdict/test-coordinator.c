@@ -535,6 +535,6 @@ int main(int argc, char **argv) {
         g_test_add_func("/side-by-side/texts", test_texts);
         g_test_add_func("/side-by-side/overtaken", test_overtaken);
         g_test_add_func("/side-by-side/leftover", test_leftover);
-        g_test_add_func("/side-by-side/stale-vote-is-pushed", test_stale_vote_is_pushed);
+        g_test_add_func("/coordinator/stale-vote-is-pushed", test_stale_vote_is_pushed);
         return g_test_run();
 }
