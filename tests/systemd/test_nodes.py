@@ -8,7 +8,8 @@ import bed
 from bed import WORLD, harness, wait_for
 
 LONG = bool(os.environ.get("QUPTIME_LONG"))
-TIMING = "node-silent=5s,no-quorum=15s,grace=20s,gather=1s,confirm-delay=300ms,heartbeat-url=2s"
+# QUORUM waits for an election and a third of no-quorum. node-silent is well above that, as it is by default.
+TIMING = "node-silent=15s,no-quorum=15s,grace=20s,gather=1s,confirm-delay=300ms,heartbeat-url=2s"
 
 
 def expect(smtp, *subjects, seconds=100):
