@@ -18,7 +18,7 @@ def add_alerts(node, smtp, hook):
 
 def test_down_recovered_and_failover():
     http, tcp, smtp, hook = HttpTarget().start(), TcpTarget().start(), SmtpReceiver().start(), Webhook().start()
-    with Cluster(3) as cluster:
+    with Cluster(3, timing="settle=5s").with_real_elections() as cluster:
         cluster.up()
         last = cluster.nodes[-1]
         add_alerts(last, smtp, hook)
@@ -42,8 +42,9 @@ def test_down_recovered_and_failover():
         # between DOWN and RECOVERED the master dies
         master = cluster.settled()
         master.kill(signal.SIGKILL)
-        new = wait_for("another master", lambda: (lambda m: m if m is not master else None)(cluster._one_master()))
-        assert new is cluster.running()[0], "the smallest living NodeID leads"
+        # If the smaller node lacks the last change, the other one must win the election. It then hands over.
+        new = cluster.running()[0]
+        wait_for("the smallest living NodeID leads", lambda: cluster._one_master() is new)
         http.start()
         cluster.all_see("homepage", "up")
         wait_for("the mail for RECOVERED", lambda: smtp.subjects("RECOVERED"))
@@ -65,7 +66,7 @@ def test_down_recovered_and_failover():
 def test_every_verb_on_the_largest_node_id():
     """What is typed on the last node does the same as on the master, and every node shows the same after it."""
     http, smtp, hook = HttpTarget().start(), SmtpReceiver().start(), Webhook().start()
-    with Cluster(3) as cluster:
+    with Cluster(3).with_real_elections() as cluster:
         cluster.up()
         last = cluster.nodes[-1]
         assert last is not cluster.settled()

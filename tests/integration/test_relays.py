@@ -36,7 +36,7 @@ def test_a_master_whose_port_is_blocked_has_others_send():
     with netns.Network(3) as network:
         http = HttpTarget(network.world_address, 80, network.world).start()
         smtp = SmtpReceiver(network.world_address, 587, network.world).start()
-        with Cluster(3, addresses=network.addresses, namespaces=network.names) as cluster:
+        with Cluster(3, addresses=network.addresses, namespaces=network.names).with_real_elections() as cluster:
             cluster.up()
             master = cluster.settled()
             network.block(master.namespace, 587)

@@ -343,6 +343,29 @@ static void test_who_answered_a_ping_is_silent(void) {
         stop(&play);
 }
 
+/* The time from the last ping of n1 until this node asks for votes. */
+static usec_t wait_before_standing(const char *node_id) {
+        Ping ping = { .term = 1, .sent = 7, .election_timeout = E };
+        usec_t waited = 0;
+        Play play;
+
+        start(&play, node_id, 5);
+        hear(&play, "n1", CONSENSUS_METHOD_PING, &ping_type, &ping);
+        for (; g_strcmp0(play.last_method, CONSENSUS_METHOD_VOTE) != 0; waited += USEC_PER_MSEC) {
+                g_assert_cmpuint(waited, <, 2 * E);
+                advance(&play, USEC_PER_MSEC);
+        }
+        stop(&play);
+        return waited;
+}
+
+static void test_the_smallest_living_node_stands_first(void) {
+        g_assert_cmpuint(wait_before_standing("n2"), >=, E);
+        g_assert_cmpuint(wait_before_standing("n3"), >=, wait_before_standing("n2") + E / 8);
+        g_assert_cmpuint(wait_before_standing("n4"), >=, wait_before_standing("n3") + E / 8);
+        g_assert_cmpuint(wait_before_standing("n5"), >=, wait_before_standing("n4") + E / 8);
+}
+
 static PeerProblem problem_of(Play *play, const char *node) {
         PeerLife life;
 
@@ -1156,6 +1179,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/consensus/slow-disk-keeps-the-lease", test_a_slow_disk_keeps_the_lease);
         g_test_add_func("/consensus/lease-ends", test_lease_ends_by_itself);
         g_test_add_func("/consensus/silence", test_who_answered_a_ping_is_silent);
+        g_test_add_func("/consensus/smallest-stands-first", test_the_smallest_living_node_stands_first);
         g_test_add_func("/consensus/returning-peer", test_a_returning_peer_answers_before_it_gets_an_offer);
         g_test_add_func("/consensus/forgetful-peer", test_a_peer_that_forgot_is_not_counted);
         g_test_add_func("/consensus/two-hosts/lease", test_a_copied_node_keeps_no_leader);
