@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """The two promises to the users of every release: its files open whole, and what it offered still works.
 
-record.py made the folders format0/ to format3/ with the programs of the releases."""
+record.py made the folders format0/ to format4/ with the programs of the releases."""
 
 import contextlib
 import hashlib
@@ -22,7 +22,7 @@ from offers import MANAGER, busctl, offers  # noqa: E402
 from pipes import differences, transcript  # noqa: E402
 from tour import output, younger_offers  # noqa: E402
 
-FORMAT0, FORMAT1, FORMAT2, FORMAT3 = (HERE / f"format{number}" for number in range(4))
+FORMAT0, FORMAT1, FORMAT2, FORMAT3, FORMAT4 = (HERE / f"format{number}" for number in range(5))
 
 
 def lines(path):
@@ -46,7 +46,7 @@ def test_what_the_releases_offered():
         node = cluster.up().nodes[0]
         today = offers(node, BUILD / "src", ROOT, SmtpReceiver().start().port) | younger_offers(BUILD / "src")
         promised = (lines(FORMAT0 / "offers.txt") - superseded) | lines(FORMAT1 / "offers.txt")
-        promised |= lines(FORMAT2 / "offers.txt") | lines(FORMAT3 / "offers.txt")
+        promised |= lines(FORMAT2 / "offers.txt") | lines(FORMAT3 / "offers.txt") | lines(FORMAT4 / "offers.txt")
         assert not is_accepted(node, "option quctl alert edit --nothing")
         broken = sorted(line for line in promised - today if not is_accepted(node, line))
     assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
@@ -196,6 +196,11 @@ def test_the_files_of_format_3():
                 more_pending={"office": 0})
 
 
+def test_the_files_of_format_4():
+    opens_whole(FORMAT4, paused="unknown", status=202, more_states={"shop": "down", "typo": "disabled"},
+                more_pending={"office": 0})
+
+
 def answers_as_recorded(release, node):
     for query, answer in map(json.loads, (release / "answers.txt").read_text().splitlines()):
         rows = output(node, *query)
@@ -230,7 +235,11 @@ def test_the_history_and_the_export_of_format_3():
     history_and_export_open(FORMAT3)
 
 
-def test_the_backup_of_format_3():
+def test_the_history_and_the_export_of_format_4():
+    history_and_export_open(FORMAT4)
+
+
+def backup_restores(release):
     def configuration(folder):
         """With its secrets, but without the lines that belong to one cluster."""
         text = (folder / "cluster.yaml").read_text()
@@ -238,10 +247,18 @@ def test_the_backup_of_format_3():
 
     with Cluster(1) as cluster:
         node = cluster.up().nodes[0]
-        node.quctl("restore", "--yes", FORMAT3 / "backup.txt")
+        node.quctl("restore", "--yes", release / "backup.txt")
         wait_for("the file", lambda: "name: shop" in configuration(node.dir))
-        assert configuration(node.dir) == configuration(FORMAT3), configuration(node.dir)
-        answers_as_recorded(FORMAT3, node)
+        assert configuration(node.dir) == configuration(release), configuration(node.dir)
+        answers_as_recorded(release, node)
+
+
+def test_the_backup_of_format_3():
+    backup_restores(FORMAT3)
+
+
+def test_the_backup_of_format_4():
+    backup_restores(FORMAT4)
 
 
 def decodes_without_loss(objects):
@@ -253,16 +270,17 @@ def decodes_without_loss(objects):
         assert json.loads(new) == json.loads(old), f"{name}: {old} became {new}"
 
 
-def test_the_records_of_format_3():
+def test_the_records_of_formats_3_and_4():
     """A daemon would not show those that have expired, such as the acknowledgement."""
-    with contextlib.closing(sqlite3.connect(":memory:")) as db:
-        db.executescript((FORMAT3 / "register.sql").read_text())
-        decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
+    for release in FORMAT3, FORMAT4:
+        with contextlib.closing(sqlite3.connect(":memory:")) as db:
+            db.executescript((release / "register.sql").read_text())
+            decodes_without_loss(db.execute("SELECT kind, 'params', CAST(body AS TEXT) FROM accepted").fetchall())
 
 
-def test_the_messages_of_format_3():
+def test_the_messages_of_formats_3_and_4():
     objects = []
-    for line in sorted(lines(FORMAT3 / "messages.txt")):
+    for line in sorted(lines(FORMAT3 / "messages.txt") | lines(FORMAT4 / "messages.txt")):
         method, text = line.split(" ", 1)
         message = json.loads(text)
         objects.append(("envelope", "params", text))
@@ -271,10 +289,11 @@ def test_the_messages_of_format_3():
     decodes_without_loss(objects)
 
 
-def test_the_pipes_of_format_3():
+def test_the_pipes_of_formats_3_and_4():
     today = transcript(BUILD / "src")
-    broken = list(differences((FORMAT3 / "pipes.txt").read_text(), today))
-    assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
+    for release in FORMAT3, FORMAT4:
+        broken = list(differences((release / "pipes.txt").read_text(), today))
+        assert not broken, "see docs/development/compatibility.md:\n" + "\n".join(broken)
     assert "\x1b" not in today
 
 
