@@ -5,12 +5,12 @@
 #include <json-glib/json-glib.h>
 #include <stdio.h>
 
-#include "alerts/message.h"
-#include "alerts/sample.h"
 #include "base/list.h"
 #include "config/settings.h"
 #include "senders/webhook-answer.h"
 #include "wire/codec.h"
+#include "wording/message.h"
+#include "wording/sample.h"
 
 static JsonNode *node_of(JsonObject *consumed) {
         JsonNode *node = json_node_new(JSON_NODE_OBJECT);

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "inside.h"
 
-#include "alerts/outbox-state.h"
 #include "consensus/state.h"
 #include "core/state.h"
+#include "delivery/outbox-state.h"
 
 uint64_t consensus_committed_seq(const Consensus *c) {
         return c->shown.at.seq;

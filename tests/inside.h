@@ -3,8 +3,8 @@
 
 /* Questions about internal state that only tests ask. */
 
-#include "alerts/outbox.h"
 #include "core/core.h"
+#include "delivery/outbox.h"
 
 uint64_t consensus_committed_seq(const Consensus *c);
 size_t outbox_n_running(const Outbox *outbox);

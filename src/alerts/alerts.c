@@ -4,14 +4,14 @@
 #include <assert.h>
 
 #include "alerts/incidents.h"
-#include "alerts/notices.h"
 #include "alerts/replaced.h"
-#include "alerts/sample.h"
-#include "alerts/texts.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/draft.h"
 #include "cluster/voters.h"
+#include "delivery/notices.h"
+#include "wording/sample.h"
+#include "wording/texts.h"
 
 /* configuration changes */
 

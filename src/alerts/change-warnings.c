@@ -2,11 +2,11 @@
 #include "alerts/change-warnings.h"
 
 #include "alerts/alerts.h"
-#include "alerts/notices.h"
 #include "base/limits.h"
 #include "base/list.h"
 #include "cluster/gap-scope.h"
 #include "config/gaps.h"
+#include "delivery/notices.h"
 
 Document configuration_borrow(const Value *value) {
         const ClusterMeta *meta = value_meta(value);

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
-#include "alerts/notices.h"
 #include "base/limits.h"
 #include "cluster/voters.h"
+#include "delivery/notices.h"
 #include "model/document.h"
 #include "model/phrases.h"
 #include "verdict/ballot.h"

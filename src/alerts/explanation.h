@@ -3,7 +3,7 @@
 
 /* Each node makes its own explanation of a check. The node that the client asked merges them. */
 
-#include "alerts/delivery-history.h"
+#include "delivery/delivery-history.h"
 #include "model/explanation.h"
 #include "model/info.h"
 #include "verdict/verdict.h"

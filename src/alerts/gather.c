@@ -3,21 +3,21 @@
 
 #include <string.h>
 
-#include "alerts/backlog.h"
 #include "alerts/incidents.h"
 #include "alerts/items.h"
-#include "alerts/notices.h"
 #include "alerts/open-notes.h"
-#include "alerts/opening.h"
-#include "alerts/texts.h"
-#include "alerts/time-text.h"
 #include "alerts/waits.h"
-#include "alerts/wording.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "cluster/voters.h"
+#include "delivery/backlog.h"
+#include "delivery/notices.h"
 #include "model/phrases.h"
 #include "wire/codec.h"
+#include "wording/opening.h"
+#include "wording/texts.h"
+#include "wording/time-text.h"
+#include "wording/wording.h"
 
 /* The rest of a record is left for one more item and for the recipients. */
 #define ITEMS_MAX_BYTES (RECORD_BODY_MAX_BYTES / 2)

@@ -12,7 +12,7 @@
 const RuleTiming rule_timing_default = {
         .gather = 10 * USEC_PER_SEC,
         .grace = 2 * USEC_PER_MINUTE,
-        .calm = 10 * USEC_PER_MINUTE,
+        .calm = INCIDENT_CALM_USEC,
         .behind = USEC_PER_HOUR,
         .node_silent = USEC_PER_MINUTE,
         .no_quorum = 5 * USEC_PER_MINUTE,

@@ -4,9 +4,9 @@
 #include "alerts/account.h"
 #include "alerts/incidents.h"
 #include "alerts/rules.h"
-#include "alerts/time-text.h"
 #include "base/text.h"
 #include "model/phrases.h"
+#include "wording/time-text.h"
 
 static const char *why_closed(const Value *value, const Incident *incident) {
         static const char *const texts[] = {

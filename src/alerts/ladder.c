@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/ladder.h"
 
-#include "alerts/notices.h"
 #include "alerts/rules.h"
 #include "alerts/waits.h"
 #include "base/text.h"
+#include "delivery/notices.h"
 
 static void plan_down(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 LadderStep *step) {

@@ -7,7 +7,7 @@
  * new master continues where the old one stopped. */
 
 #include "alerts/holds.h"
-#include "alerts/outbox.h"
+#include "delivery/outbox.h"
 
 typedef struct Notifier Notifier;
 

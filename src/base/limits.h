@@ -132,7 +132,7 @@
 #define CHANGE_TEXT_MAX_BYTES 4096 /* error message of a rejected change */
 #define RECORDS_MAX 1000000        /* in the cluster state */
 #define RECORD_BODY_MAX_BYTES (1024 * 1024)     /* one record as JSON */
-#define NOTICES_OWED_MAX 16                     /* per check and alert: see alerts/backlog.h */
+#define NOTICES_OWED_MAX 16                     /* per check and alert: see delivery/backlog.h */
 #define DIAGNOSIS_USEC (3 * USEC_PER_SEC)       /* until peers and resolvers have answered */
 #define SURVEY_USEC (7 * USEC_PER_SEC)          /* until they have tried the servers of alerts, too */
 #define REACH_USEC (5 * USEC_PER_SEC)           /* for a mail server or webhook to accept a connection */

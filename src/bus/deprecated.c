@@ -4,10 +4,10 @@
 #include <errno.h>
 #include <string.h>
 
-#include "alerts/delivery-history.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "bus/error.h"
+#include "delivery/delivery-history.h"
 #include "model/credential.h"
 #include "model/setting.h"
 #include "wire/codec.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Reads a preset and checks its structure. alerts/request.h checks and runs its templates. The text may come
- * from another node, so every part has a limit. */
+/* Reads a preset and checks its structure. wording/request.h checks and runs its templates. The text may
+ * come from another node, so every part has a limit. */
 
 #include "config/yaml-tree.h"
 #include "model/preset.h"

@@ -3,10 +3,10 @@
 
 /* What the core asks its caller to do, or reports to it. */
 
-#include "alerts/message.h"
 #include "consensus/effect.h"
 #include "core/edit.h"
 #include "history/file.h"
+#include "wording/message.h"
 
 /* Each comment begins with the member of the union that is valid, and says if the effect has a number. */
 typedef enum CoreEffectKind {

@@ -6,6 +6,7 @@
 
 #include "base/limits.h"
 #include "core/state.h"
+#include "delivery/notices.h"
 
 #define ANSWER_USEC (5 * USEC_PER_SEC)  /* then the node sends without an answer */
 #define TURN_USEC USEC_PER_MINUTE       /* longer than an attempt, in case the node dies */

@@ -3,10 +3,6 @@
 
 #include <string.h>
 
-#include "alerts/message-zone.h"
-#include "alerts/message.h"
-#include "alerts/notices.h"
-#include "alerts/retry.h"
 #include "base/limits.h"
 #include "base/short-list.h"
 #include "base/text.h"
@@ -14,7 +10,11 @@
 #include "core/quorum-turns.h"
 #include "core/state.h"
 #include "core/unconfirmed.h"
+#include "delivery/notices.h"
+#include "delivery/retry.h"
 #include "wire/codec.h"
+#include "wording/message-zone.h"
+#include "wording/message.h"
 
 #define PENDING_MAX 1024
 #define SENDING_MAX 16

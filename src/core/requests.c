@@ -5,9 +5,9 @@
 
 #include <string.h>
 
-#include "alerts/notices.h"
 #include "base/limits.h"
 #include "core/state.h"
+#include "delivery/notices.h"
 #include "wire/codec.h"
 
 /* The master acts on a value the moment it is committed; this node learns that with the next ping. */

@@ -5,8 +5,8 @@
 
 #include <string.h>
 
-#include "alerts/notices.h"
 #include "core/state.h"
+#include "delivery/notices.h"
 
 void sent_add(Core *core, const DeliverParams *params, const AttemptOutcome *outcome) {
         if (params->is_test || sent_find(core, params))

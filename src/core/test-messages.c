@@ -7,11 +7,11 @@
 #include <errno.h>
 #include <string.h>
 
-#include "alerts/message.h"
-#include "alerts/retry.h"
 #include "base/uuid.h"
 #include "config/diagnostic.h"
 #include "core/state.h"
+#include "delivery/retry.h"
+#include "wording/message.h"
 
 struct TestMessage {
         uint64_t number;

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "alerts/alerts.h"
-#include "alerts/notices.h"
 #include "base/names.h"
+#include "delivery/notices.h"
 #include "effects/announcements.h"
 #include "loop/journal.h"
 #include "node/local.h"

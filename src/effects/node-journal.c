@@ -3,11 +3,11 @@
 
 #include <string.h>
 
-#include "alerts/notices.h"
 #include "base/limits.h"
 #include "base/names.h"
 #include "base/text.h"
 #include "config/diagnostic.h"
+#include "delivery/notices.h"
 #include "loop/journal.h"
 
 /* ---- leader and lease ---- */

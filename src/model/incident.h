@@ -7,6 +7,8 @@
 #include "model/notice.h"
 
 #define PAST_DETAIL_MAX_BYTES 256 /* a PastDown must fit STATE_EXTRA_MAX_BYTES */
+/* An incident reopens if its check goes down again within this time. */
+#define INCIDENT_CALM_USEC (10 * USEC_PER_MINUTE)
 
 typedef enum IncidentKind {
         INCIDENT_OUTAGE,      /* a check is down */

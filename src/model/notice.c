@@ -149,6 +149,11 @@ NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *trans
         return item;
 }
 
+bool notice_event_begins(NoticeEvent event) {
+        return event == NOTICE_DOWN || event == NOTICE_EXPIRING || event == NOTICE_ALERT_FAILING ||
+               event == NOTICE_CANNOT_PROBE;
+}
+
 const NoticeItem *notice_first(const Notice *notice) {
         return g_ptr_array_index(notice->items, 0);
 }

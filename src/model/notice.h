@@ -27,6 +27,8 @@ typedef enum NoticeEvent {
 } NoticeEvent;
 DECLARE_STRTAB(notice_event, NoticeEvent);
 
+bool notice_event_begins(NoticeEvent event); /* an incident */
+
 static inline bool notice_event_is_about_probing(NoticeEvent event) {
         return event == NOTICE_CANNOT_PROBE || event == NOTICE_PROBED_AGAIN;
 }
@@ -70,7 +72,7 @@ DECLARE_OBJECT(Unwatched, unwatched);
 /* NoticeItem.wording. An item that an older release made has a lower number, and keeps its texts. */
 #define NOTICE_WORDING 3
 
-/* How an incident was first described to an alert: alerts/opening.h. */
+/* How an incident was first described to an alert: wording/opening.h. */
 typedef struct Opening {
         char *name;
         char *target;
@@ -126,7 +128,7 @@ typedef struct Recipient {
         char *answer;    /* the server's last reply, without secrets */
         usec_t at;       /* CLOCK_REALTIME of the last attempt */
         usec_t retry_at; /* CLOCK_REALTIME before which the next attempt is not made, 0: at once */
-        uint64_t pauses; /* of the plan (alerts/retry.h) that were begun */
+        uint64_t pauses; /* of the plan (delivery/retry.h) that were begun */
         /* CLOCK_REALTIME at which the last of them ends. 0: it must not be cut short. */
         usec_t pause_end;
         char **tried; /* NodeIDs: each node that can send tries once, then all begin again */
@@ -142,7 +144,7 @@ DECLARE_OBJECT(Recipient, recipient);
 #define ZONE_OFFSETS_MAX 8
 #define ZONE_NAME_MAX_BYTES 16
 
-/* How a message shows the times from an instant on: alerts/message-zone.h. */
+/* How a message shows the times from an instant on: wording/message-zone.h. */
 typedef struct ZoneOffset {
         usec_t from;
         int64_t seconds; /* ahead of UTC */
@@ -179,7 +181,7 @@ bool notice_may_be_known(const Notice *notice);
 /* whether any recipient is still pending */
 bool notice_is_owed(const Notice *notice);
 
-/* What is sent: made by alerts/ from a notice, the same bytes on every node and every try. */
+/* What is sent: made by wording/ from a notice, the same bytes on every node and every try. */
 typedef struct Message {
         char *notice_id;
         char *message_id;  /* mail: from transition and alert, without angle brackets */

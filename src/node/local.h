@@ -4,8 +4,8 @@
 /* This node, as all parts of the daemon see it. The manager owns it. A part that needs another part gets it
  * as an argument, and reaches the manager only through the hooks. */
 
-#include "alerts/delivery-history.h"
 #include "core/core.h"
+#include "delivery/delivery-history.h"
 #include "loop/loop.h"
 #include "loop/timer.h"
 #include "node/calls.h"

@@ -3,7 +3,7 @@
 
 /* Messages between the managers of two nodes. The core does not see them. */
 
-#include "alerts/delivery-history.h"
+#include "delivery/delivery-history.h"
 #include "model/peer.h"
 #include "node/interface.h"
 

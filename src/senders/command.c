@@ -5,11 +5,11 @@
 
 #include <sysexits.h>
 
-#include "alerts/template-variables.h"
 #include "base/names.h"
 #include "net/runner-call.h"
 #include "senders/context.h"
 #include "wire/codec.h"
+#include "wording/template-variables.h"
 
 #define COMMAND_DEADLINE_USEC (30 * USEC_PER_SEC)
 

@@ -4,9 +4,9 @@
 /* One HTTP request of an alert, on a new connection, with the alert's proxy and CA certificates. It follows
  * no redirect. The URL may be secret and appears in no text. */
 
-#include "alerts/request.h"
 #include "net/http-head.h"
 #include "senders/sender.h"
+#include "wording/request.h"
 
 typedef struct HttpPost HttpPost;
 

@@ -3,10 +3,10 @@
 
 #include <assert.h>
 
-#include "alerts/preset-cache.h"
 #include "base/limits.h"
 #include "senders/context.h"
 #include "senders/redact.h"
+#include "wording/preset-cache.h"
 
 #define PRESETS_KEPT 4 /* parsed ones, while nothing is sent; a burst has many such pauses */
 

@@ -2,7 +2,7 @@
 #pragma once
 
 /* A sender makes one attempt to deliver one message to one recipient. It never blocks the event loop.
- * Retries are in alerts/retry.h. */
+ * Retries are in delivery/retry.h. */
 
 #include "alerts/alerts.h"
 #include "model/alert.h"

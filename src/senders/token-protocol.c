@@ -4,13 +4,13 @@
 #include <json-glib/json-glib.h>
 #include <string.h>
 
-#include "alerts/texts.h"
 #include "base/limits.h"
 #include "base/secret.h"
 #include "base/text.h"
 #include "senders/redact.h"
 #include "senders/webhook-answer.h"
 #include "wire/codec.h"
+#include "wording/texts.h"
 
 #define DESCRIPTION_UNITS 300 /* Microsoft's advice follows a long first sentence */
 

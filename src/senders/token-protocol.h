@@ -3,9 +3,9 @@
 
 /* The request and the answer of OAuth's client credentials grant (RFC 6749 sections 4.4 and 5). No I/O. */
 
-#include "alerts/request.h"
 #include "net/http-head.h"
 #include "senders/sender.h"
+#include "wording/request.h"
 
 #define TOKEN_PROBLEM "no OAuth token: "
 

@@ -5,12 +5,12 @@
 #include <curl/curl.h>
 #include <json-glib/json-glib.h>
 
-#include "alerts/texts.h"
 #include "base/limits.h"
 #include "base/list.h"
 #include "base/text.h"
 #include "senders/redact.h"
 #include "wire/codec.h"
+#include "wording/texts.h"
 
 enum { REASON_READ_BYTES = 4096, REASON_UNITS = 200 };
 

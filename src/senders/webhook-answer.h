@@ -3,9 +3,9 @@
 
 /* Classifies a webhook's response (RFC 9110, and the JSON errors of services). No I/O. */
 
-#include "alerts/request.h"
 #include "net/http-head.h"
 #include "senders/sender.h"
+#include "wording/request.h"
 
 /* head->value is Retry-After. *ret_retry_after_usec is 0 if the server set no delay. The caller frees
  * *ret_text. */

@@ -6,9 +6,9 @@
 
 #include "alerts/alerts.h"
 #include "alerts/incidents.h"
-#include "alerts/notices.h"
 #include "base/limits.h"
 #include "config/settings.h"
+#include "delivery/notices.h"
 #include "model/setting.h"
 #include "wire/codec.h"
 

@@ -3,10 +3,10 @@
 
 #include <errno.h>
 
-#include "alerts/request.h"
 #include "base/limits.h"
 #include "base/text.h"
 #include "store/file.h"
+#include "wording/request.h"
 
 #define SUFFIX ".yaml"
 

@@ -4,9 +4,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "alerts/message.h"
-#include "alerts/sample.h"
-#include "alerts/template-rules.h"
 #include "api/form-fields.h"
 #include "base/limits.h"
 #include "base/secret.h"
@@ -19,6 +16,9 @@
 #include "ctl/verbs.h"
 #include "model/credential.h"
 #include "wire/codec.h"
+#include "wording/message.h"
+#include "wording/sample.h"
+#include "wording/template-rules.h"
 
 #define FEW_LINES 2
 #define BODY_LINES 6

@@ -8,10 +8,10 @@
 #include <time.h>
 
 #include "../template/inspect.h"
-#include "alerts/sample.h"
-#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "template/template.h"
+#include "wording/sample.h"
+#include "wording/template-rules.h"
 
 enum {
         ROUNDS = 20000,

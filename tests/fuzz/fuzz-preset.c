@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* A preset, as a file or as another node commits it. If it is accepted, it travels between nodes, and its
  * requests are well-formed for every event. */
-#include "alerts/request.h"
-#include "alerts/sample.h"
 #include "base/list.h"
 #include "config/settings.h"
 #include "promise.h"
 #include "senders/webhook-answer.h"
 #include "wire/codec.h"
+#include "wording/request.h"
+#include "wording/sample.h"
 
 static void try_answer(const HttpRequest *request, unsigned status, const char *body) {
         g_autofree char *text = NULL;

@@ -3,9 +3,7 @@
  * asked. Everybody who reads a committed value must live with it. The input has a record a line: the kind, a
  * blank, the JSON. */
 #include "alerts/incidents.h"
-#include "alerts/message.h"
 #include "alerts/notifier.h"
-#include "alerts/request.h"
 #include "base/limits.h"
 #include "config/validate.h"
 #include "config/yaml.h"
@@ -13,6 +11,8 @@
 #include "schedule/schedule.h"
 #include "verdict/verdict.h"
 #include "wire/codec.h"
+#include "wording/message.h"
+#include "wording/request.h"
 
 #define RECORDS_READ 64
 #define SECOND (1700000000 * USEC_PER_SEC)

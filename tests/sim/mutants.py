@@ -188,11 +188,11 @@ MUTANTS = {
     "RECOVERED only where DOWN is owed": (
         "alerts/rules.c", "(down && !notice_may_be_known(down))", "!down || !notice_may_be_known(down)"),
     "a refusal is believed, whatever came before": (
-        "alerts/attempt-result.c", "else if (casts_doubt(notice, outcome)) recipient->in_doubt = true;", ""),
+        "delivery/attempt-result.c", "else if (casts_doubt(notice, outcome)) recipient->in_doubt = true;", ""),
     "what a dead master began is forgotten": (
-        "alerts/attempt-result.c", "|| outcome->term != notice->term;", ";"),
+        "delivery/attempt-result.c", "|| outcome->term != notice->term;", ";"),
     "what was broken off cannot have arrived": (
-        "alerts/attempt-result.c", "|| outcome->result == ATTEMPT_BROKEN_OFF", ""),
+        "delivery/attempt-result.c", "|| outcome->result == ATTEMPT_BROKEN_OFF", ""),
     "no word when a check that is down is removed": (
         "alerts/incidents.c", "if (status && status->state != CHECK_UNKNOWN)",
         "if (op->record && status && status->state != CHECK_UNKNOWN)"),
@@ -294,41 +294,41 @@ MUTANTS = {
     "events are gathered for every service": (
         "alerts/gather.c", "if (alert_is_per_incident(alert))", "if (false)"),
     "a short backlog loses outages": (
-        "alerts/backlog.c", ">= NOTICES_OWED_MAX", ">= 4"),
+        "delivery/backlog.c", ">= NOTICES_OWED_MAX", ">= 4"),
     "no pause within a backlog": (
-        "alerts/lane.c", "due = MAX(due, item->lane->next_sent);", ";"),
+        "delivery/lane.c", "due = MAX(due, item->lane->next_sent);", ";"),
     "no pause after a restart": (
-        "alerts/outbox.c", "outbox->quiet_until = now_usec + outbox->gather;", ""),
+        "delivery/outbox.c", "outbox->quiet_until = now_usec + outbox->gather;", ""),
     # alerts: deliveries
     "an owed notice leaves before its outcome is known": (
-        "alerts/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
+        "delivery/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
         "recipient->state = DELIVERY_DELIVERED;"),
     "a busy relay is a refusal": (
-        "alerts/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
+        "delivery/attempt-result.c", "plan_retry(notice, recipient, outcome, pause, realtime_usec);",
         "recipient->state = DELIVERY_REFUSED;"),
     "the master alone tries": (
-        "alerts/retry.c", "may_master = master && has(able, master) && !has(tried, master);", "may_master = master && has(able, master);"),
+        "delivery/retry.c", "may_master = master && has(able, master) && !has(tried, master);", "may_master = master && has(able, master);"),
     "given up at once": (
-        "alerts/retry.c", "if (!retry_is_late(pauses))", "if (pauses > 2) return true; if (!retry_is_late(pauses))"),
+        "delivery/retry.c", "if (!retry_is_late(pauses))", "if (pauses > 2) return true; if (!retry_is_late(pauses))"),
     "an outcome is not committed by who is master no longer": (
-        "alerts/outbox.c", "if (outcome == CHANGE_DONE)", "if (true)"),
+        "delivery/outbox.c", "if (outcome == CHANGE_DONE)", "if (true)"),
     "a recipient is tried again before its outcome is committed": (
-        "alerts/outbox.c", "item_set_phase(item, ITEM_SETTLING);", "item_set_phase(item, ITEM_WAITING);"),
+        "delivery/outbox.c", "item_set_phase(item, ITEM_SETTLING);", "item_set_phase(item, ITEM_WAITING);"),
     "a late delivery does not stop the next attempt": (
-        "alerts/outbox.c", "later->outcome.result == ATTEMPT_DELIVERED &&", "false &&"),
+        "delivery/outbox.c", "later->outcome.result == ATTEMPT_DELIVERED &&", "false &&"),
     "a late delivery does not cancel a running attempt": (
-        "alerts/outbox.c", "        if (item)\n                stop(outbox, item, now_usec);\n", ""),
+        "delivery/outbox.c", "        if (item)\n                stop(outbox, item, now_usec);\n", ""),
     "later notices do not wait for earlier ones": (
-        "alerts/lane.c", " && item->n_blockers == 0)", ")"),
+        "delivery/lane.c", " && item->n_blockers == 0)", ")"),
     "the outbox starts what it likes, master or not": (
-        "alerts/outbox.c", "while (outbox->is_master && outbox->running->len", "while (outbox->running->len"),
+        "delivery/outbox.c", "while (outbox->is_master && outbox->running->len", "while (outbox->running->len"),
     "a repeat has other bytes": (
         "core/deliveries.c", "effect->deliver.alert = record_ref(alert);",
         "effect->deliver.alert = record_ref(alert); if (delivery->params->attempt > 1) effect->deliver.message->body = g_strdup(\"x\");"),
     "the first refusal is final": (
-        "alerts/attempt-result.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
+        "delivery/attempt-result.c", "if (all_refused(recipient, outcome))", "if (outcome->result == ATTEMPT_REFUSED)"),
     "a refusal is final while a node is not connected": (
-        "alerts/attempt-result.c", "return !outcome->has_others || is_late(recipient, outcome);", "return true;"),
+        "delivery/attempt-result.c", "return !outcome->has_others || is_late(recipient, outcome);", "return true;"),
     "a refusal is final before credentials are announced": (
         "core/credential-holders.c", "now.boottime < core->announced_by", "false"),
     "what cannot be sent here waits for this node": (

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "alerts/notices.h"
+#include "delivery/notices.h"
 #include "oracle.h"
 
 typedef struct Inbox {

@@ -8,6 +8,7 @@
 
 #include "alerts/alerts.h"
 #include "core/state.h"
+#include "delivery/notices.h"
 #include "oracle.h"
 
 /* A timer of a minute on a slow clock, and the wait for other events of the same message. */

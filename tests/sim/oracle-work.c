@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "../inside.h"
-#include "alerts/notices.h"
 #include "core/messages.h"
+#include "delivery/notices.h"
 #include "oracle.h"
 #include "verdict/messages.h"
 #include "wire/codec.h"

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/secret.h"
 #include "config/ended-services.h"
@@ -30,6 +29,7 @@
 #include "display/words.h"
 #include "model/node-check.h"
 #include "wire/codec.h"
+#include "wording/template-rules.h"
 
 /* ---- what only the cluster knows ---- */
 

@@ -6,9 +6,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "alerts/message.h"
-#include "alerts/sample.h"
-#include "alerts/wording.h"
 #include "base/limits.h"
 #include "config/diagnostic.h"
 #include "config/preset.h"
@@ -19,6 +16,9 @@
 #include "ctl/output.h"
 #include "ctl/verbs.h"
 #include "display/text.h"
+#include "wording/message.h"
+#include "wording/sample.h"
+#include "wording/wording.h"
 
 #define DATA_MAX_BYTES (256 * 1024)
 #define SAMPLE_NODE_ID "00000000-0000-4000-8000-000000000000" /* used without a daemon */

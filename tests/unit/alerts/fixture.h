@@ -4,8 +4,8 @@
 /* Alerts, transitions and outcomes on a small value. */
 
 #include "alerts/incidents.h"
-#include "alerts/notices.h"
 #include "alerts/notifier.h"
+#include "delivery/notices.h"
 
 #include "../fixture.h"
 #include "model/setting.h"

@@ -2,12 +2,7 @@
 unit_tests += [
         ['alerts-alerts', files('test-alerts.c'), pure_dep],
         ['alerts-corrections', files('test-corrections.c'), cluster_dep],
-        ['alerts-costs', files('test-costs.c'), pure_dep],
         ['alerts-explanation', files('test-explanation.c'), pure_dep],
-        ['alerts-message', files('test-message.c'), pure_dep],
         ['alerts-notifier', files('test-notifier.c'), pure_dep],
-        ['alerts-outbox', files('test-outbox.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
-        ['alerts-request', files('test-request.c'), pure_dep],
-        ['alerts-retry', files('test-retry.c'), pure_dep],
 ]

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "fixture.h"
 
-#include "alerts/notices.h"
 #include "base/limits.h"
+#include "delivery/notices.h"
 
 static Value *value;
 

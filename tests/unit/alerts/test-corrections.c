@@ -3,15 +3,15 @@
 /* Corrected built-in presets beside older nodes and their messages, and the identity of an incident. */
 
 #include "../core/cluster.h"
-#include "alerts/message.h"
-#include "alerts/opening.h"
-#include "alerts/request.h"
-#include "alerts/sample.h"
-#include "alerts/sms.h"
 #include "base/limits.h"
 #include "config/settings.h"
 #include "fixture.h"
 #include "wire/codec.h"
+#include "wording/message.h"
+#include "wording/opening.h"
+#include "wording/request.h"
+#include "wording/sample.h"
+#include "wording/sms.h"
 
 /* of the first N_RELEASED files of src/presets/meson.build, as release 4640eb0f has them */
 #define RELEASED_SHA256 "18a9a3a6b063b977ba0398cc2316ccb2cdfef8266e058bd69089bf594a8a3bbc"

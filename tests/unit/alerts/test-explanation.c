@@ -3,8 +3,8 @@
 
 #include <string.h>
 
-#include "alerts/notices.h"
 #include "base/limits.h"
+#include "delivery/notices.h"
 #include "fixture.h"
 #include "wire/codec.h"
 

@@ -3,11 +3,11 @@
 /* What the scenarios in tests/notifications/ do not cover: certificates, failing alerts, confirming rounds,
  * wrong clocks and limits. */
 
-#include "alerts/backlog.h"
-#include "alerts/message.h"
 #include "base/limits.h"
+#include "delivery/backlog.h"
 #include "fixture.h"
 #include "wire/codec.h"
+#include "wording/message.h"
 
 #define MINUTE USEC_PER_MINUTE
 #define DAY USEC_PER_DAY

@@ -2,9 +2,9 @@
 #include "fixture.h"
 
 #include "../../inside.h"
-#include "alerts/notices.h"
-#include "alerts/outbox.h"
 #include "base/limits.h"
+#include "delivery/notices.h"
+#include "delivery/outbox.h"
 
 /* Random transitions, outcomes, edits, removals and returns, lapsed leases and dead masters, against a model
  * that knows three things: what each DOWN has come to for each recipient, what each recipient has received,

@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* The generated manuals, given as arguments: quptime-cluster.yaml(5), then quptime-node.yaml(5). */
 
-#include "alerts/template-rules.h"
 #include "base/limits.h"
 #include "base/uuid.h"
 #include "config/merge.h"
 #include "config/validate.h"
 #include "config/yaml.h"
 #include "model/invitation.h"
+#include "wording/template-rules.h"
 
 static char *cluster_page, *node_page;
 

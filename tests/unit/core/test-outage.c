@@ -4,10 +4,10 @@
 
 #include <string.h>
 
-#include "alerts/notices.h"
 #include "cluster.h"
 #include "config/outage-size.h"
 #include "consensus/messages.h"
+#include "delivery/notices.h"
 #include "wire/codec.h"
 
 #define N_NODES 3

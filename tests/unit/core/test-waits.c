@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "alerts/ladder.h"
-#include "alerts/message.h"
 #include "alerts/rules.h"
-#include "alerts/texts.h"
 #include "cluster.h"
+#include "wording/message.h"
+#include "wording/texts.h"
 
 #define HOUR USEC_PER_HOUR
 #define NINE_TO_TEN ",'hours':'09:00 UTC','hours_for':'1h'" /* the tests begin at about 08:17 UTC */

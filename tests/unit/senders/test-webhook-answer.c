@@ -2,8 +2,8 @@
 
 /* Answers whose meaning a preset's "results" changes, and similar ones that keep their meaning. */
 
-#include "alerts/sample.h"
 #include "senders/webhook-answer.h"
+#include "wording/sample.h"
 
 #define VONAGE(status) "{\"messages\":[{\"status\":\"" status "\",\"error-text\":\"why\"}]}"
 #define SIGNAL(reason) "[{\"timestamp\":\"1\",\"errors\":{\"recipients\":[{\"reason\":\"" reason "\"}]}}]"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "../net/evil.h"
-#include "alerts/sample.h"
 #include "base/limits.h"
 #include "fixture.h"
 #include "model/setting.h"
+#include "wording/sample.h"
 
 #ifndef SERVER
 #error "the build names the server"

@@ -3,7 +3,7 @@
 /* The conversion of stored format 0. tests/versions/test_releases.py runs a daemon on the result. */
 
 #include "alerts/alerts.h"
-#include "alerts/notices.h"
+#include "delivery/notices.h"
 #include "fixture.h"
 #include "recorder.h"
 #include "store/database.h"

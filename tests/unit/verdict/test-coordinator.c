@@ -3,8 +3,8 @@
 
 #include "../../inside.h"
 #include "../alerts/fixture.h"
-#include "alerts/outbox.h"
 #include "base/limits.h"
+#include "delivery/outbox.h"
 #include "verdict/messages.h"
 #include "wire/codec.h"
 

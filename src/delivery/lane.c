@@ -1,0 +1,302 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "delivery/lane.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/list.h"
+#include "delivery/retry.h"
+
+static void free_queue(void *queue) {
+        g_ptr_array_unref(queue);
+}
+
+Lane *lane_new(const char *alert_id) {
+        Lane *lane = g_new0(Lane, 1);
+
+        lane->alert_id = g_strdup(alert_id);
+        lane->checks = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, free_queue);
+        lane->later = g_sequence_new(NULL);
+        lane->ready = g_sequence_new(NULL);
+        lane->refused = g_ptr_array_new();
+        lane->paused = g_hash_table_new(NULL, NULL);
+        return lane;
+}
+
+Lane *lane_free(Lane *lane) {
+        if (!lane)
+                return NULL;
+
+        g_hash_table_unref(lane->checks);
+        g_sequence_free(lane->later);
+        g_sequence_free(lane->ready);
+        g_ptr_array_unref(lane->refused);
+        g_hash_table_unref(lane->paused);
+        g_free(lane->last_id);
+        g_free(lane->alert_id);
+        g_free(lane);
+        return NULL;
+}
+
+/* ---- the order of attempts ---- */
+
+/* Fewest attempts first, so that retries to dead servers do not use all slots. Then oldest first. */
+bool item_goes_before(const Item *a, const Item *b) {
+        if (a->recipient->attempts != b->recipient->attempts)
+                return a->recipient->attempts < b->recipient->attempts;
+        if (a->notice->created != b->notice->created)
+                return a->notice->created < b->notice->created;
+        if (a->notice != b->notice)
+                return strcmp(a->notice->id, b->notice->id) < 0;
+        FOREACH (const Recipient, recipient, a->notice->recipients)
+                if (recipient == a->recipient || recipient == b->recipient)
+                        return recipient != b->recipient;
+        return false;
+}
+
+static int compare_ready(gconstpointer a, gconstpointer b, gpointer userdata) {
+        return item_goes_before(a, b) ? -1 : 1;
+}
+
+static int compare_due(gconstpointer a, gconstpointer b, gpointer userdata) {
+        return ((const Item *) a)->due < ((const Item *) b)->due ? -1 : 1;
+}
+
+static void requeue(Item *item) {
+        g_clear_pointer(&item->place, g_sequence_remove);
+        if (item->phase == ITEM_WAITING && item->n_blockers == 0)
+                item->place = g_sequence_insert_sorted(item->lane->later, item, compare_due, NULL);
+}
+
+/* ---- the order of the notifications about one check ---- */
+
+static void block(Item *item) {
+        item->n_blockers++;
+        requeue(item);
+}
+
+static void unblock(Item *item) {
+        item->n_blockers--;
+        requeue(item);
+}
+
+static void enter_queue(Item *item, const char *check_id) {
+        GPtrArray *queue = g_hash_table_lookup(item->lane->checks, check_id);
+        unsigned place;
+
+        if (!queue) {
+                queue = g_ptr_array_sized_new(1);
+                (void) g_hash_table_insert(item->lane->checks, g_strdup(check_id), queue);
+        }
+        for (place = queue->len; place > 0; place--) {
+                const Item *other = queue->pdata[place - 1];
+
+                if (other == item) /* a notification can have several events of a check */
+                        return;
+                if (strcmp(other->notice->id, item->notice->id) < 0)
+                        break;
+        }
+        if (queue->len > 0)
+                block(place > 0 ? item : queue->pdata[0]);
+        g_ptr_array_insert(queue, (int) place, item);
+}
+
+static void leave_queue(Item *item, const char *check_id) {
+        GPtrArray *queue = g_hash_table_lookup(item->lane->checks, check_id);
+        unsigned place;
+
+        if (!queue || !g_ptr_array_find(queue, item, &place))
+                return;
+        (void) g_ptr_array_remove_index(queue, place);
+        if (queue->len > 0)
+                unblock(place > 0 ? item : queue->pdata[0]);
+        else
+                (void) g_hash_table_remove(item->lane->checks, check_id);
+}
+
+/* ---- items ---- */
+
+static void attach(Item *item, Record *record, const Recipient *recipient) {
+        item->record = record_ref(record);
+        item->notice = record->object;
+        item->recipient = recipient;
+        FOREACH (const NoticeItem, about, item->notice->items)
+                enter_queue(item, notice_item_check_id(about));
+        requeue(item);
+}
+
+static void detach(Item *item) {
+        FOREACH (const NoticeItem, about, item->notice->items)
+                leave_queue(item, notice_item_check_id(about));
+        g_clear_pointer(&item->place, g_sequence_remove);
+        (void) record_unref(item->record);
+}
+
+Item *item_new(Lane *lane, Record *record, const Recipient *recipient) {
+        Item *item = g_new0(Item, 1);
+
+        item->lane = lane;
+        lane->n_items++;
+        attach(item, record, recipient);
+        return item;
+}
+
+Item *item_free(Item *item) {
+        if (!item)
+                return NULL;
+
+        item_set_phase(item, ITEM_WAITING);
+        item_set_times(item, item->due, /* alone= */ 0);
+        (void) g_hash_table_remove(item->lane->paused, item);
+        detach(item);
+        item->lane->n_items--;
+        g_free(item);
+        return NULL;
+}
+
+void item_set_record(Item *item, Record *record, const Recipient *recipient) {
+        detach(item);
+        attach(item, record, recipient);
+}
+
+void item_set_times(Item *item, usec_t due, usec_t alone) {
+        if (item->alone == 0 && alone > 0)
+                g_ptr_array_add(item->lane->refused, item);
+        else if (item->alone > 0 && alone == 0)
+                (void) g_ptr_array_remove(item->lane->refused, item);
+        item->due = due;
+        item->alone = alone;
+        requeue(item);
+}
+
+void item_set_phase(Item *item, ItemPhase phase) {
+        item->lane->n_busy -= item->phase != ITEM_WAITING;
+        item->lane->n_busy += phase != ITEM_WAITING;
+        item->phase = phase;
+        requeue(item);
+}
+
+void item_begin_attempt(Item *item, usec_t now_usec) {
+        item_set_phase(item, ITEM_RUNNING);
+        item->attempt = item->recipient->attempts + 1;
+        item->is_early = now_usec < item->pause_end;
+        /* If the password was refused, this mail alone tries it again. */
+        if (item->lane->refused->len > 0)
+                item_set_times(item, item->due, usec_add(now_usec, LOGIN_REFUSED_USEC));
+}
+
+/* ---- ending pauses ---- */
+
+void item_set_pause(Item *item, usec_t start, usec_t end) {
+        item->pause_start = start;
+        item->pause_end = end;
+        if (end > 0)
+                (void) g_hash_table_add(item->lane->paused, item);
+}
+
+/* Returns whether the pause has become shorter. */
+static bool shorten_pause(Item *item, usec_t length) {
+        if (item->pause_end == 0 || item->pause_start + length >= item->due)
+                return false;
+        item_set_times(item, item->pause_start + length, item->alone);
+        return true;
+}
+
+/* The oldest item about one of its checks. NULL: the item is not blocked. */
+static Item *find_blocker(const Item *item) {
+        FOREACH (const NoticeItem, about, item->notice->items) {
+                const GPtrArray *queue =
+                                g_hash_table_lookup(item->lane->checks, notice_item_check_id(about));
+
+                if (queue->pdata[0] != item)
+                        return queue->pdata[0];
+        }
+        return NULL;
+}
+
+/* One attempt shows whether the service works again, and its delivery ends the other pauses. */
+void item_hurry_blocker(Item *item) {
+        Item *first = NULL;
+
+        while ((item = find_blocker(item)))
+                first = item;
+        if (first)
+                (void) shorten_pause(first, RETRY_SOONEST_USEC);
+}
+
+/* A service may reject one message and accept all others. So the shortened pauses follow the plan too, from
+ * its start. The items do not affect each other, so their order does not matter. */
+static gboolean hurry(gpointer key, gpointer data, gpointer userdata) {
+        Item *item = key;
+
+        if (!retry_is_late(item->n_hurried + 1) &&
+                        shorten_pause(item, retry_delay(item->n_hurried + 1, /* retry_after_usec= */ 0,
+                                                            /* seed= */ 0)))
+                item->n_hurried++;
+        return TRUE;
+}
+
+void lane_hurry(Lane *lane) {
+        (void) g_hash_table_foreach_remove(lane->paused, hurry, /* user_data= */ NULL);
+}
+
+/* ---- choosing ---- */
+
+/* A mail server blocks clients that repeat a wrong password. If it refused the login for one mail, other
+ * mails to the same address wait for that mail. If several were refused, the first in order is tried. */
+static usec_t others_until(const Item *item, usec_t now_usec) {
+        usec_t until = 0;
+
+        FOREACH (const Item, other, item->lane->refused)
+                if (other != item &&
+                                (item->alone <= now_usec || strcmp(other->notice->id, item->notice->id) < 0))
+                        until = MAX(until, other->alone);
+        return until;
+}
+
+static usec_t may_start_at(const Item *item, usec_t earliest, usec_t now_usec) {
+        usec_t others = others_until(item, now_usec), due = MAX(MAX(item->due, earliest), others);
+
+        if (item->lane->gathers && g_strcmp0(item->lane->last_id, item->notice->id) != 0)
+                due = MAX(due, item->lane->next_sent);
+        return due;
+}
+
+static void move_due(Lane *lane, usec_t now_usec) {
+        while (!g_sequence_is_empty(lane->later)) {
+                Item *item = g_sequence_get(g_sequence_get_begin_iter(lane->later));
+
+                if (item->due > now_usec)
+                        return;
+                g_sequence_remove(item->place);
+                item->place = g_sequence_insert_sorted(lane->ready, item, compare_ready, NULL);
+        }
+}
+
+Item *lane_choose(Lane *lane, usec_t earliest, usec_t now_usec, usec_t *deadline) {
+        GSequenceIter *i;
+
+        if (lane->gathers && lane->n_busy > 0)
+                return NULL;
+
+        move_due(lane, now_usec);
+        for (i = g_sequence_get_begin_iter(lane->later); !g_sequence_iter_is_end(i);
+                        i = g_sequence_iter_next(i)) {
+                const Item *item = g_sequence_get(i);
+                usec_t due = may_start_at(item, earliest, now_usec);
+
+                if (MAX(item->due, earliest) >= *deadline)
+                        break;
+                *deadline = MIN(*deadline, due);
+        }
+        for (i = g_sequence_get_begin_iter(lane->ready); !g_sequence_iter_is_end(i) && earliest < *deadline;
+                        i = g_sequence_iter_next(i)) {
+                Item *item = g_sequence_get(i);
+                usec_t due = may_start_at(item, earliest, now_usec);
+
+                if (due <= now_usec)
+                        return item;
+                *deadline = MIN(*deadline, due);
+        }
+        return NULL;
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Renders a notification as a message. The bytes are the same on every node and in every attempt. So a
+ * repeat has the same Message-ID (mail) or notification ID (webhook). */
+
+#include "cluster/value.h"
+#include "model/notice.h"
+
+typedef enum MessageFlags {
+        MESSAGE_SUBJECT_FELL_BACK = 1 << 0, /* the template failed, so the default text was used */
+        MESSAGE_BODY_FELL_BACK = 1 << 1
+} MessageFlags;
+
+/* A mail is the subject and the body. For other kinds these two are a preview: a request needs secrets, so
+ * the sender builds it (wording/request.h).
+ *
+ * If a template fails, that field gets the default text and a flag in *ret_flags. A Diagnostic is added to
+ * `faults`, which may be NULL. -ENOENT: the alert was removed. */
+int message_render(const Value *value, const Notice *notice, Message **ret, unsigned *ret_flags,
+                GPtrArray *faults);
+
+/* Like message_render(), without a cluster state. A template that is NULL or "" selects the default text. */
+Message *message_make(AlertKind type, const Notice *notice, const char *cluster_id,
+                const char *subject_template, const char *body_template, unsigned *ret_flags,
+                GPtrArray *faults);

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "wording/opening.h"
+
+#include <string.h>
+
+#include "base/limits.h"
+#include "base/text.h"
+#include "config/preset.h"
+
+/* At most `max` bytes in JSON, because older nodes keep only STATE_EXTRA_MAX_BYTES of unknown fields. */
+static char *fit(const char *text, size_t max) {
+        size_t n = 0;
+
+        for (size_t encoded = 0; text && text[n]; n++) {
+                encoded += text[n] == '"' || text[n] == '\\' ? 2 : 1;
+                if (encoded > max)
+                        break;
+        }
+        return text_clean(text, n);
+}
+
+Opening *opening_of(const Alert *alert, const NoticeItem *item) {
+        const Setting *severity = alert_setting(alert, SETTING_SEVERITY);
+        g_autofree char *target = check_target_masked(item->transition->check);
+        Opening *opening = opening_new();
+
+        opening->name = fit(item->transition->check->name, NAME_MAX_BYTES);
+        opening->target = fit(target, NAME_MAX_BYTES);
+        opening->is_expiring = item->event == NOTICE_EXPIRING || item->event == NOTICE_RENEWED;
+        if (severity && severity->is_public)
+                opening->severity = fit(severity->value, OPENING_SEVERITY_MAX_BYTES);
+        return opening;
+}
+
+static bool needs_opening(const Alert *alert) {
+        return alert->preset && strstr(preset_text_corrected(alert->preset), ".Opening");
+}
+
+void opening_apply(const Alert *alert, IncidentAlert *sent, NoticeItem *item, bool is_first,
+                bool has_older_nodes) {
+        const bool is_needed = needs_opening(alert);
+
+        if (is_first) {
+                (void) opening_free(sent->opening);
+                sent->opening = is_needed && !has_older_nodes ? opening_of(alert, item) : NULL;
+        }
+        item->opening = opening_copy(sent->opening);
+        item->is_corrected = !is_needed || item->opening;
+        if (!sent->knows)
+                sent->opening = opening_free(sent->opening);
+}

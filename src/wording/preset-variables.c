@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "wording/preset-variables.h"
+
+#include "wording/opening.h"
+#include "wording/texts.h"
+
+/* leaves room for what a preset writes around a text */
+#define TEXT_MAX_BYTES (TEMPLATE_OUTPUT_MAX_BYTES - 1024)
+/* longer than Alertmanager's default group_wait, which is 30 s */
+#define TEST_LASTS_USEC USEC_PER_MINUTE
+
+static const DatumField opening_fields[] = {
+        { .name = "Name", .type = &type_string, .offset = offsetof(TemplateOpening, name) },
+        { .name = "Target", .type = &type_string, .offset = offsetof(TemplateOpening, target) },
+        { .name = "Event", .type = &type_string, .offset = offsetof(TemplateOpening, event) },
+        { .name = "Severity", .type = &type_string, .offset = offsetof(TemplateOpening, severity) },
+};
+static const DatumType type_opening = {
+        .name = "alerts.Opening",
+        .kind = KIND_STRUCT,
+        .fields = opening_fields,
+        .n_fields = G_N_ELEMENTS(opening_fields),
+};
+
+/* The templates of an alert do not have these. */
+static const DatumField incident_fields[] = {
+        { .name = "Opening",
+                        .type = &type_opening,
+                        .offset = offsetof(PresetVariables, opening),
+                        .is_silent = true },
+        { .name = "TestEnd",
+                        .type = &type_string,
+                        .offset = offsetof(PresetVariables, test_end),
+                        .is_silent = true },
+};
+
+static void fit(PresetVariables *variables, TemplateString *text, const char *line_end) {
+        GString *s = g_string_new(NULL);
+        const char *p = text->bytes;
+
+        for (; *p && s->len < TEXT_MAX_BYTES; p = g_utf8_next_char(p))
+                if (*p == '\n')
+                        g_string_append(s, line_end);
+                else
+                        g_string_append_len(s, p, g_utf8_next_char(p) - p);
+        if (*p)
+                g_string_append(s, "…");
+        *text = message_context_keep(variables->storage, g_string_free(s, /* free_segment= */ FALSE));
+}
+
+static void add_message(PresetVariables *variables, const Message *message, const Tree *escape) {
+        const char *escapes[2 * PRESET_ESCAPES_MAX + 1] = {}, *line_end = "\n";
+
+        for (size_t i = 0, n = 0; escape && i < tree_n_pairs(escape); i++)
+                if (g_str_equal(tree_key(escape, i)->text, "\n"))
+                        line_end = tree_value(escape, i)->text;
+                else {
+                        escapes[n++] = tree_key(escape, i)->text;
+                        escapes[n++] = tree_value(escape, i)->text;
+                }
+        variables->storage = texts_render(
+                        message, &(TextOptions){ .escapes = *escapes ? (char *const *) escapes : NULL });
+        variables->message = *message_context_get(variables->storage);
+        fit(variables, &variables->message.title, line_end);
+        fit(variables, &variables->message.summary, line_end);
+        fit(variables, &variables->message.text, line_end);
+        fit(variables, &variables->message.message, line_end);
+}
+
+static TemplateString keep(PresetVariables *variables, const char *text) {
+        return message_context_keep(variables->storage, g_strdup(text));
+}
+
+static void add_incident(PresetVariables *variables, const Preset *preset, const Alert *alert,
+                const NoticeItem *item) {
+        _cleanup_(opening_freep) Opening *opening = opening_copy(item->opening) ?: opening_of(alert, item);
+        const PresetField *severity = preset_field(preset, SETTING_SEVERITY);
+        const bool is_test = item->is_test || item->event == NOTICE_TEST;
+
+        variables->opening = (TemplateOpening){
+                .name = keep(variables, opening->name),
+                .target = keep(variables, opening->target),
+                .event = template_string(is_test                ? "test"
+                                         : opening->is_expiring ? "expiring"
+                                                                : "down"),
+                .severity = keep(variables, opening->severity
+                                                            ?: severity ? severity->standard
+                                                                        : NULL),
+        };
+        if (is_test)
+                variables->test_end = message_context_keep(variables->storage,
+                                usec_to_rfc3339(usec_add(item->transition->when, TEST_LASTS_USEC),
+                                                /* without_fraction= */ true));
+}
+
+PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
+                const Message *message, const Tree *escape) {
+        PresetVariables *variables = g_new0(PresetVariables, 1);
+        DatumField *fields = g_new0(DatumField,
+                        type_context.n_fields + G_N_ELEMENTS(incident_fields) + preset->fields->len);
+
+        add_message(variables, message, escape);
+        add_incident(variables, preset, alert, notice_first(message->notice));
+        variables->type = type_context;
+        variables->type.fields = memcpy(fields, type_context.fields, type_context.n_fields * sizeof *fields);
+        for (size_t i = 0; i < G_N_ELEMENTS(incident_fields); i++)
+                fields[variables->type.n_fields++] = incident_fields[i];
+        for (unsigned i = 0; i < preset->fields->len; i++) {
+                const PresetField *field = preset->fields->pdata[i];
+                const char *value = g_str_equal(field->name, SETTING_TO) ? recipient
+                                                                         : preset_value(field, alert);
+
+                if (field->is_number)
+                        variables->settings[i].number = g_ascii_strtoll(value, NULL, 10);
+                else
+                        variables->settings[i].text = template_string(value);
+                fields[variables->type.n_fields++] = (DatumField){
+                        .name = field->name,
+                        .type = field->is_number ? &type_int : &type_string,
+                        .offset = offsetof(PresetVariables, settings) + i * sizeof *variables->settings,
+                        .is_silent = true,
+                };
+        }
+        return variables;
+}
+
+PresetVariables *preset_variables_free(PresetVariables *variables) {
+        if (!variables)
+                return NULL;
+        (void) message_context_free(variables->storage);
+        g_free((void *) variables->type.fields);
+        g_free(variables);
+        return NULL;
+}
+
+static void percent_encode(MessageContext *storage, const DatumType *type, void *at) {
+        TemplateString *text = at;
+
+        if (type->kind == KIND_STRING && text->n > 0)
+                *text = message_context_keep(
+                                storage, g_uri_escape_bytes((const guint8 *) text->bytes, text->n, ":"));
+        if (type->element)
+                percent_encode(storage, type->element, *(void **) at);
+        for (size_t i = 0; i < type->n_fields; i++)
+                percent_encode(storage, type->fields[i].type, (char *) at + type->fields[i].offset);
+}
+
+void preset_variables_percent_encode(PresetVariables *variables) {
+        percent_encode(variables->storage, &variables->type, variables);
+}
+
+bool preset_variables_is_number(const PresetVariables *variables, const char *template) {
+        const DatumType *type = &variables->type;
+
+        if (!g_str_has_prefix(template, "{{"))
+                return false;
+        for (template += 2; *template == '.';) {
+                const Bytes name = { template + 1, strcspn(template + 1, ".}") };
+                const DatumField *field = datum_find_field(type->element ?: type, name);
+
+                if (!field)
+                        return false;
+                type = field->type;
+                template = name.bytes + name.n;
+        }
+        return type == &type_int && g_str_equal(template, "}}");
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What the templates of a preset see: the variables of a message, and the alert's settings. */
+
+#include "base/limits.h"
+#include "config/preset.h"
+#include "template/datum.h"
+#include "wording/template-variables.h"
+
+typedef struct TemplateOpening {
+        TemplateString name, target, event, severity;
+} TemplateOpening;
+
+typedef struct PresetVariables {
+        TemplateContext message; /* first, so that the offsets of its fields remain valid */
+        TemplateOpening opening;
+        TemplateString test_end;
+        union {
+                TemplateString text;
+                int64_t number;
+        } settings[PRESET_FIELDS_MAX];
+        DatumType type; /* of this struct */
+        MessageContext *storage;
+} PresetVariables;
+
+/* escape: that mapping of the preset, or NULL. Preset, alert and recipient are borrowed. */
+PresetVariables *preset_variables_new(const Preset *preset, const Alert *alert, const char *recipient,
+                const Message *message, const Tree *escape);
+PresetVariables *preset_variables_free(PresetVariables *variables);
+DEFINE_CLEANUP(PresetVariables, preset_variables_free);
+
+void preset_variables_percent_encode(PresetVariables *variables);
+/* Whether the template is one variable of type int and nothing else. */
+bool preset_variables_is_number(const PresetVariables *variables, const char *template);

@@ -1,0 +1,443 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "wording/texts.h"
+
+#include <assert.h>
+
+#include "base/limits.h"
+#include "base/short-list.h"
+#include "base/text.h"
+#include "model/incident.h"
+#include "model/phrases.h"
+#include "template/template.h"
+#include "wording/mail-text.h"
+#include "wording/template-rules.h"
+#include "wording/time-text.h"
+#include "wording/wording.h"
+
+#define CUT_LOG PHRASE_JOB_FAILED ": …"
+
+enum {
+        LINE_UNITS = 200,              /* of a title, and of a line of a default text */
+        DESCRIBED_IN_CHAT_MAX = 3,     /* events in the message */
+        DESCRIBED_IN_CHAT_BYTES = 600, /* of the text so far; Pushover cuts at 1,024 */
+        NAMED_IN_SUBJECT_MAX = 3,      /* checks with one verb */
+        GATHERED_LINE_UNITS = 100
+};
+
+typedef struct Writer {
+        const Message *message;
+        const GPtrArray *zones; /* of its notification */
+        const TextOptions *options;
+        Template *defaults[_NOTICE_EVENT_MAX]; /* parsed on first use */
+        bool subject_failed, body_failed;
+        bool is_mail; /* TextOptions.is_mail, unless the message keeps older texts */
+} Writer;
+
+static void writer_done(Writer *writer) {
+        for (size_t i = 0; i < G_N_ELEMENTS(writer->defaults); i++)
+                (void) template_free(writer->defaults[i]);
+}
+
+char *text_shorten(const char *text, size_t max) {
+        const char *cut = text;
+        size_t units = 0;
+
+        for (const char *p = text; *p; p = g_utf8_next_char(p)) {
+                if (units < max)
+                        cut = p;
+                units += (uint8_t) *p >= 0xf0 ? 2 : 1;
+                if (units > max)
+                        return g_strdup_printf("%.*s…", (int) (cut - text), text);
+        }
+        return g_strdup(text);
+}
+
+static GString *separate(GString *s, const char *separator) {
+        return s->len > 0 ? g_string_append(s, separator) : s;
+}
+
+/* Consumes the part, which may be NULL. */
+static void add_part(GString *text, const char *separator, char *part) {
+        if (part)
+                g_string_append(separate(text, separator), part);
+        g_free(part);
+}
+
+/* Appends what only a mail has room for. */
+static char *add_footer(const Writer *writer, const char *text, const NoticeItem *item, bool with_time) {
+        g_autoptr(GString) footer = g_string_new(NULL);
+
+        add_part(footer, "\n", with_time ? mail_time_text(item, writer->zones) : NULL);
+        add_part(footer, "\n", mail_command_text(item));
+        return g_strconcat(text, footer->len > 0 ? "\n\n" : "", footer->str, NULL);
+}
+
+/* The last line of a default text. A template of the alert places .Link itself. */
+static void add_link(MessageContext *context) {
+        TemplateContext *v = message_context_get(context);
+
+        if (v->link.n == 0 || v->sign.n == 0)
+                return;
+        v->text = message_context_keep(context, g_strjoin("\n", v->text.bytes, v->link.bytes, NULL));
+        v->message = message_context_keep(context, g_strjoin("\n", v->message.bytes, v->link.bytes, NULL));
+}
+
+/* NULL: the item is no DOWN, or one that is neither repeated nor late. */
+static char *short_lateness(const Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
+        g_autofree char *text = item->event == NOTICE_DOWN
+                                                ? lateness_text(item, variables->note.bytes, writer->zones)
+                                                : NULL;
+
+        return text ? text_shorten(text, LINE_UNITS) : NULL;
+}
+
+/* NULL: the item is no DOWN, or has none. It is not shortened, because that would break a link. */
+static char *description_text(const NoticeItem *item, const TemplateContext *variables) {
+        const TemplateString description = variables->check->description;
+
+        return item->event == NOTICE_DOWN && description.n > 0 ? g_strdup(description.bytes) : NULL;
+}
+
+/* What has become of a check since its outage was closed, or NULL. */
+static char *sequel_text(const NoticeItem *item, const TemplateContext *variables) {
+        const bool has_sequel = item->event == NOTICE_CLOSED && item->down > 0 && variables->note.n > 0;
+
+        return has_sequel ? g_strdup(variables->note.bytes) : NULL;
+}
+
+/* After a second DOWN, the reader would wait for RECOVERED. NULL: the item is none. */
+static char *calm_text(const NoticeItem *item) {
+        g_autofree char *calm = NULL;
+
+        if (item->event != NOTICE_DOWN || item->down == 0 ||
+                        !g_str_has_prefix(item->note ?: "", PHRASE_AGAIN))
+                return NULL;
+        calm = span_text(INCIDENT_CALM_USEC);
+        return g_strconcat("the all-clear follows once it has been up for ", calm, NULL);
+}
+
+/* ---- one check ---- */
+
+static char *default_text(Writer *writer, const NoticeItem *item, const TemplateContext *variables) {
+        const char *source = wording_text(item);
+        Template **template = &writer->defaults[item->event];
+        g_autoptr(GString) raw = g_string_new(NULL);
+        GString *text = g_string_new(item->is_test && item->event != NOTICE_TEST ? "only a test" : "");
+        g_autofree char *until = writer->zones ? moment_text(item->until, writer->zones) : NULL;
+        TemplateContext local = *variables;
+        g_auto(GStrv) lines = NULL;
+
+        if (until)
+                local.until = template_string(until);
+        if (!*template)
+                (void) template_parse("text", source, strlen(source), template, NULL);
+        (void) template_run(*template, &local, TEMPLATE_STEPS_MAX, raw, NULL);
+        lines = g_strsplit(raw->str, "\n", -1);
+        for (char **p = lines; *p; p++) {
+                g_autofree char *line = text_shorten(*p, LINE_UNITS);
+
+                if (*line)
+                        g_string_append(separate(text, "\n"), line);
+        }
+        add_part(text, "\n", short_lateness(writer, item, variables));
+        add_part(text, "\n", calm_text(item));
+        add_part(text, "\n", sequel_text(item, variables));
+        add_part(text, "\n", unwatched_text(item, writer->zones));
+        if (item->collapsed > 0)
+                g_string_append_printf(text,
+                                "\n%" G_GUINT64_FORMAT " more outage%s while this alert was failing",
+                                item->collapsed, item->collapsed == 1 ? "" : "s");
+        add_part(text, "\n", description_text(item, variables));
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* The variables of one item, with the default texts. */
+static MessageContext *describe(Writer *writer, const NoticeItem *item) {
+        MessageContext *context = message_context_new(writer->message, item, writer->options->escapes);
+        TemplateContext *v = message_context_get(context);
+        g_autofree char *title = NULL;
+
+        if (item->event == NOTICE_TEST && writer->is_mail)
+                title = g_strdup_printf("TEST quptime alert %s", v->alert.bytes);
+        else if (item->event == NOTICE_TEST)
+                title = g_strdup_printf("TEST %s", v->check->name.bytes);
+        else
+                title = g_strdup_printf("%s%s %s", item->is_test ? "TEST " : "", v->verb.bytes,
+                                v->check->name.bytes);
+        v->sign = template_string(wordings[item->is_test ? NOTICE_TEST : item->event].sign);
+        v->title = message_context_keep(context, text_shorten(title, LINE_UNITS));
+        v->text = message_context_keep(context, default_text(writer, item, v));
+        v->summary = message_context_keep(
+                        context, g_strdup_printf("%s: %.*s", v->title.bytes,
+                                                 (int) strcspn(v->text.bytes, "\n"), v->text.bytes));
+        v->message = message_context_keep(context, g_strdup_printf("%s\n%s", v->title.bytes, v->text.bytes));
+        return context;
+}
+
+/* Services reject a message without a visible character, so the notification would be lost. */
+static bool is_blank(const char *text) {
+        for (; *text; text = g_utf8_next_char(text))
+                if (!g_unichar_isspace(g_utf8_get_char(text)) &&
+                                !g_unichar_iszerowidth(g_utf8_get_char(text)))
+                        return false;
+        return true;
+}
+
+/* The result of the alert's template. NULL: use the default text. */
+static char *own_text(
+                Writer *writer, const NoticeItem *item, const MessageContext *context, bool is_subject) {
+        const char *source = is_subject ? writer->message->subject_template : writer->message->body_template;
+        bool *failed = is_subject ? &writer->subject_failed : &writer->body_failed;
+        _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
+        g_autofree char *text = NULL;
+
+        /* Templates for qu end in "{{else}} is online", which would be wrong for a reminder. */
+        if (!text_is_set(source) || (!wordings[item->event].is_of_qu && !strstr(source, ".Event")))
+                return NULL;
+        if ((is_subject ? template_render_subject : template_render_body)(source, context, &text, &fault) >=
+                        0) {
+                if (!is_blank(text))
+                        return TAKE_PTR(text);
+                fault = diagnostic_new(1, 1, is_subject ? FIELD_SUBJECT_TEMPLATE : FIELD_BODY_TEMPLATE,
+                                g_strdup("the result is empty"));
+        }
+        if (writer->options->faults && !*failed)
+                g_ptr_array_add(writer->options->faults, TAKE_PTR(fault));
+        *failed = true;
+        return NULL;
+}
+
+static MessageContext *write_one(Writer *writer, const NoticeItem *item) {
+        MessageContext *context = describe(writer, item);
+        TemplateContext *v = message_context_get(context);
+        char *subject = own_text(writer, item, context, /* is_subject= */ true);
+        char *body = own_text(writer, item, context, /* is_subject= */ false);
+
+        if (subject)
+                v->title = v->summary = message_context_keep(context, subject);
+        if (body) {
+                v->text = v->message = message_context_keep(context, body);
+                v->sign = template_string("");
+        } else if (writer->is_mail)
+                v->text = message_context_keep(
+                                context, add_footer(writer, v->text.bytes, item, /* with_time= */ true));
+        add_link(context);
+        return context;
+}
+
+/* ---- several checks ---- */
+
+static EventClass class_of(const NoticeItem *item) {
+        return wordings[item->event].event_class;
+}
+
+static bool is_same_group(const NoticeItem *a, const NoticeItem *b) {
+        if (a->wording > 0)
+                return a->event == b->event;
+        return class_of(a) == class_of(b) &&
+               notice_event_is_about_probing(a->event) == notice_event_is_about_probing(b->event);
+}
+
+/* The most urgent first. Within a class, outages come before the other events. */
+static int compare_items(gconstpointer p, gconstpointer q) {
+        const NoticeItem *a = *(NoticeItem *const *) p, *b = *(NoticeItem *const *) q;
+
+        if (class_of(a) != class_of(b))
+                return (int) class_of(a) - (int) class_of(b);
+        return a->wording > 0 && b->wording > 0 ? (int) a->event - (int) b->event : 0;
+}
+
+static void add_names(GString *title, const GPtrArray *items, unsigned from, unsigned end) {
+        for (unsigned i = from; i < end; i++) {
+                const NoticeItem *item = items->pdata[i];
+
+                add_part(title, ", ", text_clean(item->transition->check->name ?: "", NAME_MAX_BYTES));
+        }
+}
+
+/* "DOWN db and 4 more, RECOVERED web" */
+static char *gather_titles(Writer *writer, const GPtrArray *items, bool with_template) {
+        GString *title = g_string_new(NULL);
+
+        for (unsigned i = 0, end = 0; i < items->len; i = end) {
+                const NoticeItem *item = items->pdata[i];
+                _cleanup_(message_context_freep) MessageContext *context = describe(writer, item);
+                g_autofree char *own =
+                                with_template ? own_text(writer, item, context, /* is_subject= */ true)
+                                              : NULL;
+
+                while (end < items->len && is_same_group(items->pdata[end], item))
+                        end++;
+                g_string_append(separate(title, ", "), own ?: message_context_get(context)->title.bytes);
+                if (writer->is_mail && item->wording > 2 && !own && end - i <= NAMED_IN_SUBJECT_MAX)
+                        add_names(title, items, i + 1, end);
+                else
+                        short_list_end(title, end - i - 1);
+        }
+        return g_string_free(title, /* free_segment= */ FALSE);
+}
+
+/* The log of a job begins with "…" if it was cut. Its error is at the end, so it is cut there again. */
+static char *shorten_summary(const char *summary, size_t max) {
+        const char *cut = strstr(summary, CUT_LOG);
+        const char *log = cut ? cut + strlen(CUT_LOG) : NULL;
+        g_autofree char *shorter = g_strdup(summary);
+        const long excess = g_utf8_strlen(summary, -1) - (long) max;
+
+        if (log && excess > 0 && excess < g_utf8_strlen(log, -1))
+                (void) g_strlcpy(shorter + (log - summary), g_utf8_offset_to_pointer(log, excess),
+                                strlen(log) + 1);
+        return text_shorten(shorter, max);
+}
+
+/* "DOWN disk: 2 % free (on alpha, down since 2026-05-12 18:23:05 UTC)" */
+static char *default_line(const Writer *writer, const NoticeItem *item, const TemplateContext *v) {
+        g_autofree char *summary = shorten_summary(
+                        v->summary.bytes, writer->options->names_all ? LINE_UNITS : GATHERED_LINE_UNITS);
+        g_autoptr(GString) remarks = g_string_new(NULL);
+
+        add_part(remarks, ", ", v->host.n > 0 ? g_strconcat("on ", v->host.bytes, NULL) : NULL);
+        add_part(remarks, ", ", writer->is_mail ? mail_time_text(item, writer->zones) : NULL);
+        add_part(remarks, ", ", writer->is_mail ? short_lateness(writer, item, v) : NULL);
+        if (strstr(item->note ?: "", PHRASE_UNCONFIRMED) && !strstr(remarks->str, PHRASE_UNCONFIRMED))
+                add_part(remarks, ", ", g_strdup(PHRASE_UNCONFIRMED));
+        add_part(remarks, ", ", writer->is_mail ? calm_text(item) : NULL);
+        add_part(remarks, ", ", sequel_text(item, v));
+        add_part(remarks, ", ", unwatched_text(item, writer->zones));
+        add_part(remarks, ", ",
+                        item->event == NOTICE_RECOVERED && v->note.n > 0 ? g_strdup(v->note.bytes) : NULL);
+        return remarks->len > 0 ? g_strdup_printf("%s (%s)", summary, remarks->str) : TAKE_PTR(summary);
+}
+
+/* Indents the description under the line of its check. */
+static void add_description(GString *text, const NoticeItem *item, const TemplateContext *variables) {
+        g_autofree char *description = description_text(item, variables);
+        g_auto(GStrv) lines = description ? g_strsplit(description, "\n", -1) : NULL;
+
+        for (char **p = lines; p && *p; p++)
+                if (**p)
+                        g_string_append_printf(text, "\n  %s", *p);
+}
+
+/* In a chat, descriptions must not crowd out the names of further checks, or the link. */
+static bool has_room_in_chat(const GString *text, const GPtrArray *items, const TemplateContext *variables) {
+        return items->len <= DESCRIBED_IN_CHAT_MAX &&
+               text->len + variables->check->description.n <= DESCRIBED_IN_CHAT_BYTES;
+}
+
+static char *gather_lines(Writer *writer, const GPtrArray *items, bool *ret_used_template) {
+        const bool names_all = writer->options->names_all;
+        const unsigned n = names_all ? items->len : MIN(items->len, GATHERED_LINES);
+        GString *text = g_string_new(NULL);
+
+        *ret_used_template = false;
+        for (unsigned i = 0; i < n; i++) {
+                _cleanup_(message_context_freep) MessageContext *context = describe(writer, items->pdata[i]);
+                g_autofree char *line = NULL;
+
+                if (i < GATHERED_LINES && text->len < TEMPLATE_OUTPUT_MAX_BYTES)
+                        line = own_text(writer, items->pdata[i], context, /* is_subject= */ false);
+                if (line) {
+                        *ret_used_template = true;
+                        g_string_append(separate(text, "\n"), line);
+                } else {
+                        add_part(text, "\n",
+                                        default_line(writer, items->pdata[i], message_context_get(context)));
+                        if (names_all || has_room_in_chat(text, items, message_context_get(context)))
+                                add_description(text, items->pdata[i], message_context_get(context));
+                }
+                while (text->str[text->len - 1] == '\n')
+                        g_string_truncate(text, text->len - 1);
+        }
+        if (n < items->len)
+                g_string_append_printf(text, "\nand %u more", items->len - n);
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+/* items: those for the title. lines: all. */
+static MessageContext *write_several(Writer *writer, const GPtrArray *items, const GPtrArray *lines) {
+        MessageContext *context = describe(writer, items->pdata[0]);
+        TemplateContext *v = message_context_get(context);
+        g_autofree char *heading = gather_titles(writer, items, /* with_template= */ false);
+        bool used_template;
+
+        v->incident = v->id;
+        v->title = v->summary = message_context_keep(
+                        context, gather_titles(writer, items, /* with_template= */ true));
+        v->text = v->message = message_context_keep(context, gather_lines(writer, lines, &used_template));
+        if (used_template)
+                v->sign = template_string("");
+        else
+                v->message = message_context_keep(
+                                context, g_strdup_printf("%s\n%s", heading, v->text.bytes));
+        if (writer->is_mail && !used_template)
+                v->text = message_context_keep(context,
+                                add_footer(writer, v->text.bytes, items->pdata[0], /* with_time= */ false));
+        message_context_link_to_list(context, writer->message);
+        add_link(context);
+        return context;
+}
+
+/* The event that began what the item ends. If it ends nothing, its own event. */
+static NoticeEvent beginning_of(const NoticeItem *item) {
+        const IncidentKind closed = item->event == NOTICE_CLOSED && item->incident
+                                                    ? phrase_incident_kind(item->incident)
+                                                    : INCIDENT_OUTAGE;
+
+        if (item->wording > 0 && (item->event == NOTICE_PROBED_AGAIN || closed == INCIDENT_UNPROBED))
+                return NOTICE_CANNOT_PROBE;
+        if (item->wording > 0 && (item->event == NOTICE_RENEWED || closed == INCIDENT_CERTIFICATE))
+                return NOTICE_EXPIRING;
+        if (item->wording > 0 && (item->event == NOTICE_ALERT_WORKING || closed == INCIDENT_ALERT))
+                return NOTICE_ALERT_FAILING;
+        return item->event == NOTICE_RECOVERED || item->event == NOTICE_CLOSED ? NOTICE_DOWN : item->event;
+}
+
+/* A message can end one incident of a check and begin the next of that kind. Maps each such end to the new
+ * beginning, and back. */
+static GHashTable *find_new_incidents(const GPtrArray *items) {
+        g_autoptr(GHashTable) ends = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
+        GHashTable *pairs = g_hash_table_new(NULL, NULL);
+
+        FOREACH (NoticeItem, item, items) {
+                const NoticeEvent beginning = beginning_of(item);
+                g_autofree char *key =
+                                g_strdup_printf("%d %s", beginning, item->transition->check->name ?: "");
+                NoticeItem *end = g_hash_table_lookup(ends, key);
+
+                if (item->event != beginning)
+                        (void) g_hash_table_insert(ends, TAKE_PTR(key), item);
+                else if (end && g_strcmp0(end->incident, item->incident) != 0) {
+                        (void) g_hash_table_remove(ends, key);
+                        (void) g_hash_table_insert(pairs, item, end);
+                        (void) g_hash_table_insert(pairs, end, item);
+                }
+        }
+        return pairs;
+}
+
+MessageContext *texts_render(const Message *message, const TextOptions *options) {
+        _cleanup_(writer_done) Writer writer = {
+                .message = message, .zones = message->notice->zones, .options = options
+        };
+        const GPtrArray *items = message->notice->items;
+        g_autoptr(GPtrArray) sorted = g_ptr_array_new();
+        g_autoptr(GPtrArray) lines = g_ptr_array_new();
+        g_autoptr(GHashTable) pairs = find_new_incidents(items);
+
+        assert(items && items->len > 0);
+
+        writer.is_mail = options->is_mail && notice_first(message->notice)->wording > 0;
+        FOREACH (NoticeItem, item, items)
+                if (notice_event_begins(item->event) || !g_hash_table_contains(pairs, item))
+                        g_ptr_array_add(sorted, item);
+        g_ptr_array_sort(sorted, compare_items); /* stable */
+        FOREACH (NoticeItem, item, sorted) {
+                NoticeItem *end = g_hash_table_lookup(pairs, item);
+
+                if (end) /* the last line about a check is its current state */
+                        g_ptr_array_add(lines, end);
+                g_ptr_array_add(lines, item);
+        }
+        return items->len == 1 ? write_one(&writer, items->pdata[0]) : write_several(&writer, sorted, lines);
+}

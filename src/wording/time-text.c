@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "wording/time-text.h"
+
+#include <time.h>
+
+#include "base/text.h"
+#include "base/zone.h"
+#include "model/phrases.h"
+#include "wording/message-zone.h"
+
+typedef struct Unit {
+        usec_t size;
+        const char *name;
+} Unit;
+
+static const Unit units[] = { { USEC_PER_SEC, "s" }, { USEC_PER_MINUTE, "min" }, { USEC_PER_HOUR, "h" },
+        { USEC_PER_DAY, "days" } };
+
+/* Each unit is used up to twice the next one. */
+static const Unit *unit_for(usec_t span) {
+        size_t i = 0;
+
+        while (i + 1 < G_N_ELEMENTS(units) && span >= 2 * units[i + 1].size)
+                i++;
+        return &units[i];
+}
+
+char *span_text(usec_t span) {
+        const Unit *unit = unit_for(span);
+
+        return g_strdup_printf("%" G_GUINT64_FORMAT " %s", span / unit->size, unit->name);
+}
+
+char *full_span_text(usec_t span) {
+        const Unit *unit = unit_for(span);
+        g_autofree char *start = span_text(span);
+        GString *text = g_string_new(start);
+
+        while (unit > units) {
+                span %= unit->size;
+                unit--;
+                if (span >= unit->size)
+                        g_string_append_printf(
+                                        text, " %" G_GUINT64_FORMAT " %s", span / unit->size, unit->name);
+        }
+        return g_string_free(text, /* free_segment= */ FALSE);
+}
+
+char *exact_span_text(usec_t span) {
+        return span % unit_for(span)->size == 0 ? span_text(span) : usec_to_duration(span);
+}
+
+static int64_t local_seconds(usec_t when, const GPtrArray *zones) {
+        return (int64_t) (when / USEC_PER_SEC) + zone_offset_at(zones, when)->seconds;
+}
+
+static char *format_time(usec_t when, const GPtrArray *zones, bool with_date) {
+        const struct tm t = zone_split_time(local_seconds(when, zones));
+
+        if (!with_date)
+                return g_strdup_printf("%02d:%02d", t.tm_hour, t.tm_min);
+        return g_strdup_printf("%04d-%02d-%02d %02d:%02d", t.tm_year + 1900, t.tm_mon + 1, t.tm_mday,
+                        t.tm_hour, t.tm_min);
+}
+
+char *moment_text(usec_t when, const GPtrArray *zones) {
+        g_autofree char *minute = format_time(when, zones, /* with_date= */ true);
+
+        return g_strdup_printf("%s:%02u %s", minute, (unsigned) (when % USEC_PER_MINUTE / USEC_PER_SEC),
+                        zone_offset_at(zones, when)->name);
+}
+
+static bool is_on_other_day(const NoticeItem *item, usec_t when, const GPtrArray *zones) {
+        return local_seconds(when, zones) / SECONDS_PER_DAY !=
+               local_seconds(item->transition->when, zones) / SECONDS_PER_DAY;
+}
+
+/* "18:23 UTC" */
+static char *clock_text(usec_t when, const GPtrArray *zones, bool with_date) {
+        g_autofree char *time = format_time(when, zones, with_date);
+
+        return g_strconcat(time, " ", zone_offset_at(zones, when)->name, NULL);
+}
+
+static usec_t time_until_event(const NoticeItem *item, usec_t from) {
+        return from > 0 ? usec_sub(item->transition->when, from) : 0;
+}
+
+bool outage_was_found_late(const NoticeItem *item) {
+        if (item->wording > 0 && item->transition->check->type == CHECK_NODE)
+                return true;
+        if (!item->unwatched)
+                return false;
+        return item->down > 0 ? item->unwatched->from < item->since : item->unwatched->to <= item->since;
+}
+
+/* How much of the incident was not observed, at most. */
+static usec_t time_unobserved(const NoticeItem *item) {
+        const Unwatched *unwatched = item->unwatched;
+
+        return unwatched ? MIN(unwatched->total, usec_sub(unwatched->to, item->since)) : 0;
+}
+
+static bool is_lower_bound(const NoticeItem *item, usec_t downtime) {
+        const bool was_left_down =
+                        item->event == NOTICE_CLOSED && item->transition->not_ok > item->transition->ok;
+
+        if (item->down > 0 && (item->unwatched || was_left_down))
+                return true;
+        if (time_unobserved(item) == 0)
+                return outage_was_found_late(item);
+        return item->wording > 1 || item->unwatched->total > downtime;
+}
+
+/* For an item without an account. Like the history, it counts only observed time. A gap that is longer than
+ * the time down was counted as up. */
+static usec_t observed_part(const NoticeItem *item, usec_t downtime) {
+        if (item->wording <= 1 || item->is_uncounted || time_unobserved(item) > downtime)
+                return downtime;
+        return downtime - time_unobserved(item);
+}
+
+char *downtime_text(const NoticeItem *item) {
+        usec_t downtime = usec_sub(time_until_event(item, item->since), item->time_up);
+        const char *more = is_lower_bound(item, downtime) ? " or more" : "";
+        g_autofree char *span = item->down > 0 ? full_span_text(item->down)
+                                               : span_text(observed_part(item, downtime));
+
+        if (item->is_uncounted)
+                return g_strdup_printf("at most %s in several outages", span);
+        if (item->outages > 1)
+                return g_strdup_printf("%s%s in %" G_GUINT64_FORMAT " outages", span, more, item->outages);
+        return g_strconcat(span, more, NULL);
+}
+
+static char *count_text(const NoticeItem *item) {
+        if (item->is_uncounted)
+                return g_strdup("several times");
+        if (item->outages <= 3)
+                return g_strdup(item->outages == 2 ? "second time" : "third time");
+        return g_strdup_printf("%" G_GUINT64_FORMAT " times", item->outages);
+}
+
+/* For an item without an account. */
+static char *older_lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
+        g_autofree char *span = span_text(time_until_event(item, item->changed ?: item->since));
+        g_autofree char *count = NULL, *since = NULL;
+
+        if (item->outages <= 1 && !item->is_uncounted)
+                return text_is_set(note) ? g_strdup_printf("down for %s, %s", span, note) : NULL;
+
+        count = count_text(item);
+        since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
+        note = phrase_after_again(note);
+        if (!*note)
+                return g_strdup_printf("down again, %s since %s", count, since);
+        return g_strdup_printf("down again for %s, %s since %s, %s", span, count, since, note);
+}
+
+static char *outages_text(const NoticeItem *item) {
+        if (item->is_uncounted)
+                return g_strdup("several outages");
+        if (item->outages <= 3)
+                return g_strdup(item->outages == 2 ? "second outage" : "third outage");
+        return g_strdup_printf("%" G_GUINT64_FORMAT " outages", item->outages);
+}
+
+char *lateness_text(const NoticeItem *item, const char *note, const GPtrArray *zones) {
+        g_autofree char *span = NULL, *outages = NULL, *since = NULL;
+
+        if (item->down == 0)
+                return older_lateness_text(item, note, zones);
+
+        span = full_span_text(item->changed > 0 ? time_until_event(item, item->changed) : item->down);
+        if (item->outages <= 1 && !item->is_uncounted)
+                return text_is_set(note) ? g_strdup_printf("down for %s, %s", span, note) : NULL;
+
+        outages = outages_text(item);
+        since = clock_text(item->since, zones, is_on_other_day(item, item->since, zones));
+        note = phrase_after_again(note);
+        if (!*note)
+                return g_strdup_printf("%s since %s", outages, since);
+        return g_strdup_printf("down for %s; %s since %s, %s", span, outages, since, note);
+}
+
+char *unwatched_text(const NoticeItem *item, const GPtrArray *zones) {
+        const Unwatched *unwatched = item->unwatched;
+        const char *word = item->wording > 1 ? "observed" : "watched";
+        g_autofree char *from = NULL, *to = NULL, *total = NULL;
+        bool with_date;
+
+        if (!unwatched)
+                return NULL;
+        if (item->down > 0 && unwatched->total < USEC_PER_MINUTE) { /* the times have no seconds */
+                total = span_text(MAX(unwatched->total, USEC_PER_SEC));
+                return g_strconcat("not observed for ", total, NULL);
+        }
+        with_date = is_on_other_day(item, unwatched->from, zones);
+        if (zone_offset_at(zones, unwatched->from) == zone_offset_at(zones, unwatched->to))
+                from = format_time(unwatched->from, zones, with_date);
+        else
+                from = clock_text(unwatched->from, zones, with_date);
+        to = clock_text(unwatched->to, zones, with_date);
+        if (unwatched->total >= usec_sub(unwatched->to, unwatched->from))
+                return g_strdup_printf("not %s from %s to %s", word, from, to);
+        total = span_text(unwatched->total);
+        return g_strdup_printf("not %s for %s between %s and %s", word, total, from, to);
+}

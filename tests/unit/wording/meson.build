@@ -1,0 +1,6 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+unit_tests += [
+        ['wording-costs', files('test-costs.c'), pure_dep],
+        ['wording-message', files('test-message.c'), pure_dep],
+        ['wording-request', files('test-request.c'), pure_dep],
+]
