@@ -162,6 +162,9 @@
     <!-- IgnoreExpiry: Whether the end of the certificate is neither shown nor announced. -->
     <property name="IgnoreExpiry" type="b" access="read"/>
 
+    <!-- Unstable: Whether the check can get the mark "unstable": "on" or "off". Instability has the mark. -->
+    <property name="Unstable" type="s" access="read"/>
+
     <!-- Revision: The configuration version that last changed this check. -->
     <property name="Revision" type="t" access="read"/>
 
@@ -243,5 +246,35 @@
       applies only because it is a default alert.
     -->
     <property name="Alerts" type="aa{sv}" access="read"/>
+
+    <!--
+      Instability: The mark "unstable" of a target that fails some of its requests. It is "none" without the mark, and
+      "failing" while a majority of the nodes sees enough failures. "settling" means that there are fewer now.
+      With "uplink", the only node that probes suspects its own connection.
+    -->
+    <property name="Instability" type="s" access="read"/>
+
+    <!-- UnstableSince: The time since which the check has that mark, or empty. -->
+    <property name="UnstableSince" type="s" access="read"/>
+
+    <!-- UnstableDetail: The share of failed probes and their reason, while a majority sees enough failures. -->
+    <property name="UnstableDetail" type="s" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
+
+    <!-- Dissent: The nodes whose probes keep failing while the check is up and has no mark, with their reasons. -->
+    <property name="Dissent" type="s" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
+
+    <!-- RecentProbes: How many probes of this node RecentFailed covers, at most 40. Abstentions are left out. -->
+    <property name="RecentProbes" type="t" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
+
+    <!-- RecentFailed: How many of the last probes of this node have failed. -->
+    <property name="RecentFailed" type="t" access="read">
+      <annotation name="org.freedesktop.DBus.Property.EmitsChangedSignal" value="false"/>
+    </property>
   </interface>
 </node>

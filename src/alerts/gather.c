@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "alerts/incidents.h"
+#include "alerts/instability.h"
 #include "alerts/items.h"
 #include "alerts/open-notes.h"
 #include "alerts/waits.h"
@@ -221,6 +222,35 @@ static void remind_of_note(const Holds *holds, const Notice *notice, NoticeItem 
         item->note = TAKE_PTR(reminder);
 }
 
+static void describe_instability(const Holds *holds, const Check *check, NoticeItem *item) {
+        _cleanup_(check_view_freep) CheckView *view =
+                        verdict_view(holds->verdict, check->id, /* with_votes= */ false, holds->boottime);
+        g_autofree char *nodes = verdict_unstable_nodes(holds->verdict, check->id, holds->boottime);
+
+        g_free(item->transition->detail);
+        item->transition->detail = TAKE_PTR(view->unstable_detail);
+        if (value_n_voters(holds->value) > 1)
+                item->note = g_strconcat("seen by ", nodes, NULL);
+}
+
+/* RECOVERED must not sound like the end of all trouble. It takes the place of UNSTABLE, except for a service
+ * that keeps incidents: that needs one to stay open. */
+static void note_instability(
+                Holds *holds, const Alert *alert, const Check *check, NoticeItem *item, Draft *draft) {
+        const Record *unstable = instability_find(holds->value, check->id);
+        g_autofree char *rest = NULL;
+
+        if (!unstable)
+                return;
+        rest = TAKE_PTR(item->note);
+        add_note(item, "still counts as unstable");
+        if (rest)
+                add_note(item, rest);
+        if (alert_applies(alert, check) && alert_is_first_level(holds, check, alert) &&
+                        !alert_is_per_incident(alert))
+                gather_entry(draft, unstable, alert)->knows = true;
+}
+
 static NoticeItem *take(
                 Holds *holds, const Alert *alert, const Due *due, const Notice *notice, Draft *draft) {
         IncidentAlert *sent;
@@ -237,6 +267,10 @@ static NoticeItem *take(
         update_quote(holds, due, item);
         note_doubts(holds, due, item);
         remind_of_note(holds, notice, item);
+        if (due->event == NOTICE_UNSTABLE)
+                describe_instability(holds, due->check, item);
+        if (due->event == NOTICE_RECOVERED && due->check)
+                note_instability(holds, alert, due->check, item, draft);
         opening_apply(alert, sent, item, is_first, holds->has_older_nodes);
         return item;
 }

@@ -41,6 +41,7 @@ typedef struct Holds {
         usec_t behind, ahead;        /* see holds_doubt_clock() */
         bool is_disputed;            /* likewise */
         bool has_older_nodes;        /* see opening_apply() */
+        bool may_mark;               /* see notifier_set_may_mark() */
         const GPtrArray *open_notes; /* see notifier_set_open_notes(); may be NULL */
         /* When the answers given so far can change without a commit: */
         usec_t until;      /* at this instant, */

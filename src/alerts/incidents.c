@@ -5,6 +5,7 @@
 
 #include "alerts/account.h"
 #include "alerts/alerts.h"
+#include "alerts/instability.h"
 #include "alerts/replaced.h"
 #include "alerts/rules.h"
 #include "base/limits.h"
@@ -316,6 +317,7 @@ static void stop_watching(
                 CheckStatus *status = check_status_copy(old);
 
                 set_state(status, &transition);
+                instability_clear(status);
                 delta_put_object(delta, RECORD_STATUS, status);
         }
         if (!incident)
@@ -543,6 +545,49 @@ static void update_unprobed(Holds *holds, GHashTable *open, const Transition *by
         }
 }
 
+/* If the mark was turned off, its incident stays in `open`, and is closed without STABLE. */
+static void update_mark(Holds *holds, const Check *check, const CheckStatus *committed, GHashTable *open,
+                const Transition *by, Delta *delta) {
+        const Instability mark = instability_next(holds, check, committed);
+        const Incident *old = g_hash_table_lookup(open, check->id);
+        const bool has_incident = old && g_strcmp0(old->id, committed->unstable_incident) == 0;
+        CheckStatus *status;
+
+        if (has_incident && check_can_be_unstable(check))
+                (void) g_hash_table_remove(open, check->id);
+        /* A transition that is being committed writes the same record, and goes first. */
+        if (mark == committed->instability || verdict_is_proposed(holds->verdict, check->id) ||
+                        delta->ops->len >= TRANSITION_OPS_MAX)
+                return;
+
+        status = check_status_copy(committed);
+        status->instability = mark;
+        if (mark == INSTABILITY_NONE) {
+                instability_clear(status);
+                if (has_incident && check_can_be_unstable(check))
+                        put_as(old, INCIDENT_RECOVERED, /* expires= */ 0, by, delta);
+        } else if (committed->instability == INSTABILITY_NONE) {
+                Incident *incident = open_incident(
+                                holds->value, INCIDENT_UNSTABLE, check, by, by->when / USEC_PER_SEC);
+
+                status->unstable_since = incident->since;
+                set_text(&status->unstable_incident, incident->id);
+                delta_put_object(delta, RECORD_INCIDENT, incident);
+        }
+        delta_put_object(delta, RECORD_STATUS, status);
+}
+
+static void update_unstable(Holds *holds, GHashTable *open, const Transition *by, Delta *delta) {
+        g_autoptr(GPtrArray) checks = verdict_unsteady_checks(holds->verdict);
+
+        FOREACH (const Check, check, checks) {
+                const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
+
+                if (status)
+                        update_mark(holds, check, status, open, by, delta);
+        }
+}
+
 void incidents_on_alert_edits(const Value *before, const Value *after, const Transition *by, Delta *delta) {
         _cleanup_(value_unrefp) Value *settled = NULL;
         size_t n;
@@ -569,7 +614,7 @@ void incidents_update(Holds *holds, const Transition *by, Delta *delta) {
         Record *const *records = value_slice(holds->value, RECORD_INCIDENT, &n);
 
         replaced_update(holds, by, delta);
-        for (IncidentKind kind = INCIDENT_CERTIFICATE; kind <= INCIDENT_UNPROBED; kind++) {
+        for (IncidentKind kind = INCIDENT_CERTIFICATE; kind <= INCIDENT_UNSTABLE; kind++) {
                 g_autoptr(GHashTable) open = g_hash_table_new(g_str_hash, g_str_equal);
                 GHashTableIter iter;
                 Incident *incident;
@@ -584,8 +629,10 @@ void incidents_update(Holds *holds, const Transition *by, Delta *delta) {
                         update_certificates(holds, open, by, delta);
                 else if (kind == INCIDENT_ALERT)
                         update_alerts(holds, open, by, delta);
-                else
+                else if (kind == INCIDENT_UNPROBED)
                         update_unprobed(holds, open, by, delta);
+                else
+                        update_unstable(holds, open, by, delta);
                 /* The check or alert of the others was disabled or removed. */
                 g_hash_table_iter_init(&iter, open);
                 while (delta->ops->len < TRANSITION_OPS_MAX &&

@@ -9,6 +9,7 @@ room_sources = files(
         'gather.c',
         'holds.c',
         'incidents.c',
+        'instability.c',
         'items.c',
         'ladder.c',
         'missed-beats.c',

@@ -46,12 +46,14 @@ struct Notifier {
         uint64_t progress; /* of the verdict */
         bool reads_probed;
         uint64_t n_probed_again;
+        uint64_t n_steadiness_changes;
         usec_t deadline;
 
         usec_t not_before;
         bool is_committing;
         bool had_conflict;
         bool has_older_nodes;
+        bool may_mark;
         unsigned first_alert; /* the first one for which the last change had no room */
 };
 
@@ -591,6 +593,7 @@ static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_u
         notifier->progress = verdict_progress(notifier->verdict);
         notifier->reads_probed = holds->until_probed;
         notifier->n_probed_again = verdict_n_probed_again(notifier->verdict);
+        notifier->n_steadiness_changes = verdict_n_steadiness_changes(notifier->verdict);
         notifier->is_committing = !delta_is_empty(pass.delta);
         (void) value_slice(holds->value, RECORD_INCIDENT, &n);
         pause = (n + pass.delta->ops->len) * PAUSE_USEC_PER_RECORD;
@@ -600,6 +603,7 @@ static Delta *plan(Notifier *notifier, Holds *holds, uint64_t term, usec_t now_u
 
 static bool is_pass_outdated(const Notifier *notifier, const Value *value) {
         return memcmp(&notifier->hash, value_hash(value), sizeof notifier->hash) != 0 ||
+               notifier->n_steadiness_changes != verdict_n_steadiness_changes(notifier->verdict) ||
                (notifier->reads_rounds && notifier->progress != verdict_progress(notifier->verdict)) ||
                (notifier->reads_probed &&
                                notifier->n_probed_again != verdict_n_probed_again(notifier->verdict));
@@ -623,6 +627,7 @@ Delta *notifier_plan(Notifier *notifier, const Value *value, uint64_t term, usec
         if (notifier->doubts_clock)
                 holds_doubt_clock(holds, notifier->behind, notifier->ahead);
         holds->has_older_nodes = notifier->has_older_nodes;
+        holds->may_mark = notifier->may_mark;
         return plan(notifier, holds, term, now_usec);
 }
 
@@ -655,6 +660,13 @@ void notifier_set_skipped(Notifier *notifier, Skipped skipped) {
 
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes) {
         notifier->has_older_nodes = has_older_nodes;
+}
+
+void notifier_set_may_mark(Notifier *notifier, bool may_mark) {
+        if (notifier->may_mark == may_mark)
+                return;
+        notifier->may_mark = may_mark;
+        notifier->hash = (RecordDigest){}; /* the last pass is outdated */
 }
 
 void notifier_set_open_notes(Notifier *notifier, GPtrArray *notes) {

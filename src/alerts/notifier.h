@@ -33,6 +33,8 @@ void notifier_set_skipped(Notifier *notifier, Skipped skipped); /* until now; be
 /* Whether a node lacks the corrected presets. It counts for the incidents that alerts learn of from now
  * on. */
 void notifier_set_older_nodes(Notifier *notifier, bool has_older_nodes);
+/* Whether all nodes know the mark "unstable". Otherwise no check gets a new one. */
+void notifier_set_may_mark(Notifier *notifier, bool may_mark);
 /* Of StatusNote, oldest first; consumed. RECOVERED points out those about its check. */
 void notifier_set_open_notes(Notifier *notifier, GPtrArray *notes);
 const GPtrArray *notifier_open_notes(const Notifier *notifier); /* may be NULL */

@@ -2,6 +2,7 @@
 #include "alerts/rules.h"
 
 #include "alerts/incidents.h"
+#include "alerts/instability.h"
 #include "base/text.h"
 
 #define LATE_USEC (30 * USEC_PER_SEC) /* longer than gathering and a failover take */
@@ -13,6 +14,7 @@ static const struct {
         [INCIDENT_CERTIFICATE] = { NOTICE_EXPIRING, NOTICE_RENEWED },
         [INCIDENT_ALERT] = { NOTICE_ALERT_FAILING, NOTICE_ALERT_WORKING },
         [INCIDENT_UNPROBED] = { NOTICE_CANNOT_PROBE, NOTICE_PROBED_AGAIN },
+        [INCIDENT_UNSTABLE] = { NOTICE_UNSTABLE, NOTICE_STABLE },
 };
 
 NoticeEvent rules_first_event(IncidentKind kind) {
@@ -92,6 +94,19 @@ RuleResult rules_plan_first(Holds *holds, const Incident *incident, const Check 
         return result;
 }
 
+static RuleResult apply_unstable(Holds *holds, const Incident *incident, const Check *check,
+                const Alert *alert, const IncidentAlert *sent) {
+        const Check *cause;
+
+        if (instability_news(holds, check, alert, sent, &cause) == UNSTABLE_IS_NEWS)
+                return rules_plan_first(holds, incident, check, alert, sent);
+        if (!cause)
+                return (RuleResult){};
+        return (RuleResult){
+                .action = RULE_HOLD, .event = NOTICE_UNSTABLE, .reason = RULE_BEHIND, .hold.behind = cause
+        };
+}
+
 static RuleResult apply_open(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent) {
         bool knows = sent && sent->knows && !sent->repeat;
@@ -106,6 +121,8 @@ static RuleResult apply_open(Holds *holds, const Incident *incident, const Check
         if (incident->kind == INCIDENT_UNPROBED &&
                         (knows || wait_delays_cannot_probe(holds, incident, check, alert)))
                 return (RuleResult){};
+        if (incident->kind == INCIDENT_UNSTABLE)
+                return knows ? (RuleResult){} : apply_unstable(holds, incident, check, alert, sent);
         if (knows && incident->kind == INCIDENT_OUTAGE)
                 return send_if(is_reminder_due(holds, incident, check, alert, sent), NOTICE_REMINDER);
         /* The master that sent the warning may have had a slower clock than the one that found it due. */
@@ -129,6 +146,9 @@ static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check
         if (incident->phase != INCIDENT_UP)
                 return 0;
         if (incident->reopened && !has_seen_one_outage(check, alert, sent))
+                return holds->timing->calm;
+        /* An unstable check is known to flap, so its first outage counts as a second one. */
+        if (check && instability_is_known(holds->value, check->id, alert))
                 return holds->timing->calm;
         if (incident->ack_until > 0 || (check && holds_period(holds, check, /* longer= */ 0)))
                 return holds->timing->grace;

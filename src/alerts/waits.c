@@ -4,7 +4,7 @@
 #include "alerts/account.h"
 #include "model/beat.h"
 
-static bool is_first_level(Holds *holds, const Check *check, const Alert *alert) {
+bool alert_is_first_level(Holds *holds, const Check *check, const Alert *alert) {
         const GPtrArray *others = down_delay(check, alert) > 0 ? holds_alerts_of(holds, check) : NULL;
 
         FOREACH (const Alert, other, others)
@@ -51,7 +51,7 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
 
         if (incident->kind != INCIDENT_OUTAGE || (sent && sent->knows))
                 return wait;
-        is_first = is_first_level(holds, check, alert);
+        is_first = alert_is_first_level(holds, check, alert);
         wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : down_delay(check, alert);
         wait.is_acknowledged = holds_surely_before(holds, incident->ack_until) &&
                                (!is_first || is_told(holds->value, incident));
@@ -71,7 +71,8 @@ bool wait_delays_cannot_probe(
         /* Incidents that were opened together stay together. */
         const usec_t rest = usec_sub(down_delay(check, alert), holds->timing->cannot_probe);
 
-        return !is_first_level(holds, check, alert) && holds_within(holds, incident->transition->when, rest);
+        return !alert_is_first_level(holds, check, alert) &&
+               holds_within(holds, incident->transition->when, rest);
 }
 
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident) {

@@ -110,6 +110,7 @@ void *show_check(Bus *bus, const void *object) {
         const Certificate *certificate =
                         value_object(snapshot_value(bus->snapshot), RECORD_CERTIFICATE, check->id);
         const ProbeInfo *probe = manager_check_probe(bus->manager, check->id);
+        const RecentCounts recent = manager_check_recent(bus->manager, check->id);
         CheckInfo *info = check_info_new();
         CheckView view;
 
@@ -130,11 +131,17 @@ void *show_check(Bus *bus, const void *object) {
         if (status) {
                 info->state = status->state;
                 info->since = status->since;
+                info->instability = status->instability;
+                info->unstable_since = status->unstable_since;
         }
         view = read_votes(bus, check, &info->stale_since);
         info->ok = view.ok;
         info->total = view.total;
         info->detail = g_strdup(view.detail);
+        info->unstable_detail = g_strdup(view.unstable_detail);
+        info->dissent = g_strdup(view.dissent);
+        info->recent_probes = recent.probes;
+        info->recent_failed = recent.failed;
         info->stale_reason = view.stale ? g_strdup(doubt_to_string(view.doubt)) : NULL;
         if (check->type == CHECK_BEAT)
                 show_beat(info, value_object(snapshot_value(bus->snapshot), RECORD_BEAT, check->id));

@@ -12,6 +12,7 @@
 #include "api/measurements.h"
 #include "model/document.h"
 #include "node/interface.h"
+#include "verdict/recent.h"
 #include "verdict/view.h"
 
 typedef struct Loop Loop; /* loop/loop.h */
@@ -53,6 +54,7 @@ GPtrArray *manager_check_holds(Manager *manager, const Check *check);
 /* The performance data from the last probe of this node, or NULL. The caller frees. */
 char **manager_check_readings(Manager *manager, const char *check_id);
 const ProbeInfo *manager_check_probe(Manager *manager, const char *check_id); /* NULL: none */
+RecentCounts manager_check_recent(Manager *manager, const char *check_id);    /* of this node's probes */
 Counters *manager_counters(Manager *manager); /* only after init; the caller frees */
 /* Live nodes without the credential that this alert names; the caller frees. */
 char **manager_alert_lacking(Manager *manager, const char *alert_id);

@@ -255,6 +255,12 @@ const ProbeInfo *manager_check_probe(Manager *m, const char *check_id) {
         return check && votes_on_check(value, check, local_node_id(&m->local)) ? probe : NULL;
 }
 
+RecentCounts manager_check_recent(Manager *m, const char *check_id) {
+        const Recent *recent = m->local.core ? verdict_recent(core_verdict(m->local.core), check_id) : NULL;
+
+        return recent ? recent_count(recent) : (RecentCounts){};
+}
+
 Counters *manager_counters(Manager *m) {
         Counters *counters = measurements_counters(m->measurements, m->local.value);
 

@@ -40,6 +40,8 @@ typedef enum Starttls {
 DECLARE_STRTAB(starttls, Starttls);
 typedef enum Follow { FOLLOW_ON, FOLLOW_OFF } Follow;
 DECLARE_STRTAB(follow, Follow);
+typedef enum Marking { MARKING_ON, MARKING_OFF } Marking;
+DECLARE_STRTAB(marking, Marking);
 
 #define PROBES_ALL "all"
 #define PROBES_VALUE "N|all" /* Field.value */
@@ -61,6 +63,7 @@ typedef struct Check {
         char **tags;
         usec_t after_usec; /* DOWN waits until the check has been down this long */
         char *description; /* for the recipients of DOWN; never on a public page */
+        Marking unstable;  /* whether it can get the mark "unstable" */
         bool disabled;
 
         char *method;
@@ -122,11 +125,21 @@ const char *check_method(const Check *check);           /* effective */
 size_t probes_count(const char *probes);                /* of a check or of the cluster; 0: no number */
 /* A secret field is set, or the URL has a user. or_credential: the name of a credential counts, too. */
 bool check_has_secret(const Check *check, bool or_credential);
-bool check_can_quote_body(const Check *check); /* validation would accept quote_body */
+bool check_can_quote_body(const Check *check);  /* validation would accept quote_body */
+bool check_can_be_unstable(const Check *check); /* it is enabled, has probes, and the mark is not off */
 /* Whether an edit changes the probe, so that earlier votes no longer count: see FIELD_NO_PROBE. */
 bool check_probes_differently(const Check *a, const Check *b);
 /* the target with any user information of a URL as "***"; caller frees */
 char *check_target_masked(const Check *check);
+
+/* The mark "unstable" on a check whose target fails some of its requests: verdict/recent.h. */
+typedef enum Instability {
+        INSTABILITY_NONE,
+        INSTABILITY_FAILING,  /* a majority of the voters has enough drops now; a page shows "Degraded" */
+        INSTABILITY_SETTLING, /* it has fewer, but not yet enough good probes in a row */
+        INSTABILITY_UPLINK    /* the only voter suspects its own connection, so nothing is published */
+} Instability;
+DECLARE_STRTAB(instability, Instability);
 
 /* The agreed state of a check: one record in the cluster state. */
 typedef struct CheckStatus {
@@ -144,6 +157,9 @@ typedef struct CheckStatus {
         char *incident;   /* the ID of its latest outage, whose record may be gone */
         usec_t first_up;  /* when it came up, while up_alerts is not empty */
         char **up_alerts; /* IDs of the alerts to which UP is due */
+        Instability instability;
+        usec_t unstable_since;   /* while it has the mark */
+        char *unstable_incident; /* likewise: the ID of its INCIDENT_UNSTABLE */
         /* of the check of a node: core/shutdown.c */
         uint64_t reboots;        /* announced in a row */
         usec_t reboot_at;        /* when the last one began or ended, by the master's clock */

@@ -6,6 +6,7 @@
  * redacted. alerts/explanation.h fills it. */
 
 #include "model/info.h"
+#include "model/observation.h"
 
 /* One numbered round of a check, as the master remembers it. */
 typedef struct RoundView {
@@ -60,6 +61,7 @@ typedef struct ExplainedVote {
         usec_t tls;
         usec_t first_byte;
         usec_t certificate_expires;
+        GPtrArray *recent; /* of RecentProbe, oldest first */
 } ExplainedVote;
 DECLARE_OBJECT(ExplainedVote, explained_vote);
 
@@ -98,6 +100,8 @@ typedef struct Explanation {
         uint64_t decided_ok; /* answers of the round that decided */
         uint64_t decided_not_ok;
         char *decided_detail;
+        char *instability; /* a name of Instability; empty: it has no mark */
+        usec_t unstable_since;
         bool could_quote_body;      /* it is down by a wrong status, and may get quote_body */
         usec_t certificate_expires; /* 0: none */
         char *certificate_name;     /* of the CA that ends then; empty: the server's own certificate does */
@@ -140,6 +144,8 @@ typedef struct Explanation {
         bool stale; /* no majority of fresh votes */
         usec_t stale_for;
         char *detail;
+        char *unstable_detail; /* as in CheckView, like the next one */
+        char *dissent;
         GPtrArray *votes; /* of ExplainedVote, one per voter in the order of node IDs */
 
         /* the judgement */

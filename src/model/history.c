@@ -8,7 +8,7 @@
 #include "base/limits.h"
 
 DEFINE_STRTAB(history_event_kind, HistoryEventKind, "check", "state", "period", "blind", "gap", "notified",
-                "acknowledged", "note", "snapshot", "rewind", "withdrawn");
+                "acknowledged", "note", "snapshot", "rewind", "withdrawn", "unstable");
 
 static const Field history_incident_fields[] = {
         FIELD(HistoryIncident, id, FIELD_STRING, .max = NAME_MAX_BYTES),

@@ -60,6 +60,9 @@ typedef enum HistoryEventKind {
          * alarm. Its time down before `until` is blind, so a later relapse still counts. The event may come
          * months after the outage, and snapshots do not repeat it. With removed, the outage counts again. */
         HISTORY_WITHDRAWN,
+        /* check: it has the mark "unstable", for another reason than a node's own connection.
+         * check, removed: it no longer has. A snapshot lists each such check. */
+        HISTORY_UNSTABLE,
         _HISTORY_EVENT_KIND_MAX
 } HistoryEventKind;
 DECLARE_STRTAB(history_event_kind, HistoryEventKind);

@@ -3,7 +3,7 @@
 
 #include "base/limits.h"
 
-static const char *const kind_names[] = { "outage", "certificate", "alert", "unprobed" };
+static const char *const kind_names[] = { "outage", "certificate", "alert", "unprobed", "unstable" };
 static const StrTab kinds = { kind_names, sizeof *kind_names, G_N_ELEMENTS(kind_names) };
 static const char *const phase_names[] = { "open", "up", "recovered", "closed" };
 static const StrTab phases = { phase_names, sizeof *phase_names, G_N_ELEMENTS(phase_names) };

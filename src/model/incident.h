@@ -14,7 +14,8 @@ typedef enum IncidentKind {
         INCIDENT_OUTAGE,      /* a check is down */
         INCIDENT_CERTIFICATE, /* a check's certificate expires soon */
         INCIDENT_ALERT,       /* an alert fails */
-        INCIDENT_UNPROBED     /* a check gets no verdict */
+        INCIDENT_UNPROBED,    /* a check gets no verdict */
+        INCIDENT_UNSTABLE     /* a check has the mark "unstable" */
 } IncidentKind;
 
 typedef enum IncidentPhase {

@@ -7,7 +7,7 @@
 
 DEFINE_STRTAB(notice_event, NoticeEvent, "DOWN", "RECOVERED", "UP", "UNWATCHED", "TEST", "REMINDER",
                 "ACKNOWLEDGED", "EXPIRING", "RENEWED", "NO QUORUM", "QUORUM", "ALERT FAILING",
-                "ALERT WORKING", "CANNOT PROBE", "PROBED AGAIN");
+                "ALERT WORKING", "CANNOT PROBE", "PROBED AGAIN", "UNSTABLE", "STABLE");
 DEFINE_STRTAB(delivery_state, DeliveryState, "pending", "delivered", "refused", "expired");
 
 /* DeliveryState in the database and in replicated records. Changing a name makes existing databases
@@ -151,7 +151,7 @@ NoticeItem *notice_add_item(Notice *notice, NoticeEvent event, Transition *trans
 
 bool notice_event_begins(NoticeEvent event) {
         return event == NOTICE_DOWN || event == NOTICE_EXPIRING || event == NOTICE_ALERT_FAILING ||
-               event == NOTICE_CANNOT_PROBE;
+               event == NOTICE_CANNOT_PROBE || event == NOTICE_UNSTABLE;
 }
 
 const NoticeItem *notice_first(const Notice *notice) {

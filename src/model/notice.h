@@ -23,11 +23,17 @@ typedef enum NoticeEvent {
         NOTICE_ALERT_WORKING,
         NOTICE_CANNOT_PROBE,
         NOTICE_PROBED_AGAIN,
+        NOTICE_UNSTABLE,
+        NOTICE_STABLE,
         _NOTICE_EVENT_MAX
 } NoticeEvent;
 DECLARE_STRTAB(notice_event, NoticeEvent);
 
 bool notice_event_begins(NoticeEvent event); /* an incident */
+
+static inline bool notice_event_is_about_stability(NoticeEvent event) {
+        return event == NOTICE_UNSTABLE || event == NOTICE_STABLE;
+}
 
 static inline bool notice_event_is_about_probing(NoticeEvent event) {
         return event == NOTICE_CANNOT_PROBE || event == NOTICE_PROBED_AGAIN;

@@ -9,6 +9,23 @@
 
 DEFINE_STRTAB(observation_result, ObservationResult, "ok", "failed", "abstained");
 
+static const Field track_record_fields[] = {
+        FIELD_AS("unstable", TrackRecord, is_unstable, FIELD_BOOL),
+        FIELD_AS("steady", TrackRecord, is_steady, FIELD_BOOL),
+        FIELD(TrackRecord, probes, FIELD_UINT),
+        FIELD(TrackRecord, failed, FIELD_UINT),
+        FIELD(TrackRecord, reason, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(TrackRecord, doubts_uplink, FIELD_BOOL),
+};
+const ObjectType track_record_type = OBJECT_TYPE(TrackRecord, "track", track_record_fields);
+
+static const Field recent_probe_fields[] = {
+        FIELD(RecentProbe, result, FIELD_ENUM, .names = &observation_result_table,
+                        .flags = FIELD_KEEP_EMPTY),
+        FIELD(RecentProbe, total, FIELD_DURATION),
+};
+const ObjectType recent_probe_type = OBJECT_TYPE(RecentProbe, "probe", recent_probe_fields);
+
 static const Field observation_fields[] = {
         FIELD(Observation, check_id, FIELD_STRING, .max = NAME_MAX_BYTES, .flags = FIELD_REQUIRED),
         FIELD(Observation, revision, FIELD_UINT),
@@ -30,6 +47,7 @@ static const Field observation_fields[] = {
         FIELD(Observation, http_version, FIELD_UINT),
         FIELD(Observation, http_over_tls, FIELD_BOOL),
         FIELD(Observation, excerpt, FIELD_STRING, .max = EXCERPT_MAX_BYTES),
+        FIELD(Observation, track, FIELD_OBJECT, .object = &track_record_type),
 };
 const ObjectType observation_type = OBJECT_TYPE(Observation, "observation", observation_fields);
 

@@ -13,6 +13,26 @@ typedef enum ObservationResult {
 } ObservationResult;
 DECLARE_STRTAB(observation_result, ObservationResult);
 
+/* What a voter says about its recent probes of a check: verdict/recent.h. */
+typedef struct TrackRecord {
+        bool is_unstable;
+        bool is_steady; /* the mark may end */
+        /* only if it is unstable */
+        uint64_t probes; /* the last ones, at most UNSTABLE_WINDOW */
+        uint64_t failed; /* of these */
+        char *reason;    /* the most frequent one */
+        bool doubts_uplink;
+} TrackRecord;
+DECLARE_OBJECT(TrackRecord, track_record);
+
+/* One of the last RECENT_PROBES_MAX probes that a node has made of a check. */
+#define RECENT_PROBES_MAX 60
+typedef struct RecentProbe {
+        ObservationResult result;
+        usec_t total; /* its duration, within 0.2 % or 10 µs */
+} RecentProbe;
+DECLARE_OBJECT(RecentProbe, recent_probe);
+
 typedef struct Observation {
         char *check_id;
         uint64_t revision; /* of the check that was probed */
@@ -36,9 +56,11 @@ typedef struct Observation {
         /* The start of its body, in a failed answer to a round. It is no part of the detail, because votes
          * are grouped by that, and error pages contain request IDs. */
         char *excerpt;
+        TrackRecord *track; /* NULL: the voter finds the check neither unstable nor steady again */
         /* The cause of an abstention is the target or the check, so an early probe would end alike. Only
          * core_probed() reads this: it is neither copied nor sent. */
         bool keeps_pace;
+        bool is_public; /* a lone voter has found only public addresses; neither copied nor sent */
 } Observation;
 DECLARE_OBJECT(Observation, observation);
 

@@ -9,6 +9,7 @@ static const char *const incident_phrases[] = {
         [INCIDENT_CERTIFICATE] = "-certificate",
         [INCIDENT_ALERT] = "-failing",
         [INCIDENT_UNPROBED] = "-unprobed",
+        [INCIDENT_UNSTABLE] = "-unstable",
 };
 
 static const char *after(const char *text, const char *prefix) {

@@ -8,6 +8,7 @@
 #include "probes/context.h"
 
 void probe_watch_uplink(Probe *probe) {
+        probe->observation->is_public = true;
         probe->uplink = uplink_control_free(probe->uplink);
         /* Without the control, a failure counts. */
         (void) uplink_control_new(probe->context->network->event, probe->resolver, probe->deadline_usec,

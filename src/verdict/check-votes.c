@@ -22,6 +22,7 @@ CheckVotes *check_votes_free(CheckVotes *votes) {
                 g_sequence_remove(votes->place);
         ballot_done(&votes->ballot);
         g_free(votes->past);
+        (void) recent_free(votes->recent);
         (void) packed_view_free(votes->pushed);
         record_unref(votes->status);
         record_unref(votes->certificate);
@@ -134,6 +135,7 @@ void check_votes_changed(Verdict *verdict, CheckVotes *votes, usec_t now_usec) {
         Tally tally = ballot_tally(&votes->ballot, check_votes_fresh_after(verdict, votes, now_usec));
 
         unprobed_update(verdict, votes, &tally, now_usec);
+        (void) steadiness_update(verdict, votes, now_usec);
         votes->changed = ++verdict->n_changes;
         votes->changed_at = now_usec;
         votes->n_fresh = tally.ok + tally.not_ok + tally.abstained;

@@ -49,6 +49,11 @@ typedef struct CheckVotes {
         bool awaits_beat;        /* the nodes abstain until the first beat is due, which is no fault */
         usec_t incomplete_since; /* a change of the certificate waits for missing votes; 0: none does */
 
+        Recent *recent;        /* the probes of this node; NULL: none yet */
+        bool is_public;        /* one of them had Observation.is_public */
+        bool doubts_uplink;    /* at their last drop */
+        Steadiness steadiness; /* at the last vote */
+
         CheckPhase phase;
         usec_t due;
         GSequenceIter *place;   /* in a queue of the verdict, NULL: no deadline */
@@ -91,6 +96,12 @@ typedef enum Queue {
         _QUEUE_MAX
 } Queue;
 
+/* Whether the probes of this node time out with most hosts. */
+typedef struct HostSurvey {
+        usec_t until; /* the result is used */
+        bool most_time_out;
+} HostSurvey;
+
 struct Verdict {
         char *node_id;
         VerdictTiming timing;
@@ -113,6 +124,8 @@ struct Verdict {
         usec_t no_master_since;   /* when the last view of a master was lost; 0: not yet */
         bool certificates_differ; /* votes may differ from the committed certificates */
         usec_t certificates_at;   /* when to compare them next, at the earliest */
+        uint64_t n_steadiness_changes;
+        HostSurvey surveys[2]; /* by CheckVotes.is_public */
 };
 
 /* check-votes.c */
@@ -149,6 +162,14 @@ usec_t unprobed_time_to_decide(const Verdict *verdict, const CheckVotes *votes, 
 void certificates_configure(CheckVotes *votes, Record *record); /* committed; NULL: none */
 /* The slot has a new vote. */
 void certificates_count(Verdict *verdict, CheckVotes *votes, BallotSlot *slot, usec_t now_usec);
+
+/* steadiness.c */
+bool check_votes_is_marked(const CheckVotes *votes); /* as unstable */
+/* Call this when the votes change. Returns whether the mark may have to change. */
+bool steadiness_update(Verdict *verdict, CheckVotes *votes, usec_t now_usec);
+/* CheckView.unstable_detail and CheckView.dissent; both may be NULL. */
+char *steadiness_detail(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
+char *steadiness_dissent(const Verdict *verdict, const CheckVotes *votes, usec_t now_usec);
 
 /* rounds.c */
 /* Decides from the current votes whether the check is a suspect. */

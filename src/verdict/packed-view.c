@@ -33,6 +33,7 @@ static void pack_text(char **text, char **end) {
 static void pack_vote(PackedVote *packed, const Vote *vote, char **end) {
         *packed = (PackedVote){ .node_id = vote->node_id, .observation = *vote->observation };
         packed->observation.check_id = NULL;
+        packed->observation.track = NULL; /* the view has their summary */
         pack_text(&packed->node_id, end);
         pack_text(&packed->observation.detail, end);
         pack_text(&packed->observation.address, end);
@@ -40,7 +41,8 @@ static void pack_vote(PackedVote *packed, const Vote *vote, char **end) {
 }
 
 PackedView *packed_view_new(const CheckView *view) {
-        size_t n_votes = 0, text_size = size_of(view->detail);
+        size_t n_votes = 0;
+        size_t text_size = size_of(view->detail) + size_of(view->unstable_detail) + size_of(view->dissent);
         PackedView *packed;
         char *end;
 
@@ -60,6 +62,8 @@ PackedView *packed_view_new(const CheckView *view) {
         packed->view.check_id = NULL;
         packed->view.votes = NULL;
         pack_text(&packed->view.detail, &end);
+        pack_text(&packed->view.unstable_detail, &end);
+        pack_text(&packed->view.dissent, &end);
         FOREACH (const Vote, vote, view->votes)
                 if (vote->observation)
                         pack_vote(&packed->votes[packed->n_votes++], vote, &end);

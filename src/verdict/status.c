@@ -169,6 +169,8 @@ static CheckView *view_from_votes(
         view->not_ok = tally.not_ok;
         view->abstained = tally.abstained;
         view->detail = ballot_detail(&votes->ballot, fresh_after);
+        view->unstable_detail = steadiness_detail(verdict, votes, now_usec);
+        view->dissent = steadiness_dissent(verdict, votes, now_usec);
         view->unprobed_for = unprobed_duration(votes, now_usec);
         fill_stale(verdict, votes, view, now_usec);
         if (with_votes)

@@ -84,6 +84,8 @@ static void set_voters(Verdict *verdict, CheckVotes *votes, Voters voters, usec_
                 votes->past[i].awaited = 0; /* the slots move */
         votes->majority_at = MAX(votes->majority_at, majority_at);
         ballot_set_voters(&votes->ballot, voters);
+        if (check_votes_slot(verdict, votes, verdict->node_id) < 0)
+                votes->recent = recent_free(votes->recent);
         check_votes_changed(verdict, votes, now_usec);
         check_votes_restart(verdict, votes, now_usec);
 }
@@ -126,6 +128,8 @@ static void change_check(Verdict *verdict, CheckVotes *votes, Record *record, us
         votes->known_since = now_usec;
         votes->majority_at = 0;
         ballot_clear(&votes->ballot);
+        votes->recent = recent_free(votes->recent);
+        votes->is_public = false;
         check_votes_changed(verdict, votes, now_usec);
         votes->forced = verdict->leading && !votes->check->disabled;
         if (votes->phase != CHECK_PHASE_PROPOSED)
@@ -279,6 +283,7 @@ static void take_vote(Verdict *verdict, CheckVotes *votes, size_t voter, Observa
         if (contradicts && !slot->refuted)
                 votes->first_unrefuted_at = MIN(votes->first_unrefuted_at, now_usec);
         if (ballot_vote(&votes->ballot, voter, observation, at, fresh_after) ||
+                        steadiness_update(verdict, votes, now_usec) ||
                         now_usec >= usec_add(votes->changed_at, verdict->timing.view_refresh))
                 check_votes_changed(verdict, votes, now_usec);
         certificates_count(verdict, votes, slot, now_usec);

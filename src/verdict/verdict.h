@@ -15,6 +15,7 @@
  * verdict_configure() gets the commit. */
 
 #include "cluster/value.h"
+#include "verdict/recent.h"
 #include "verdict/view.h"
 
 /* The time constants of verdict/. Tests shorten them. */
@@ -129,6 +130,36 @@ bool verdict_lacks_vote(const Verdict *verdict, const char *check_id, const char
  * Another master may have had newer votes than the earlier ones. True if the check needs no verdict. */
 bool verdict_is_confirmed(const Verdict *verdict, const char *check_id, usec_t since);
 usec_t verdict_led_since(const Verdict *verdict);
+
+/* the mark "unstable": see verdict/recent.h */
+
+/* Call this for each probe that this node has made, before it becomes a vote. Sets Observation.track. calm:
+ * as in recent_is_steady(). */
+void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t calm, usec_t now_usec,
+                usec_t realtime_usec);
+/* Whether this node keeps failing while the check is up. A balancer that takes turns can give its dead
+ * server to the same node each time, which looks like a bad path. One more probe shifts the turns. */
+bool verdict_wants_extra_probe(const Verdict *verdict, const char *check_id);
+/* Those of this node, borrowed until the next step. NULL: it has made none with the present settings. */
+const Recent *verdict_recent(const Verdict *verdict, const char *check_id);
+
+/* What a majority of the voters says about their recent probes. Only the master knows it. */
+typedef enum Steadiness {
+        STEADINESS_UNKNOWN, /* there is no majority */
+        STEADINESS_STEADY,  /* the mark may end */
+        STEADINESS_CALM,    /* too few drops for a new mark */
+        STEADINESS_UNSTABLE,
+        STEADINESS_UPLINK /* unstable, says a lone voter that suspects its own connection */
+} Steadiness;
+static inline bool steadiness_is_bad(Steadiness steadiness) {
+        return steadiness == STEADINESS_UNSTABLE || steadiness == STEADINESS_UPLINK;
+}
+Steadiness verdict_steadiness(const Verdict *verdict, const char *check_id, usec_t now_usec);
+/* Of Check: those that have the mark or may need it. The caller frees the array. */
+GPtrArray *verdict_unsteady_checks(const Verdict *verdict);
+uint64_t verdict_n_steadiness_changes(const Verdict *verdict); /* of these checks */
+/* The names of the voters that find it unstable, or NULL. The caller frees the text. */
+char *verdict_unstable_nodes(const Verdict *verdict, const char *check_id, usec_t now_usec);
 
 /* The progress of the decision on one check, for `quctl why`. Only the master decides. */
 typedef struct Judgement {

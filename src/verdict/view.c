@@ -19,6 +19,8 @@ static const Field check_view_fields[] = {
         FIELD(CheckView, stale_for, FIELD_USEC),
         FIELD(CheckView, unprobed_for, FIELD_USEC),
         FIELD(CheckView, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(CheckView, unstable_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(CheckView, dissent, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(CheckView, votes, FIELD_LIST, .object = &vote_type, .max = PEERS_MAX),
 };
 const ObjectType check_view_type = OBJECT_TYPE(CheckView, "view", check_view_fields);

@@ -37,6 +37,7 @@ char *mail_time_text(const NoticeItem *item, const GPtrArray *zones) {
                 return time_after("up since", transition->when, zones);
         case NOTICE_NO_QUORUM:
         case NOTICE_ALERT_FAILING:
+        case NOTICE_UNSTABLE:
         case NOTICE_CANNOT_PROBE:
                 return time_after("since", item->since, zones);
         default:

@@ -32,7 +32,7 @@ static char *make_message_id(const char *cluster_id, const char *notice_id) {
 }
 
 static bool begins_incident(NoticeEvent event) {
-        return wordings[event].event_class == CLASS_DOWN || event == NOTICE_EXPIRING;
+        return wordings[event].event_class == CLASS_DOWN || notice_event_begins(event);
 }
 
 /* A mail that begins an incident is no reply. Otherwise a collapsed or muted thread could hide it. */

@@ -26,7 +26,8 @@ Opening *opening_of(const Alert *alert, const NoticeItem *item) {
 
         opening->name = fit(item->transition->check->name, NAME_MAX_BYTES);
         opening->target = fit(target, NAME_MAX_BYTES);
-        opening->is_expiring = item->event == NOTICE_EXPIRING || item->event == NOTICE_RENEWED;
+        opening->is_expiring = item->event == NOTICE_EXPIRING || item->event == NOTICE_RENEWED ||
+                               notice_event_is_about_stability(item->event);
         if (severity && severity->is_public)
                 opening->severity = fit(severity->value, OPENING_SEVERITY_MAX_BYTES);
         return opening;

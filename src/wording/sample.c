@@ -21,7 +21,7 @@ const char *sample_detail(CheckKind kind, NoticeEvent event) {
 
 Transition *sample_transition(CheckKind kind, NoticeEvent event, const char *node_id, usec_t when) {
         bool is_up = event == NOTICE_RECOVERED || event == NOTICE_UP || event == NOTICE_EXPIRING ||
-                     event == NOTICE_RENEWED;
+                     event == NOTICE_RENEWED || notice_event_is_about_stability(event);
         Transition *transition = transition_new();
 
         assert((size_t) kind < _CHECK_KIND_MAX);
@@ -66,6 +66,12 @@ Notice *sample_event(CheckKind kind, NoticeEvent event, const char *node_id, use
                 item->until = when + 12 * USEC_PER_HOUR;
         } else if (event == NOTICE_EXPIRING || event == NOTICE_RENEWED)
                 item->until = when + (event == NOTICE_EXPIRING ? 14 : 90) * USEC_PER_DAY;
+        else if (event == NOTICE_UNSTABLE) {
+                g_free(item->transition->detail);
+                item->transition->detail = g_strconcat(
+                                "12 of the last 40 probes failed: ", check_kinds[kind].example.down, NULL);
+                item->note = g_strdup("seen by alpha, bravo, charlie");
+        }
         return notice;
 }
 

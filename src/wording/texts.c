@@ -183,6 +183,14 @@ static bool is_blank(const char *text) {
         return true;
 }
 
+/* Templates for qu end in "{{else}} is online", which would be wrong for a reminder. And one that words the
+ * event "expiring" may mean certificates alone. */
+static bool knows_event(const char *template, NoticeEvent event) {
+        if (notice_event_is_about_stability(event))
+                return strstr(template, wordings[NOTICE_UNSTABLE].verb);
+        return wordings[event].is_of_qu || strstr(template, ".Event");
+}
+
 /* The result of the alert's template. NULL: use the default text. */
 static char *own_text(
                 Writer *writer, const NoticeItem *item, const MessageContext *context, bool is_subject) {
@@ -191,8 +199,7 @@ static char *own_text(
         _cleanup_(diagnostic_freep) Diagnostic *fault = NULL;
         g_autofree char *text = NULL;
 
-        /* Templates for qu end in "{{else}} is online", which would be wrong for a reminder. */
-        if (!text_is_set(source) || (!wordings[item->event].is_of_qu && !strstr(source, ".Event")))
+        if (!text_is_set(source) || !knows_event(source, item->event))
                 return NULL;
         if ((is_subject ? template_render_subject : template_render_body)(source, context, &text, &fault) >=
                         0) {
@@ -304,8 +311,8 @@ static char *default_line(const Writer *writer, const NoticeItem *item, const Te
         add_part(remarks, ", ", writer->is_mail ? calm_text(item) : NULL);
         add_part(remarks, ", ", sequel_text(item, v));
         add_part(remarks, ", ", unwatched_text(item, writer->zones));
-        add_part(remarks, ", ",
-                        item->event == NOTICE_RECOVERED && v->note.n > 0 ? g_strdup(v->note.bytes) : NULL);
+        if (v->note.n > 0 && (item->event == NOTICE_RECOVERED || item->event == NOTICE_UNSTABLE))
+                add_part(remarks, ", ", g_strdup(v->note.bytes));
         return remarks->len > 0 ? g_strdup_printf("%s (%s)", summary, remarks->str) : TAKE_PTR(summary);
 }
 
@@ -390,6 +397,8 @@ static NoticeEvent beginning_of(const NoticeItem *item) {
                 return NOTICE_EXPIRING;
         if (item->wording > 0 && (item->event == NOTICE_ALERT_WORKING || closed == INCIDENT_ALERT))
                 return NOTICE_ALERT_FAILING;
+        if (item->event == NOTICE_STABLE || closed == INCIDENT_UNSTABLE)
+                return NOTICE_UNSTABLE;
         return item->event == NOTICE_RECOVERED || item->event == NOTICE_CLOSED ? NOTICE_DOWN : item->event;
 }
 

@@ -55,6 +55,12 @@ const Wording wordings[_NOTICE_EVENT_MAX] = {
                         "{{with .Note}}{{.}}, and a recovery{{else}}an outage{{end}} would not be noticed" },
         [NOTICE_PROBED_AGAIN] = { CLASS_RECOVERED, "PROBED AGAIN", "🟢 ",
                         "could not be probed for {{.For}}{{with .Note}}, {{.}}{{end}}\n" TARGET },
+        [NOTICE_UNSTABLE] = { CLASS_EXPIRING, "UNSTABLE", "🟡 ",
+                        "{{.Snapshot.Detail}}\n" TARGET "\n"
+                        "{{.Note}}\n"
+                        "it is up, but some requests fail; STABLE follows when that has ended" },
+        [NOTICE_STABLE] = { CLASS_RECOVERED, "STABLE", "🟢 ",
+                        "probes have stopped failing; it counted as unstable for {{.For}}\n" TARGET },
 };
 
 const char *wording_text(const NoticeItem *item) {
