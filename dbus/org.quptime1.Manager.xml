@@ -565,6 +565,7 @@
       - id, label, group, since (s), badges (as)
       - state (s): up, down, maintenance, paused or unknown
       - waiting (b): the state is unknown, but the first result is not overdue
+      - degraded (b): the state is up, but a majority of the nodes sees some of its requests fail now
       - up, down, maintenance, blind, longest (t): seconds in 90 days; blind is the time that was not observed
       - incidents (t): their number
       - at_least (b): down and longest are lower bounds

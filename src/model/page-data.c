@@ -28,6 +28,7 @@ static const Field service_fields[] = {
         FIELD(PageService, badges, FIELD_STRV),
         FIELD(PageService, state, FIELD_ENUM, .names = &service_state_table),
         FIELD(PageService, waiting, FIELD_BOOL),
+        FIELD(PageService, degraded, FIELD_BOOL),
         FIELD(PageService, since, FIELD_TIME),
         FIELD(PageService, up, FIELD_UINT),
         FIELD(PageService, down, FIELD_UINT),

@@ -19,9 +19,10 @@ typedef enum ServiceState {
         SERVICE_MAINTENANCE,
         SERVICE_PAUSED, /* the check is disabled */
         /* The rest is only in page/view.h. */
-        SERVICE_WAITING,   /* PageService.waiting */
-        SERVICE_DEGRADED,  /* it is up, but an open note has the impact minor */
-        SERVICE_DISRUPTED, /* likewise, major */
+        SERVICE_WAITING, /* PageService.waiting */
+        /* it is up, but PageService.degraded is set, or an open note has the impact minor */
+        SERVICE_DEGRADED,
+        SERVICE_DISRUPTED, /* it is up, but an open note has the impact major */
         _SERVICE_STATE_MAX
 } ServiceState;
 DECLARE_STRTAB(service_state, ServiceState);
@@ -49,8 +50,9 @@ typedef struct PageService {
         char *group;   /* the services of a group are consecutive; empty: above the first group */
         char **badges; /* names, the preferred one first */
         ServiceState state;
-        bool waiting; /* the state is unknown, but the first result is not overdue */
-        usec_t since; /* of the last change between up and down; 0: none */
+        bool waiting;  /* the state is unknown, but the first result is not overdue */
+        bool degraded; /* the state is up, but some requests fail: INSTABILITY_FAILING */
+        usec_t since;  /* of the last change between up and down; 0: none */
         /* of all days */
         uint64_t up;
         uint64_t down;

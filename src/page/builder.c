@@ -97,6 +97,8 @@ static void add_service(
         service->group = g_strdup(shown->group);
         service->state = state_of(&known, covered != TIME_OPEN);
         service->waiting = service->state == SERVICE_UNKNOWN && known.doubt == DOUBT_WAITING;
+        service->degraded =
+                        service->state == SERVICE_UP && status && status->instability == INSTABILITY_FAILING;
         service->since = known.since;
         g_ptr_array_add(builder->data->services, service);
 

@@ -86,6 +86,8 @@ ServiceState view_state(const View *view, const PageService *service) {
                 return SERVICE_UNKNOWN;
         if (service->state == SERVICE_UP && g_hash_table_contains(view->impaired, service))
                 return (ServiceState) GPOINTER_TO_UINT(g_hash_table_lookup(view->impaired, service));
+        if (service->state == SERVICE_UP && service->degraded)
+                return SERVICE_DEGRADED;
         return service->waiting && service->state == SERVICE_UNKNOWN ? SERVICE_WAITING : service->state;
 }
 
@@ -494,6 +496,8 @@ ServiceState view_overall_state(const View *view) {
                 return SERVICE_DOWN;
         if (view->open)
                 return incident_impact(view->open) == IMPACT_MAJOR ? SERVICE_DOWN : SERVICE_DEGRADED;
+        if (view->counts[SERVICE_DEGRADED] > 0)
+                return SERVICE_DEGRADED;
         if (view->counts[SERVICE_UNKNOWN] > 0 || view->data->omitted > 0)
                 return SERVICE_UNKNOWN;
         if (view->counts[SERVICE_MAINTENANCE] > 0)

@@ -981,6 +981,47 @@ static void test_impact_beside_an_outage(Scene *scene, const void *unused) {
         assert_states(scene, "B is down: Operational, Down");
 }
 
+static void mark(Scene *scene, unsigned check, Instability instability) {
+        CheckStatus *status =
+                        check_status_copy(value_object(scene->planner.value, RECORD_STATUS, ids[check]));
+
+        status->instability = instability;
+        fixture_put(&scene->planner.value, RECORD_STATUS, status);
+}
+
+static void test_unstable(Scene *scene, const void *unused) {
+        const uint64_t up = service(scene, A)->up;
+
+        mark(scene, PRIVATE, INSTABILITY_FAILING);
+        mark(scene, A, INSTABILITY_SETTLING);
+        mark(scene, B, INSTABILITY_UPLINK);
+        assert_states(scene, "All services are operational: Operational, Operational");
+
+        mark(scene, A, INSTABILITY_FAILING);
+        assert_states(scene, "A is degraded: Degraded, Operational");
+        assert_incidents(scene, "");
+        g_assert_cmpint(service(scene, A)->state, ==, SERVICE_UP);
+        g_assert_cmpuint(service(scene, A)->up, ==, up);
+
+        set_impact(note(scene, "t", -10, A, NOTE_INVESTIGATING, "broken"), "major");
+        assert_states(scene, "Problems with A: Disrupted, Operational");
+}
+
+static void test_unstable_but_not_up(Scene *scene, const void *unused) {
+        outage(scene, B, -5, OPEN);
+        mark(scene, A, INSTABILITY_FAILING);
+        mark(scene, B, INSTABILITY_FAILING);
+        assert_states(scene, "B is down: Degraded, Down");
+        g_assert_false(service(scene, B)->degraded);
+
+        scene->known.doubt = DOUBT_FEW_VOTES;
+        g_assert_false(service(scene, A)->degraded);
+        scene->known.doubt = DOUBT_NONE;
+        assert_done(planner_ask(&scene->planner, CHANGE_ADD, "window", NULL,
+                        "{'name':'w','checks':['name-0'],'duration':'10m'}"));
+        g_assert_false(service(scene, A)->degraded);
+}
+
 static void test_recovery_of_another_service(Scene *scene, const void *unused) {
         StatusNote *both;
 
@@ -1427,6 +1468,8 @@ static void test_published_ids(void) {
 int main(int argc, char **argv) {
         g_test_init(&argc, &argv, NULL);
         ADD("/page/builder/states", test_states);
+        ADD("/page/builder/unstable", test_unstable);
+        ADD("/page/builder/unstable-but-not-up", test_unstable_but_not_up);
         ADD("/page/builder/days", test_days);
         ADD("/page/builder/unrecorded-time", test_unrecorded_time);
         ADD("/page/builder/maintenance", test_maintenance);

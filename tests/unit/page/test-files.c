@@ -298,6 +298,25 @@ static void test_degraded(void) {
                         "!degraded_performance");
 }
 
+#define FLAKY "{'id':'s','label':'Search','group':'Shop','state':'up','degraded':true,'up':5}"
+
+static void test_unstable(void) {
+        const char *json = NOW ",'services':[" WEB "," FLAKY "]";
+
+        EXPECT(json, PAGE_INDEX, "<h1>Search is degraded</h1>", "hero is-slow", ">100%<",
+                        "1 of 2 services is operational, and 1 is degraded.", "!card open");
+        EXPECT(json, PAGE_SUMMARY, "'indicator':'minor'", "'status':'degraded_performance','group':false",
+                        "'status':'degraded_performance'}", "'incidents':[]");
+        EXPECT(json, PAGE_FEED, "!<entry>");
+        EXPECT(json, PAGE_BADGES "/search.svg", "Search: Degraded");
+        EXPECT(json, PAGE_BADGE, "Co: Degraded");
+        /* Known trouble goes before doubt and planned work. */
+        EXPECT(NOW ",'services':[{'id':'b'},{'id':'m','state':'maintenance'}," FLAKY "]", PAGE_STATUS,
+                        "'description':'Search is degraded'");
+        EXPECT(NOW ",'unknown_since':'2026-11-17T13:00:00Z','services':[" FLAKY "]", PAGE_INDEX, "!Degraded",
+                        "<h1>Status unknown");
+}
+
 static void test_disruption(void) {
         const char *json = TWO
                         ",'incidents':[" THREAD("minor", SLOW_SEARCH) "," THREAD("major", BROKEN_SEARCH) "]";
@@ -412,6 +431,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/page/files/where-links-are", test_where_links_are);
         g_test_add_func("/page/files/notice", test_notice);
         g_test_add_func("/page/files/degraded", test_degraded);
+        g_test_add_func("/page/files/unstable", test_unstable);
         g_test_add_func("/page/files/disruption", test_disruption);
         g_test_add_func("/page/files/statuspage", test_statuspage);
         g_test_add_func("/page/files/availability-badge", test_availability_badge);
