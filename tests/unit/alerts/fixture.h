@@ -3,6 +3,7 @@
 
 /* Alerts, transitions and outcomes on a small value. */
 
+#include "alerts/alerts.h"
 #include "alerts/incidents.h"
 #include "alerts/notifier.h"
 #include "delivery/notices.h"
