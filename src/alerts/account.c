@@ -5,7 +5,12 @@
 
 #include "alerts/excuse.h"
 
-/* An older master keeps no account. Its outages were down, unless the incident says otherwise. */
+static inline bool is_open_outage(const Incident *incident) {
+        return incident->kind == INCIDENT_OUTAGE && incident->phase == INCIDENT_OPEN;
+}
+
+/* An older master keeps no account. So all time since the incident began counts as down, except for what the
+ * incident itself has recorded: the time up between its outages, and the time that was not observed. */
 static Account estimate(const Incident *incident, const Skipped *skipped) {
         const Unwatched *unwatched = incident->unwatched;
         Account account = { .number = incident->transition->number };
@@ -22,7 +27,10 @@ static Account estimate(const Incident *incident, const Skipped *skipped) {
         account.failed_at = incident->transition->when;
         account.skipped = skipped->total;
         account.repeated = skipped->repeated;
-        if (skipped->from >= incident->transition->when) /* probably the upgrade */
+        /* The sums of Skipped at the start of the outage are unknown, so the present ones take their place,
+         * and no gap is deducted. But the last gap has a date. If it began during the outage, as when the
+         * older master was stopped for the upgrade, it must not count as time down. */
+        if (skipped->from >= incident->transition->when)
                 account.skipped = usec_sub(account.skipped, usec_sub(skipped->to, skipped->from));
         return account;
 }
@@ -31,7 +39,8 @@ static Account account_of(const Incident *incident, const Skipped *skipped) {
         return incident_account(incident) ? *incident->account : estimate(incident, skipped);
 }
 
-/* When the present stretch would have begun if no time had been skipped since. */
+/* The start of the present stretch, moved so that the time from there to now is what a master has watched:
+ * later by the gaps since then, and earlier by the steps back of the clock. */
 static usec_t stretch_start(const Account *account, const Skipped *skipped) {
         const usec_t since = usec_add(account->since, usec_sub(skipped->total, account->skipped));
 
@@ -46,6 +55,8 @@ static void add_unobserved(Unwatched *sum, usec_t from, usec_t to, usec_t length
         sum->total = usec_add(sum->total, length);
 }
 
+/* Adds the present stretch, up to the instant, to the stored sums. A gap within a stretch is not observed if
+ * the stretch is down or blind. Within maintenance it counts for nothing here: see divide_gap(). */
 static Balance balance_at(const Incident *incident, const Skipped *skipped, usec_t instant) {
         const Account account = account_of(incident, skipped);
         const usec_t length = usec_sub(
@@ -64,6 +75,7 @@ static Balance balance_at(const Incident *incident, const Skipped *skipped, usec
                 const bool is_one_gap = gaps <= usec_sub(skipped->to, skipped->from);
 
                 balance.down = usec_add(balance.down, usec_sub(instant, stretch_start(&account, skipped)));
+                /* Only the last gap has a date. An earlier one may have begun with the stretch. */
                 add_unobserved(&balance.unobserved, is_one_gap ? skipped->from : account.since, skipped->to,
                                 gaps);
         }
@@ -92,7 +104,9 @@ usec_t account_reaches_despite_gaps(const Holds *holds, const Incident *incident
 
         if (at == USEC_INFINITY)
                 return at;
-        if (account.failed_at > 0) /* the clock may have stepped between the failed probe and the verdict */
+        /* If the clock stepped forward between the failed probe and the verdict, the outage is dated after
+         * the step. The seconds before the step were observed, so they count for the first level. */
+        if (account.failed_at > 0)
                 at = usec_sub(at, usec_sub(transition_began(incident->transition), account.failed_at));
         return usec_sub(at, usec_sub(gaps, usec_sub(skipped->to, skipped->from)));
 }
@@ -104,6 +118,7 @@ static void set_unobserved(Incident *incident, Unwatched unobserved) {
         incident->unwatched = unobserved.total > 0 ? unwatched_copy(&unobserved) : NULL;
 }
 
+/* Ends the present stretch at `since`, and adds it to the sums. A new incident has none to end. */
 static void begin_stretch(Incident *incident, TimeClass kind, const Skipped *skipped, usec_t since) {
         Account account = {};
 
@@ -123,7 +138,8 @@ static void begin_stretch(Incident *incident, TimeClass kind, const Skipped *ski
         incident->account = account_copy(&account);
 }
 
-/* After the clock was set back, the history dates its records in the future. */
+/* Blind.since is a date of the history, which never runs backwards. After the clock was set back, such dates
+ * are History.ahead later than the cluster's time. */
 static usec_t blind_since(const Value *value, const Blind *blind, usec_t now) {
         const History *history = value_history(value);
         const usec_t ahead = history ? history->ahead : 0;
@@ -131,12 +147,17 @@ static usec_t blind_since(const Value *value, const Blind *blind, usec_t now) {
         return MIN(usec_sub(blind->since * USEC_PER_SEC, ahead), now);
 }
 
-/* If the check was not observed just before, the outage may have begun then. */
+/* The time down begins with the failed probe. If the check was not observed just before that probe, the
+ * outage may have begun earlier, and messages must say so. So the account gains that time as not observed:
+ * a long wait for the first verdict, the check's blind time, and a gap that ends where these begin. */
 void account_open(Incident *incident, const Value *value, const Transition *down) {
         const Blind *blind = value_object(value, RECORD_BLIND, down->check->id);
         const usec_t began = transition_began(down);
         usec_t from = began;
         Unwatched unobserved;
+
+        assert(down->to == CHECK_DOWN);
+        assert(!incident->transition || incident->phase == INCIDENT_UP);
 
         begin_stretch(incident, TIME_DOWN, &down->skipped, began);
         incident->account->number = down->number;
@@ -160,14 +181,17 @@ void account_close(Incident *incident, const Transition *end) {
 
         begin_stretch(incident, TIME_UP, &end->skipped, end->when);
         account = incident->account;
-        /* The rest would not fit beside a PastDown. */
+        /* An older node keeps only STATE_EXTRA_MAX_BYTES of the fields that it does not know, and an outage
+         * that has ended may need most of these bytes for its PastDown. So the members that describe the
+         * present stretch are cleared. */
         *account = (Account){ .number = end->number,
                 .down = account->down,
                 .planned = account->planned,
                 .ladder_from = account->ladder_from };
 }
 
-/* Its period is NULL if none applies now. */
+/* The excuse that applies now. Its period is NULL if there is none. An excuse begins and ends without a
+ * commit, so both calls of holds_before() also wake the notifier at those instants. */
 static Excuse present_excuse(Holds *holds, const Check *check) {
         const bool has_dependencies = check->depends_on && *check->depends_on;
         Excuse excuse;
@@ -185,12 +209,19 @@ static Excuse present_excuse(Holds *holds, const Check *check) {
 usec_t account_awaits_probe(Holds *holds, const Incident *incident, const Check *check) {
         const Excuse excuse = present_excuse(holds, check);
 
+        assert(is_open_outage(incident));
+
         if (!excuse.period || !incident_account(incident) || holds_before(holds, excuse.period->end))
                 return 0;
         return incident->account->failed_at < excuse.period->end ? excuse.period->end : 0;
 }
 
-/* In the order of the history's classes. *ret_since: from when on the class applies, at the earliest. */
+/* The class that the outage has now. As in the history, planned outranks blind, and blind outranks down.
+ * *ret_since: from when on the class applies, at the earliest.
+ *
+ * A new outage is dated back to its period, because the verdict on its dependency may come seconds after its
+ * own. An older outage is not: an edit may have added the check to the window just now, and the time before
+ * that edit was not planned. */
 static TimeClass present_class(
                 Holds *holds, const Incident *incident, const Check *check, usec_t *ret_since) {
         const Period *period =
@@ -200,8 +231,7 @@ static TimeClass present_class(
 
         *ret_since = holds->now;
         if (period) {
-                if (age < HISTORY_BACKDATE_MAX_SEC *
-                                                USEC_PER_SEC) /* later, an edit may have added the check */
+                if (age < HISTORY_BACKDATE_MAX_SEC * USEC_PER_SEC)
                         *ret_since = period->start;
                 return TIME_MAINTENANCE;
         }
@@ -217,11 +247,18 @@ bool account_is_current(Holds *holds, const Incident *incident, const Check *che
         const Account *account = incident_account(incident);
         usec_t since;
 
+        assert(is_open_outage(incident));
+
         return account && account->kind == present_class(holds, incident, check, &since) &&
                holds_has_happened(holds, stretch_start(account, &holds->skipped));
 }
 
-/* As in the history, a window outranks the time that was not observed within it, and only that. */
+/* As in the history, a window outranks the time that was not observed within it, and only that. This
+ * corrects the sum of that time after a new stretch has begun:
+ *
+ * - If maintenance begins, and all that time lies within the window, it is dropped.
+ * - If maintenance ends, a gap may have outlasted it. With a window until 14:07 and no master from 14:05 to
+ *   14:30, the excuse ends at 14:09, and the 21 minutes from then on were not observed. */
 static void divide_gap(Holds *holds, Incident *incident, const Check *check, const Account *before) {
         const Period *last = holds_period(holds, check, /* longer= */ holds->now);
         const Skipped *gap = &holds->skipped;
@@ -245,6 +282,9 @@ void account_update(Holds *holds, Incident *incident, const Check *check) {
         usec_t since;
         const TimeClass kind = present_class(holds, incident, check, &since);
 
+        assert(is_open_outage(incident));
+
+        /* The new stretch begins neither before the one that it ends, nor in the future. */
         since = MIN(MAX(since, stretch_start(&account, &holds->skipped)), holds->now);
         begin_stretch(incident, kind, &holds->skipped, since);
         divide_gap(holds, incident, check, &account);

@@ -3,15 +3,17 @@
 
 #include "alerts/holds.h"
 
-/* A period begins without a commit, and the master commits at least once a minute. */
+/* An excuse begins without a commit, but the history can record it only in one. The master commits at least
+ * once a minute, so a search that looks this far ahead finds each excuse before it begins. */
 #define AHEAD_SEC 120
 
-/* At most. */
+/* The longest time that the period can excuse. excuse_by() narrows it for one check. */
 static Interval time_of(const Period *period) {
         return (Interval){ (int64_t) (period->start / USEC_PER_SEC),
                 (int64_t) (usec_add(period->end, EXCUSE_AFTER_USEC) / USEC_PER_SEC) };
 }
 
+/* Whether the time is not empty, has not ended, and begins within AHEAD_SEC. */
 static bool is_near(Interval time, int64_t at) {
         return time.start <= at + AHEAD_SEC && time.end > MAX(at, time.start);
 }
@@ -26,7 +28,8 @@ bool excuse_is_possible(const Value *value, int64_t at) {
         return false;
 }
 
-/* covered: the check itself, or a dependency. An older master asks for no probe after a window. */
+/* What the period excuses of the check's outage. The time may be empty. covered: the check that the period
+ * covers, which is the check itself or one of its dependencies. */
 static Excuse excuse_by(const Value *value, const Check *check, const Check *covered, const Period *period) {
         const CheckStatus *status = value_object(value, RECORD_STATUS, covered->id);
         const Incident *incident = value_incident(value, check->id);
@@ -34,10 +37,14 @@ static Excuse excuse_by(const Value *value, const Check *check, const Check *cov
         const int64_t end = (int64_t) (period->end / USEC_PER_SEC);
         Excuse excuse = { period, time_of(period) };
 
+        /* The check's own window is maintenance already, so only the time after it needs an excuse. */
         if (covered == check)
                 excuse.time.start = end;
+        /* The time after the window only waits for a probe. There is nothing to wait for if one has failed,
+         * or if the period is empty. Without an account the master is an older one, which asks for none. */
         if (!account || account->failed_at >= period->end || period->end <= period->start)
                 excuse.time.end = end;
+        /* A dependency that has come up explains the outage only while its dependents may still recover. */
         if (status && status->state == CHECK_UP) {
                 const usec_t steady_from = usec_add(status->since, rule_timing_default.grace);
 
@@ -46,7 +53,7 @@ static Excuse excuse_by(const Value *value, const Check *check, const Check *cov
         return excuse;
 }
 
-/* The one that applies first, and of those the one that lasts longest. */
+/* Of two excuses, the one that applies sooner is better. If both apply at once, the longer one is. */
 static bool is_better(const Excuse *excuse, const Excuse *than, int64_t at) {
         const int64_t start = MAX(excuse->time.start, at), other = MAX(than->time.start, at);
 

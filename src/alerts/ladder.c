@@ -22,7 +22,8 @@ static void plan_down(Holds *holds, const Incident *incident, const Check *check
         step->next_at = down.at;
 }
 
-/* It borrows its texts. */
+/* What the alert was sent about the check's latest outage, and what it gets next. The step borrows its
+ * texts. */
 static LadderStep find_step(Holds *holds, const Check *check, const Alert *alert) {
         const Incident *incident = value_incident(holds->value, check->id);
         const IncidentAlert *sent = incident ? incident_find_alert(incident, alert->id) : NULL;
@@ -62,7 +63,8 @@ static bool has_arrived(const Notice *notice) {
         return false;
 }
 
-/* LadderStep.undelivered. A notification is deleted when all recipients have it. */
+/* LadderStep.undelivered: why no recipient has the DOWN that was made at sent_at. NULL: one has it. That is
+ * also the answer if the notification is gone, because it is deleted when all recipients have it. */
 static const char *find_undelivered(
                 const Value *value, const Check *check, const Alert *alert, usec_t sent_at) {
         size_t n;
@@ -108,7 +110,8 @@ GPtrArray *ladder_new(Holds *holds, const Check *check) {
         return steps;
 }
 
-/* A desktop may be the only recipient, and it waits as the alerts would. */
+/* A check without alerts still causes the applet's desktop notifications. These wait for the check's own
+ * delay, as an alert would. */
 static bool waits_without_alert(Holds *holds, const Incident *incident, const Check *check, HoldInfo *ret) {
         const Wait wait = wait_find(holds, incident, check, /* alert= */ NULL, /* sent= */ NULL);
 
@@ -116,7 +119,9 @@ static bool waits_without_alert(Holds *holds, const Incident *incident, const Ch
         return holds_before(holds, wait.due);
 }
 
-/* The hours of an alert do not apply to a desktop. Its delay does. step: of a DOWN that is not held. */
+/* Whether the delay is over, and the DOWN is later only because the alert is off duty. The applet then
+ * notifies at once: a delay applies to a desktop too, but the hours of an alert do not. step: of a DOWN that
+ * is not held. */
 static bool waits_only_for_hours(Holds *holds, const Incident *incident, const Check *check,
                 const Alert *alert, const LadderStep *step) {
         const Wait wait = wait_find(holds, incident, check, alert, incident_find_alert(incident, alert->id));

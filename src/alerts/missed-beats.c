@@ -5,6 +5,8 @@
 #include "base/limits.h"
 #include "model/beat.h"
 
+/* Whether the period explains the missing beat: it overlaps the time from when the beat was expected to the
+ * end of its grace. A job that was already overdue before the window has a real outage. */
 static bool was_missed_in(const Holds *holds, const Period *period, const Check *check, const Beat *beat) {
         _cleanup_(calendar_freep) Calendar *calendar = beat_calendar_new(check);
         const usec_t expected = beat_expected_after(check, calendar, beat, beat->at);
@@ -14,7 +16,8 @@ static bool was_missed_in(const Holds *holds, const Period *period, const Check 
                 return false;
         if (usec_add(expected, beat_grace(check)) >= period->start)
                 return true;
-        /* It may have been due in an earlier window that this one continues. */
+        /* The beat was overdue before this period. If its outage has no time down, all of it was planned or
+         * not observed, as when the beat was due in an earlier window that this one continues. */
         return outage && outage->phase == INCIDENT_OPEN && account_balance(holds, outage).down == 0;
 }
 
@@ -22,6 +25,7 @@ void missed_beats_excuse(Holds *holds, Delta *delta) {
         size_t n;
         Record *const *records = value_slice(holds->value, RECORD_BEAT, &n);
 
+        /* While the clocks disagree, it is not known whether a window has ended. */
         if (holds->periods->len == 0 || holds->is_disputed)
                 return;
         for (size_t i = 0; i < n && delta->ops->len < TRANSITION_OPS_MAX; i++) {
@@ -30,6 +34,7 @@ void missed_beats_excuse(Holds *holds, Delta *delta) {
                 const Period *period = check ? holds_period(holds, check, holds->timing->grace) : NULL;
                 const bool has_succeeded = beat.number > 0 && !beat.failed;
 
+                /* A window excuses neither a reported failure, nor a job that has never reported. */
                 if (!period || !has_succeeded || beat.rescheduled_at > 0)
                         continue;
                 if (holds_before(holds, period->end) || !was_missed_in(holds, period, check, &beat))

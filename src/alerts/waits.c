@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "alerts/waits.h"
 
+#include <assert.h>
+
 #include "alerts/account.h"
 #include "model/beat.h"
 
@@ -34,7 +36,9 @@ bool job_has_reported_failure(const Value *value, const Check *check) {
         return status && (beat->failed || beat->replaced_at > status->down_end);
 }
 
-/* The delay of the first level only skips short outages. */
+/* The delay of the first level only serves to skip short outages, so it does not apply in two cases. An
+ * alert that was sent RECOVERED in this incident must learn at once that this is no longer true. And a job
+ * that has reported its failure waits only for the delay of the check itself. */
 static usec_t first_delay(
                 const Value *value, const Check *check, const Alert *alert, const IncidentAlert *sent) {
         if (sent && sent->again)
@@ -53,6 +57,8 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
                 return wait;
         is_first = alert_is_first_level(holds, check, alert);
         wait.delay = is_first ? first_delay(holds->value, check, alert, sent) : down_delay(check, alert);
+        /* An acknowledgement stops the later levels. It stops the first one only if some alert has the DOWN,
+         * so that no outage goes without any message. */
         wait.is_acknowledged = holds_surely_before(holds, incident->ack_until) &&
                                (!is_first || is_told(holds->value, incident));
         if (wait.delay == 0)
@@ -68,7 +74,8 @@ Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const
 
 bool wait_delays_cannot_probe(
                 Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
-        /* Incidents that were opened together stay together. */
+        /* The rest counts from the opening of the incident, and not from the loss of the verdict. So the
+         * incidents that were opened together become due together, and share one message. */
         const usec_t rest = usec_sub(down_delay(check, alert), holds->timing->cannot_probe);
 
         return !alert_is_first_level(holds, check, alert) &&
@@ -76,6 +83,7 @@ bool wait_delays_cannot_probe(
 }
 
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident) {
+        /* 0 would mean that there is no pause. */
         sent->held_from = MAX(account_balance(holds, incident).down, 1);
 }
 
@@ -89,6 +97,9 @@ void wait_restart(Incident *incident, bool all) {
         Account *account = incident->account;
         bool has_ended = false;
 
+        assert(account && account->kind == TIME_DOWN);
+
+        /* If all time down so far counts as held, the delay of that one alert begins again. */
         FOREACH (IncidentAlert, sent, incident->alerts)
                 if (sent->again && !sent->knows && sent->last_at >= incident->transition->when) {
                         sent->time_held = usec_sub(account->down, account->ladder_from);

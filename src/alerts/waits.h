@@ -1,10 +1,24 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The ladder of an incident: when the DOWN to each alert is due (docs/notifications.md).
+/* The ladder of an incident: when the DOWN to each alert is due (docs/notification-rules.md).
  *
  * The first level is the alerts with the shortest delay among those on duty. A delay counts the incident's
- * time down, without the pauses of that alert. Only a pause is committed. */
+ * time down (alerts/account.h), without the pauses of that alert. A plain wait is computed, and only a pause
+ * is committed. The DOWN is due when the time down reaches this sum:
+ *
+ *   Account.ladder_from + IncidentAlert.time_held + the delay
+ *
+ * Without pauses, all delays would run out during an acknowledgement, and its end would notify all levels at
+ * once. In this example, ops has no delay and sms has one of 10 minutes. The numbers are minutes:
+ *
+ *   time    what happens                      time down   ladder_from   time_held of sms   sms is due
+ *   14:00   DOWN to ops                               0             0                  0   at 14:10
+ *   14:04   acknowledged: wait_pause()                4             0                  0   not now
+ *   14:09   that ends: wait_resume()                  9             0                  5   at 14:15
+ *   14:15   DOWN to sms                              15             0                  5
+ *   14:20   up, and later RECOVERED to both          20             0                  5
+ *   14:25   down again: wait_restart()               20            20                  0   at 14:35 */
 
 #include "alerts/holds.h"
 
@@ -15,21 +29,26 @@ typedef struct Wait {
 } Wait;
 
 /* For an open incident. alert: NULL for the check's own delay. sent may be NULL. Wait.due does not limit
- * Holds.until. */
+ * Holds.until, so a caller that must act at that instant passes it to holds_before(). */
 Wait wait_find(Holds *holds, const Incident *incident, const Check *check, const Alert *alert,
                 const IncidentAlert *sent);
 
-/* A check without a verdict wakes a later level no sooner than its outage would. */
+/* Whether CANNOT PROBE must still wait. A check without a verdict wakes a later level no sooner than its
+ * outage would. Its incident opens after 10 minutes, so an alert with a delay of 30 minutes waits 20
+ * more. */
 bool wait_delays_cannot_probe(
                 Holds *holds, const Incident *incident, const Check *check, const Alert *alert);
 
+/* The time down between these two calls does not count for the delay of that alert. */
 void wait_pause(const Holds *holds, IncidentAlert *sent, const Incident *incident);
 void wait_resume(const Holds *holds, IncidentAlert *sent, const Incident *incident);
 /* The check goes down again. Restarts the delay of each alert that was sent RECOVERED since it came up.
- * all: if there is such an alert, the delays of the others restart too. */
+ * all: if there is such an alert, the delays of the others restart too. Call it after account_open(), and
+ * before the incident takes the transition. */
 void wait_restart(Incident *incident, bool all);
 
-/* Whether the check, which is down, is a job that has reported its failure. That is no short blip. */
+/* Whether the check, which is down, is a job that has reported its failure. A job reports once per run, so
+ * waiting does not show whether the failure is short. */
 bool job_has_reported_failure(const Value *value, const Check *check);
 
 /* Whether no alert of the check that is on duty has a shorter delay. */

@@ -1,14 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "probes/http-vote.h"
 
+#include <assert.h>
 #include <string.h>
 
-/* Neither a missing login nor a limit of the client excuses that. */
+/* A status 5xx that the check does not expect is the server's own report of a failure. So the target is
+ * down, even if the request lacked its login or the client could not read the rest of the response. */
 static bool is_server_error(const HttpFacts *facts) {
         return facts->head->status / 100 == 5 && !facts->expects_status;
 }
 
-/* A redirect to another server leads to a login page, or to a download with a signed link. */
+/* The check's secrets do not follow a redirect to another server. Such a redirect usually leads to a
+ * download with a signed link, which needs no secret, or to a login page. A login page says nothing about
+ * the target, whether it passes the check or fails it. */
 static bool may_be_login_page(const HttpFacts *facts) {
         const char *type = http_head_value(facts->head, "content-type");
         const unsigned status = facts->head->status;
@@ -19,12 +23,17 @@ static bool may_be_login_page(const HttpFacts *facts) {
         return status == 401 || status == 403 || !type || strcasestr(type, "html");
 }
 
+/* The transfer has ended before the response could be judged. */
 static HttpReason vote_on_broken(const HttpFacts *facts) {
+        /* Silence behind a proxy counts against the target only if the proxy has answered a control request
+         * meanwhile (probes/proxy-control.h). */
         if (facts->awaits_proxy && !(facts->end == HTTP_END_TIMEOUT && facts->proxy_is_alive))
                 return HTTP_ABSTAIN_PROXY_FAILS;
 
         switch (facts->end) {
         case HTTP_END_TIMEOUT:
+                /* With a timeout of 10 s, a discarded request that took more than 1 s has left the target
+                 * too little time for a fair verdict. */
                 return facts->has_lost_time ? HTTP_ABSTAIN_LOST_TIME : HTTP_DOWN_TIMEOUT;
         case HTTP_END_HTTP2_REJECTED:
                 return HTTP_AGAIN_WITHOUT_HTTP2;
@@ -46,6 +55,7 @@ static HttpReason vote_on_response(const HttpFacts *facts) {
 
         switch (facts->verdict) {
         case RESPONSE_OK:
+                /* The part that has arrived passes, which is enough unless the check needs all of it. */
                 if (is_cut_off && facts->needs_whole_body)
                         return vote_on_broken(facts);
                 return may_be_login_page(facts) ? HTTP_ABSTAIN_WITHOUT_LOGIN : HTTP_UP;
@@ -60,7 +70,8 @@ static HttpReason vote_on_response(const HttpFacts *facts) {
         }
 }
 
-/* In the order in which a request meets them: this node, the proxy, a gatekeeper, the target. */
+/* A request passes this node, the proxy and a gatekeeper such as a bot filter before it reaches the target.
+ * The first of them that stops it decides, because the response is then not the target's. */
 HttpReason http_vote(const HttpFacts *facts) {
         if (facts->end == HTTP_END_UNABLE)
                 return HTTP_ABSTAIN_UNABLE;
@@ -78,6 +89,8 @@ HttpReason http_vote(const HttpFacts *facts) {
 }
 
 ObservationResult http_reason_result(HttpReason reason) {
+        assert(reason < HTTP_AGAIN_REDIRECTED);
+
         if (reason == HTTP_UP)
                 return OBSERVATION_OK;
         return reason < HTTP_ABSTAIN_UNABLE ? OBSERVATION_FAILED : OBSERVATION_ABSTAINED;

@@ -1,7 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* Turns what happened to one request into a vote, or into another request. No I/O. */
+/* Turns what happened to one request into a vote, or into another request. No I/O.
+ *
+ * The vote is "down" only for what a visitor would suffer too. If the cause may lie with this node, its
+ * proxy or a limit of its client, the node abstains, or repeats the request in another way.
+ *
+ * For example, a check with a token is redirected to another server. The token does not follow:
+ *
+ *   the other server answers               reason                        because
+ *   200, application/zip                   HTTP_UP                       it is a download with a signed link
+ *   200, text/html                         HTTP_ABSTAIN_WITHOUT_LOGIN    it may be a login page
+ *   200, text/html, the expected text      HTTP_UP                       a login page would lack that text
+ *   401 or 403                             HTTP_ABSTAIN_WITHOUT_LOGIN    the token might have been accepted
+ *   503                                    HTTP_DOWN_RESPONSE            a missing login explains no 5xx */
 
 #include "model/observation.h"
 #include "probes/http-response.h"
@@ -26,14 +38,15 @@ typedef struct HttpFacts {
         bool expects_status;  /* that of the head */
         bool expects_content; /* which a login page would not have */
         bool needs_whole_body;
-        bool withholds_secret;
-        bool awaits_proxy; /* the proxy has the request, and nothing has come back */
+        bool withholds_secret; /* since a redirect to another server */
+        bool awaits_proxy;     /* the proxy has the request, and nothing has come back */
         bool proxy_is_alive;
         bool proxy_has_refused, proxy_has_not_reached;
         int digest;         /* of probe_request_challenge() */
         bool has_lost_time; /* much of the timeout, to a request that had to be repeated */
 } HttpFacts;
 
+/* http_reason_result() relies on the order of these four groups. */
 typedef enum HttpReason {
         HTTP_UP,
 

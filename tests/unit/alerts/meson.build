@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 unit_tests += [
+        ['alerts-account', files('test-account.c'), pure_dep],
         ['alerts-alerts', files('test-alerts.c'), pure_dep],
         ['alerts-corrections', files('test-corrections.c'), cluster_dep],
         ['alerts-explanation', files('test-explanation.c'), pure_dep],
