@@ -36,7 +36,8 @@ static int empty_log(HistoryDb *db) {
 
 /* ---- a deleted file ---- */
 
-/* The connection still reads the deleted file. */
+/* The open connection can still read the deleted file. So its content is copied to a draft, which then takes
+ * the file's name. */
 static int write_again(HistoryDb *db) {
         g_autofree char *draft = g_strconcat(db->path, ".new", NULL);
         int fd, r;

@@ -34,7 +34,7 @@ typedef struct Accepting {
         Call *call;
 } Accepting;
 
-/* Every job finds the loss. */
+/* The archive looks for a loss with every job, so an empty job is enough to update archive_loss(). */
 static int run_nothing(HistoryDb *db, const History *history, void *userdata) {
         return 0;
 }

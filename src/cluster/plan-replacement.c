@@ -125,7 +125,7 @@ static void keep_incident(const Plan *plan, Replacement *replacement) {
                 }
 }
 
-/* Makes room for one more. */
+/* Deletes the expired replacements. If there are PEERS_MAX, the oldest also makes room for a new one. */
 static void drop_old(Plan *plan) {
         const Replacement *oldest = NULL;
         size_t n;

@@ -67,7 +67,8 @@ static bool is_better(const Candidate *a, const Candidate *b) {
         return a->standing != b->standing ? a->standing < b->standing : a->score > b->score;
 }
 
-/* Every version must choose alike. */
+/* Each node computes the voters by itself, and they must agree during an upgrade too. So neither the hash
+ * nor this order may ever change. */
 static Voters choose(const Value *value, const Check *check, Voters eligible, size_t wanted) {
         const Probers *probers = value_probers(value);
         const uint64_t check_hash = hash_text(check->id);

@@ -45,7 +45,10 @@ static void read_voters(const ClusterClock *clock, const Liveness *liveness, con
         }
 }
 
-/* An older voter sides with most of the others. */
+/* The clocks agree if a majority of the voters lies within CLOCK_AGREE_USEC of each other. So 12:00:00,
+ * 12:00:05 and 13:00:00 agree, and the cluster's time is their median, 12:00:05. But 11:00, 12:00 and 13:00
+ * are disputed. An older voter does not report its clock. It counts for the largest group, if that group has
+ * most of the reported clocks. */
 static ClockState state_of(const Readings *readings) {
         size_t most = 0;
 
@@ -87,6 +90,8 @@ static usec_t follow(ClusterClock *clock, usec_t course, usec_t chosen) {
         clock->late_since = may_be_late ? clock->late_since ?: clock->boottime : 0;
         if (may_be_late && clock->boottime < clock->late_since + LATE_USEC)
                 return course;
+        /* Readings vary with the delay of heartbeats. So the host's clock counts if it is within 1 s of the
+         * chosen one, and otherwise the time keeps its course while that is within 2 s. */
         if (usec_distance(chosen, clock->realtime) <= CLOCK_TOLERANCE_USEC / 2)
                 return clock->realtime;
         return usec_distance(chosen, course) <= CLOCK_TOLERANCE_USEC ? course : chosen;

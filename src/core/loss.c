@@ -21,8 +21,12 @@ static bool has_pending(const Value *value) {
         return false;
 }
 
-/* Rounds last as long as the term. A delivery also needs a lease without a lapse, of which only the master
- * knows. A follower's own breaks say nothing about the master. */
+/* A master ends the loss only once it has had the time to report an outage. Otherwise a series of
+ * short-lived masters would keep NO QUORUM from being sent, although none of them decides anything.
+ *
+ * A round survives a lapse of the lease, but not a new term. So the term must be 30 s old. A delivery needs
+ * a lease without a lapse. So if notifications are pending, the master also needs 10 s of such a lease. A
+ * follower does not ask that, because its own breaks of contact say nothing about the master's lease. */
 static bool has_lasted(const Loss *loss, const Core *core, usec_t now) {
         const bool leads = g_str_equal(consensus_leader(core->consensus), core->node_id);
 

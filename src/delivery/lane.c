@@ -70,6 +70,13 @@ static void requeue(Item *item) {
 
 /* ---- the order of the notifications about one check ---- */
 
+/* A RECOVERED must not overtake its DOWN, but a notification that keeps failing must not hold up the
+ * messages about other checks. So each check has a queue, and an item may leave once it is first in all its
+ * queues.
+ *
+ * For example, A is a DOWN of db, B a DOWN of web, and C the RECOVERED of both. A and B do not wait for each
+ * other. C has two blockers, and leaves when neither A nor B is pending. */
+
 static void block(Item *item) {
         item->n_blockers++;
         requeue(item);
@@ -224,8 +231,10 @@ void item_hurry_blocker(Item *item) {
                 (void) shorten_pause(first, RETRY_SOONEST_USEC);
 }
 
-/* A service may reject one message and accept all others. So the shortened pauses follow the plan too, from
- * its start. The items do not affect each other, so their order does not matter. */
+/* A delivery shows that the service works, so the other items need not wait out their pauses. But a service
+ * may reject one message and accept all others, and each delivery would then cause another attempt. So the
+ * shortened pauses follow the plan too, from its start: 5 s the first time, then 15 s, and seven times at
+ * most. The items do not affect each other, so their order does not matter. */
 static gboolean hurry(gpointer key, gpointer data, gpointer userdata) {
         Item *item = key;
 

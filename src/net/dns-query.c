@@ -188,7 +188,8 @@ static int on_timer(sd_event_source *source, uint64_t usec, void *userdata) {
 
 /* ---- replies ---- */
 
-/* The server has a whole attempt for that. */
+/* Repeats the question over TCP, or without EDNS. The server has replied, so it gets the whole time of an
+ * attempt again before the next server is asked. */
 static void link_ask_again(Link *link, int type) {
         if (link_open(link, type) < 0 || link_ask(link) < 0)
                 return link_fail(link);
