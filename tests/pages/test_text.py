@@ -49,7 +49,7 @@ def test_links_have_a_target():
                 for part in PART.finditer(path.read_text()) if part["heading"]]
 
     broken = []
-    for path in [ROOT / "README.md", *(ROOT / "docs").rglob("*.md")]:
+    for path in [ROOT / "README.md", *(ROOT / "docs").rglob("*.md"), *(ROOT / "src").rglob("README.md")]:
         for name, anchor in re.findall(r"\]\((?!https?:)([^)#]*)#?([^)]*)\)", path.read_text()):
             target = path.parent / (name or path.name)
             if not target.exists() or (anchor and anchor not in anchors(target)):
