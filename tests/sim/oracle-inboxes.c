@@ -44,12 +44,12 @@ static Inbox *inbox_of(Sim *sim, const char *alert_id, const char *address) {
 
 static bool is_beginning(NoticeEvent event) {
         return event == NOTICE_DOWN || event == NOTICE_EXPIRING || event == NOTICE_ALERT_FAILING ||
-               event == NOTICE_CANNOT_PROBE;
+               event == NOTICE_CANNOT_PROBE || event == NOTICE_UNSTABLE;
 }
 
 static bool is_end(NoticeEvent event) {
         return event == NOTICE_RECOVERED || event == NOTICE_CLOSED || event == NOTICE_RENEWED ||
-               event == NOTICE_ALERT_WORKING || event == NOTICE_PROBED_AGAIN;
+               event == NOTICE_ALERT_WORKING || event == NOTICE_PROBED_AGAIN || event == NOTICE_STABLE;
 }
 
 static void read_item(
@@ -126,6 +126,8 @@ static bool is_still_true(const Value *value, const Alert *recipient, const Noti
                 return certificate && certificate->expires <= item->until;
         if (item->event == NOTICE_CANNOT_PROBE)
                 return oracle_n_voters(value, value_object(value, RECORD_CHECK, id)) == 0;
+        if (item->event == NOTICE_UNSTABLE)
+                return g_strcmp0(mark_of(value, id), item->incident) == 0;
         if (item->event == NOTICE_ALERT_FAILING)
                 return alert && alert_failure(value, alert, &(AlertFailure){});
         if (!status)
@@ -136,7 +138,7 @@ static bool is_still_true(const Value *value, const Alert *recipient, const Noti
                         oracle_n_voters(value, value_object(value, RECORD_CHECK, id)) == 0)
                 return recipient->hours_for_usec > 0 ||
                        (is_latest && (incident->reopened || incident->resumed > 0 ||
-                                                     incident->ack_until > 0));
+                                                     incident->ack_until > 0 || mark_of(value, id)));
         return is_latest && status->state == CHECK_DOWN;
 }
 

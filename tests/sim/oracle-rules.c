@@ -85,8 +85,7 @@ static Outage *find_outage(const Sim *sim, const char *id) {
         return found;
 }
 
-/* A service that keeps incidents gets nothing new while it works, and enough waits for it. */
-static bool is_queue_long(const Sim *sim, const Value *value, const Alert *alert) {
+bool oracle_is_queue_long(const Sim *sim, const Value *value, const Alert *alert) {
         size_t n, n_waiting = 0;
         Record *const *records = value_slice(value, RECORD_NOTICE, &n);
 
@@ -171,6 +170,8 @@ static Outage *find_next(const Sim *sim, const Outage *outage, const Alert *aler
 static usec_t recovery_wait(const Moment *at, const Outage *outage, const Pair *pair, const Check *check,
                 const Alert *alert) {
         if (outage->reopened && (pair->again || (delay_of(check, alert) == 0 && alert->hours_for_usec == 0)))
+                return at->rules->calm;
+        if (moment_knows_mark(at, check, alert))
                 return at->rules->calm;
         return at->now + at->ahead < outage->ack_until || moment_in_window(at, check, 0) ? at->rules->grace
                                                                                          : 0;
@@ -327,6 +328,8 @@ const char *oracle_objection(Sim *sim, const Moment *at, const Alert *alert, con
                 return item->until > at->now + at->slack + 14 * USEC_PER_DAY
                                        ? "it is too early"
                                        : moment_hold(at, check, alert, item->since);
+        if (episodes_is_about(item))
+                return episodes_objection(sim, at, alert, item);
         if (item->event == NOTICE_ALERT_FAILING)
                 return against_alert_failing(at, alert, item);
         if (item->event == NOTICE_CANNOT_PROBE)
@@ -505,7 +508,7 @@ static void follow_queues(Sim *sim, Outage *outage, const Value *after) {
                 const Alert *alert = alerts[i]->object;
                 Pair *pair = pair_of(outage, alert->id);
 
-                if (outage->phase == OUTAGE_DOWN && is_queue_long(sim, after, alert))
+                if (outage->phase == OUTAGE_DOWN && oracle_is_queue_long(sim, after, alert))
                         pair->may_be_late = true;
                 if (alert->disabled || alert->hours_for_usec > 0 ||
                                 (check && !oracle_applies(alert, check)) ||
@@ -760,7 +763,7 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
                         pair->waited_at = sim->now;
                 if (due && is_postponed(sim, &at, outage, pair, check, alert))
                         due = NULL;
-                if (due && is_queue_long(sim, at.value, alert)) {
+                if (due && oracle_is_queue_long(sim, at.value, alert)) {
                         pair->queued += sim->skew == 0 && strcmp(due, "DOWN") == 0 ? passed : 0;
                         due = NULL;
                 }
@@ -773,17 +776,19 @@ static void watch_outage(Sim *sim, const SimNode *master, Outage *outage, usec_t
 /* Time counts only while the same master runs and has no commit under way. */
 void outages_watch(Sim *sim, const SimNode *master) {
         Oracle *oracle = sim->oracle;
-        usec_t passed = sim->now - oracle->watched_at;
+        const usec_t passed = sim->now - oracle->watched_at;
+        const bool is_same_master = oracle->watched_term == oracle->newest_term;
+        const usec_t idle = is_same_master ? MIN(passed, USEC_PER_SEC / 2) : 0;
 
         if (passed < USEC_PER_SEC / 2 || master->has_backlog || master->disk.pending ||
                         master->disk.accepted_seq != oracle->newest_seq)
                 return;
         FOREACH (Outage, outage, oracle->outages)
-                watch_outage(sim, master, outage,
-                                oracle->watched_term == oracle->newest_term ? MIN(passed, USEC_PER_SEC / 2)
-                                                                            : 0);
-        silences_watch(sim, master, oracle->watched_term == oracle->newest_term ? passed : 0);
-        failures_watch(sim, oracle->watched_term == oracle->newest_term ? MIN(passed, USEC_PER_SEC / 2) : 0);
+                watch_outage(sim, master, outage, idle);
+        silences_watch(sim, master, is_same_master ? passed : 0);
+        failures_watch(sim, idle);
+        marks_watch(sim, master, idle);
+        episodes_watch(sim, master, idle);
         oracle->watched_at = sim->now;
         oracle->watched_term = oracle->newest_term;
 }

@@ -58,6 +58,7 @@ void work_committed(Sim *sim, SimNode *node, const CoreEffect *effect) {
         }
         memset(node->seen.views_due, 0, sizeof node->seen.views_due); /* checks or peers may be gone */
         node->seen.is_reconfigured = true;
+        marks_committed(sim, node, effect->commit.before, effect->commit.after);
         voters_committed(sim, node, effect->commit.before, effect->commit.after);
         if (value_n_voters(effect->commit.before) != value_n_voters(effect->commit.after))
                 node->seen.voters_changed = sim->now;

@@ -49,6 +49,15 @@ typedef struct Delay {
         usec_t counted, paused; /* at least, of the time down */
 } Delay;
 
+/* What the probes of one voter show. */
+typedef enum Reading {
+        READING_NONE, /* it has made no probe, or abstains */
+        READING_UNSTABLE,
+        READING_FEW_DROPS,
+        READING_STEADY,
+        _READING_MAX
+} Reading;
+
 /* The history as it was committed. */
 typedef struct Chronicle {
         GTree *entries;       /* history-file.h */
@@ -106,6 +115,12 @@ struct Oracle {
         GHashTable *seen_up; /* "node check" -> usec_t *, its last probe that was ok */
         usec_t acted_at;     /* a master */
         usec_t gap_end;      /* of the last time without one that the cluster must have noticed */
+
+        /* oracle-marks.c */
+        GHashTable *witnesses;  /* "node check" -> Witness */
+        GHashTable *agreements; /* check id -> Agreement */
+
+        GPtrArray *readers; /* oracle-episodes.c: of Reader */
 
         /* oracle-inboxes.c */
         GPtrArray *inboxes; /* of Inbox */
@@ -171,6 +186,26 @@ char *outages_why_not_reported(Sim *sim);
 bool outages_is_known(Sim *sim, const char *check_id, const char *alert_id);
 /* How long an idle master may take to make a notification that is due. */
 usec_t oracle_patience(const Sim *sim, const Alert *alert);
+/* A service that keeps incidents gets nothing new while it works, and enough waits for it. */
+bool oracle_is_queue_long(const Sim *sim, const Value *value, const Alert *alert);
+
+/* oracle-marks.c */
+const char *mark_of(const Value *value, const char *check_id); /* the ID of its incident; NULL: no mark */
+void marks_probed(Sim *sim, const SimNode *node, const Observation *observation);
+void marks_committed(Sim *sim, const SimNode *node, const Value *before, const Value *after);
+void marks_follow(Sim *sim, const Value *before, const Value *after);
+void marks_watch(Sim *sim, const SimNode *master, usec_t passed); /* passed: 0 for a new master */
+/* So recently that its votes may still count. */
+bool marks_majority_found(const Sim *sim, const Value *value, const Check *check, Reading reading);
+Reading marks_sure_reading(const Sim *sim, const Check *check); /* of a majority; the master must know it */
+
+/* oracle-episodes.c */
+void reader_free(void *reader);
+bool moment_knows_mark(const Moment *at, const Check *check, const Alert *alert); /* check may be NULL */
+bool episodes_is_about(const NoticeItem *item);
+const char *episodes_objection(Sim *sim, const Moment *at, const Alert *alert, const NoticeItem *item);
+void episodes_note(Sim *sim, const Moment *at, const Made *made, const Alert *alert, const NoticeItem *item);
+void episodes_watch(Sim *sim, const SimNode *master, usec_t passed); /* passed: 0 for a new master */
 
 /* oracle-silence.c */
 void silence_free(void *silence);
