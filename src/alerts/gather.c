@@ -230,7 +230,7 @@ static void describe_instability(const Holds *holds, const Check *check, NoticeI
         g_free(item->transition->detail);
         item->transition->detail = TAKE_PTR(view->unstable_detail);
         if (value_n_voters(holds->value) > 1)
-                item->note = g_strconcat("seen by ", nodes, NULL);
+                item->note = g_strconcat("confirmed by ", nodes, NULL);
 }
 
 /* RECOVERED must not sound like the end of all trouble. It takes the place of UNSTABLE, except for a service

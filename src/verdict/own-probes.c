@@ -4,11 +4,11 @@
 
 #include <assert.h>
 
+#include "base/hash.h"
 #include "config/host.h"
 #include "verdict/check-votes.h"
 
 #define SURVEY_LASTS_USEC (10 * USEC_PER_SEC) /* a survey visits all checks */
-#define SHIFT_EVERY 8                         /* failed probes in a row */
 
 static bool is_in_window(const Value *value, const Check *check, usec_t realtime_usec) {
         size_t n;
@@ -122,12 +122,17 @@ void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t c
                 observation->track = make_track_record(votes, calm, now_usec);
 }
 
-bool verdict_wants_extra_probe(const Verdict *verdict, const char *check_id) {
+/* Three nodes and a round make six requests in an interval. With three or six servers, the dead one can so
+ * fall to the same node each time. A regular extra probe would only bring another number of servers into
+ * step, so a coin decides. */
+bool verdict_wants_extra_probe(const Verdict *verdict, const char *check_id, usec_t now_usec) {
         const CheckVotes *votes = verdict_find(verdict, check_id);
-        const uint64_t n_failed = votes && votes->recent ? recent_n_failed_in_row(votes->recent) : 0;
 
-        return n_failed > 0 && n_failed % SHIFT_EVERY == 0 && check_votes_state(votes) == CHECK_UP &&
-               check_can_be_unstable(votes->check);
+        if (!votes || votes->ballot.n == 1 || !check_can_be_unstable(votes->check))
+                return false;
+        if (check_votes_state(votes) != CHECK_UP || check_votes_is_marked(votes))
+                return false;
+        return recent_count(votes->recent).failed >= UNSTABLE_DROPS && hash_mix(now_usec) % 2 == 0;
 }
 
 const Recent *verdict_recent(const Verdict *verdict, const char *check_id) {

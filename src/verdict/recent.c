@@ -26,9 +26,9 @@ struct Recent {
         Reason *reasons;                   /* REASONS_MAX of them; NULL while `failed` is empty */
         uint32_t drop_sec[UNSTABLE_DROPS]; /* of the last drops, the latest first */
         uint32_t failed_sec;               /* of the last failed probe, or else of recent_new() */
-        uint32_t n_in_row;                 /* probes with the result of the latest one */
         uint16_t ring[RECENT_PROBES_MAX];
         uint8_t next, n_in_ring, n_in_window;
+        uint8_t n_good; /* in a row, at most STEADY_PROBES */
 };
 G_STATIC_ASSERT(sizeof(Recent) <= 200); /* a node may have 10,000 checks */
 
@@ -103,12 +103,8 @@ static void note_reason(Recent *recent, const char *text) {
         *rarest = (Reason){ g_strdup(text), 1 };
 }
 
-static bool has_just_failed(const Recent *recent) {
-        return recent->failed & 1;
-}
-
 bool recent_would_drop(const Recent *recent) {
-        return recent->n_in_window > 0 && !has_just_failed(recent);
+        return recent->n_good > 0;
 }
 
 bool recent_add(Recent *recent, const Observation *observation, FailureFlags flags, usec_t now_usec) {
@@ -123,7 +119,7 @@ bool recent_add(Recent *recent, const Observation *observation, FailureFlags fla
         if (observation->result == OBSERVATION_ABSTAINED)
                 return false;
 
-        recent->n_in_row = has_failed == has_just_failed(recent) ? recent->n_in_row + 1 : 1;
+        recent->n_good = has_failed ? 0 : MIN(recent->n_good + 1, STEADY_PROBES);
         recent->n_in_window = MIN(recent->n_in_window + 1, UNSTABLE_WINDOW);
         recent->failed = with_next(recent->failed, has_failed);
         recent->drops = with_next(recent->drops, is_drop);
@@ -159,15 +155,11 @@ bool recent_is_unstable(const Recent *recent, usec_t now_usec) {
 bool recent_is_steady(const Recent *recent, usec_t calm, usec_t now_usec) {
         const usec_t without_failure = time_since(recent->failed_sec, now_usec);
 
-        if (recent->n_in_window == 0 || has_just_failed(recent))
+        if (recent->n_good == 0)
                 return false;
         if (without_failure >= UNSTABLE_MEMORY_USEC)
                 return true;
-        return recent->n_in_row >= STEADY_PROBES && without_failure >= calm;
-}
-
-uint64_t recent_n_failed_in_row(const Recent *recent) {
-        return has_just_failed(recent) ? recent->n_in_row : 0;
+        return recent->n_good >= STEADY_PROBES && without_failure >= calm;
 }
 
 RecentCounts recent_count(const Recent *recent) {

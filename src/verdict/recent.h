@@ -39,7 +39,6 @@ bool recent_is_unstable(const Recent *recent, usec_t now_usec);
 /* calm: the least time since the last failed probe. A node that has just started is not steady. */
 bool recent_is_steady(const Recent *recent, usec_t calm, usec_t now_usec);
 bool recent_would_drop(const Recent *recent); /* if the next probe failed */
-uint64_t recent_n_failed_in_row(const Recent *recent);
 
 /* Of the last UNSTABLE_WINDOW probes. */
 typedef struct RecentCounts {

@@ -137,9 +137,9 @@ usec_t verdict_led_since(const Verdict *verdict);
  * as in recent_is_steady(). */
 void verdict_note_own_probe(Verdict *verdict, Observation *observation, usec_t calm, usec_t now_usec,
                 usec_t realtime_usec);
-/* Whether this node keeps failing while the check is up. A balancer that takes turns can give its dead
- * server to the same node each time, which looks like a bad path. One more probe shifts the turns. */
-bool verdict_wants_extra_probe(const Verdict *verdict, const char *check_id);
+/* Call this next if a scheduled probe has failed. A balancer that takes turns can give its dead server to
+ * the same node each time, which looks like a bad path. One more probe shifts the turns. */
+bool verdict_wants_extra_probe(const Verdict *verdict, const char *check_id, usec_t now_usec);
 /* Those of this node, borrowed until the next step. NULL: it has made none with the present settings. */
 const Recent *verdict_recent(const Verdict *verdict, const char *check_id);
 

@@ -70,7 +70,7 @@ Notice *sample_event(CheckKind kind, NoticeEvent event, const char *node_id, use
                 g_free(item->transition->detail);
                 item->transition->detail = g_strconcat(
                                 "12 of the last 40 probes failed: ", check_kinds[kind].example.down, NULL);
-                item->note = g_strdup("seen by alpha, bravo, charlie");
+                item->note = g_strdup("confirmed by alpha, bravo");
         }
         return notice;
 }

@@ -17,6 +17,7 @@ unit_tests += [
         ['core-probers', files('test-probers.c'), cluster_dep],
         ['core-probing', files('test-probing.c'), cluster_dep],
         ['core-self-watch', files('test-self-watch.c'), cluster_dep],
+        ['core-unstable', files('test-unstable.c'), cluster_dep],
         ['core-verdicts', files('test-verdicts.c', 'cluster.c'), pure_dep],
         ['core-waits', files('test-waits.c'), cluster_dep],
         ['core-edit', files('test-edit.c'), pure_dep],

@@ -4,6 +4,7 @@ unit_tests += [
         ['verdict-certificates', files('test-certificates.c'), pure_dep],
         ['verdict-coordinator', files('test-coordinator.c'), pure_dep],
         ['verdict-lookup', files('test-lookup.c'), pure_dep],
+        ['verdict-recent', files('test-recent.c'), pure_dep],
         ['verdict-verdict', files('sim.c', 'test-verdict.c'), pure_dep],
         ['verdict-property', files('test-property.c'), pure_dep],
         ['verdict-view', files('sim.c', 'test-view.c'), pure_dep],
