@@ -53,6 +53,8 @@ def escalate(hosts):
         ladder = r"(?s)ops after 5m.*sms after 10m.*manager after 30m"
         wait_for("the ladder", lambda: re.search(ladder, hosts.bravo.quctl("why", "db").stdout), 60)
         hosts.run(page.take("Working hours"))
+        hosts.run(page.take("A target that fails some of its requests"))
+        assert "unstable: off" in hosts.alpha.quctl("config", "show").stdout.replace('"', "")
 
 
 def monitor_jobs(hosts):
