@@ -3,6 +3,7 @@
 
 #include "archive/rows.h"
 #include "page/builder.h"
+#include "page/view.h"
 
 /* archive/rows.c asks these about the range of a query. Here it is the whole history. */
 bool history_reader_touches(const HistoryReader *reader, const Interval *time) {
@@ -17,18 +18,30 @@ static Knowledge know(const char *check_id, const void *now) {
         return knowledge_of_check(now, check_id, /* ret_view= */ NULL);
 }
 
-/* NULL: a single node has no check of its own. */
+/* NULL: the day has no such check. */
 static char *id_of(const Host *host, Watched what) {
         const Check *check = value_check(core_value(host->core), watched_names[what]);
 
         return check ? check->id : NULL;
 }
 
+/* The first check from `what` on. FIRST_ALERT: there is none. */
+static Watched next_check(const Host *host, Watched what) {
+        while (what < FIRST_ALERT && !id_of(host, what))
+                what++;
+        return what;
+}
+
+static KnowledgeNow now_of(const Host *host) {
+        const Instant instant = core_now(host->core, host_now(host));
+
+        return (KnowledgeNow){ core_consensus(host->core), core_verdict(host->core), instant.boottime,
+                instant.realtime };
+}
+
 /* Each check has a page of its own, because a page joins the outages of its services. */
 static PageBuilder *begin_page(const Host *host, Watched what) {
-        const Instant instant = core_now(host->core, host_now(host));
-        const KnowledgeNow now = { core_consensus(host->core), core_verdict(host->core), instant.boottime,
-                instant.realtime };
+        const KnowledgeNow now = now_of(host);
         const PagePresent present = { core_value(host->core), now.realtime,
                 knowledge_of_cluster(&now).stale_since, know, &now };
         char *checks[] = { id_of(host, what), NULL };
@@ -36,22 +49,39 @@ static PageBuilder *begin_page(const Host *host, Watched what) {
         return page_builder_new(&(Page){ .id = "page", .name = "page", .checks = checks }, &present);
 }
 
-void outputs_read_present(const Host *host, Evidence *evidence, int t, bool should_be_normal) {
-        for (Watched what = 0; what < N_WATCHED && id_of(host, what); what++) {
-                const CheckStatus *status =
-                                value_object(core_value(host->core), RECORD_STATUS, id_of(host, what));
-                _cleanup_(page_builder_freep) PageBuilder *builder = NULL;
-                _cleanup_(page_data_freep) PageData *page = NULL;
-                ServiceState state;
+static Colour colour_of(const Host *host, Watched what) {
+        _cleanup_(page_builder_freep) PageBuilder *builder = begin_page(host, what);
+        _cleanup_(page_data_freep) PageData *page = page_builder_finish(builder);
+        _cleanup_(view_done) View view = {};
 
-                if (!should_be_normal && !(status && status->state == CHECK_DOWN)) /* to save time */
+        view_init(&view, page);
+        switch (view_state(&view, page->services->pdata[0])) {
+        case SERVICE_UP:
+                return GREEN;
+        case SERVICE_DEGRADED:
+                return YELLOW;
+        case SERVICE_DOWN:
+                return RED;
+        default:
+                return GREY;
+        }
+}
+
+void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t) {
+        const KnowledgeNow now = now_of(host);
+
+        for (Watched what = 0; what < FIRST_ALERT; what++) {
+                const char *id = day_watches(day, what) ? id_of(host, what) : NULL;
+                const CheckStatus *status =
+                                id ? value_object(core_value(host->core), RECORD_STATUS, id) : NULL;
+                const bool is_stored_down = status && status->state == CHECK_DOWN;
+
+                if (!id)
                         continue;
-                builder = begin_page(host, what);
-                page = page_builder_finish(builder);
-                state = ((const PageService *) page->services->pdata[0])->state;
-                evidence->of[what].shown_down[t] = state == SERVICE_DOWN;
-                if (should_be_normal)
-                        evidence->of[what].is_normal = state == SERVICE_UP;
+                if (!is_stored_down && !day_is_down(day, what, t) && t != day->end + TO_NORMAL)
+                        continue; /* to save time */
+                evidence->of[what].colour[t] = colour_of(host, what);
+                evidence->of[what].status_down[t] = is_stored_down && know(id, &now).doubt == DOUBT_NONE;
         }
 }
 
@@ -74,7 +104,7 @@ void outputs_read_history(const Host *host, Evidence *evidence) {
         const Interval range = { (int64_t) history->since, (int64_t) history->until };
         _cleanup_(replay_freep) Replay *replay = replay_of(host);
 
-        for (Watched what = 0; what < N_WATCHED && id_of(host, what); what++) {
+        for (Watched what = next_check(host, 0); what < FIRST_ALERT; what = next_check(host, what + 1)) {
                 _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id_of(host, what));
                 g_autoptr(GPtrArray) rows =
                                 incident_rows_of_check(/* reader= */ NULL, /* subject= */ NULL, past);
@@ -97,7 +127,7 @@ void outputs_read_past_of_page(const Host *host, Evidence *evidence) {
         const History *history = value_history(core_value(host->core));
         _cleanup_(replay_freep) Replay *replay = replay_of(host);
 
-        for (Watched what = 0; what < N_WATCHED && id_of(host, what); what++) {
+        for (Watched what = next_check(host, 0); what < FIRST_ALERT; what = next_check(host, what + 1)) {
                 _cleanup_(check_past_freep) CheckPast *past = replay_check(replay, id_of(host, what));
                 _cleanup_(page_builder_freep) PageBuilder *builder = begin_page(host, what);
                 _cleanup_(page_data_freep) PageData *page = NULL;

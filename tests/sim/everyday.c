@@ -5,6 +5,7 @@
 #include "everyday.h"
 
 #include "model/beat.h"
+#include "verdict/lookup.h"
 #include "wire/codec.h"
 
 #define NAME_CACHED MINUTES(4) /* a resolver without an uplink still answers that long */
@@ -24,9 +25,15 @@ static struct {
         const Day *day;
         Evidence *evidence;
         int t, mailed_at;
+        unsigned n_mails_read;
+        bool awaits_an_end;
         GQueue probes;           /* of Probe: those that have no answer yet */
         GHashTable *undelivered; /* IDs of the mails that were tried */
         uint64_t n_changes;
+        usec_t began;           /* CLOCK_REALTIME of second 0 */
+        Core *paused;           /* of the first node */
+        LookupReach reach[3];   /* what each daemon has learned of its resolver */
+        unsigned n_requests[3]; /* of each node, to the flaky site */
 } world;
 
 static bool holds(unsigned facts) {
@@ -41,26 +48,73 @@ static bool changes(Fact fact) {
         return (world.day->facts[world.t] ^ world.day->facts[world.t - 1]) & fact;
 }
 
+static int index_of(const Host *host) {
+        return (int) (host - cluster.hosts);
+}
+
 static bool is_online(const Host *host, int t) {
-        return day_node_is_online(world.day, (int) (host - cluster.hosts), MAX(t, 0));
+        return day_node_is_online(world.day, index_of(host), MAX(t, 0));
+}
+
+static bool is_linked(const Host *host, int t) {
+        return day_node_is_linked(world.day, index_of(host), MAX(t, 0));
 }
 
 static Watched watched_by_name(const char *name) {
         Watched what = 0;
 
-        while (what + 1 < N_WATCHED && !g_str_equal(watched_names[what], name))
+        while (what < N_WATCHED && !g_str_equal(watched_names[what], name))
                 what++;
+        g_assert(what < N_WATCHED);
         return what;
 }
 
 /* ---- targets and the mail server ---- */
 
+/* 0: the certificate plays no part in this day. */
+static usec_t certificate_end(void) {
+        const int ages_at = day_first(world.day, CERTIFICATE_AGES);
+        const bool is_renewed = world.t >= day_first(world.day, CERTIFICATE_RENEWS);
+
+        if (ages_at == PLAY_MAX || world.t == 0)
+                return 0;
+        return world.began + (usec_t) ages_at * SEC + (is_renewed ? 90 : 14) * USEC_PER_DAY;
+}
+
+/* Three of each ten requests fail, in an order that differs by day, node and ten. */
+static bool flaky_request_fails(const Host *host) {
+        const unsigned n = world.n_requests[index_of(host)]++;
+        const guint32 seed[] = { g_str_hash(world.day->name), (guint32) index_of(host), n / 10 };
+        g_autoptr(GRand) chance = g_rand_new_with_seed_array(seed, G_N_ELEMENTS(seed));
+        int failures_left = 3;
+        bool fails = false;
+
+        for (int i = 0; i <= (int) (n % 10); i++) {
+                fails = g_rand_int_range(chance, 0, 10 - i) < failures_left;
+                failures_left -= fails;
+        }
+        return fails;
+}
+
+/* The product decides, by a control question that gets no reply. */
+static bool finds_uplink_dead(const Host *host) {
+        const LookupServer resolver = { world.reach[index_of(host)], { [LOOKUP_FRESH] = LOOKUP_SILENT } };
+
+        return lookup_uplink_is_dead(&(LookupEvidence){ .servers = { resolver }, .n_servers = 1 });
+}
+
 static bool answer(const Probe *probe, ObservationResult result, const char *detail) {
         const bool is_public = probe->what == WEBSITE || probe->what == HOURLY;
         const Observation observation = {
-                .result = result, .detail = (char *) detail, .total = (usec_t) (world.t - probe->began) * SEC
+                .result = result,
+                .detail = (char *) detail,
+                .total = (usec_t) (world.t - probe->began) * SEC,
+                .certificate_end =
+                                probe->what == WEBSITE && result == OBSERVATION_OK ? certificate_end() : 0,
         };
 
+        if (is_public && is_online(probe->host, world.t))
+                world.reach[index_of(probe->host)] = LOOKUP_REACH_INTERNET;
         if (result == OBSERVATION_FAILED && (!is_public || is_online(probe->host, world.t)))
                 world.evidence->of[probe->what].probe_failed[probe->began] = true;
         core_probed(probe->host->core, host_now(probe->host), probe->number, observation_copy(&observation));
@@ -76,16 +130,20 @@ static bool finish(const Probe *probe) {
 
         if (probe->host == cluster.hosts && holds(FIRST_NODE_BOOTS))
                 return answer(probe, OBSERVATION_ABSTAINED, "no route");
+        if (world.t > probe->deadline)
+                return answer(probe, OBSERVATION_ABSTAINED, "this node stalled");
         if ((is_cut_off || hangs) && world.t < probe->deadline)
                 return false;
         if (is_cut_off && !is_online(probe->host, world.t - NAME_CACHED))
                 return answer(probe, OBSERVATION_ABSTAINED, "this node's resolver fails");
-        if (is_cut_off && probe->is_lone_voter)
+        if (is_cut_off && probe->is_lone_voter && finds_uplink_dead(probe->host))
                 return answer(probe, OBSERVATION_ABSTAINED, "this node's uplink fails");
         if (is_cut_off || hangs)
                 return answer(probe, OBSERVATION_FAILED, "timeout");
         if (day_is_down(world.day, probe->what, world.t))
                 return answer(probe, OBSERVATION_FAILED, "connection refused");
+        if (probe->what == WEBSITE && holds(SITE_IS_FLAKY) && flaky_request_fails(probe->host))
+                return answer(probe, OBSERVATION_FAILED, "status 502");
         return answer(probe, OBSERVATION_OK, "");
 }
 
@@ -101,26 +159,26 @@ static void start_probe(Host *host, const CoreEffect *effect) {
 static void finish_probes(void) {
         for (unsigned n = world.probes.length; n > 0; n--) {
                 g_autofree Probe *probe = g_queue_pop_head(&world.probes);
+                const bool is_paused = world.paused && probe->host == cluster.hosts;
 
-                if (probe->host->core && !finish(probe))
+                if (is_paused || (probe->host->core && !finish(probe)))
                         g_queue_push_tail(&world.probes, TAKE_PTR(probe));
         }
 }
 
 static void deliver(Host *host, const CoreEffect *effect) {
         const Alert *alert = effect->deliver.alert->object;
+        const int level = (int) watched_by_name(alert->name) - FIRST_ALERT;
         const Message *mail = effect->deliver.message;
         AttemptOutcome outcome = { .result = ATTEMPT_UNREACHED, .answer = "" };
 
         (void) g_hash_table_add(world.undelivered, g_strdup(mail->notice_id));
-        if (!holds(MAIL_FAILS) && is_online(host, world.t) &&
+        if (!day_mail_fails(world.day, level, world.t) && is_online(host, world.t) &&
                         core_may_deliver(host->core, host_now(host), effect->number)) {
                 outcome.result = ATTEMPT_DELIVERED;
                 world.mailed_at = world.t;
                 (void) g_hash_table_remove(world.undelivered, mail->notice_id);
-                for (int level = 0; level < N_LEVELS; level++)
-                        if (alert->after_usec == (usec_t) level_delays[level] * SEC)
-                                evidence_add_mail(world.evidence, world.t, level, mail->subject, mail->body);
+                evidence_add_mail(world.evidence, world.t, level, mail->subject, mail->body);
         }
         core_delivered(host->core, host_now(host), effect->number, &outcome);
 }
@@ -166,9 +224,11 @@ static void command(ChangeKind kind, const char *object_kind, const char *target
         core_submit(users_host()->core, host_now(users_host()), change, cluster.now + 10 * SEC);
 }
 
-static void report_job(void) {
+static void report_beat(Watched job) {
         const Beat beat = {
-                .check_id = "job", .at = host_now(users_host()).realtime, .failed = holds(JOB_FAILED)
+                .check_id = (char *) watched_names[job],
+                .at = host_now(users_host()).realtime,
+                .failed = day_is_down(world.day, job, world.t),
         };
         g_autofree char *body = codec_encode_text(&beat_type, &beat);
 
@@ -188,7 +248,12 @@ static void run_commands(void) {
                 command(CHANGE_EDIT, "check", "website",
                                 holds(DISABLED) ? "{'disabled':true}" : "{'disabled':false}");
         if (changes(JOB_FAILED))
-                report_job();
+                report_beat(JOB);
+        if (day_cron_reports(world.day, world.t))
+                report_beat(CRON);
+        for (int i = 0; begins(HOURLY_FAILS) && i < world.day->n_nodes; i++)
+                if (cluster.hosts[i].core)
+                        core_hasten(cluster.hosts[i].core, host_now(&cluster.hosts[i]), "hourly");
         if (begins(ACKNOWLEDGING)) {
                 g_autofree char *body =
                                 g_strdup_printf("{'all':true,'by':'root','until':%" G_GUINT64_FORMAT "}",
@@ -198,11 +263,27 @@ static void run_commands(void) {
         }
 }
 
+static void add_special_checks(const Day *day) {
+        g_autofree char *cron = g_strdup_printf(
+                        "{'name':'cron','id':'cron','type':'beat','every':'%ds'}", CRON_EVERY);
+
+        G_STATIC_ASSERT(CRON_GRACE * SEC == BEAT_GRACE_DEFAULT_USEC);
+        if (day->has_cron)
+                assert_done(cluster_change(CHANGE_ADD, "check", NULL, cron));
+        for (int i = 0; day_watches(day, RACK) && i < RACK_SIZE; i++) {
+                g_autofree char *check =
+                                g_strdup_printf("{'name':'%s','type':'tcp','target':'192.168.1.5:%d'}",
+                                                watched_names[RACK + i], 8000 + i);
+
+                assert_done(cluster_change(CHANGE_ADD, "check", NULL, check));
+        }
+}
+
 static void set_up(const Day *day) {
         static const char *const checks[] = {
                 "{'name':'gateway','type':'icmp','target':'192.168.1.1'}",
                 "{'name':'website','type':'http','target':'https://example.com'}",
-                "{'name':'hourly','type':'tcp','target':'example.com:443','interval':'1h'}",
+                "{'name':'hourly','id':'hourly','type':'tcp','target':'example.com:443','interval':'1h'}",
                 "{'name':'printer','type':'tcp','target':'192.168.1.9:631'}",
                 "{'name':'job','id':'job','type':'beat','every':'24h'}",
         };
@@ -213,7 +294,7 @@ static void set_up(const Day *day) {
                                 "{'name':'level%d','type':'smtp','default':true,'after':'%ds','smtp_host':'"
                                 "mail',"
                                 "'smtp_from':'q@example.com','smtp_to':['level%d@example.com']}",
-                                level, level_delays[level], level);
+                                level + 1, level_delays[level], level + 1);
 
                 assert_done(cluster_change(CHANGE_ADD, "alert", NULL, alert));
         }
@@ -223,8 +304,12 @@ static void set_up(const Day *day) {
                 assert_done(cluster_change(CHANGE_EDIT, "check", "website", "{'depends_on':['gateway']}"));
         if (day->n_nodes > 1)
                 assert_done(cluster_change(CHANGE_EDIT, "check", "printer", "{'nodes':['c']}"));
-        report_job();
+        add_special_checks(day);
+        report_beat(JOB);
         cluster_play(30 * SEC);
+        if (day->has_cron)
+                report_beat(CRON);
+        world.began = cluster_now().realtime;
 }
 
 /* ---- the day ---- */
@@ -237,6 +322,14 @@ static void follow_line(Host *host) {
                 host->stalled_until = cluster.now + (usec_t) (1 + world.t / 15 % 4) * 800 * USEC_PER_MSEC;
 }
 
+/* The cluster passes over a host without a core. The other nodes only notice its silence. */
+static void follow_pause(void) {
+        if (begins(FIRST_NODE_PAUSED))
+                world.paused = TAKE_PTR(cluster.hosts[0].core);
+        else if (changes(FIRST_NODE_PAUSED))
+                cluster.hosts[0].core = TAKE_PTR(world.paused);
+}
+
 static void follow_host(unsigned i) {
         Host *host = &cluster.hosts[i];
         const bool runs = day_node_runs(world.day, (int) i, world.t), was_cut_off = host->is_cut_off;
@@ -244,7 +337,9 @@ static void follow_host(unsigned i) {
         follow_line(host);
         if (holds(CLOCKS_JUMP))
                 host->clock_error += (int64_t) USEC_PER_HOUR;
-        host->is_cut_off = !is_online(host, world.t) || !is_online(host, world.t - CONNECTING);
+        host->is_cut_off = !is_linked(host, world.t) || !is_linked(host, world.t - CONNECTING);
+        if (!host->core && !world.paused)
+                world.reach[i] = LOOKUP_REACH_UNKNOWN;
         if (host->core && !runs && holds(POWER_FAILS))
                 host_stop(i);
         else if (host->core && !runs)
@@ -255,6 +350,14 @@ static void follow_host(unsigned i) {
                 host_pose_as(i, 0); /* connects */
 }
 
+/* Reads the mails again only if one has arrived. */
+static bool awaits_an_end(void) {
+        if (world.n_mails_read != world.evidence->mails->len)
+                world.awaits_an_end = evidence_awaits_an_end(world.evidence);
+        world.n_mails_read = world.evidence->mails->len;
+        return world.awaits_an_end;
+}
+
 static bool is_over(void) {
         const int since_end = world.t - world.day->end;
 
@@ -262,42 +365,20 @@ static bool is_over(void) {
                 return false;
         if (since_end > RETRY_PAUSE + CALM)
                 return true;
-        return world.t > world.mailed_at + NEXT_MAIL && !evidence_unended(world.evidence) &&
-               (g_hash_table_size(world.undelivered) == 0 || since_end > RETRY_PAUSE);
+        return world.t > world.mailed_at + NEXT_MAIL &&
+               (g_hash_table_size(world.undelivered) == 0 || since_end > RETRY_PAUSE) && !awaits_an_end();
 }
 
 static void look(uint64_t *n_entries) {
-        const bool should_be_normal = world.t == world.day->end + TO_NORMAL;
         const Host *host = users_host();
 
         if (!host->core)
                 return;
-        if (should_be_normal || world.t % LOOK_EVERY == 0)
-                outputs_read_present(host, world.evidence, world.t, should_be_normal);
+        if (world.t == world.day->end + TO_NORMAL || world.t % LOOK_EVERY == 0)
+                outputs_read_present(host, world.day, world.evidence, world.t);
         if (*n_entries != value_history(core_value(host->core))->next)
                 outputs_read_history(host, world.evidence);
         *n_entries = value_history(core_value(host->core))->next;
-}
-
-static void line_done(void *line) {
-        g_free(((Line *) line)->text);
-}
-
-static Evidence *evidence_new(void) {
-        Evidence *evidence = g_new0(Evidence, 1);
-
-        evidence->lines = g_array_sized_new(FALSE, FALSE, sizeof(Line), 16);
-        g_array_set_clear_func(evidence->lines, line_done);
-        for (Watched what = 0; what < N_WATCHED; what++)
-                evidence->of[what].ended = g_array_new(FALSE, FALSE, sizeof(Duration));
-        return evidence;
-}
-
-void evidence_free(Evidence *evidence) {
-        for (Watched what = 0; what < N_WATCHED; what++)
-                g_array_unref(evidence->of[what].ended);
-        g_array_unref(evidence->lines);
-        g_free(evidence);
 }
 
 Evidence *everyday_play(const Day *day) {
@@ -313,6 +394,7 @@ Evidence *everyday_play(const Day *day) {
         cluster_begin((unsigned) day->n_nodes);
         set_up(day);
         for (world.t = 1; !is_over(); world.t++) {
+                follow_pause();
                 for (int i = 0; i < day->n_nodes; i++)
                         follow_host((unsigned) i);
                 run_commands();
@@ -320,6 +402,7 @@ Evidence *everyday_play(const Day *day) {
                 cluster_play(SEC);
                 look(&n_entries);
         }
+        world.evidence->end = world.t;
         outputs_read_history(users_host(), world.evidence);
         outputs_read_past_of_page(users_host(), world.evidence);
         cluster_end();

@@ -6,6 +6,6 @@
 #include "../unit/core/archives.h"
 #include "judge.h"
 
-void outputs_read_present(const Host *host, Evidence *evidence, int t, bool should_be_normal);
+void outputs_read_present(const Host *host, const Day *day, Evidence *evidence, int t);
 void outputs_read_history(const Host *host, Evidence *evidence);
 void outputs_read_past_of_page(const Host *host, Evidence *evidence);

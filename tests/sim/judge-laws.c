@@ -1,236 +1,333 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The five laws. */
+/* The five laws, clause by clause. A clause returns a sentence about its first breach, or NULL. */
 
-#include <stdlib.h>
 #include <string.h>
 
-#include "judge.h"
+#include "judge-truth.h"
 
 #define ROUNDING 2 /* the history counts whole seconds, at both ends of an outage */
 #define ANY_LEVEL (-1)
+#define MAY_BE_DOWN (IS_OUTAGE | IS_FLAKY)
 
-/* NOLINTBEGIN(bugprone-macro-parentheses): it declares a variable */
-#define EACH_LINE(line, evidence)                                                                           \
-        for (const Line *line = (const Line *) (void *) (evidence)->lines->data,                            \
-                        *end_##line = line + (evidence)->lines->len;                                        \
-                        line < end_##line; line++)
-/* NOLINTEND(bugprone-macro-parentheses) */
-
-/* The laws are applied to one check or node at a time. */
-typedef struct Trial {
-        const Day *day;
-        const Evidence *evidence;
-        Watched what;
-} Trial;
-
-/* ---- mails ---- */
-
-void evidence_add_mail(Evidence *evidence, int at, int level, const char *subject, const char *body) {
-        static const char *const verbs[] = { "RECOVERED", "UNWATCHED", "DOWN", "STILL DOWN", "ACKNOWLEDGED",
-                "PROBED AGAIN", "CANNOT PROBE", "NO QUORUM", "QUORUM" };
-        g_autofree char *lines = g_strconcat("\n", body, NULL);
-
-        for (size_t i = 0; i < G_N_ELEMENTS(verbs); i++)
-                for (Watched what = 0; what < N_WATCHED; what++) {
-                        g_autofree char *title = g_strjoin(" ", verbs[i], watched_names[what], NULL);
-                        g_autofree char *start = g_strconcat("\n", title, ":", NULL);
-                        const char *gathered = strstr(lines, start);
-                        Line line = { at, level, verbs[i], what };
-
-                        if (g_str_equal(subject, title))
-                                line.text = g_strdelimit(g_strdup(body), "\n", '|');
-                        else if (gathered)
-                                line.text = g_strndup(gathered + 1, strcspn(gathered + 1, "\n"));
-                        if (line.text)
-                                g_array_append_val(evidence->lines, line);
-                }
+static bool is_node(const Trial *trial) {
+        return trial->what >= NODE_A && trial->what < FIRST_ALERT;
 }
 
-static bool says(const Line *line, const char *verb) {
-        return g_str_equal(line->verb, verb);
+static bool is_check(const Trial *trial) {
+        return trial->what < FIRST_ALERT;
 }
 
-static bool ends(const Line *end, const Line *news) {
-        if (end->level != news->level || end < news)
-                return false;
-        if (says(news, "NO QUORUM")) /* one node says it for all */
-                return says(end, "QUORUM");
-        return end->what == news->what &&
-               (says(end, "UNWATCHED") || says(end, says(news, "DOWN") ? "RECOVERED" : "PROBED AGAIN"));
+static int count_all(const Trial *trial, unsigned traits) {
+        return count(trial, traits, 0, trial->end);
 }
 
-static int ended_at(const Evidence *evidence, const Line *news) {
-        EACH_LINE(line, evidence)
-        if (ends(line, news))
-                return line->at;
-        return PLAY_MAX;
+static int count_all_stretches(const Trial *trial, unsigned traits) {
+        return count_stretches(trial, traits, 0, trial->end);
 }
 
-const Line *evidence_unended(const Evidence *evidence) {
-        EACH_LINE(line, evidence) {
-                const bool is_bad_news =
-                                says(line, "DOWN") || says(line, "CANNOT PROBE") || says(line, "NO QUORUM");
-
-                if (is_bad_news && ended_at(evidence, line) == PLAY_MAX)
-                        return line;
-        }
-        return NULL;
+/* The error of one measurement. */
+static int precision_of(const Trial *trial) {
+        return trial->what == HOURLY ? MINUTES(60) + PRECISION : PRECISION;
 }
 
 /* Whether that news is the last word at some time between the two. */
-static bool is_named(const Evidence *evidence, Watched what, const char *verb, int level, int from, int to) {
-        EACH_LINE(line, evidence) {
-                if (line->what != what || !says(line, verb) || (level != ANY_LEVEL && line->level != level))
+static bool is_named(const Trial *trial, Watched what, Verb verb, int level, int from, int to) {
+        EACH (const Line, line, trial->all_lines) {
+                if (line->what != what || line->verb != verb || (level != ANY_LEVEL && line->level != level))
                         continue;
-                if (line->at <= to && ended_at(evidence, line) >= from)
+                if (line->at <= to && line->ended_at >= from)
                         return true;
         }
         return false;
 }
 
-/* ---- the truth ---- */
-
-typedef bool (*Question)(const Trial *trial, int t);
-
-static int count(const Trial *trial, Question holds, int from, int to) {
-        int n = 0;
-
-        for (int t = MAX(from, 0); t <= MIN(to, PLAY_MAX - 1); t++)
-                n += holds(trial, t);
-        return n;
+/* How old the cause of a message can be. */
+static int news_since(const Trial *trial, const Line *line) {
+        return written_from(trial, line) - PRECISION - TO_NOTIFY;
 }
 
-static int count_stretches(const Trial *trial, Question holds) {
-        int n = 0;
-
-        for (int t = 1; t < PLAY_MAX; t++)
-                n += holds(trial, t) && !holds(trial, t - 1);
-        return n;
+static char *accuse(const Line *line, const char *charge) {
+        return g_strdup_printf("level %d gets %s at %d, %s: %s", line->level + 1, verb_names[line->verb],
+                        line->at, charge, line->text);
 }
 
-static bool is_planned(const Trial *trial, int t) {
-        return trial->what == WEBSITE && (trial->day->facts[t] & IN_WINDOW);
+/* The bad news that this line ends, or NULL. */
+static const Line *beginning_of(const Trial *trial, const Line *end) {
+        const Line *found = NULL;
+
+        EACH (const Line, line, trial->lines)
+                if (line_ends(end, line) && line->ended_at == end->at)
+                        found = line;
+        return found;
 }
 
-static bool is_outage(const Trial *trial, int t) {
-        const bool is_disabled = trial->what == WEBSITE && (trial->day->facts[t] & DISABLED);
+/* ---- 0. The judge has read what it judges ---- */
 
-        return day_is_down(trial->day, trial->what, t) && !is_planned(trial, t) && !is_disabled;
+static char *unread_duration(const Trial *trial) {
+        EACH (const Line, line, trial->lines) {
+                g_autoptr(GArray) spans = line->verb == RECOVERED ? text_spans(line->text) : NULL;
+
+                if (spans && spans->len == 0)
+                        return accuse(line, "without a duration");
+        }
+        return NULL;
 }
 
-static bool lacks_quorum(const Trial *trial, int t) {
-        return !day_has_quorum(trial->day, t);
-}
+static char *unread_votes(const Trial *trial) {
+        int agreeing, voters;
 
-/* The nodes work, but those that probe it cannot reach it or cannot report. */
-static bool is_out_of_sight(const Trial *trial, int t) {
-        const Day *day = trial->day;
-        const bool needs_last_node = trial->what == (day->n_nodes == 1 ? WEBSITE : PRINTER);
-
-        return needs_last_node && day_has_quorum(day, t) && !day_node_is_online(day, day->n_nodes - 1, t);
-}
-
-static bool is_visible_outage(const Trial *trial, int t) {
-        return is_outage(trial, t) && !lacks_quorum(trial, t) && !is_out_of_sight(trial, t);
-}
-
-static bool mail_fails(const Trial *trial, int t) {
-        const Day *day = trial->day;
-
-        return (day->facts[t] & MAIL_FAILS) || (day->n_nodes == 1 && !day_node_is_online(day, 0, t));
-}
-
-static bool has_failed(const Trial *trial, int t) {
-        if (trial->what >= JOB)
-                return is_outage(trial, t);
-        return trial->evidence->of[trial->what].probe_failed[t] && !is_planned(trial, t);
-}
-
-static bool has_node_trouble(const Trial *trial, int t) {
-        return trial->day->facts[t] &
-               (UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | POWER_FAILS | LINES_CHOKE);
+        if (trial->what != WEBSITE || trial->day->n_nodes == 1)
+                return NULL;
+        EACH (const Line, line, trial->lines)
+                if (line->verb == DOWN && line->is_whole_mail && !text_votes(line->text, &agreeing, &voters))
+                        return accuse(line, "without a count of nodes");
+        return NULL;
 }
 
 /* ---- 1. No false alarm ---- */
 
-/* How old the cause of a message can be. */
-static int news_since(const Trial *trial, const Line *line) {
-        return count(trial, mail_fails, 0, line->at) > 0 ? 0 : line->at - PRECISION - TO_NOTIFY;
+static bool has_cause(const Trial *trial, const Line *line) {
+        const int since = news_since(trial, line), renewed_at = day_first(trial->day, CERTIFICATE_RENEWS);
+
+        switch (line->verb) {
+        case DOWN:
+        case STILL_DOWN:
+                return count(trial, HAS_FAILED, since, line->at) > 0;
+        case CANNOT_PROBE:
+                return count(trial, OUT_OF_SIGHT | IS_FLAKY, since, line->at) > 0;
+        case NO_QUORUM: /* a node that cannot send keeps it until it is back */
+                return count(trial, NO_MAJORITY, 0, line->at) > 0 ||
+                       ((trial->day->all_facts & TUNNEL_FAILS) && is_node(trial) &&
+                                       count(trial, IS_DOWN, since, line->at) > 0);
+        case ALERT_FAILING: /* until its retry, nobody knows that the server is back */
+                return !is_check(trial) &&
+                       trial->arrives_by[trial->what - FIRST_ALERT][written_from(trial, line)] >
+                                       written_from(trial, line);
+        case EXPIRING:
+                return trial->what == WEBSITE && day_first(trial->day, CERTIFICATE_AGES) < PLAY_MAX &&
+                       since < renewed_at;
+        case RENEWED:
+                return trial->what == WEBSITE && renewed_at <= line->at;
+        case UNSTABLE:
+                return count(trial, IS_FLAKY, line->at - TO_UNSTABLE, line->at) > 0;
+        case STABLE:
+                return count(trial, IS_FLAKY, since, line->at) <= line->at - since;
+        case UNWATCHED:
+                return count(trial, IS_DISABLED, 0, line->at) > 0;
+        case ACKNOWLEDGED:
+                return count(trial, IS_ACKNOWLEDGED, 0, line->at) > 0;
+        default:
+                return true;
+        }
 }
 
-static char *no_false_alarm(const Trial *trial) {
-        const Evidence *evidence = trial->evidence;
+/* verbs: a bit for each. */
+static char *find_false(const Trial *trial, unsigned verbs) {
+        EACH (const Line, line, trial->lines)
+                if ((verbs & (1U << line->verb)) && !has_cause(trial, line))
+                        return accuse(line, "which is not true");
+        return NULL;
+}
 
-        EACH_LINE(line, evidence) {
-                if (line->what != trial->what)
+static char *false_down(const Trial *trial) {
+        return find_false(trial, 1U << DOWN);
+}
+
+static char *false_expiring(const Trial *trial) {
+        return find_false(trial, 1U << EXPIRING);
+}
+
+static char *false_news(const Trial *trial) {
+        return find_false(trial, ~(1U << DOWN | 1U << EXPIRING));
+}
+
+static char *false_dissent(const Trial *trial) {
+        EACH (const Line, line, trial->lines) {
+                const int since = news_since(trial, line);
+                int agreeing, voters;
+
+                if (line->verb != DOWN || is_node(trial) || !text_votes(line->text, &agreeing, &voters))
                         continue;
-                if (says(line, "DOWN") && count(trial, has_failed, news_since(trial, line), line->at) == 0)
-                        return g_strdup_printf("DOWN at %d, and nothing had failed", line->at);
-                if (says(line, "NO QUORUM") && count(trial, lacks_quorum, 0, line->at) == 0)
-                        return g_strdup_printf("NO QUORUM at %d, and the cluster always had one", line->at);
-                if (strstr(line->text, "2 of 3 nodes agree") &&
-                                count(trial, has_node_trouble, 0, line->at) == 0)
-                        return g_strdup_printf("a mail at %d shows dissent, and there was none", line->at);
+                if (agreeing != voters && count(trial, NODE_TROUBLE | IS_FLAKY, since, line->at) == 0 &&
+                                count(trial, IS_DOWN, line->at - PRECISION, line->at) > PRECISION)
+                        return accuse(line, "and no node had a reason to dissent");
         }
-        for (int t = 0; t < PLAY_MAX; t++)
-                if (evidence->of[trial->what].shown_down[t] &&
-                                count(trial, has_failed, t - TO_NORMAL, t) == 0 &&
-                                count(trial, has_node_trouble, t - PRECISION, t) == 0)
+        return NULL;
+}
+
+/* The target must have worked after the failure that DOWN was about, and shortly before RECOVERED. */
+static char *false_recovery(const Trial *trial) {
+        EACH (const Line, line, trial->lines) {
+                const Line *down = line->verb == RECOVERED ? beginning_of(trial, line) : NULL;
+                int from;
+
+                if (!down)
+                        continue;
+                from = news_since(trial, down);
+                while (from < down->at && !is(trial, HAS_FAILED, from))
+                        from++;
+                from = MAX(from, news_since(trial, line));
+                if (count(trial, IS_DOWN, from, line->at) > line->at - from)
+                        return accuse(line, "and it has not worked since");
+        }
+        return NULL;
+}
+
+/* Only time in which the nodes could have looked again makes a failure old. */
+static char *false_red(const Trial *trial) {
+        int age = PLAY_MAX;
+
+        for (int t = 0; t < trial->end; t++) {
+                age = is(trial, HAS_FAILED, t) ? 0 : age + !is(trial, NO_MAJORITY | OUT_OF_SIGHT, t);
+                if (trial->outputs->colour[t] == RED && age > TO_NORMAL)
                         return g_strdup_printf("down on the page at %d, and nothing had failed", t);
-        if (evidence->of[trial->what].page.down > 0 && count(trial, has_failed, 0, PLAY_MAX) == 0)
+                if (trial->outputs->colour[t] == YELLOW && count(trial, IS_FLAKY, 0, t) == 0)
+                        return g_strdup_printf("degraded on the page at %d, and it was never flaky", t);
+        }
+        return NULL;
+}
+
+static char *false_incident(const Trial *trial) {
+        if (trial->outputs->page.down > 0 && count_all(trial, HAS_FAILED) == 0)
                 return g_strdup("an outage is published, and nothing had failed");
         return NULL;
 }
 
 /* ---- 2. One story ---- */
 
-static bool agrees_with_history(const Trial *trial, const char *duration) {
-        const GArray *ended = trial->evidence->of[trial->what].ended;
-        const int slack = ROUNDING * MAX(count_stretches(trial, is_visible_outage), 1);
-        char *rest;
-        const int n = (int) strtol(duration, &rest, 10);
-        const int unit = g_str_has_prefix(rest, " s") ? 1 : g_str_has_prefix(rest, " min") ? 60 : 3600;
-        const bool is_bound = strstr(rest, " or more");
+static bool agrees_with_history(const Trial *trial, const Span *span) {
+        const int n_outages = is(trial, IS_FLAKY, day_first(trial->day, SITE_IS_FLAKY))
+                                              ? count_all(trial, HAS_FAILED)
+                                              : count_all_stretches(trial, IS_VISIBLE);
+        const int slack = ROUNDING * MAX(n_outages, 1);
 
-        for (unsigned i = 0; i < ended->len; i++) {
-                const Duration *shown = &g_array_index(ended, Duration, i);
-
-                if (shown->is_bound == is_bound && shown->down + slack >= n * unit &&
-                                shown->down - slack < (n + 1) * unit)
+        EACH (const Duration, shown, trial->outputs->ended)
+                if (shown->is_bound == span->duration.is_bound &&
+                                shown->down + slack >= span->duration.down &&
+                                shown->down - slack < span->duration.down + span->unit)
                         return true;
-        }
         return false;
 }
 
-static char *one_story(const Trial *trial) {
-        const Duration history = trial->evidence->of[trial->what].history;
-        const Duration page = trial->evidence->of[trial->what].page;
-        const int report = trial->evidence->of[trial->what].report;
-        const int truth = count(trial, is_outage, 0, PLAY_MAX);
-        const int visible = count(trial, is_visible_outage, 0, PLAY_MAX);
-        const int precision = PRECISION * MAX(count_stretches(trial, is_outage),
-                                                          count_stretches(trial, is_visible_outage));
-        const bool is_shown = history.down > 0; /* the third law judges the others */
+/* A message can have further durations, such as the time that was planned. One must be that of the
+ * outage. */
+static char *mail_differs(const Trial *trial) {
+        EACH (const Line, line, trial->lines) {
+                const Line *news = beginning_of(trial, line);
+                g_autoptr(GArray) spans = news && news->verb == DOWN ? text_spans(line->text) : NULL;
+                g_autofree char *charge = NULL;
+                bool agrees = !spans || spans->len == 0;
 
-        EACH_LINE(line, trial->evidence) {
-                const char *duration = strstr(line->text, "was down for ");
-
-                if (line->what == trial->what && duration &&
-                                !agrees_with_history(trial, duration + strlen("was down for ")))
-                        return g_strdup_printf("the history has %s%d s, and %s at %d says: %s",
-                                        history.is_bound ? ">=" : "", history.down, line->verb, line->at,
-                                        line->text);
+                for (unsigned i = 0; !agrees && i < spans->len; i++)
+                        agrees = agrees_with_history(trial, &g_array_index(spans, Span, i));
+                if (agrees)
+                        continue;
+                charge = g_strdup_printf("and the history has %s%d s",
+                                trial->outputs->history.is_bound ? ">=" : "", trial->outputs->history.down);
+                return accuse(line, charge);
         }
-        if (history.down != report || history.down != page.down || history.is_bound != page.is_bound)
+        return NULL;
+}
+
+static char *outputs_differ(const Trial *trial) {
+        const Outputs *outputs = trial->outputs;
+        const Duration history = outputs->history, page = outputs->page;
+
+        if (history.down != outputs->report || history.down != page.down ||
+                        history.is_bound != page.is_bound)
                 return g_strdup_printf("the history has %s%d s, the page %s%d s, the report %d s",
                                 history.is_bound ? ">=" : "", history.down, page.is_bound ? ">=" : "",
-                                page.down, report);
-        if (history.down > truth + precision)
-                return g_strdup_printf("%d s count as down, instead of %d s", history.down, truth);
-        if (history.down < visible - precision && !history.is_bound && is_shown)
-                return g_strdup_printf("only %d s of %d s count as down, and that is not called a bound",
-                                history.down, visible);
+                                page.down, outputs->report);
+        for (int t = 0; t < trial->end; t++)
+                if (outputs->colour[t] == (outputs->status_down[t] ? GREEN : RED))
+                        return g_strdup_printf("status and page disagree at %d", t);
+        return NULL;
+}
+
+static int total_precision(const Trial *trial) {
+        const int n = MAX(count_all_stretches(trial, MAY_BE_DOWN), count_all_stretches(trial, IS_VISIBLE));
+
+        return n * precision_of(trial);
+}
+
+static char *too_long(const Trial *trial) {
+        const int truth = count_all(trial, MAY_BE_DOWN), shown = trial->outputs->history.down;
+
+        if (shown > truth + total_precision(trial))
+                return g_strdup_printf("%d s count as down, instead of %d s", shown, truth);
+        return NULL;
+}
+
+static bool loses_record(const Trial *trial, int from, int to) {
+        for (int t = from; t <= to; t++)
+                if (trial->day->facts[t] & (POWER_FAILS | CLOCKS_JUMP))
+                        return true;
+        return false;
+}
+
+/* The time down that the nodes must have recorded. They may miss the start of an outage, and all of it if
+ * they lose sight of it before they have confirmed it. */
+static int surely_recorded(const Trial *trial) {
+        const int error = precision_of(trial) + (is_node(trial) ? NODE_SILENCE : 0);
+        int total = 0, lasted = 0;
+
+        for (int t = 0; t <= trial->day->end; t++) {
+                if (is(trial, IS_VISIBLE, t) && !loses_record(trial, t, t)) {
+                        lasted++;
+                        continue;
+                }
+                if (lasted > 0 && loses_record(trial, t, t + PRECISION))
+                        lasted -= UNRECORDED;
+                if (lasted > TO_SHOW || !is(trial, IS_DOWN, t))
+                        total += MAX(lasted - error, 0);
+                lasted = 0;
+        }
+        return total;
+}
+
+/* This holds for a bound too, or "1 s or more" would always be right. */
+static char *too_short(const Trial *trial) {
+        const int shown = trial->outputs->history.down;
+
+        if (is_check(trial) && shown < surely_recorded(trial))
+                return g_strdup_printf(
+                                "only %d s of %d s count as down", shown, count_all(trial, IS_VISIBLE));
+        return NULL;
+}
+
+/* The true duration of the outages that the nodes have surely found, with the parts that they have
+ * missed. */
+static int found_outages_lasted(const Trial *trial) {
+        int total = 0, lasted = 0, visible = 0;
+
+        for (int t = 0; t <= trial->end; t++) {
+                lasted += is(trial, IS_DOWN, t) && !is(trial, IS_PLANNED, t);
+                visible += is(trial, IS_VISIBLE, t);
+                if (is(trial, IS_DOWN, t))
+                        continue;
+                total += visible > TO_SHOW ? lasted : 0;
+                lasted = visible = 0;
+        }
+        return total;
+}
+
+static char *missing_doubt(const Trial *trial) {
+        const Duration shown = trial->outputs->history;
+        const int truth = found_outages_lasted(trial);
+
+        if (!shown.is_bound && shown.down > 0 && shown.down < truth - total_precision(trial))
+                return g_strdup_printf("%d s of %d s count as down, and that is not called a bound",
+                                shown.down, truth);
+        return NULL;
+}
+
+static char *needless_doubt(const Trial *trial) {
+        const bool has_reason = count_all(trial, NODE_TROUBLE | IS_DISABLED | IS_FLAKY) > 0 ||
+                                (trial->day->all_facts & (CLOCKS_JUMP | LINES_ARE_POOR));
+
+        if (trial->outputs->history.is_bound && !has_reason)
+                return g_strdup("its duration is called a bound, and all of it was observed");
         return NULL;
 }
 
@@ -243,165 +340,389 @@ static bool is_behind_named_dependency(const Trial *trial, int t) {
         if (trial->what != WEBSITE || !trial->day->has_dependency)
                 return false;
         if (day_is_down(trial->day, GATEWAY, t))
-                by = mail_fails(trial, t) ? PLAY_MAX : t + level_delays[0] + TO_NOTIFY;
-        return is_named(trial->evidence, GATEWAY, "DOWN", ANY_LEVEL, t, by);
+                by = trial->arrives_by[0][MIN(t + level_delays[0] + TO_NOTIFY, trial->end - 1)];
+        else if (!day_is_down(trial->day, GATEWAY, MAX(t - PRECISION, 0)))
+                return false;
+        return is_named(trial, GATEWAY, DOWN, ANY_LEVEL, t, by);
 }
 
-static bool is_held(const Trial *trial, int t) {
-        return is_planned(trial, t) || is_behind_named_dependency(trial, t);
-}
+typedef bool (*IsTold)(const Trial *trial, int level, int from, int to);
 
-/* The instant by which mail that is due now has arrived. A message that has failed waits for its retry. */
-static int arrives_by(const Trial *trial, int trouble_began, int due) {
-        int last_failure = trial->day->end;
+/* The first instant at which the trouble has lasted longer than the patience, and that level does not know.
+ * -1: there is none. */
+static int find_silence(const Trial *trial, unsigned trouble, int patience, int level, IsTold is_told) {
+        int counts_from = 0;
 
-        if (count(trial, mail_fails, trouble_began, due) == 0)
-                return due;
-        while (!mail_fails(trial, last_failure) && !lacks_quorum(trial, last_failure))
-                last_failure--;
-        return MAX(due, last_failure + RETRY_PAUSE);
-}
-
-/* The first instant at which the trouble has lasted that long, and is not named. -1: there is none. */
-static int find_silence(const Trial *trial, Question is_trouble, int patience,
-                bool (*is_told)(const Trial *, int from, int to)) {
-        int began = 0, counts_from = 0;
-
-        for (int t = 0; t < trial->day->end; t++) {
-                if (!is_trouble(trial, t) && !is_outage(trial, t))
-                        began = t;
-                if (!is_trouble(trial, t))
+        if (count_all(trial, trouble) < patience)
+                return -1;
+        for (int t = 0; t < MIN(trial->day->end, trial->end); t++) {
+                if (!is(trial, trouble, t))
                         counts_from = MAX(counts_from, t);
-                if (is_held(trial, t))
+                if (trouble == OUT_OF_SIGHT && is(trial, IS_DISABLED, t))
+                        counts_from = MAX(counts_from, t);
+                if (is(trial, IS_PLANNED, t) || is_behind_named_dependency(trial, t))
                         counts_from = t + AFTER_HOLD;
-                if (t - counts_from == patience && !is_told(trial, t, arrives_by(trial, began, t)))
+                if (t - counts_from >= patience && !is_told(trial, level, t, trial->arrives_by[level][t]))
                         return t;
         }
         return -1;
 }
 
-static bool outage_is_told(const Trial *trial, int from, int to) {
-        return is_named(trial->evidence, trial->what, "DOWN", ANY_LEVEL, from, to);
+static bool outage_is_told(const Trial *trial, int level, int from, int to) {
+        if (level > 0 && is(trial, IS_ACKNOWLEDGED, from))
+                return true;
+        return is_named(trial, trial->what, DOWN, level > 0 ? level : ANY_LEVEL, from, to);
 }
 
-static bool is_escalated(const Trial *trial, int from, int to) {
-        for (int t = 0; t <= from; t++)
-                if (trial->evidence->of[trial->what].acknowledged[t])
+static char *outage_unnamed(const Trial *trial) {
+        const int allowance = TO_NOTIFY + (is_node(trial) ? NODE_SILENCE : 0);
+
+        for (int level = 0; is_check(trial) && level < trial->day->n_levels; level++) {
+                const int t = find_silence(
+                                trial, IS_VISIBLE, level_delays[level] + allowance, level, outage_is_told);
+
+                if (t >= 0)
+                        return g_strdup_printf("still down at %d, and level %d does not know", t, level + 1);
+        }
+        if (trial->what == JOB && count_all(trial, IS_OUTAGE) > 0 && !outage_is_told(trial, 0, 0, PLAY_MAX))
+                return g_strdup("it has reported a failure, and no mail has named it");
+        return NULL;
+}
+
+/* A RECOVERED can say that the target is still unstable. */
+static bool flakiness_is_told(const Trial *trial, int level, int from, int to) {
+        EACH (const Line, line, trial->lines)
+                if (line->verb == RECOVERED && line->at <= to &&
+                                g_regex_match_simple("unstable", line->text, G_REGEX_CASELESS, 0))
                         return true;
-        return trial->day->n_levels == 1 ||
-               is_named(trial->evidence, trial->what, "DOWN", /* level= */ 1, from, to);
+        return is_named(trial, trial->what, UNSTABLE, ANY_LEVEL, from, to) ||
+               is_named(trial, trial->what, DOWN, ANY_LEVEL, from, to);
 }
 
-static bool is_unwatched(const Trial *trial, int t) {
-        return is_out_of_sight(trial, t) && !(trial->day->facts[t] & DISABLED);
+/* While the target is down or the nodes are away, they cannot count its failures. */
+static char *flakiness_unnamed(const Trial *trial) {
+        const int patience = TO_UNSTABLE + count_all(trial, IS_DOWN | IS_BLIND | NODE_TROUBLE);
+        const int t = find_silence(trial, IS_FLAKY, patience, 0, flakiness_is_told);
+
+        return t < 0 ? NULL : g_strdup_printf("still failing 30 %% at %d, and no mail says so", t);
 }
 
-static bool blindness_is_told(const Trial *trial, int from, int to) {
-        return is_named(trial->evidence, trial->what, "CANNOT PROBE", ANY_LEVEL, from, to) ||
-               is_named(trial->evidence, NODE_C, "DOWN", ANY_LEVEL, from, to);
+static bool blindness_is_told(const Trial *trial, int level, int from, int to) {
+        return is_named(trial, trial->what, CANNOT_PROBE, ANY_LEVEL, from, to) ||
+               is_named(trial, NODE_C, DOWN, ANY_LEVEL, from, to);
 }
 
-static bool lost_quorum_is_told(const Trial *trial, int from, int to) {
-        const bool can_send = day_node_is_online(trial->day, 2, from - TO_NOTIFY);
-        const bool all_are_witnesses = trial->day->facts[from] & LINES_CHOKE;
+/* An hourly check misses nothing in a few minutes. */
+static char *blindness_unnamed(const Trial *trial) {
+        const int patience = trial->what == HOURLY ? MINUTES(120) : WITHOUT_VERDICT + TO_NOTIFY;
+        const int t = find_silence(trial, OUT_OF_SIGHT, patience, 0, blindness_is_told);
+
+        return t < 0 ? NULL : g_strdup_printf("not watched at %d, and no mail says so", t);
+}
+
+static bool lost_quorum_is_told(const Trial *trial, int level, int from, int to) {
+        const bool can_send = day_node_is_online(trial->day, 2, from - TO_NOTIFY) &&
+                              day_node_is_online(trial->day, 2, from);
+        const bool all_are_witnesses = trial->day->all_facts & LINES_CHOKE;
 
         for (Watched node = all_are_witnesses ? NODE_A : NODE_C; node <= NODE_C; node++)
-                if (is_named(trial->evidence, node, "NO QUORUM", ANY_LEVEL, from, can_send ? to : PLAY_MAX))
+                if (is_named(trial, node, NO_QUORUM, ANY_LEVEL, from, can_send ? to : PLAY_MAX))
                         return true;
         return false;
 }
 
-static char *no_silence(const Trial *trial) {
-        const int patience = level_delays[0] + TO_NOTIFY + (trial->what >= NODE_A ? NODE_SILENCE : 0);
-        int t = find_silence(trial, is_visible_outage, patience, outage_is_told);
+static char *lost_quorum_unnamed(const Trial *trial) {
+        int t = -1;
 
-        if (t >= 0)
-                return g_strdup_printf("down for %d s at %d, and no mail has named it", patience, t);
-        t = find_silence(trial, is_visible_outage, patience - level_delays[0] + level_delays[1],
-                        is_escalated);
-        if (t >= 0)
-                return g_strdup_printf("not acknowledged at %d, and the second level has no mail", t);
-        t = find_silence(trial, is_unwatched, WITHOUT_VERDICT + TO_NOTIFY, blindness_is_told);
-        if (t >= 0)
-                return g_strdup_printf("not watched at %d, and no mail says so", t);
-        if (trial->what == NODE_C && trial->day->n_nodes > 1)
-                t = find_silence(trial, lacks_quorum, WITHOUT_QUORUM + TO_NOTIFY, lost_quorum_is_told);
-        if (t >= 0)
-                return g_strdup_printf("no quorum at %d, and no mail says so", t);
-        if (trial->what == JOB && count(trial, is_outage, 0, PLAY_MAX) > 0 &&
-                        !outage_is_told(trial, 0, PLAY_MAX))
-                return g_strdup("it has reported a failure, and no mail has named it");
+        if (trial->what == NODE_C)
+                t = find_silence(trial, NO_MAJORITY, WITHOUT_QUORUM + TO_NOTIFY, 0, lost_quorum_is_told);
+        return t < 0 ? NULL : g_strdup_printf("no quorum at %d, and no mail says so", t);
+}
+
+static bool page_is_served(const Trial *trial, int t) {
+        return day_node_runs(trial->day, trial->day->n_nodes / 2, t);
+}
+
+static char *green_page(const Trial *trial) {
+        const int patience = TO_SHOW + (is_node(trial) ? NODE_SILENCE : 0);
+        int lasted = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                const bool counts = is(trial, trial->what == CRON ? IS_VISIBLE : IS_OUTAGE, t);
+
+                lasted = counts && page_is_served(trial, t) ? lasted + 1 : 0;
+                if (lasted > patience && trial->outputs->colour[t] == GREEN)
+                        return g_strdup_printf("green at %d, after %d s of outage", t, lasted);
+        }
         return NULL;
 }
 
 /* ---- 4. No needless waking ---- */
 
-/* Since the first level was last told that all is well. Late mail does not show when that was. */
-static int unacknowledged_trouble(const Trial *trial, int until) {
-        bool is_acknowledged = false;
-        int from = 0, n = 0;
+/* When the incident began that lasts at that time. */
+static int incident_start(const Trial *trial, int until) {
+        int start = until;
 
-        EACH_LINE(line, trial->evidence)
-        if (line->what == trial->what && line->level == 0 && says(line, "RECOVERED") && line->at <= until &&
-                        count(trial, mail_fails, 0, until) == 0)
-                from = line->at;
-        for (int t = from; t <= until; t++) {
-                is_acknowledged |= trial->evidence->of[trial->what].acknowledged[t];
-                is_acknowledged &= is_outage(trial, t) || is_planned(trial, t);
-                n += is_outage(trial, t) && !is_acknowledged;
+        for (int t = until; t >= 0 && t >= start - CALM - PRECISION; t--)
+                if (is(trial, MAY_BE_DOWN | IS_DOWN | IS_BLIND, t))
+                        start = t;
+        return start;
+}
+
+/* The trouble that may count for the delay of that level. An acknowledgement cannot hide an outage from the
+ * first level, or the third law would be broken. Later levels count again after an all-clear. Each outage
+ * that has ended may have been measured a little too long. */
+static int trouble_before(const Trial *trial, const Line *news) {
+        int from = incident_start(trial, written_from(trial, news)), n = 0;
+        bool is_acknowledged = false;
+
+        EACH (const Line, line, trial->lines)
+                if (news->level > 0 && line->level == 0 && line->verb == RECOVERED &&
+                                line->at <= written_from(trial, news))
+                        from = MAX(from, written_from(trial, line));
+        for (int t = from; t <= news->at; t++) {
+                is_acknowledged |= news->level > 0 && trial->outputs->acknowledged[t];
+                is_acknowledged &= is(trial, IS_DOWN | IS_FLAKY, t);
+                n += is(trial, MAY_BE_DOWN, t) && !is_acknowledged;
+                n += is(trial, MAY_BE_DOWN, t - 1) && !is(trial, MAY_BE_DOWN, t) ? PRECISION : 0;
         }
+        return n + ROUNDING;
+}
+
+/* The outage of the last node also explains that the printer is not probed. */
+static bool is_its_news(const Trial *trial, const Line *line) {
+        if (line->verb == CANNOT_PROBE)
+                return trial->what == NODE_C && line->what == PRINTER;
+        return line->what == trial->what && line->verb == DOWN;
+}
+
+static char *before_delay(const Trial *trial) {
+        EACH (const Line, line, trial->all_lines) {
+                /* A run that has failed stays failed, so waiting would tell nothing new. */
+                const bool is_final = trial->what == JOB && line->level == 0;
+                g_autofree char *charge = NULL;
+
+                if (!is_its_news(trial, line) || is_final || count(trial, MAY_BE_DOWN, 0, line->at) == 0 ||
+                                trouble_before(trial, line) >= level_delays[line->level])
+                        continue;
+                charge = g_strdup_printf(
+                                "after %d s of unacknowledged trouble", trouble_before(trial, line));
+                return accuse(line, charge);
+        }
+        return NULL;
+}
+
+/* The mail of the earlier level may be stuck, but it must have been written. */
+static char *before_earlier_level(const Trial *trial) {
+        EACH (const Line, line, trial->all_lines)
+                if (is_its_news(trial, line) && line->level > 0 &&
+                                !is_named(trial, trial->what, DOWN, line->level - 1,
+                                                written_from(trial, line),
+                                                trial->arrives_by[line->level - 1][line->at]))
+                        return accuse(line, "before the level below it");
+        return NULL;
+}
+
+/* Other news may reach a later level if the monitoring has failed for certain, or after that level's delay.
+ * A node that has lost the others cannot be certain, unless the cluster has in fact lost its quorum. */
+static bool may_wake(const Trial *trial, const Line *line) {
+        const int delay = level_delays[line->level] - ROUNDING;
+
+        switch (line->verb) {
+        case NO_QUORUM:
+                return count(trial, NO_MAJORITY, 0, line->at) > 0 ||
+                       count(trial, IS_DOWN, 0, line->at) >= delay;
+        case CANNOT_PROBE:
+                return count(trial, OUT_OF_SIGHT | IS_FLAKY, 0, line->at) >= delay;
+        case UNSTABLE:
+                return count(trial, IS_FLAKY, 0, line->at) >= delay;
+        case EXPIRING:
+                return line->at - day_first(trial->day, CERTIFICATE_AGES) >= delay;
+        default:
+                return true;
+        }
+}
+
+static char *all_levels_at_once(const Trial *trial) {
+        EACH (const Line, line, trial->lines)
+                if ((line->level > 0 || line->verb == CANNOT_PROBE) && !may_wake(trial, line))
+                        return accuse(line, "before its delay");
+        return NULL;
+}
+
+static int count_acknowledgements(const Trial *trial) {
+        int n = 0;
+
+        for (int t = 0; t < trial->end; t++)
+                n += trial->outputs->acknowledged[t];
         return n;
 }
 
-static char *no_needless_waking(const Trial *trial) {
-        const int precision = PRECISION * count_stretches(trial, is_outage);
+/* In these days the outcome of each attempt is known, so nothing excuses a repeat. An update has new text,
+ * and each of the two events of a day may be an acknowledgement. */
+static bool repeats(const Trial *trial, const Line *line, const Line *earlier) {
+        const bool may_be_update = line->verb == NO_QUORUM || line->verb == STILL_DOWN;
 
-        EACH_LINE(line, trial->evidence) {
-                const bool is_its_down = line->what == trial->what && says(line, "DOWN");
-                const bool is_its_effect =
-                                trial->what == NODE_C && line->what == PRINTER && says(line, "CANNOT PROBE");
-                int trouble;
+        if (earlier->level != line->level || earlier->verb != line->verb)
+                return false;
+        if (line->verb == ACKNOWLEDGED)
+                return count_acknowledgements(trial) < 2 || line->at == earlier->at;
+        if (may_be_update)
+                return g_str_equal(earlier->text, line->text) && line->at < earlier->at + TO_NOTIFY;
+        return verb_is_bad_news(line->verb) && earlier->ended_at > line->at;
+}
 
-                if (line->level == 0 || !(is_its_down || is_its_effect))
-                        continue;
-                trouble = unacknowledged_trouble(trial, line->at);
-                if (trouble + precision < level_delays[line->level])
+static char *said_twice(const Trial *trial) {
+        EACH (const Line, line, trial->lines) {
+                const bool is_end = !verb_is_bad_news(line->verb) && line->verb <= UNWATCHED;
+
+                /* QUORUM can end the news of another node, and a RECOVERED can stand for UNSTABLE. */
+                if (is_end && line->verb != QUORUM && line->verb != STABLE && !beginning_of(trial, line))
+                        return accuse(line, "which ends nothing");
+                for (const Line *earlier = &g_array_index(trial->lines, Line, 0); earlier < line; earlier++)
+                        if (repeats(trial, line, earlier))
+                                return accuse(line, "once more");
+        }
+        return NULL;
+}
+
+/* The checks of the rack have one cause, and are judged together. Each time that the nodes see it again is
+ * another cause, as far as they can know. */
+static char *too_many_mails(const Trial *trial) {
+        const Watched last = trial->what == RACK ? RACK + RACK_SIZE - 1 : trial->what;
+        const int n_causes = count_all_stretches(trial, IS_DOWN) + count_all_stretches(trial, IS_FLAKY) +
+                             count_all_stretches(trial, IS_BLIND);
+
+        for (int level = 0; level < trial->day->n_levels; level++) {
+                unsigned mail = G_MAXUINT;
+                int n = 0;
+
+                EACH (const Line, line, trial->all_lines) {
+                        if (line->level != level || line->what < trial->what || line->what > last ||
+                                        line->verb == ACKNOWLEDGED)
+                                continue;
+                        n += line->mail != mail;
+                        mail = line->mail;
+                }
+                if (n > FEW_MAILS * MAX(n_causes, 1))
                         return g_strdup_printf(
-                                        "level %d gets %s at %d, after %d s of unacknowledged trouble",
-                                        line->level + 1, line->verb, line->at, trouble);
-                if (!is_named(trial->evidence, trial->what, "DOWN", line->level - 1, 0,
-                                    arrives_by(trial, 0, line->at)))
-                        return g_strdup_printf(
-                                        "level %d is told before level %d", line->level + 1, line->level);
+                                        "level %d gets %d mails for %d causes", level + 1, n, n_causes);
         }
         return NULL;
 }
 
 /* ---- 5. Back to normal ---- */
 
-static char *back_to_normal(const Trial *trial) {
-        const Line *unended = evidence_unended(trial->evidence);
+static char *not_normal(const Trial *trial) {
+        const Colour colour = trial->outputs->colour[trial->day->end + TO_NORMAL];
 
-        if (!trial->evidence->of[trial->what].is_normal)
+        if (is_check(trial) && colour != GREEN && colour != YELLOW)
                 return g_strdup("not shown as up two minutes after the last fault");
-        if (unended && unended->what == trial->what)
-                return g_strdup_printf("%s at %d gets no end", unended->verb, unended->at);
         return NULL;
 }
 
-GPtrArray *laws_broken(const Day *day, const Evidence *evidence) {
-        static char *(*const laws[])(const Trial *) = { no_false_alarm, one_story, no_silence,
-                no_needless_waking, back_to_normal };
-        const Watched end = day->n_nodes > 1 ? N_WATCHED : NODE_A;
-        GPtrArray *sentences = g_ptr_array_new_with_free_func(g_free);
+/* Only a target that has failed again must be calm for long. A renewal is no fault, and has the whole
+ * play. */
+static int end_is_due(const Trial *trial, const Line *news) {
+        const bool has_relapsed = count_all_stretches(trial, IS_DOWN) > 1 || count_all(trial, IS_FLAKY) > 0;
+        const int due = trial->day->end + TO_NORMAL + (has_relapsed ? CALM : AFTER_HOLD);
 
-        for (size_t i = 0; i < G_N_ELEMENTS(laws); i++)
-                for (Watched what = 0; what < end; what++) {
-                        g_autofree char *breach = laws[i](&(Trial){ day, evidence, what });
+        if (news->verb == EXPIRING || due >= trial->end)
+                return trial->end;
+        return trial->arrives_by[news->verb == ALERT_FAILING ? (int) trial->what - FIRST_ALERT : news->level]
+                                [due];
+}
 
-                        if (breach)
-                                g_ptr_array_add(sentences, g_strdup_printf("law %zu: %s: %s", i + 1,
-                                                                           watched_names[what], breach));
-                }
-        return sentences;
+static char *no_end(const Trial *trial) {
+        EACH (const Line, line, trial->lines)
+                if (verb_is_bad_news(line->verb) && line->verb != UNSTABLE &&
+                                line->ended_at > end_is_due(trial, line))
+                        return accuse(line, line->ended_at < PLAY_MAX ? "and its end late" : "and no end");
+        return NULL;
+}
+
+/* ---- all of them ---- */
+
+static const struct {
+        int law;
+        const char *name;
+        char *(*find_breach)(const Trial *trial);
+} clauses[] = {
+        { 0, "unread-duration", unread_duration },
+        { 0, "unread-votes", unread_votes },
+        { 1, "false-down", false_down },
+        { 1, "false-expiring", false_expiring },
+        { 1, "false-news", false_news },
+        { 1, "false-dissent", false_dissent },
+        { 1, "false-recovery", false_recovery },
+        { 1, "false-red", false_red },
+        { 1, "false-incident", false_incident },
+        { 2, "mail-differs", mail_differs },
+        { 2, "outputs-differ", outputs_differ },
+        { 2, "too-long", too_long },
+        { 2, "too-short", too_short },
+        { 2, "missing-doubt", missing_doubt },
+        { 2, "needless-doubt", needless_doubt },
+        { 3, "outage-unnamed", outage_unnamed },
+        { 3, "flakiness-unnamed", flakiness_unnamed },
+        { 3, "blindness-unnamed", blindness_unnamed },
+        { 3, "lost-quorum-unnamed", lost_quorum_unnamed },
+        { 3, "green-page", green_page },
+        { 4, "before-delay", before_delay },
+        { 4, "before-earlier-level", before_earlier_level },
+        { 4, "all-levels-at-once", all_levels_at_once },
+        { 4, "said-twice", said_twice },
+        { 4, "too-many-mails", too_many_mails },
+        { 5, "not-normal", not_normal },
+        { 5, "no-end", no_end },
+};
+
+static void breach_done(void *breach) {
+        g_free(((Breach *) breach)->sentence);
+}
+
+static void add_breach(GArray *breaches, Breach breach) {
+        if (breach.sentence)
+                g_array_append_val(breaches, breach);
+}
+
+static void try_one(Trial *trial, GArray *breaches) {
+        g_autoptr(GArray) lines = g_array_sized_new(FALSE, FALSE, sizeof(Line), 16);
+
+        EACH (const Line, line, trial->all_lines)
+                if (line->what == trial->what)
+                        g_array_append_val(lines, *line);
+        trial->lines = lines;
+        trial_find_traits(trial);
+        for (size_t i = 0; i < G_N_ELEMENTS(clauses); i++)
+                add_breach(breaches, (Breach){ clauses[i].law, clauses[i].name, trial->what,
+                                                     clauses[i].find_breach(trial) });
+        trial->lines = NULL;
+}
+
+GArray *laws_broken(const Day *day, const Evidence *evidence) {
+        const Mail *unread;
+        g_autoptr(GArray) lines = mails_read(evidence, &unread);
+        g_autofree Trial *trial = g_new0(Trial, 1);
+        GArray *breaches = g_array_sized_new(FALSE, FALSE, sizeof(Breach), 1);
+
+        g_array_set_clear_func(breaches, breach_done);
+        if (unread)
+                add_breach(breaches,
+                                (Breach){ 0, "unread-mail", FIRST_ALERT + unread->level,
+                                                g_strdup_printf("at %d: %s", unread->at, unread->subject) });
+        trial->day = day;
+        trial->all_lines = lines;
+        trial->end = evidence->end;
+        trial_find_arrivals(trial);
+        EACH (const Line, line, lines)
+                if (!day_watches(day, line->what))
+                        add_breach(breaches, (Breach){ 1, "false-news", line->what,
+                                                             accuse(line, "and nothing has that name") });
+        for (trial->what = 0; trial->what < N_WATCHED; trial->what++) {
+                trial->outputs = &evidence->of[trial->what];
+                if (day_watches(day, trial->what))
+                        try_one(trial, breaches);
+        }
+        return breaches;
 }

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Everyday events, each ordered pair of them, and what is true meanwhile. */
+/* The events of a day, and what is true meanwhile. Each everyday event meets each other one. The special
+ * events take long or need more checks, so each is played alone and with a few partners. */
 
 #include "judge.h"
 
-#define COMMANDS (IN_WINDOW | DISABLED | JOB_FAILED | ACKNOWLEDGING)
+#define COMMANDS (IN_WINDOW | DISABLED | JOB_FAILED | ACKNOWLEDGING | HOURLY_FAILS)
 #define ELECTION 10
 
-const char *const watched_names[N_WATCHED] = { "website", "gateway", "hourly", "printer", "job", "a", "b",
-        "c" };
+const char *const watched_names[N_WATCHED] = { "website", "gateway", "hourly", "printer", "rack-a", "rack-b",
+        "rack-c", "rack-d", "rack-e", "rack-f", "rack-g", "rack-h", "rack-i", "rack-j", "rack-k", "rack-l",
+        "job", "cron", "a", "b", "c", "level1", "level2", "level3" };
 const int level_delays[N_LEVELS] = { MINUTES(1), MINUTES(5), MINUTES(15) };
 
 typedef struct Stretch {
@@ -19,6 +21,8 @@ typedef struct Stretch {
 typedef struct Event {
         const char *name;
         Stretch stretches[3]; /* the first one ends last */
+        const char *partners[3];
+        bool has_cron;
 } Event;
 
 static const Event events[] = {
@@ -45,13 +49,86 @@ static const Event events[] = {
         { "choked-lines", { { LINES_CHOKE, 0, MINUTES(7) } } },
 };
 
+static const Event special_events[] = {
+        { "flaky-site", { { SITE_IS_FLAKY, 0, TO_UNSTABLE + MINUTES(1) } }, { "refusal", "reboot" } },
+        { "missed-beat", { { CRON_SKIPS, 0, MINUTES(10) } }, { "ack", "power-cut" }, .has_cron = true },
+        { "paused-host", { { FIRST_NODE_PAUSED, 0, MINUTES(9) } }, { "refusal" }, .has_cron = true },
+        { "cut-tunnel", { { TUNNEL_FAILS, 0, MINUTES(8) } }, { "refusal", "ack" } },
+        { "failed-hourly", { { HOURLY_FAILS, 0, MINUTES(3) } }, { "ack" } },
+        { "twelve-checks", { { RACK_FAILS, 0, MINUTES(3) } } },
+        { "early-renewal", { { CERTIFICATE_AGES, MINUTES(4), MINUTES(4) + 1 },
+                                           { CERTIFICATE_RENEWS, 60, 61 } } },
+        { "late-renewal", { { CERTIFICATE_RENEWS, MINUTES(3), MINUTES(3) + 1 },
+                                          { CERTIFICATE_AGES, 30, 31 } } },
+        { "long-outage", { { SITE_REFUSES, 0, MINUTES(18) } }, { "ack", "window", "reboot" } },
+        { "dead-alert", { { FIRST_ALERT_FAILS, 0, MINUTES(13) }, { SITE_REFUSES, 0, MINUTES(8) } } },
+};
+
 /* When the second event begins: before the first has had an effect, in its middle, or just after it. */
 static const char *const placements[] = { "early", "during", "after" };
 
 enum { N_EVENTS = G_N_ELEMENTS(events), N_PLACEMENTS = G_N_ELEMENTS(placements), N_SETUPS = 8 };
+enum { N_EVERYDAY = N_SETUPS * N_EVENTS * N_EVENTS * N_PLACEMENTS };
+
+typedef struct Plot {
+        const Event *first, *second; /* second may be NULL */
+        unsigned placement, setup;
+} Plot;
+
+static unsigned take_digit(unsigned *number, unsigned base) {
+        const unsigned digit = *number % base;
+
+        *number /= base;
+        return digit;
+}
+
+static const Event *event_by_name(const char *name) {
+        for (size_t i = 0; i < N_EVENTS; i++)
+                if (g_str_equal(events[i].name, name))
+                        return &events[i];
+        g_assert_not_reached();
+}
+
+/* In one set-up: alone, and with each partner in each place. */
+static unsigned count_plots(const Event *special) {
+        unsigned n = 1;
+
+        for (size_t i = 0; i < G_N_ELEMENTS(special->partners) && special->partners[i]; i++)
+                n += N_PLACEMENTS;
+        return n;
+}
 
 unsigned day_count(void) {
-        return N_SETUPS * N_EVENTS * N_EVENTS * N_PLACEMENTS;
+        unsigned n = N_EVERYDAY;
+
+        for (size_t i = 0; i < G_N_ELEMENTS(special_events); i++)
+                n += N_SETUPS * count_plots(&special_events[i]);
+        return n;
+}
+
+static Plot special_plot(unsigned number) {
+        Plot plot = { .first = special_events };
+
+        for (; number >= N_SETUPS * count_plots(plot.first); plot.first++)
+                number -= N_SETUPS * count_plots(plot.first);
+        plot.setup = take_digit(&number, N_SETUPS);
+        if (number > 0) {
+                plot.placement = (number - 1) % N_PLACEMENTS;
+                plot.second = event_by_name(plot.first->partners[(number - 1) / N_PLACEMENTS]);
+        }
+        return plot;
+}
+
+static Plot plot_of(unsigned number) {
+        Plot plot;
+
+        if (number >= N_EVERYDAY)
+                return special_plot(number - N_EVERYDAY);
+        plot.placement = take_digit(&number, N_PLACEMENTS);
+        plot.second = &events[take_digit(&number, N_EVENTS)];
+        plot.first = &events[take_digit(&number, N_EVENTS)];
+        plot.setup = number;
+        return plot;
 }
 
 static void add_event(Day *day, const Event *event, int start) {
@@ -62,8 +139,8 @@ static void add_event(Day *day, const Event *event, int start) {
 }
 
 static void postpone_commands(Day *day) {
-        const unsigned disturbances =
-                        UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | LAST_NODE_OFF | POWER_FAILS;
+        const unsigned disturbances = UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | LAST_NODE_OFF |
+                                      POWER_FAILS | FIRST_NODE_PAUSED | TUNNEL_FAILS;
         int disturbed_at = -ELECTION;
 
         for (int t = 1; t + 1 < PLAY_MAX; t++) {
@@ -76,34 +153,70 @@ static void postpone_commands(Day *day) {
         }
 }
 
-static unsigned take_digit(unsigned *number, unsigned base) {
-        const unsigned digit = *number % base;
+/* The day lasts until the job has reported again. */
+static void follow_cron(Day *day) {
+        int reported_at = 0;
 
-        *number /= base;
-        return digit;
+        for (int t = 1; reported_at < day->end; t++) {
+                if (day_cron_reports(day, t))
+                        reported_at = t;
+                if (t > reported_at + CRON_EVERY + CRON_GRACE)
+                        day->facts[t] |= CRON_OVERDUE;
+        }
+        day->end = reported_at;
+}
+
+void day_name(Day *day, unsigned number) {
+        Plot plot = plot_of(number);
+
+        day->has_cron = plot.first->has_cron;
+        day->has_dependency = take_digit(&plot.setup, 2);
+        day->n_levels = take_digit(&plot.setup, 2) ? N_LEVELS : 1;
+        day->n_nodes = take_digit(&plot.setup, 2) ? 3 : 1;
+        (void) g_snprintf(day->name, sizeof day->name, "%s%s%s/%s/%s%s%s",
+                        day->n_nodes > 1 ? "three" : "one", day->n_levels > 1 ? "+ladder" : "",
+                        day->has_dependency ? "+dependency" : "", plot.first->name,
+                        plot.second ? placements[plot.placement] : "alone", plot.second ? "/" : "",
+                        plot.second ? plot.second->name : "");
 }
 
 void day_write(Day *day, unsigned number) {
         const int start = ELECTION + (int) (number * 7 % 30); /* anywhere between two probes */
-        const unsigned placement = take_digit(&number, N_PLACEMENTS);
-        const Event *second = &events[take_digit(&number, N_EVENTS)];
-        const Event *first = &events[take_digit(&number, N_EVENTS)];
-        const int length = first->stretches[0].to;
+        const Plot plot = plot_of(number);
+        const int length = plot.first->stretches[0].to;
         const int offsets[N_PLACEMENTS] = { 10, length / 2, length + 15 };
 
-        *day = (Day){ .has_dependency = take_digit(&number, 2) };
-        day->n_levels = take_digit(&number, 2) ? N_LEVELS : 1;
-        day->n_nodes = take_digit(&number, 2) ? 3 : 1;
-        (void) g_snprintf(day->name, sizeof day->name, "%s%s%s/%s/%s/%s", day->n_nodes > 1 ? "three" : "one",
-                        day->n_levels > 1 ? "+ladder" : "", day->has_dependency ? "+dependency" : "",
-                        first->name, placements[placement], second->name);
-        add_event(day, first, start);
-        add_event(day, second, start + offsets[placement]);
+        *day = (Day){};
+        day_name(day, number);
+        add_event(day, plot.first, start);
+        if (plot.second)
+                add_event(day, plot.second, start + offsets[plot.placement]);
         postpone_commands(day);
+        if (day->has_cron)
+                follow_cron(day);
+        for (int t = 0; t < day->end; t++)
+                day->all_facts |= day->facts[t];
+}
+
+bool day_watches(const Day *day, Watched what) {
+        if (what >= FIRST_ALERT)
+                return (int) what - FIRST_ALERT < day->n_levels;
+        if (what >= NODE_A)
+                return day->n_nodes > 1;
+        if (what >= RACK && what < JOB)
+                return day->all_facts & RACK_FAILS;
+        return what != CRON || day->has_cron;
+}
+
+int day_first(const Day *day, Fact fact) {
+        for (int t = 0; (day->all_facts & fact) && t < day->end; t++)
+                if (day->facts[t] & fact)
+                        return t;
+        return PLAY_MAX;
 }
 
 bool day_node_runs(const Day *day, int node, int t) {
-        if (node == 0 && (day->facts[t] & FIRST_NODE_OFF))
+        if (node == 0 && (day->facts[t] & (FIRST_NODE_OFF | FIRST_NODE_PAUSED)))
                 return false;
         if (node == day->n_nodes - 1 && (day->facts[t] & LAST_NODE_OFF))
                 return false;
@@ -118,24 +231,44 @@ bool day_node_is_online(const Day *day, int node, int t) {
         return day_node_runs(day, node, t);
 }
 
+bool day_node_is_linked(const Day *day, int node, int t) {
+        return day_node_is_online(day, node, t) && !(node == 2 && (day->facts[t] & TUNNEL_FAILS));
+}
+
 bool day_has_quorum(const Day *day, int t) {
-        int n_online = 0;
+        int n_linked = 0;
 
         if (day->n_nodes == 1)
                 return day_node_runs(day, 0, t);
         for (int node = 0; node < day->n_nodes; node++)
-                n_online += day_node_is_online(day, node, t);
-        return 2 * n_online > day->n_nodes && !(day->facts[t] & LINES_CHOKE);
+                n_linked += day_node_is_linked(day, node, t);
+        return 2 * n_linked > day->n_nodes && !(day->facts[t] & LINES_CHOKE);
+}
+
+/* The job reports to the second of three nodes, which is there whenever the cluster has a quorum. */
+bool day_cron_reports(const Day *day, int t) {
+        return day->has_cron && t % CRON_EVERY == 0 && !(day->facts[t] & CRON_SKIPS) &&
+               day_node_is_online(day, day->n_nodes / 2, t);
+}
+
+bool day_mail_fails(const Day *day, int level, int t) {
+        if (day->n_nodes == 1 && day_node_runs(day, 0, t) && !day_node_is_online(day, 0, t))
+                return true;
+        return day->facts[t] & (level == 0 ? MAIL_FAILS | FIRST_ALERT_FAILS : MAIL_FAILS);
 }
 
 bool day_is_down(const Day *day, Watched what, int t) {
         static const unsigned causes[NODE_A] = {
                 [WEBSITE] = SITE_REFUSES | SITE_HANGS | GATEWAY_FAILS,
                 [GATEWAY] = GATEWAY_FAILS,
+                [HOURLY] = HOURLY_FAILS,
                 [JOB] = JOB_FAILED,
+                [CRON] = CRON_OVERDUE,
         };
 
+        if (what >= FIRST_ALERT)
+                return day_mail_fails(day, (int) what - FIRST_ALERT, t);
         if (what >= NODE_A)
-                return day->n_nodes > 1 && !day_node_is_online(day, (int) what - NODE_A, t);
-        return day->facts[t] & causes[what];
+                return day->n_nodes > 1 && !day_node_is_linked(day, (int) what - NODE_A, t);
+        return day->facts[t] & (what >= RACK && what < JOB ? RACK_FAILS : causes[what]);
 }

@@ -2,10 +2,16 @@
 
 /* quptime-judge [--every N] [--tell] [PATTERN…]: plays the days whose names match, and judges them. */
 
-#include "judge.h"
-
 #include <stdio.h>
 #include <stdlib.h>
+
+#include "judge-mails.h"
+
+typedef struct Run {
+        GArray *known; /* of KnownFailure */
+        gboolean tell;
+        int n_played, n_failed, n_known;
+} Run;
 
 static bool matches(const Day *day, char **patterns) {
         for (char **p = patterns; *p; p++)
@@ -15,61 +21,104 @@ static bool matches(const Day *day, char **patterns) {
 }
 
 static void tell_story(const Day *day, const Evidence *evidence) {
-        unsigned next = 0;
-
-        for (int t = 1; t < PLAY_MAX; t++) {
+        (void) printf("%s\n", day->name);
+        for (int t = 1; t < evidence->end; t++) {
                 if (day->facts[t] != day->facts[t - 1])
                         (void) printf("%5d  facts: %#x\n", t, day->facts[t]);
-                for (; next < evidence->lines->len && g_array_index(evidence->lines, Line, next).at <= t;
-                                next++) {
-                        const Line *line = &g_array_index(evidence->lines, Line, next);
+                EACH (const Mail, mail, evidence->mails) {
+                        g_autofree char *body = mail->at == t ? g_strdup(mail->body) : NULL;
 
-                        (void) printf("%5d  level %d: %s %s: %s\n", t, line->level + 1, line->verb,
-                                        watched_names[line->what], line->text);
+                        if (body)
+                                (void) printf("%5d  level %d: %s: %s\n", t, mail->level + 1, mail->subject,
+                                                g_strdelimit(body, "\n", '|'));
                 }
         }
 }
 
-static bool is_lawful(const Day *day, bool tell) {
-        Evidence *evidence = everyday_play(day);
-        g_autoptr(GPtrArray) breaches = laws_broken(day, evidence);
+static void play(Run *run, Day *day, unsigned number) {
+        g_autoptr(Evidence) evidence = NULL;
+        g_autoptr(GArray) breaches = NULL;
+        bool has_failed = false;
 
-        if (tell)
+        day_write(day, number);
+        evidence = everyday_play(day);
+        breaches = laws_broken(day, evidence);
+        if (run->tell)
                 tell_story(day, evidence);
-        for (unsigned i = 0; i < breaches->len; i++)
-                (void) printf("%s: %s\n", day->name, (const char *) breaches->pdata[i]);
-        evidence_free(evidence);
-        return breaches->len == 0;
+        EACH (const Breach, breach, breaches) {
+                const bool is_known = known_failures_note(run->known, day, breach);
+
+                has_failed |= !is_known;
+                if (!is_known || run->tell)
+                        (void) printf("%s %d %s %s: %s%s\n", day->name, breach->law, breach->clause,
+                                        watched_names[breach->what], is_known ? "known: " : "",
+                                        breach->sentence);
+        }
+        run->n_played++;
+        run->n_failed += has_failed;
+        run->n_known += !has_failed && breaches->len > 0;
+}
+
+static void play_matching(Run *run, Day *day, char **patterns, int every) {
+        int n_matching = 0;
+
+        for (unsigned number = 0; number < day_count(); number++) {
+                day_name(day, number);
+                if (matches(day, patterns) && n_matching++ % every == 0)
+                        play(run, day, number);
+        }
+}
+
+/* Plays the days of each listed failure until one shows it. */
+static bool known_failures_remain(Run *run, Day *day) {
+        bool all_remain = true;
+
+        EACH (const KnownFailure, failure, run->known) {
+                g_autofree char *line = g_strjoinv(" ", failure->words);
+
+                for (unsigned number = 0; number < day_count() && !failure->was_seen; number++) {
+                        day_name(day, number);
+                        if (known_failure_is_about(failure, day))
+                                play(run, day, number);
+                }
+                if (!failure->was_seen)
+                        (void) printf("This no longer fails. Remove it from known-failures.txt: %s\n", line);
+                all_remain &= failure->was_seen;
+        }
+        return all_remain;
 }
 
 int main(int argc, char **argv) {
-        gboolean tell = FALSE;
-        int every = 1, n_matching = 0, n_played = 0, n_failed = 0;
+        Run run = {};
+        gboolean spoil = FALSE;
+        int every = 1;
         const GOptionEntry options[] = {
                 { "every", 0, 0, G_OPTION_ARG_INT, &every,
                                 "Play only every Nth day, unless QUPTIME_LONG is set", "N" },
-                { "tell", 0, 0, G_OPTION_ARG_NONE, &tell, "Show the facts and the mails", NULL },
+                { "tell", 0, 0, G_OPTION_ARG_NONE, &run.tell, "Show facts, mails and known failures", NULL },
+                { "spoil", 0, 0, G_OPTION_ARG_NONE, &spoil, "Test the judge with spoiled evidence", NULL },
                 {},
         };
         g_autoptr(GOptionContext) context = g_option_context_new("[PATTERN...]");
         g_autoptr(GError) error = NULL;
-        g_autofree Day *day = g_new(Day, 1);
+        g_autoptr(GArray) known = NULL;
+        g_autofree Day *day = g_new0(Day, 1);
+        bool is_list_true;
 
         (void) setvbuf(stdout, NULL, _IOLBF, 0);
         g_option_context_add_main_entries(context, options, NULL);
-        if (!g_option_context_parse(context, &argc, &argv, &error)) {
+        if (g_option_context_parse(context, &argc, &argv, &error))
+                run.known = known = known_failures_read(KNOWN_FAILURES, &error);
+        if (!known) {
                 (void) fprintf(stderr, "%s\n", error->message);
                 return 2;
         }
-        if (every < 1 || g_getenv("QUPTIME_LONG"))
-                every = 1;
-        for (unsigned number = 0; number < day_count(); number++) {
-                day_write(day, number);
-                if (!matches(day, argv + 1) || n_matching++ % every != 0)
-                        continue;
-                n_played++;
-                n_failed += !is_lawful(day, tell);
-        }
-        (void) printf("%d days, %d of them against a law\n", n_played, n_failed);
-        return n_played > 0 && n_failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+        if (spoil)
+                return spoiled_days_are_convicted() ? EXIT_SUCCESS : EXIT_FAILURE;
+
+        play_matching(&run, day, argv + 1, every < 1 || g_getenv("QUPTIME_LONG") ? 1 : every);
+        is_list_true = argc > 1 || known_failures_remain(&run, day);
+        (void) printf("%d days, %d of them against a law, %d more with known failures\n", run.n_played,
+                        run.n_failed, run.n_known);
+        return run.n_played > 0 && run.n_failed == 0 && is_list_true ? EXIT_SUCCESS : EXIT_FAILURE;
 }

@@ -10,21 +10,28 @@
 #include <glib.h>
 
 #define MINUTES(n) ((n) *60)
-#define PLAY_MAX MINUTES(70)
+#define PLAY_MAX MINUTES(80)
 #define N_LEVELS 3
 
 /* The allowances that the manual states. */
 enum {
         PRECISION = 40,              /* an interval and a timeout */
         TO_NOTIFY = 50,              /* beyond the delay */
+        TO_SHOW = MINUTES(2),        /* until the page is no longer green */
+        UNRECORDED = MINUTES(1),     /* what a bound may lack before a power cut or a step of the clock */
         AFTER_HOLD = MINUTES(2),     /* after a window, or the outage of a dependency */
         NODE_SILENCE = MINUTES(1),   /* until a node counts as faulty */
         WITHOUT_QUORUM = MINUTES(5), /* until that is reported */
         WITHOUT_VERDICT = MINUTES(10),
-        RETRY_PAUSE = MINUTES(17),
-        CALM = MINUTES(10), /* the longest wait of a RECOVERED */
+        TO_UNSTABLE = MINUTES(20), /* until a target that fails 30 % of its requests is named */
+        RETRY_PAUSE = MINUTES(17), /* at most; otherwise twice as long as the mail has failed */
+        CALM = MINUTES(10),        /* outages that are closer are one incident */
         TO_NORMAL = MINUTES(2),
+        FEW_MAILS = 4, /* for one cause and one person */
 };
+
+/* The set-up. */
+enum { CRON_EVERY = MINUTES(3), CRON_GRACE = MINUTES(5), RACK_SIZE = 12 };
 
 /* What is true in one second. */
 typedef enum Fact {
@@ -43,13 +50,37 @@ typedef enum Fact {
         DISABLED = 1 << 11,  /* likewise */
         JOB_FAILED = 1 << 12,
         ACKNOWLEDGING = 1 << 13, /* "quctl ack --all" */
+        HOURLY_FAILS = 1 << 14,  /* its probe comes in the first second */
         /* These concern only the lines between nodes. */
-        LINES_ARE_POOR = 1 << 14, /* all are slow, and that of the first node stalls now and then */
-        LINES_CHOKE = 1 << 15,    /* all stall most of the time, so the nodes can agree on nothing */
+        LINES_ARE_POOR = 1 << 15, /* all are slow, and that of the first node stalls now and then */
+        LINES_CHOKE = 1 << 16,    /* all stall most of the time, so the nodes can agree on nothing */
+        TUNNEL_FAILS = 1 << 17,   /* of the last node, which still probes and sends mail */
+
+        SITE_IS_FLAKY = 1 << 18,     /* it fails 3 of each 10 requests of a node */
+        RACK_FAILS = 1 << 19,        /* one host with twelve checks */
+        CRON_SKIPS = 1 << 20,        /* the job does not run */
+        CRON_OVERDUE = 1 << 21,      /* follows from the others: no beat has arrived in time */
+        FIRST_NODE_PAUSED = 1 << 22, /* its process lives on afterwards */
+        FIRST_ALERT_FAILS = 1 << 23, /* the later levels get their mail */
+        CERTIFICATE_AGES = 1 << 24,  /* the website's first certificate has 14 days left */
+        CERTIFICATE_RENEWS = 1 << 25,
 } Fact;
 
 /* The hourly check and the website have public names. Only the last node probes the printer. */
-typedef enum Watched { WEBSITE, GATEWAY, HOURLY, PRINTER, JOB, NODE_A, NODE_B, NODE_C, N_WATCHED } Watched;
+typedef enum Watched {
+        WEBSITE,
+        GATEWAY,
+        HOURLY,
+        PRINTER,
+        RACK,
+        JOB = RACK + RACK_SIZE, /* reports its failures */
+        CRON,                   /* only reports that it has run */
+        NODE_A,
+        NODE_B,
+        NODE_C,
+        FIRST_ALERT,
+        N_WATCHED = FIRST_ALERT + N_LEVELS
+} Watched;
 extern const char *const watched_names[N_WATCHED];
 extern const int level_delays[N_LEVELS];
 
@@ -57,49 +88,84 @@ typedef struct Day {
         char name[96];
         int n_nodes, n_levels;
         bool has_dependency; /* of the website on the gateway */
-        int end;             /* of the last event */
+        bool has_cron;
+        int end; /* of the last event */
+        unsigned all_facts;
         unsigned facts[PLAY_MAX];
 } Day;
 
 /* judge-script.c */
 unsigned day_count(void);
+void day_name(Day *day, unsigned number); /* much quicker than day_write(), and sets no facts */
 void day_write(Day *day, unsigned number);
+bool day_watches(const Day *day, Watched what);
+int day_first(const Day *day, Fact fact); /* PLAY_MAX: never */
 bool day_node_runs(const Day *day, int node, int t);
 bool day_node_is_online(const Day *day, int node, int t);
+bool day_node_is_linked(const Day *day, int node, int t); /* to the other nodes */
 bool day_has_quorum(const Day *day, int t);
+bool day_cron_reports(const Day *day, int t); /* and a node takes the beat */
+bool day_mail_fails(const Day *day, int level, int t);
 bool day_is_down(const Day *day, Watched what, int t);
 
-/* What a mail says about one check or node. */
-typedef struct Line {
+typedef struct Mail {
         int at, level;
-        const char *verb;
-        Watched what;
-        char *text;
-} Line;
+        char *subject, *body;
+} Mail;
 
 typedef struct Duration {
         int down;
         bool is_bound;
 } Duration;
 
+typedef enum Colour { UNSEEN, GREEN, YELLOW, RED, GREY } Colour;
+
+/* What the outputs other than mail say about one check or node. */
+typedef struct Outputs {
+        bool probe_failed[PLAY_MAX]; /* one that began then, on a node with an uplink */
+        bool acknowledged[PLAY_MAX]; /* the command has listed it */
+        bool status_down[PLAY_MAX];  /* and current; read together with the colour */
+        guint8 colour[PLAY_MAX];     /* on the page; read every few seconds while anything is wrong */
+        GArray *ended;               /* of Duration: each ended incident, whenever the history grew */
+        Duration history, page;      /* of all incidents, at last */
+        int report;
+} Outputs;
+
 typedef struct Evidence {
-        GArray *lines; /* of Line, as they arrived */
-        struct {
-                bool probe_failed[PLAY_MAX]; /* one that began then, on a node with an uplink */
-                bool shown_down[PLAY_MAX];   /* by the page */
-                bool acknowledged[PLAY_MAX]; /* the command has listed it */
-                GArray *ended;          /* of Duration: each ended incident, whenever the history grew */
-                bool is_normal;         /* on the page, TO_NORMAL after the end */
-                Duration history, page; /* of all incidents, at last */
-                int report;
-        } of[N_WATCHED];
+        int end;       /* of the play */
+        GArray *mails; /* of Mail, as they arrived */
+        Outputs of[N_WATCHED];
 } Evidence;
 
-/* judge-laws.c */
+/* judge-mails.c */
+Evidence *evidence_new(void);
+Evidence *evidence_copy(const Evidence *evidence);
+void evidence_free(Evidence *evidence);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC(Evidence, evidence_free)
 void evidence_add_mail(Evidence *evidence, int at, int level, const char *subject, const char *body);
-const Line *evidence_unended(const Evidence *evidence);           /* NULL: each bad news has had its end */
-GPtrArray *laws_broken(const Day *day, const Evidence *evidence); /* a sentence for each */
+bool evidence_awaits_an_end(const Evidence *evidence);
+
+typedef struct Breach {
+        int law;            /* 0: the judge cannot read its evidence */
+        const char *clause; /* "late-down" */
+        Watched what;
+        char *sentence;
+} Breach;
+
+/* judge-laws.c */
+GArray *laws_broken(const Day *day, const Evidence *evidence); /* of Breach: one for each clause and check */
+
+/* judge-known.c: known-failures.txt */
+typedef struct KnownFailure {
+        char **words; /* patterns of days, the law, the clause, and patterns of checks */
+        bool was_seen;
+} KnownFailure;
+GArray *known_failures_read(const char *path, GError **error); /* of KnownFailure */
+bool known_failure_is_about(const KnownFailure *failure, const Day *day);
+bool known_failures_note(GArray *known, const Day *day, const Breach *breach); /* whether it is listed */
+
+/* judge-spoil.c */
+bool spoiled_days_are_convicted(void);
 
 /* everyday.c, which is no part of the judge, plays the day with the product. */
 Evidence *everyday_play(const Day *day);
-void evidence_free(Evidence *evidence);

@@ -134,14 +134,18 @@ test('truth', quptime_truth, suite: ['sim', 'plain'], args: ['--assert', '--chec
 
 quptime_judge = executable(
         'quptime-judge',
-        files('judge.c', 'judge-laws.c', 'judge-script.c', 'everyday.c', 'everyday-outputs.c', 'history-file.c', 'history-replay.c'),
+        files('judge.c', 'judge-known.c', 'judge-laws.c', 'judge-mails.c', 'judge-script.c', 'judge-spoil.c', 'judge-truth.c'),
+        files('everyday.c', 'everyday-outputs.c', 'history-file.c', 'history-replay.c'),
         files('../unit/core/archives.c', '../unit/core/cluster.c', '../../src/archive/rows.c'),
+        c_args: '-DKNOWN_FAILURES="@0@"'.format(meson.current_source_dir() / 'known-failures.txt'),
         link_with: [libquptime_api, inside],
         dependencies: [pure_dep, libsystemd],
 )
 # A day of three nodes takes thirty times as long as a day of one. With QUPTIME_LONG=1, each test plays all of its days.
 foreach t : [
-        ['judge', ['both', 'basic'], ['--every', sanitized ? '769' : '97']],
+        ['judge', ['both', 'basic'], ['--every', sanitized ? '769' : '101']],
+        ['judge-alone', ['plain'], ['three+ladder/*/alone']],
+        ['judge-spoiled', ['plain'], ['--spoil']],
         ['judge-one-node', ['plain'], ['one*']],
         ['judge-three-nodes', ['plain', 'background'], ['--every', '13', 'three*']],
 ]

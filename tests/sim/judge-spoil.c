@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The test of the judge. It takes lawful days, spoils what people get, and judges them again. A spoiler
+ * knows no law: it changes the evidence wherever it can, and each day that it has changed counts. */
+
+#include <stdio.h>
+#include <string.h>
+
+#include "judge-mails.h"
+
+#define DAYS_MIN 20 /* that each spoiler must have changed */
+
+/* lines: of the mails as they were. Returns whether it has changed anything. */
+typedef bool (*Spoiler)(const Day *day, const GArray *lines, Evidence *evidence);
+
+static Mail *mail_of(Evidence *evidence, const Line *line) {
+        return &g_array_index(evidence->mails, Mail, line->mail);
+}
+
+static bool drop_mails(Evidence *evidence, int level) {
+        const unsigned before = evidence->mails->len;
+
+        for (unsigned i = before; i > 0; i--)
+                if (g_array_index(evidence->mails, Mail, i - 1).level == level)
+                        g_array_remove_index(evidence->mails, i - 1);
+        return evidence->mails->len < before;
+}
+
+static void move_mail(Evidence *evidence, const Line *line, int at) {
+        const Mail *mail = mail_of(evidence, line);
+        g_autofree char *subject = g_strdup(mail->subject), *body = g_strdup(mail->body);
+
+        g_array_remove_index(evidence->mails, line->mail);
+        evidence_add_mail(evidence, at, line->level, subject, body);
+}
+
+/* Replaces the first duration in each RECOVERED. With `reword`, the words before it go too. */
+static bool replace_durations(
+                const GArray *lines, Evidence *evidence, char *(*text_for)(Duration), bool reword) {
+        bool is_changed = false;
+
+        EACH (const Line, line, lines) {
+                g_autoptr(GArray) spans = text_spans(line->text);
+                Mail *mail = mail_of(evidence, line);
+                const char *start = line->is_whole_mail ? mail->body : strstr(mail->body, line->text);
+                const Span *span = &g_array_index(spans, Span, 0);
+                g_autofree char *old = NULL, *text = NULL;
+                int kept;
+
+                if (line->verb != RECOVERED || spans->len == 0 || !start)
+                        continue;
+                kept = !reword ? span->from : line->is_whole_mail ? 0 : (int) strcspn(start, ":") + 2;
+                text = text_for(span->duration);
+                old = mail->body;
+                mail->body = g_strdup_printf(
+                                "%.*s%s%s", (int) (start - old) + kept, old, text, start + span->to);
+                is_changed = true;
+        }
+        return is_changed;
+}
+
+/* ---- the ten ways ---- */
+
+static bool no_mail(const Day *day, const GArray *lines, Evidence *evidence) {
+        g_array_set_size(evidence->mails, 0);
+        return lines->len > 0;
+}
+
+static char *five_minutes_more(Duration duration) {
+        return g_strdup_printf("%d s", duration.down + MINUTES(5));
+}
+
+/* In all outputs alike, so only the truth can tell. */
+static bool longer_durations(const Day *day, const GArray *lines, Evidence *evidence) {
+        for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++) {
+                if (outputs->history.down > 0)
+                        outputs->report = outputs->page.down = outputs->history.down += MINUTES(5);
+                EACH (Duration, duration, outputs->ended)
+                        duration->down += MINUTES(5);
+        }
+        return replace_durations(lines, evidence, five_minutes_more, /* reword= */ false);
+}
+
+/* Of an outage. No law owes a later level the news about the monitoring. */
+static bool no_second_level(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines)
+                if (line->level == 1 && line->verb == DOWN)
+                        return drop_mails(evidence, /* level= */ 1);
+        return false;
+}
+
+/* The RECOVERED comes half a minute after its DOWN, if the target is down for all that time. */
+static bool early_recovery(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, down, lines)
+                EACH (const Line, end, lines) {
+                        int t = down->at;
+
+                        if (down->verb != DOWN || !line_ends(end, down) || end->at != down->ended_at ||
+                                        end->verb != RECOVERED)
+                                continue;
+                        while (t <= down->at + 30 && day_is_down(day, down->what, t))
+                                t++;
+                        if (t <= down->at + 30 || end->at <= t)
+                                continue;
+                        move_mail(evidence, end, down->at + 30);
+                        return true;
+                }
+        return false;
+}
+
+static bool page_never_red(const Day *day, const GArray *lines, Evidence *evidence) {
+        bool is_changed = false;
+
+        for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++)
+                for (int t = 0; t < evidence->end; t++)
+                        if (outputs->colour[t] == RED) {
+                                outputs->colour[t] = GREEN;
+                                is_changed = true;
+                        }
+        return is_changed;
+}
+
+static bool twenty_times(const Day *day, const GArray *lines, Evidence *evidence) {
+        g_autoptr(Evidence) before = evidence_copy(evidence);
+
+        EACH (const Mail, mail, before->mails)
+                for (int i = 1; i < 20; i++)
+                        evidence_add_mail(evidence, mail->at, mail->level, mail->subject, mail->body);
+        return lines->len > 0;
+}
+
+/* The first level gets DOWN as soon as the page is red, if mail works then. A failed job has no delay. */
+static bool no_first_delay(const Day *day, const GArray *lines, Evidence *evidence) {
+        EACH (const Line, line, lines) {
+                int t = 0;
+
+                while (t < line->at && evidence->of[line->what].colour[t] != RED)
+                        t++;
+                if (line->verb != DOWN || line->level > 0 || !line->is_whole_mail || t + 10 > line->at)
+                        continue;
+                if (line->what == JOB || day_mail_fails(day, /* level= */ 0, t))
+                        continue;
+                move_mail(evidence, line, t);
+                return true;
+        }
+        return false;
+}
+
+static bool false_cannot_probe(const Day *day, const GArray *lines, Evidence *evidence) {
+        for (int level = 0; level < day->n_levels; level++) {
+                evidence_add_mail(evidence, day->end, level, "CANNOT PROBE gateway", "no route");
+                evidence_add_mail(evidence, day->end + 30, level, "PROBED AGAIN gateway", "after 30 s");
+        }
+        return true;
+}
+
+static char *one_second(Duration duration) {
+        return g_strdup(duration.is_bound ? "1 s" : "1 s or more");
+}
+
+/* In all outputs alike, too. */
+static bool empty_bounds(const Day *day, const GArray *lines, Evidence *evidence) {
+        for (Outputs *outputs = evidence->of; outputs < evidence->of + N_WATCHED; outputs++) {
+                if (outputs->history.down > 0) {
+                        outputs->page = outputs->history = (Duration){ 1, .is_bound = true };
+                        outputs->report = 1;
+                }
+                EACH (Duration, duration, outputs->ended)
+                        *duration = (Duration){ 1, .is_bound = true };
+        }
+        return replace_durations(lines, evidence, one_second, /* reword= */ false);
+}
+
+static char *nine_hours(Duration duration) {
+        return g_strdup("lasted 9 h");
+}
+
+static bool reworded_recovery(const Day *day, const GArray *lines, Evidence *evidence) {
+        return replace_durations(lines, evidence, nine_hours, /* reword= */ true);
+}
+
+static const struct {
+        const char *name;
+        Spoiler spoil;
+} ways[] = {
+        { "No mail at all", no_mail },
+        { "Durations 5 minutes too long", longer_durations },
+        { "Second level never told", no_second_level },
+        { "RECOVERED while the site is down", early_recovery },
+        { "Page never red", page_never_red },
+        { "Every mail twenty times", twenty_times },
+        { "First level ignores --after", no_first_delay },
+        { "CANNOT PROBE for a healthy check, to all levels", false_cannot_probe },
+        { "Every duration \"1 s or more\"", empty_bounds },
+        { "RECOVERED reworded to \"lasted 9 h\"", reworded_recovery },
+};
+
+/* ---- the table ---- */
+
+typedef struct Row {
+        int n_changed, n_convicted;
+} Row;
+
+static bool is_lawful(const Day *day, const Evidence *evidence) {
+        g_autoptr(GArray) breaches = laws_broken(day, evidence);
+
+        return breaches->len == 0;
+}
+
+/* Returns whether the day was lawful. */
+static bool spoil_day(const Day *day, Row *rows) {
+        const Mail *unread;
+        g_autoptr(Evidence) evidence = everyday_play(day);
+        g_autoptr(GArray) lines = mails_read(evidence, &unread);
+
+        if (!is_lawful(day, evidence))
+                return false;
+        for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
+                g_autoptr(Evidence) spoiled = evidence_copy(evidence);
+
+                if (!ways[i].spoil(day, lines, spoiled))
+                        continue;
+                rows[i].n_changed++;
+                if (is_lawful(day, spoiled))
+                        (void) printf("acquitted: %s: %s\n", ways[i].name, day->name);
+                else
+                        rows[i].n_convicted++;
+        }
+        return true;
+}
+
+/* Three nodes take long, and few days reach the second level. */
+static unsigned sampled_every(const Day *day) {
+        if (day->n_nodes > 1)
+                return 331;
+        return day->n_levels > 1 ? 7 : 23;
+}
+
+bool spoiled_days_are_convicted(void) {
+        g_autofree Day *day = g_new0(Day, 1);
+        Row rows[G_N_ELEMENTS(ways)] = {};
+        int n_lawful = 0;
+        bool all_pass = true;
+
+        for (unsigned number = 0; number < day_count(); number++) {
+                day_name(day, number);
+                if (number % sampled_every(day) != 0)
+                        continue;
+                day_write(day, number);
+                n_lawful += spoil_day(day, rows);
+        }
+        (void) printf("%d lawful days\n%-50s %s\n", n_lawful, "Spoiled", "Days convicted");
+        for (size_t i = 0; i < G_N_ELEMENTS(ways); i++) {
+                const Row *row = &rows[i];
+                const bool passes =
+                                row->n_changed >= DAYS_MIN && 10 * row->n_convicted >= 9 * row->n_changed;
+
+                (void) printf("%-50s %3d of %3d%s\n", ways[i].name, row->n_convicted, row->n_changed,
+                                passes ? "" : "  TOO FEW");
+                all_pass &= passes;
+        }
+        return all_pass;
+}

@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "judge-truth.h"
+
+#define NODE_FAULTS                                                                                         \
+        (UPLINK_FAILS | FIRST_NODE_OFF | FIRST_NODE_BOOTS | FIRST_NODE_PAUSED | LAST_NODE_OFF |             \
+                        POWER_FAILS | LINES_CHOKE | TUNNEL_FAILS)
+
+int count(const Trial *trial, unsigned traits, int from, int to) {
+        int n = 0;
+
+        for (int t = MAX(from, 0); t <= MIN(to, trial->end - 1); t++)
+                n += (trial->traits[t] & traits) != 0;
+        return n;
+}
+
+int count_stretches(const Trial *trial, unsigned traits, int from, int to) {
+        int n = 0;
+
+        for (int t = MAX(from, 0); t <= MIN(to, trial->end - 1); t++)
+                n += is(trial, traits, t) && (t == from || !is(trial, traits, t - 1));
+        return n;
+}
+
+/* ---- mail ---- */
+
+/* A mail that has failed waits for its retry, and later mails wait behind it. If the server fails from 100
+ * to 160, it may be tried again 120 s later, so what is due from 100 to 330 arrives by 330. A further
+ * failure or a lost quorum before that prolongs the same delay. */
+static void find_arrivals(Trial *trial, int level) {
+        const Day *day = trial->day;
+        int *arrives_by = trial->arrives_by[level];
+
+        for (int began = 0; began < trial->end;) {
+                int cleared = began;
+
+                for (int t = began; t <= cleared && t < trial->end; t++)
+                        if (day_mail_fails(day, level, t) || (t > began && !day_has_quorum(day, t)))
+                                cleared = t + MIN(2 * (t - began) + TO_NOTIFY, RETRY_PAUSE);
+                while (began <= cleared && began < trial->end)
+                        arrives_by[began++] = cleared;
+        }
+}
+
+void trial_find_arrivals(Trial *trial) {
+        for (int level = 0; level < trial->day->n_levels; level++)
+                find_arrivals(trial, level);
+}
+
+int written_from(const Trial *trial, const Line *line) {
+        int t = line->at;
+
+        while (t > 0 && trial->arrives_by[line->level][t - 1] >= line->at)
+                t--;
+        return t;
+}
+
+/* ---- traits ---- */
+
+static bool is_out_of_sight(const Trial *trial, int t) {
+        const Day *day = trial->day;
+        const bool needs_uplink = trial->what == WEBSITE || trial->what == HOURLY || trial->what == CRON;
+
+        if (!day_has_quorum(day, t))
+                return false;
+        if (day->n_nodes > 1)
+                return trial->what == PRINTER && !day_node_is_linked(day, 2, t);
+        return needs_uplink ? !day_node_is_online(day, 0, t)
+                            : trial->what < JOB && (day->facts[t] & FIRST_NODE_BOOTS);
+}
+
+static unsigned traits_of(const Trial *trial, int t) {
+        const unsigned facts = trial->day->facts[t], site = trial->what == WEBSITE ? facts : 0;
+        unsigned traits = 0;
+
+        traits |= day_is_down(trial->day, trial->what, t) ? IS_DOWN : 0;
+        traits |= site & IN_WINDOW ? IS_PLANNED : 0;
+        traits |= site & DISABLED ? IS_DISABLED : 0;
+        traits |= site & SITE_IS_FLAKY ? IS_FLAKY : 0;
+        traits |= day_has_quorum(trial->day, t) ? 0 : NO_MAJORITY;
+        traits |= is_out_of_sight(trial, t) ? OUT_OF_SIGHT : 0;
+        traits |= facts & NODE_FAULTS ? NODE_TROUBLE : 0;
+        if ((traits & IS_DOWN) && !(traits & (IS_PLANNED | IS_DISABLED)))
+                traits |= traits & IS_BLIND ? IS_OUTAGE : IS_OUTAGE | IS_VISIBLE;
+        if (trial->what >= JOB ? traits & IS_OUTAGE
+                               : trial->outputs->probe_failed[t] && !(traits & IS_PLANNED))
+                traits |= HAS_FAILED;
+        return traits;
+}
+
+/* An overdue beat is the job's fault only if it has skipped a run while a node could take the beat. And once
+ * the nodes were away, they cannot know that before the job has had its whole time again. */
+static void excuse_cron(Trial *trial) {
+        bool has_skipped = false;
+        int known_from = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                if (is(trial, IS_BLIND, t))
+                        known_from = t + CRON_EVERY + CRON_GRACE + PRECISION;
+                else if (t % CRON_EVERY == 0)
+                        has_skipped = trial->day->facts[t] & CRON_SKIPS;
+                if (!has_skipped)
+                        trial->traits[t] &= ~(IS_DOWN | IS_OUTAGE | HAS_FAILED);
+                if (!has_skipped || t < known_from)
+                        trial->traits[t] &= ~IS_VISIBLE;
+        }
+}
+
+/* An acknowledgement covers its incident. That is over when the target is up and RECOVERED has arrived, or
+ * when it has been calm for long. */
+static void find_acknowledged(Trial *trial) {
+        int acknowledged_at = -1, down_at = 0;
+
+        for (int t = 0; t < trial->end; t++) {
+                if (trial->outputs->acknowledged[t])
+                        acknowledged_at = t;
+                if (is(trial, IS_DOWN | IS_FLAKY | IS_BLIND, t))
+                        down_at = t;
+                if (acknowledged_at < 0)
+                        continue;
+                EACH (const Line, line, trial->lines)
+                        if (line->verb == RECOVERED && line->at == t && written_from(trial, line) > down_at)
+                                acknowledged_at = -1;
+                if (t > down_at + CALM)
+                        acknowledged_at = -1;
+                if (acknowledged_at >= 0)
+                        trial->traits[t] |= IS_ACKNOWLEDGED;
+        }
+}
+
+void trial_find_traits(Trial *trial) {
+        for (int t = 0; t < trial->end; t++)
+                trial->traits[t] = traits_of(trial, t);
+        if (trial->what == CRON)
+                excuse_cron(trial);
+        find_acknowledged(trial);
+}

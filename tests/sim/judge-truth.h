@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What really happened to one check, node or alert, in the terms that the laws use. */
+
+#include "judge-mails.h"
+
+/* What can be true of it in one second. */
+typedef enum Trait {
+        IS_DOWN = 1 << 0,
+        IS_PLANNED = 1 << 1,
+        IS_DISABLED = 1 << 2,
+        IS_OUTAGE = 1 << 3,  /* down by its own fault, and neither planned nor disabled */
+        IS_VISIBLE = 1 << 4, /* an outage that the nodes can know of */
+        IS_FLAKY = 1 << 5,
+        HAS_FAILED = 1 << 6, /* a cause for an alarm, as the first law lists them */
+        NO_MAJORITY = 1 << 7,
+        OUT_OF_SIGHT = 1 << 8, /* the nodes work, but those that probe it cannot reach it or cannot report */
+        NODE_TROUBLE = 1 << 9, /* of any node */
+        IS_ACKNOWLEDGED = 1 << 10,
+        IS_BLIND = NO_MAJORITY | OUT_OF_SIGHT | IS_DISABLED,
+} Trait;
+
+/* The laws are applied to one check, node or alert at a time. */
+typedef struct Trial {
+        const Day *day;
+        Watched what;
+        const Outputs *outputs;
+        const GArray *lines;     /* about it */
+        const GArray *all_lines; /* of the day */
+        int end;                 /* of the play */
+        guint16 traits[PLAY_MAX];
+        /* When a mail to that level which is due in that second has arrived at the latest. */
+        int arrives_by[N_LEVELS][PLAY_MAX];
+} Trial;
+
+void trial_find_arrivals(Trial *trial); /* needs `day` and `end` */
+void trial_find_traits(Trial *trial);   /* needs all other members */
+
+/* Each asks for any of the traits. Both ends of a range are included, and may lie outside the play. */
+static inline bool is(const Trial *trial, unsigned traits, int t) {
+        return t >= 0 && t < trial->end && (trial->traits[t] & traits);
+}
+int count(const Trial *trial, unsigned traits, int from, int to);
+int count_stretches(const Trial *trial, unsigned traits, int from, int to);
+
+/* When that line can have been written at the earliest. Only a failure of the mail lets it grow old. */
+int written_from(const Trial *trial, const Line *line);
