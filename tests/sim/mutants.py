@@ -20,6 +20,8 @@ SEEDS_FEW = 24
 SEEDS_MAX = int(os.environ.get("SEEDS_MAX", 1000))
 UNIT_CPU_SECONDS = 60  # ends a mutant that loops
 SIMULATOR = "tests/sim/quptime-sim"
+JUDGE = "tests/sim/quptime-judge"
+JUDGE_DAYS = "one/refusal/*"
 QUCTL_TESTS = "tests/unit/ctl/test-quctl.py"
 
 MUTANTS = {
@@ -703,6 +705,15 @@ MUTANTS = {
         "history/recorder.c", "skipped.losses += unled >= now->failover_max;", ""),
 }
 
+# Other tests notice these too, but they are updated with the texts. So only the judge counts.
+DOUBLED = ("wording/time-text.c", "? full_span_text(item->down)", "? full_span_text(2 * item->down)")
+FOR_THE_JUDGE = {
+    "a mail doubles the duration": DOUBLED,
+    "a reworded mail doubles the duration": (
+        *DOUBLED, "wording/wording.c", "was down for {{.Downtime}}", "the outage lasted {{.Downtime}}"),
+}
+MUTANTS.update(FOR_THE_JUDGE)
+
 
 def pattern(text):
     """Matches the text whatever white space and comments are between its tokens."""
@@ -794,6 +805,15 @@ def try_quctl(build, *selection):
     return case and ("ctl-quctl", case)
 
 
+def try_judge(build, days):
+    """("judge", the first of these days that breaks a law), or None. A mail that it cannot read breaks none."""
+    run = subprocess.run([build.mutant(JUDGE), days], capture_output=True, text=True)
+    convicted = re.search(r"^(\S+) [1-5] ", run.stdout, re.M)
+    if convicted:
+        subprocess.run([build.original(JUDGE), convicted[1]], capture_output=True, check=True)
+    return convicted and ("judge", convicted[1])
+
+
 def unit_tests(source, name):
     """The programs of the mutant's folder, then those of the core."""
     folders = dict.fromkeys([MUTANTS[name][0].split("/")[0], "core"])
@@ -804,6 +824,8 @@ def unit_tests(source, name):
 def notice(build, name, recorded):
     """What notices the mutant: (seed, reason), (unit test, case), or None."""
     build.compile(mutate(build.source, name))
+    if name in FOR_THE_JUDGE:
+        return recorded and try_judge(build, recorded[1]) or try_judge(build, JUDGE_DAYS)
     if MUTANTS[name][0].startswith("ctl/"):
         return recorded and try_quctl(build, recorded[1]) or try_quctl(build)
     found = None
@@ -846,6 +868,8 @@ def check(source):
         if name not in known:
             return f"{name}: mutants.txt has no seed or test that notices it. Run mutants.py for it."
         program, case = known[name]
+        if name in FOR_THE_JUDGE:
+            continue
         if not program.isdigit() and f'"{case}"' not in tests and f"def {case.split('.')[-1]}(" not in tests:
             return f"{name}: the test {case} does not exist."
     print(f"{len(MUTANTS)} mutants, each finds its place")
