@@ -21,6 +21,7 @@ room_sources = files(
         'http-head.c',
         'http-url.c',
         'key-cost.c',
+        'lookup-outcome.c',
         'network.c',
         'nss.c',
         'nss-modules.c',

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Asks the sources of addresses, and notes what happens in LookupFacts. What the facts mean is decided in
+ * net/lookup-outcome.c: nothing in this file chooses between DOWN and abstaining. */
+
 #include "net/resolver.h"
 
 #include <arpa/inet.h>
@@ -16,6 +20,7 @@
 #include "net/clock.h"
 #include "net/dns-name.h"
 #include "net/hosts.h"
+#include "net/lookup-outcome.h"
 #include "net/nss.h"
 
 /* After the reply for one family, how long to wait for the other (RFC 8305 section 3). The wait for IPv4
@@ -26,11 +31,6 @@
 #define WAIT_FOR_DNS_USEC (200 * USEC_PER_MSEC)
 #define WAIT_FOR_SEARCH_USEC (3 * RESOLVER_TRY_USEC)
 #define WAIT_FOR_NSS_USEC (15 * USEC_PER_SEC) /* not all callers have a deadline */
-
-#define NSS_IS_BUSY "too many names wait for the C library of this node"
-#define NO_NSS_MODULE                                                                                       \
-        "this node cannot load an NSS module that may know the name; run \"quctl doctor\" there"
-#define NO_MDNS "resolve: no such host, and this node has no mDNS; install avahi-daemon and libnss-mdns"
 
 struct Resolver {
         DnsClient client;
@@ -55,65 +55,70 @@ typedef struct Question {
         bool is_declined; /* see LOOKUP_DECLINED; it counts as NXDOMAIN */
 } Question;
 
+/* What a lookup waits for. It may skip phases, and only PHASE_WILDCARD can lead back.
+ *
+ * Two fallbacks run beside these phases if the resolvers are slow: the C library for a local name, or else a
+ * second lookup without the search domains. If a fallback finds addresses, it ends any phase. */
+typedef enum Phase {
+        PHASE_ASKING,   /* the replies for the present name of the Search */
+        PHASE_WILDCARD, /* whether the search domain that gave the addresses has every name */
+        PHASE_CONTROL,  /* whether the name or the resolvers are to blame that there is no address */
+        PHASE_NSS,      /* the C library, which is the last source left */
+        PHASE_FINISHED, /* its delivery, in Resolver.finished */
+} Phase;
+
+/* The walk through the names that a host may stand for. With "search a.example b.example", the host "db"
+ * stands for "db.a.example", "db.b.example" and "db". */
+typedef struct Search {
+        char **names;
+        size_t n_asked;
+        bool has_records;      /* one of the names exists, even if it has no address */
+        bool has_doubt;        /* one of the names was skipped without a denial, so it may have an address */
+        bool has_hasty_denial; /* a denial came while an earlier server was silent */
+        LookupEnd first_walk;  /* how it ended, if this is the second: see resolve_rewind() */
+} Search;
+
 struct Resolve {
         GList link;
         Resolver *resolver;
         char *host;
         uint16_t port;
-        int family;
-        DnsControl *control; /* NULL: none is wanted, or the lookup is finished */
         resolve_done_t done;
         void *userdata;
         usec_t patience_usec;
+        bool wants_all; /* see resolve_want_all() */
 
-        char **names;   /* the host, with and without the search domains */
-        size_t n_asked; /* of them */
+        Phase phase;
+        LookupFacts facts;
+        Address *addresses;
+        size_t n_addresses;
+        ResolveAnswer answer; /* its remarks; on_deliver() adds the outcome and the addresses */
+
+        Search search;
         Question four, six;
         sd_event_source *wait; /* for the second family */
         DnsQuery *wildcard;    /* for a random name in the search domain that gave the addresses */
+        DnsControl *control;   /* NULL: none is wanted, or PHASE_CONTROL is over */
 
-        /* Two other sources of addresses, which run beside the questions. */
+        /* the fallbacks */
         sd_event_source *fallback_timer;
         Resolve *as_written;
         NssLookup *nss;
         bool wants_nss; /* until it has answered */
-        bool lacks_mdns, lacks_module;
-        bool dns_has_failed; /* the result is set, and stands unless the C library finds the name */
         usec_t began_usec;
-
-        bool wants_all, has_more, lacks_family; /* see resolver.h */
-        bool is_finished;
-        bool judged;  /* the control will call back */
-        bool denied;  /* the name or its address does not exist, says a resolver */
-        bool exists;  /* one of the names has no address, but other records */
-        bool failing; /* a resolver answered SERVFAIL */
-        bool unknown; /* a resolver answered NXDOMAIN, and the search domains are left */
-        bool refused; /* a resolver answered with another error */
-        bool lacks_descriptors;
-        bool is_literal; /* the host is an address */
-        bool is_blocked; /* see ResolveAnswer */
-        bool has_doubt;  /* one of the names may have an address */
-        bool is_hasty;   /* a denial came while an earlier server was silent */
-        bool is_patient; /* so all names are asked once more */
-
-        ResolveResult result;
-        const char *detail; /* literal */
-        Address *addresses;
-        size_t n_addresses;
-        usec_t own_delay;
 };
 
-/* ---- the result ---- */
+/* ---- stopping ---- */
 
 static void resolve_note_rcode(Resolve *resolve, unsigned rcode) {
         if (rcode == DNS_SERVFAIL)
-                resolve->failing = true;
+                resolve->facts.has_servfail = true;
         else if (rcode != DNS_NOERROR && rcode != DNS_NXDOMAIN)
-                resolve->refused = true;
+                resolve->facts.has_refusal = true;
 }
 
 static const char *present_name(const Resolve *resolve) {
-        return resolve->names[resolve->n_asked - 1];
+        return resolve->search.names[resolve->search.n_asked - 1];
 }
 
 static void question_stop(Question *question) {
@@ -124,9 +129,9 @@ static void question_stop(Question *question) {
         progress = dns_query_progress(question->query);
         if (!question->is_declined)
                 resolve_note_rcode(question->resolve, progress->rcode);
-        question->resolve->is_hasty |= question->is_denied && progress->has_overtaken;
+        question->resolve->search.has_hasty_denial |= question->is_denied && progress->has_overtaken;
         if (progress->send_error == EMFILE || progress->send_error == ENFILE)
-                question->resolve->lacks_descriptors = true;
+                question->resolve->facts.lacks_descriptors = true;
         question->query = dns_query_free(question->query);
 }
 
@@ -148,107 +153,85 @@ static Resolve *resolve_free(Resolve *resolve) {
         resolve_stop_fallbacks(resolve);
         resolve_stop_asking(resolve);
         (void) dns_control_free(resolve->control);
-        g_strfreev(resolve->names);
+        g_strfreev(resolve->search.names);
         g_free(resolve->host);
         g_free(resolve->addresses);
         g_free(resolve);
         return NULL;
 }
 
+/* ---- the ends of the phases ---- */
+
 static void resolve_ask_nss(Resolve *resolve);
 
-static void resolve_abstain_without_module(Resolve *resolve) {
-        if (resolve->result == RESOLVE_FOUND || !resolve->lacks_module)
-                return;
-        resolve->result = RESOLVE_UNABLE;
-        resolve->detail = NO_NSS_MODULE;
-}
-
-static void resolve_finish(Resolve *resolve, ResolveResult result, const char *detail) {
+static void resolve_finish(Resolve *resolve) {
         Resolver *resolver = resolve->resolver;
 
-        if (resolve->control && result == RESOLVE_FOUND)
-                resolve->own_delay = resolve->own_delay ?: dns_control_own_delay(resolve->control);
-        resolve->control = dns_control_free(resolve->control);
-        resolve->result = result;
-        resolve->detail = detail;
-        if (result != RESOLVE_FOUND && resolve->wants_nss) {
-                resolve->dns_has_failed = true;
-                return resolve_ask_nss(resolve);
-        }
-        if (result != RESOLVE_FOUND && resolve->lacks_mdns)
-                resolve->detail = NO_MDNS;
-        resolve_abstain_without_module(resolve);
+        assert(resolve->phase != PHASE_FINISHED);
+
         resolve_stop_fallbacks(resolve);
-        resolve->is_finished = true;
+        resolve_stop_asking(resolve);
+        resolve->control = dns_control_free(resolve->control);
+        resolve->phase = PHASE_FINISHED;
         g_queue_unlink(&resolver->pending, &resolve->link);
         g_queue_push_tail_link(&resolver->finished, &resolve->link);
         (void) sd_event_source_set_enabled(resolver->deliver, SD_EVENT_ONESHOT);
 }
 
-const char *resolver_denial_doubt(const DnsControl *control) {
-        return dns_control_misses_first_server(control)
-                               ? "this node's first resolver fails, and the others do not know the name"
-                               : RESOLVER_DENIES_ALL;
+/* The resolvers have no address, and the facts say why. */
+static void resolve_leave_dns(Resolve *resolve) {
+        if (!resolve->wants_nss)
+                return resolve_finish(resolve);
+        resolve->control = dns_control_free(resolve->control);
+        resolve->phase = PHASE_NSS;
+        resolve_ask_nss(resolve);
 }
 
-static void resolve_blame(Resolve *resolve, LookupBlame blame) {
-        resolve->result = blame == LOOKUP_BLAME_NAME ? RESOLVE_FAILED : RESOLVE_UNABLE;
-        if (blame == LOOKUP_BLAME_RESOLVER && resolve->denied)
-                resolve->detail = resolver_denial_doubt(resolve->control);
-        else if (blame == LOOKUP_BLAME_RESOLVER && (resolve->failing || resolve->refused))
-                resolve->detail = RESOLVER_FAILS_ALL;
+static void resolve_note_blame(Resolve *resolve, LookupBlame blame) {
+        assert(blame != LOOKUP_BLAME_OPEN);
+
+        resolve->facts.blame = blame;
+        resolve->facts.misses_first_server = dns_control_misses_first_server(resolve->control);
 }
 
 static void on_judged(void *userdata, LookupBlame blame) {
         Resolve *resolve = userdata;
 
-        resolve->judged = false;
-        resolve_blame(resolve, blame);
-        resolve_finish(resolve, resolve->result, resolve->detail);
+        assert(resolve->phase == PHASE_CONTROL);
+
+        resolve_note_blame(resolve, blame);
+        resolve_leave_dns(resolve);
 }
 
-/* result: stands if there are no control questions */
-static void resolve_doubt(
-                Resolve *resolve, LookupSymptom symptom, ResolveResult result, const char *detail) {
-        if (!resolve->control)
-                return resolve_finish(resolve, result, detail);
-
-        resolve->detail = detail;
-        resolve->denied = symptom == LOOKUP_DENIED;
-        resolve->judged = true;
-        dns_control_judge(resolve->control, symptom, on_judged, resolve);
+static bool is_searching(const Resolve *resolve) {
+        return resolve->phase == PHASE_ASKING || resolve->phase == PHASE_WILDCARD;
 }
 
-/* Why a lookup without a usable answer cannot count against the name, or NULL. */
-static const char *local_cause(const Resolve *resolve) {
-        if (resolve->failing)
-                return NULL;
-        /* A resolver without internet refuses the search domains that it does not serve. */
-        if (resolve->refused && !(resolve->unknown && resolve->control))
-                return "resolver refused to answer";
-        return resolve->lacks_descriptors ? "no file descriptors left" : NULL;
+/* A question that is stopped adds the errors that it has met so far. So the facts are complete only now. */
+static void resolve_note_end(Resolve *resolve, LookupEnd end) {
+        const Search *search = &resolve->search;
+
+        assert(is_searching(resolve));
+
+        resolve_stop_asking(resolve);
+        resolve->facts.end = end;
+        resolve->facts.search_followed = search->n_asked > 1 && g_str_equal(search->names[0], resolve->host);
 }
 
-static const char *failure_detail(const Resolve *resolve) {
-        if (resolve->unknown && resolve->refused)
-                return "resolve: no such host";
-        /* The host may be deleted, or be meant to get the search domain. */
-        if (resolve->unknown && resolve->n_asked > 1 && g_str_equal(resolve->names[0], resolve->host))
-                return resolve->failing ? "resolve: no such host, and a server failure for a search domain"
-                                        : "resolve: no such host, and no answer for a search domain";
-        return resolve->failing ? "resolve: server failure" : "no answer from any resolver";
+static void resolve_end_search(Resolve *resolve, LookupEnd end) {
+        resolve_note_end(resolve, end);
+        if (!lookup_awaits_blame(&resolve->facts))
+                return resolve_leave_dns(resolve);
+        resolve->phase = PHASE_CONTROL;
+        dns_control_judge(resolve->control, lookup_symptom(&resolve->facts), on_judged, resolve);
 }
+
+/* ---- addresses ---- */
 
 static bool is_wanted(const Resolve *resolve, int family) {
-        return resolve->family == AF_UNSPEC ? family == AF_INET || family == AF_INET6
-                                            : family == resolve->family;
-}
+        const int wanted = resolve->facts.family;
 
-static const char *no_address(const Resolve *resolve) {
-        if (resolve->family == AF_UNSPEC)
-                return "resolve: no address";
-        return resolve->family == AF_INET ? "resolve: no IPv4 address" : "resolve: no IPv6 address";
+        return wanted == AF_UNSPEC ? family == AF_INET || family == AF_INET6 : family == wanted;
 }
 
 static void resolve_add_addresses(Resolve *resolve, const Address *addresses, size_t n) {
@@ -267,38 +250,37 @@ static void resolve_drop_unspecified(Resolve *resolve) {
         for (size_t i = 0; i < resolve->n_addresses; i++)
                 if (!address_is_unspecified(&resolve->addresses[i]))
                         resolve->addresses[n++] = resolve->addresses[i];
-        resolve->is_blocked = n < resolve->n_addresses;
+        resolve->answer.is_blocked = n < resolve->n_addresses;
         resolve->n_addresses = n;
 }
 
 static void resolve_finish_with_addresses(Resolve *resolve) {
+        ResolveAnswer *answer = &resolve->answer;
+
+        if (!answer->is_literal)
+                resolve_drop_unspecified(resolve);
+        if (resolve->n_addresses == 0) {
+                resolve->facts.addresses =
+                                answer->is_blocked ? LOOKUP_ADDRESSES_BLOCKED : LOOKUP_ADDRESSES_UNWANTED;
+                return resolve_finish(resolve);
+        }
+        resolve->facts.addresses = LOOKUP_ADDRESSES_USABLE;
+        /* Sorting needs a descriptor, which the questions may hold. */
         resolve_stop_fallbacks(resolve);
         resolve_stop_asking(resolve);
-        if (!resolve->is_literal)
-                resolve_drop_unspecified(resolve);
-        if (resolve->n_addresses == 0 && resolve->is_blocked)
-                return resolve_finish(resolve, RESOLVE_UNABLE, RESOLVER_BLOCKS);
-        if (resolve->n_addresses == 0)
-                return resolve_finish(resolve, RESOLVE_FAILED, no_address(resolve));
         addresses_sort(resolve->addresses, resolve->n_addresses);
         addresses_interleave(resolve->addresses, resolve->n_addresses);
-        resolve->has_more |= resolve->n_addresses > ADDRESSES_MAX;
+        answer->has_more |= resolve->n_addresses > ADDRESSES_MAX;
         resolve->n_addresses = MIN(resolve->n_addresses, ADDRESSES_MAX);
-        resolve_finish(resolve, RESOLVE_FOUND, "");
-}
-
-static void resolve_fail(Resolve *resolve) {
-        resolve_stop_asking(resolve);
-        if (local_cause(resolve))
-                return resolve_finish(resolve, RESOLVE_UNABLE, local_cause(resolve));
-        resolve_doubt(resolve, LOOKUP_FAILED, resolve->failing ? RESOLVE_FAILED : RESOLVE_UNABLE,
-                        failure_detail(resolve));
+        if (resolve->control && answer->own_delay == 0)
+                answer->own_delay = dns_control_own_delay(resolve->control);
+        resolve_finish(resolve);
 }
 
 /* ---- other sources ---- */
 
 static void resolve_finish_by_fallback(Resolve *resolve, const Address *addresses, size_t n) {
-        resolve->own_delay = now_boottime() - resolve->began_usec;
+        resolve->answer.own_delay = now_boottime() - resolve->began_usec;
         resolve->n_addresses = 0;
         resolve_add_addresses(resolve, addresses, n);
         resolve_finish_with_addresses(resolve);
@@ -308,12 +290,14 @@ static void on_nss_answer(void *userdata, const NssAnswer *answer) {
         Resolve *resolve = userdata;
 
         resolve_stop_fallbacks(resolve);
-        resolve->lacks_mdns = answer->lacks_mdns;
-        resolve->lacks_module = answer->lacks_module;
+        if (answer->lacks_module)
+                resolve->facts.nss_fault = LOOKUP_NSS_NO_MODULE;
+        else if (answer->lacks_mdns)
+                resolve->facts.nss_fault = LOOKUP_NSS_NO_MDNS;
         if (answer->n_addresses > 0)
                 resolve_finish_by_fallback(resolve, answer->addresses, answer->n_addresses);
-        else if (resolve->dns_has_failed)
-                resolve_finish(resolve, resolve->result, resolve->detail);
+        else if (resolve->phase == PHASE_NSS)
+                resolve_finish(resolve);
 }
 
 /* Silence is how mDNS denies a name. But it proves nothing if the question was hardly asked. */
@@ -322,11 +306,11 @@ static void resolve_give_up_nss(Resolve *resolve) {
 
         resolve_stop_fallbacks(resolve);
         if (is_starved) {
-                resolve_stop_asking(resolve);
+                resolve->facts.nss_fault = LOOKUP_NSS_STARVED;
                 resolve->n_addresses = 0;
-                resolve_finish(resolve, RESOLVE_UNABLE, NSS_IS_BUSY);
-        } else if (resolve->dns_has_failed)
-                resolve_finish(resolve, resolve->result, resolve->detail);
+                resolve_finish(resolve);
+        } else if (resolve->phase == PHASE_NSS)
+                resolve_finish(resolve);
 }
 
 static void on_as_written(void *userdata, const ResolveAnswer *answer) {
@@ -346,7 +330,7 @@ static int on_fallback_due(sd_event_source *source, uint64_t usec, void *userdat
         else if (resolve->wants_nss)
                 resolve_ask_nss(resolve);
         else if (resolve->n_addresses == 0)
-                resolve->as_written = resolve_start_in(resolve->resolver, resolve->family, absolute,
+                resolve->as_written = resolve_start_in(resolve->resolver, resolve->facts.family, absolute,
                                 resolve->port, /* patience_usec= */ 0, on_as_written, resolve);
         return 0;
 }
@@ -360,8 +344,8 @@ static void resolve_arm_fallback(Resolve *resolve, usec_t usec) {
 static void resolve_ask_nss(Resolve *resolve) {
         if (resolve->nss)
                 return;
-        resolve->nss = nss_lookup_new(
-                        resolve->resolver->nss, resolve->host, resolve->family, on_nss_answer, resolve);
+        resolve->nss = nss_lookup_new(resolve->resolver->nss, resolve->host, resolve->facts.family,
+                        on_nss_answer, resolve);
         resolve_arm_fallback(resolve, WAIT_FOR_NSS_USEC);
 }
 
@@ -374,7 +358,7 @@ static void resolve_plan_fallback(Resolve *resolve) {
         resolve->wants_nss = !config->has_own_servers && dns_name_is_local(resolve->host) && !is_number;
         if (resolve->wants_nss)
                 resolve_arm_fallback(resolve, WAIT_FOR_DNS_USEC);
-        else if (strchr(resolve->host, '.') && !g_str_equal(resolve->names[0], resolve->host))
+        else if (strchr(resolve->host, '.') && !g_str_equal(resolve->search.names[0], resolve->host))
                 resolve_arm_fallback(resolve, WAIT_FOR_SEARCH_USEC);
 }
 
@@ -386,14 +370,16 @@ static void on_wildcard_reply(void *userdata, const uint8_t *packet, size_t size
         Resolve *resolve = userdata;
         DnsMessage message;
 
+        assert(resolve->phase == PHASE_WILDCARD);
+
         if (packet && dns_message_parse(packet, size, &message) >= 0 && message.n_addresses == 0)
                 return resolve_finish_with_addresses(resolve);
         resolve->n_addresses = 0;
         resolve_stop_fallbacks(resolve); /* the C library would take the wildcard */
-        if (resolve->names[resolve->n_asked])
+        if (resolve->search.names[resolve->search.n_asked])
                 resolve_ask_next_name(resolve);
         else
-                resolve_fail(resolve);
+                resolve_end_search(resolve, LOOKUP_END_FAILED);
 }
 
 /* If an earlier name has failed, a search domain that has every name says nothing about the host. */
@@ -402,11 +388,12 @@ static void resolve_accept(Resolve *resolve) {
         const unsigned type = resolve->addresses[0].sa.sa_family == AF_INET ? DNS_TYPE_A : DNS_TYPE_AAAA;
         g_autofree char *random = NULL;
 
-        resolve->lacks_family = resolve->four.query || resolve->four.has_failed || resolve->six.query ||
-                                resolve->six.has_failed;
-        if (!resolve->has_doubt || !*suffix)
+        resolve->answer.lacks_family = resolve->four.query || resolve->four.has_failed ||
+                                       resolve->six.query || resolve->six.has_failed;
+        if (!resolve->search.has_doubt || !*suffix)
                 return resolve_finish_with_addresses(resolve);
         resolve_stop_asking(resolve);
+        resolve->phase = PHASE_WILDCARD;
         random = dns_name_random(suffix + 1);
         if (dns_query_start(&resolve->resolver->client, random, type, DNS_QUERY_OF_HOST, on_wildcard_reply,
                             resolve, &resolve->wildcard) < 0)
@@ -418,37 +405,48 @@ static void resolve_accept(Resolve *resolve) {
 static void on_reply(void *userdata, const uint8_t *packet, size_t size);
 
 static int question_ask(Resolve *resolve, Question *question, int family, const char *name) {
+        const bool is_patient = resolve->search.first_walk != LOOKUP_END_NONE;
+
         *question = (Question){ .resolve = resolve };
         if (!is_wanted(resolve, family))
                 return 0;
         return dns_query_start(&resolve->resolver->client, name,
                         family == AF_INET ? DNS_TYPE_A : DNS_TYPE_AAAA,
-                        DNS_QUERY_OF_HOST | (resolve->is_patient ? DNS_QUERY_PATIENT : 0), on_reply,
-                        question, &question->query);
+                        DNS_QUERY_OF_HOST | (is_patient ? DNS_QUERY_PATIENT : 0), on_reply, question,
+                        &question->query);
 }
 
-static const char *denial_detail(const Resolve *resolve) {
-        return resolve->exists ? no_address(resolve) : "resolve: no such host";
+/* How the walk ends after its last name. */
+static LookupEnd search_end(const Search *search) {
+        if (search->has_doubt)
+                return LOOKUP_END_FAILED;
+        return search->has_records ? LOOKUP_END_NO_ADDRESS : LOOKUP_END_NO_NAME;
 }
 
 /* A slow server may know names that the next one denies. Waiting for it only after all names were denied
- * keeps successful lookups fast while it is dead. Returns whether the names are asked again. */
+ * keeps successful lookups fast while it is dead. Returns whether the names are asked again.
+ *
+ * For example, a server behind a VPN needs 0.7 s for "db.corp". After 0.5 s a public server is asked, and
+ * denies the name at once. The second walk gives each server 4 s, and gets the address. */
 static bool resolve_rewind(Resolve *resolve) {
-        if (!resolve->is_hasty || resolve->is_patient || resolve->has_doubt)
+        Search *search = &resolve->search;
+
+        if (!search->has_hasty_denial || search->has_doubt || search->first_walk != LOOKUP_END_NONE)
                 return false;
-        resolve->is_patient = resolve->denied = true;
-        resolve->n_asked = 0;
-        resolve->result = RESOLVE_FAILED; /* stands if the caller's deadline comes first */
-        resolve->detail = denial_detail(resolve);
+        search->first_walk = search_end(search);
+        search->n_asked = 0;
         if (resolve->control)
                 dns_control_note_denial(resolve->control);
         return true;
 }
 
 static void resolve_ask_next_name(Resolve *resolve) {
+        assert(is_searching(resolve));
+
         resolve_stop_asking(resolve);
-        while (resolve->names[resolve->n_asked] || resolve_rewind(resolve)) {
-                const char *name = resolve->names[resolve->n_asked++];
+        resolve->phase = PHASE_ASKING;
+        while (resolve->search.names[resolve->search.n_asked] || resolve_rewind(resolve)) {
+                const char *name = resolve->search.names[resolve->search.n_asked++];
                 int r;
 
                 r = question_ask(resolve, &resolve->four, AF_INET, name);
@@ -457,26 +455,24 @@ static void resolve_ask_next_name(Resolve *resolve) {
                 if (r >= 0)
                         return;
                 if (r != -EINVAL)
-                        return resolve_fail(resolve);
+                        return resolve_end_search(resolve, LOOKUP_END_FAILED);
                 /* Otherwise only the search domain is at fault. */
                 if (g_str_equal(name, resolve->host))
-                        return resolve_finish(resolve, RESOLVE_FAILED, "resolve: not a host name");
+                        return resolve_end_search(resolve, LOOKUP_END_BAD_NAME);
         }
-        if (resolve->has_doubt)
-                return resolve_fail(resolve);
-        resolve_doubt(resolve, LOOKUP_DENIED, RESOLVE_FAILED, denial_detail(resolve));
+        resolve_end_search(resolve, search_end(&resolve->search));
 }
 
 /* As in glibc, a name that fails must not hide the names after it, unless it is the host's own and
  * exists. */
 static bool may_skip_name(const Resolve *resolve) {
-        return resolve->names[resolve->n_asked] &&
-               (resolve->four.no_name || !resolve->exists ||
+        return resolve->search.names[resolve->search.n_asked] &&
+               (resolve->four.no_name || !resolve->search.has_records ||
                                !g_str_equal(present_name(resolve), resolve->host));
 }
 
 static void resolve_skip_name(Resolve *resolve) {
-        resolve->has_doubt |= !resolve->four.no_name;
+        resolve->search.has_doubt |= !resolve->four.no_name;
         resolve_ask_next_name(resolve);
 }
 
@@ -503,16 +499,20 @@ static void resolve_wait(Resolve *resolve) {
 }
 
 static void resolve_continue(Resolve *resolve) {
+        const bool has_error = resolve->facts.has_servfail || resolve->facts.has_refusal;
+
+        assert(resolve->phase == PHASE_ASKING);
+
         if (resolve->four.query || resolve->six.query)
                 resolve_wait(resolve);
         else if (resolve->n_addresses > 0)
                 resolve_accept(resolve);
         else if (resolve->four.no_name || (!resolve->four.has_failed && !resolve->six.has_failed))
                 resolve_ask_next_name(resolve);
-        else if (may_skip_name(resolve) && (resolve->failing || resolve->refused || resolve->four.is_denied))
+        else if (may_skip_name(resolve) && (has_error || resolve->four.is_denied))
                 resolve_skip_name(resolve);
         else
-                resolve_fail(resolve);
+                resolve_end_search(resolve, LOOKUP_END_FAILED);
 }
 
 static void question_take(Question *question, const DnsMessage *message) {
@@ -523,11 +523,11 @@ static void question_take(Question *question, const DnsMessage *message) {
         resolve_note_rcode(resolve, message->rcode);
         if (message->rcode == DNS_NXDOMAIN) {
                 question->is_denied = question->no_name = true;
-                resolve->unknown |= g_str_equal(present_name(resolve), resolve->host);
+                resolve->facts.host_is_unknown |= g_str_equal(present_name(resolve), resolve->host);
         } else if (message->rcode == DNS_NOERROR && !message->is_malformed) {
                 question->is_denied = message->n_addresses == 0;
-                resolve->exists = true;
-                resolve->has_more |= message->has_more_addresses;
+                resolve->search.has_records = true;
+                resolve->answer.has_more |= message->has_more_addresses;
                 if (resolve->control && !question->is_denied)
                         dns_control_note_found(resolve->control, question->query);
                 resolve_add_addresses(resolve, message->addresses, message->n_addresses);
@@ -552,6 +552,10 @@ static void on_reply(void *userdata, const uint8_t *packet, size_t size) {
 
 /* ---- delivery ---- */
 
+const char *resolver_denial_doubt(const DnsControl *control) {
+        return lookup_reason_detail(lookup_doubted_denial(dns_control_misses_first_server(control)));
+}
+
 bool resolve_answer_is_public(const ResolveAnswer *answer) {
         if (answer->result != RESOLVE_FOUND || answer->is_literal)
                 return false;
@@ -568,18 +572,13 @@ static int on_deliver(sd_event_source *source, void *userdata) {
 
         for (; n > 0 && (link = g_queue_pop_head_link(&resolver->finished)); n--) {
                 Resolve *resolve = link->data;
-                ResolveAnswer answer = {
-                        .result = resolve->result,
-                        .detail = resolve->detail,
-                        .addresses = resolve->addresses,
-                        .n_addresses = resolve->n_addresses,
-                        .own_delay = resolve->own_delay,
-                        .is_blocked = resolve->is_blocked,
-                        .is_literal = resolve->is_literal,
-                        .has_more = resolve->has_more,
-                        .lacks_family = resolve->lacks_family,
-                };
+                const LookupReason reason = lookup_outcome(&resolve->facts);
+                ResolveAnswer answer = resolve->answer;
 
+                answer.result = lookup_reason_result(reason);
+                answer.detail = lookup_reason_detail(reason);
+                answer.addresses = resolve->addresses;
+                answer.n_addresses = resolve->n_addresses;
                 resolve->done(resolve->userdata, &answer);
                 (void) resolve_free(resolve);
         }
@@ -667,15 +666,16 @@ Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint
         resolve->host = dns_name_to_ascii(host);
         resolve->patience_usec = patience_usec;
         resolve->port = port;
-        resolve->family = family;
+        resolve->facts.family = family;
         resolve->done = done;
         resolve->userdata = userdata;
         g_queue_push_tail_link(&resolver->pending, &resolve->link);
 
-        resolve->is_literal = address_from_string(host, known) >= 0;
-        n = resolve->is_literal ? 1 : hosts_find(resolver->hosts, resolve->host, family, known);
+        resolve->answer.is_literal = address_from_string(host, known) >= 0;
+        n = resolve->answer.is_literal ? 1 : hosts_find(resolver->hosts, resolve->host, family, known);
         if (n < 0) {
-                resolve_finish(resolve, RESOLVE_UNABLE, "no file descriptors left");
+                resolve->facts.lacks_descriptors = true;
+                resolve_end_search(resolve, LOOKUP_END_FAILED);
                 return resolve;
         }
         if (n > 0) {
@@ -687,15 +687,17 @@ Resolve *resolve_start_in(Resolver *resolver, int family, const char *host, uint
         if (patience_usec > 0) {
                 resolve->control = dns_control_new(resolver->controls, resolve->host,
                                 family == AF_INET6 ? DNS_TYPE_AAAA : DNS_TYPE_A, patience_usec);
+                resolve->facts.has_control = true;
                 resolver->has_controlled = true;
         }
-        resolve->names = dns_config_candidates(resolver_client(resolver)->config, resolve->host);
+        resolve->search.names = dns_config_candidates(resolver_client(resolver)->config, resolve->host);
         resolve_plan_fallback(resolve);
         resolve_ask_next_name(resolve);
         return resolve;
 }
 
 void resolve_want_all(Resolve *resolve) {
+        assert(resolve);
         resolve->wants_all = true;
 }
 
@@ -703,35 +705,38 @@ Resolve *resolve_cancel(Resolve *resolve) {
         if (!resolve)
                 return NULL;
 
-        g_queue_unlink(resolve->is_finished ? &resolve->resolver->finished : &resolve->resolver->pending,
+        g_queue_unlink(resolve->phase == PHASE_FINISHED ? &resolve->resolver->finished
+                                                        : &resolve->resolver->pending,
                         &resolve->link);
         return resolve_free(resolve);
 }
 
+/* Ends each phase with what is known so far. */
+static void resolve_note_expiry(Resolve *resolve) {
+        if (resolve->nss)
+                resolve_give_up_nss(resolve);
+        assert(resolve->phase != PHASE_NSS);
+
+        resolve->facts.expiry = resolve->phase == PHASE_FINISHED ? LOOKUP_EXPIRY_UNDELIVERED
+                                                                 : LOOKUP_EXPIRY_UNFINISHED;
+        /* An unfinished search has failed. But a second walk only doubts a denial, which still holds. */
+        if (is_searching(resolve))
+                resolve_note_end(resolve, resolve->search.first_walk ?: LOOKUP_END_FAILED);
+        if (lookup_awaits_blame(&resolve->facts))
+                resolve_note_blame(resolve, dns_control_expire(resolve->control));
+}
+
 ResolveResult resolve_expire(Resolve *resolve, const char **ret_detail) {
-        ResolveResult result;
+        LookupReason reason;
 
         assert(resolve);
         assert(ret_detail);
 
-        if (resolve->nss)
-                resolve_give_up_nss(resolve);
-        if (!resolve->is_finished && !resolve->judged && !resolve->denied) {
-                resolve_stop_asking(resolve);
-                resolve->detail = local_cause(resolve) ?: failure_detail(resolve);
-                resolve->result = resolve->failing ? RESOLVE_FAILED : RESOLVE_UNABLE;
-        }
-        if (resolve->control && (resolve->judged || resolve->denied || !local_cause(resolve)))
-                resolve_blame(resolve, dns_control_expire(resolve->control));
-        else if (resolve->result == RESOLVE_FOUND) {
-                resolve->result = RESOLVE_UNABLE;
-                resolve->detail = RESOLVER_IS_SLOW;
-        }
-        resolve_abstain_without_module(resolve);
-        result = resolve->result;
-        *ret_detail = resolve->detail;
+        resolve_note_expiry(resolve);
+        reason = lookup_outcome(&resolve->facts);
         (void) resolve_cancel(resolve);
-        return result;
+        *ret_detail = lookup_reason_detail(reason);
+        return lookup_reason_result(reason);
 }
 
 const DnsClient *resolver_client(Resolver *resolver) {
