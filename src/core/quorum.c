@@ -7,42 +7,23 @@
 #include "base/short-list.h"
 #include "base/text.h"
 #include "core/loss.h"
-#include "core/quorum-turns.h"
+#include "core/quorum-outbox.h"
 #include "core/state.h"
 #include "core/unconfirmed.h"
 #include "delivery/notices.h"
-#include "delivery/retry.h"
 #include "wire/codec.h"
 #include "wording/message-zone.h"
-#include "wording/message.h"
 
-#define PENDING_MAX 1024
-#define SENDING_MAX 16
 #define NAMES_SHOWN_MAX 5
-#define LOOK_USEC (2 * USEC_PER_SEC)       /* between two looks at the failing checks */
-#define LEARN_USEC (75 * USEC_PER_SEC)     /* by then, a master has committed its last gap */
-#define RECONNECT_USEC (30 * USEC_PER_SEC) /* from the return of the network until a master is heard */
-
-/* One notification to one recipient. After a restart it is due at once. */
-typedef struct Pending {
-        Notice *notice; /* without recipients */
-        Recipient *recipient;
-        /* Of NO QUORUM: Skipped.losses, if the cluster has lost its quorum too. 0: it is sent in any
-         * case. */
-        uint64_t loss;
-        uint64_t number; /* of the running attempt, or 0 */
-        usec_t due;      /* CLOCK_BOOTTIME */
-        bool was_online; /* in this process, and no attempt has failed to connect since */
-        bool is_stopped; /* the running attempt may not send its last bytes */
-} Pending;
+#define LOOK_USEC (2 * USEC_PER_SEC) /* between two looks at the failing checks */
 
 struct Quorum {
         char *node_id;
         usec_t since;       /* CLOCK_REALTIME, the start of the incident; 0: there is none */
         usec_t reported_at; /* CLOCK_REALTIME */
         char **alerts;      /* IDs of those that get QUORUM */
-        GPtrArray *pending; /* in order */
-        char **checks;      /* IDs of failing checks that were reported */
+        QuorumOutbox outbox;
+        char **checks; /* IDs of failing checks that were reported */
 
         /* not stored; CLOCK_BOOTTIME */
         Loss loss;
@@ -50,24 +31,16 @@ struct Quorum {
         usec_t update_at; /* the earliest report of further failing checks */
         usec_t look_at;
         Unconfirmed *unconfirmed; /* NULL: there is a master */
-        Turns *turns;
-        usec_t send_at;
-        bool changed;
+        bool changed;             /* it must be stored */
 };
-
-static const Field pending_fields[] = {
-        FIELD(Pending, notice, FIELD_OBJECT, .object = &notice_type, .flags = FIELD_REQUIRED),
-        FIELD(Pending, recipient, FIELD_OBJECT, .object = &recipient_type, .flags = FIELD_REQUIRED),
-        FIELD(Pending, loss, FIELD_UINT),
-};
-static const ObjectType pending_type = OBJECT_TYPE(Pending, "notification", pending_fields);
 
 static const Field quorum_fields[] = {
         FIELD(Quorum, node_id, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Quorum, since, FIELD_TIME),
         FIELD(Quorum, reported_at, FIELD_TIME),
         FIELD(Quorum, alerts, FIELD_STRV, .max = ALERTS_MAX),
-        FIELD(Quorum, pending, FIELD_LIST, .object = &pending_type, .max = PENDING_MAX),
+        FIELD_AS("pending", Quorum, outbox.pending, FIELD_LIST, .object = &quorum_pending_type,
+                        .max = QUORUM_PENDING_MAX),
         FIELD(Quorum, checks, FIELD_STRV, .max = CHECKS_MAX),
 };
 const ObjectType quorum_type = OBJECT_TYPE(Quorum, "quorum", quorum_fields);
@@ -81,10 +54,8 @@ Quorum *quorum_new(const char *node_id, const char *kept) {
                 quorum = object_new(&quorum_type);
                 quorum->node_id = g_strdup(node_id);
         }
-        quorum->pending = quorum->pending ?: object_list_new(&pending_type);
-        quorum->turns = turns_new();
+        quorum_outbox_init(&quorum->outbox);
         quorum->report_at = quorum->look_at = USEC_INFINITY;
-        quorum->send_at = quorum->pending->len > 0 ? 0 : USEC_INFINITY;
         return quorum;
 }
 
@@ -93,7 +64,7 @@ Quorum *quorum_free(Quorum *quorum) {
                 return NULL;
 
         (void) unconfirmed_free(quorum->unconfirmed);
-        (void) turns_free(quorum->turns);
+        quorum_outbox_done(&quorum->outbox);
         return object_free(&quorum_type, quorum);
 }
 
@@ -161,49 +132,6 @@ static Transition *describe(const Core *core, Instant now, bool is_lost) {
         });
 }
 
-static bool is_to(const Pending *pending, const char *alert_id, const char *address) {
-        return g_strcmp0(pending->notice->alert_id, alert_id) == 0 &&
-               g_strcmp0(pending->recipient->address, address) == 0;
-}
-
-static bool is_about(const Pending *pending, NoticeEvent event) {
-        FOREACH (const NoticeItem, item, pending->notice->items)
-                if (item->event == event)
-                        return true;
-        return false;
-}
-
-/* A new incident begins. The recipient may know of the oldest pending one, so that stays up to its
- * QUORUM. */
-static void drop_superseded(Quorum *quorum, const char *alert_id, const char *address) {
-        bool has_ended = false;
-
-        for (unsigned i = 0; i < quorum->pending->len; i++) {
-                const Pending *pending = g_ptr_array_index(quorum->pending, i);
-
-                if (!is_to(pending, alert_id, address))
-                        continue;
-                if (has_ended)
-                        (void) object_free(&pending_type, g_ptr_array_remove_index(quorum->pending, i--));
-                else
-                        has_ended = is_about(pending, NOTICE_QUORUM);
-        }
-}
-
-/* A newer NO QUORUM replaces one that waits behind another, so that updates do not pile up. */
-static void drop_outdated(Quorum *quorum, const char *alert_id, const char *address) {
-        Pending *last = NULL;
-        unsigned n = 0;
-
-        FOREACH (Pending, pending, quorum->pending)
-                if (is_to(pending, alert_id, address)) {
-                        last = pending;
-                        n = is_about(pending, NOTICE_NO_QUORUM) ? n + 1 : 0;
-                }
-        if (n > 1 && g_ptr_array_remove(quorum->pending, last))
-                (void) object_free(&pending_type, last);
-}
-
 /* The first notification of an incident has an ID that the later ones can derive, also after a restart. */
 static void join_thread(const Quorum *quorum, const Alert *alert, Notice *notice) {
         _cleanup_(notice_freep) Notice *first = notice_begin(
@@ -218,20 +146,17 @@ static void join_thread(const Quorum *quorum, const Alert *alert, Notice *notice
         }
 }
 
-static uint64_t count_losses(const Core *core) {
-        return history_skipped(value_history(core->value)).losses;
-}
-
 static void enqueue(Core *core, Instant now, const Alert *alert, const Transition *transition,
                 NoticeEvent event) {
         _cleanup_(notice_freep) Notice *notice = notice_compose(alert, transition, event);
-        const bool is_counted = event == NOTICE_NO_QUORUM && transition->total > 2 &&
-                                !feature_is_lacked(core, FEATURE_ACCOUNTS) &&
-                                !loss_is_unsteady(&core->quorum->loss, core, now.boottime);
-        const uint64_t loss = is_counted ? count_losses(core) + 1 : 0;
+        /* With two voters, the loss of either is a loss for both. An older master counts no losses. If
+         * masters come and go, this node is not cut off. */
+        const bool needs_proof = event == NOTICE_NO_QUORUM && transition->total > 2 &&
+                                 !feature_is_lacked(core, FEATURE_ACCOUNTS) &&
+                                 !loss_is_unsteady(&core->quorum->loss, core, now.boottime);
         Quorum *quorum = core->quorum;
+        const bool opens_incident = event == NOTICE_NO_QUORUM && quorum->reported_at == 0;
         NoticeItem *item;
-        Notice bare;
 
         if (!notice)
                 return;
@@ -243,22 +168,7 @@ static void enqueue(Core *core, Instant now, const Alert *alert, const Transitio
         item->note = event == NOTICE_NO_QUORUM ? unconfirmed_describe(quorum->unconfirmed, alert) : NULL;
         join_thread(quorum, alert, notice);
         notice_set_zone(notice, alert);
-        bare = *notice;
-        bare.recipients = NULL;
-        FOREACH (Recipient, recipient, notice->recipients) {
-                if (event == NOTICE_NO_QUORUM && quorum->reported_at == 0)
-                        drop_superseded(quorum, alert->id, recipient->address);
-                else if (event == NOTICE_NO_QUORUM)
-                        drop_outdated(quorum, alert->id, recipient->address);
-                if (event == NOTICE_NO_QUORUM)
-                        turns_note_loss(quorum->turns, now, alert->id, recipient->address);
-                if (quorum->pending->len < PENDING_MAX) {
-                        Pending *pending = object_copy(&pending_type, &(Pending){ &bare, recipient, loss });
-
-                        pending->was_online = true;
-                        g_ptr_array_add(quorum->pending, pending);
-                }
-        }
+        quorum_outbox_add(&quorum->outbox, core, now, notice, opens_incident, needs_proof);
 }
 
 typedef enum Report {
@@ -338,13 +248,12 @@ static void report(Core *core, Instant now, Report kind) {
         g_strfreev(quorum->checks);
         quorum->checks = is_lost ? unconfirmed_take(quorum->unconfirmed) : NULL;
         quorum->update_at = usec_add(now.boottime, core->timing.node_silent);
-        quorum->send_at = 0;
+        quorum->outbox.send_at = 0; /* a notification that waits for its turn may go now */
         quorum->changed = true;
         if (kind == REPORT_UPDATE)
                 return;
         quorum->reported_at = is_lost ? now.realtime : 0;
-        FOREACH (Pending, pending, quorum->pending) /* the network may be back, too */
-                pending->due = 0;
+        quorum_outbox_end_pauses(&quorum->outbox); /* the network may be back, too */
 }
 
 /* ---- when to say it ---- */
@@ -444,221 +353,45 @@ static void watch(Core *core, Instant now) {
 
 /* ---- sending ---- */
 
-/* Returns false if the alert no longer has the recipient. */
-static bool start(Core *core, Pending *pending) {
-        Record *alert = (Record *) value_find(core->value, RECORD_ALERT, pending->notice->alert_id);
-        CoreEffect *effect;
-        Message *message;
-        unsigned flags;
-
-        if (!alert || !alert_has_recipient(alert->object, pending->recipient->address) ||
-                        message_render(core->value, pending->notice, &message, &flags, /* faults= */ NULL) <
-                                        0)
-                return false;
-        effect = core_emit(core, CORE_DELIVER);
-        effect->number = pending->number = ++core->last_number;
-        effect->deliver.alert = record_ref(alert);
-        effect->deliver.recipient = g_strdup(pending->recipient->address);
-        effect->deliver.message = message;
-        return true;
-}
-
-static void drop(Quorum *quorum, Pending *pending) {
-        (void) g_ptr_array_remove(quorum->pending, pending);
-        (void) object_free(&pending_type, pending);
-        quorum->send_at = 0;
-        quorum->changed = true;
-}
-
-/* Such a service has opened an incident for the NO QUORUM of each node. A plain webhook keeps none. */
-static bool takes_turns(const Core *core, const Pending *pending) {
-        const Alert *alert = value_object(core->value, RECORD_ALERT, pending->notice->alert_id);
-
-        return alert && (!alert_is_per_incident(alert) || g_strcmp0(alert->type_name, "webhook") == 0);
-}
-
-static TurnStep ask_turn(Core *core, Instant now, const Pending *pending) {
-        const Quorum *quorum = core->quorum;
-
-        if (!takes_turns(core, pending) || !quorum_exists(core, now) ||
-                        loss_is_unsteady(&quorum->loss, core, now.boottime))
-                return TURN_GO;
-        if (quorum->since > 0) /* if this master lasts, the nodes take turns */
-                return TURN_WAIT;
-        return turns_ask(core->quorum->turns, core, now, pending->notice->alert_id,
-                        pending->recipient->address);
-}
-
-static void end_turn(Core *core, Instant now, const Pending *pending, AttemptResult result) {
-        const char *alert_id = pending->notice->alert_id, *address = pending->recipient->address;
-        const bool is_back = is_about(pending, NOTICE_QUORUM);
-
-        if (!is_back && result != ATTEMPT_UNREACHED && result != ATTEMPT_RETRY)
-                turns_note_loss(core->quorum->turns, now, alert_id, address);
-        if (takes_turns(core, pending) && (is_back || result != ATTEMPT_DELIVERED))
-                turns_finish(core->quorum->turns, core, now, alert_id, address,
-                                result == ATTEMPT_DELIVERED ? TURN_DELIVERED : TURN_FAILED);
-}
-
-/* The node has a master again, and the cluster state shows no sign that the others ever lacked one. */
-static bool seems_own_trouble(const Core *core, Instant now, const Pending *pending) {
-        return count_losses(core) < pending->loss && quorum_exists(core, now);
-}
-
-static bool is_of_incident(const Pending *pending, const Pending *of) {
-        return is_to(pending, of->notice->alert_id, of->recipient->address) &&
-               notice_first(pending->notice)->since == notice_first(of->notice)->since;
-}
-
-/* If the recipient has heard nothing of the incident, it needs no QUORUM either. */
-static void drop_own_trouble(Quorum *quorum, Pending *first) {
-        const bool is_unheard = !notice_first(first->notice)->thread && !first->recipient->in_doubt;
-
-        for (unsigned i = quorum->pending->len; is_unheard && quorum->pending->pdata[--i] != first;)
-                if (is_of_incident(quorum->pending->pdata[i], first))
-                        drop(quorum, quorum->pending->pdata[i]);
-        drop(quorum, first);
-}
-
-/* Only a node that has caught up can know. */
-static void review_pending(Core *core, Instant now) {
-        const bool is_current = consensus_committed_term(core->consensus) == consensus_term(core->consensus);
-        Quorum *quorum = core->quorum;
-
-        if (quorum->loss.back_at == 0 || now.boottime < quorum->loss.back_at + LEARN_USEC)
-                return;
-        for (unsigned i = 0; i < quorum->pending->len; i++) {
-                Pending *pending = quorum->pending->pdata[i];
-
-                if (!is_current)
-                        pending->loss = 0;
-                if (pending->number == 0 && seems_own_trouble(core, now, pending)) {
-                        drop_own_trouble(quorum, pending);
-                        i--;
-                }
-        }
-}
-
-/* Returns whether an attempt has begun. If another node has delivered QUORUM, a NO QUORUM that is still
- * pending is outdated too. */
-static bool start_in_turn(Core *core, Instant now, Pending *pending) {
-        TurnStep step = seems_own_trouble(core, now, pending) ? TURN_WAIT : ask_turn(core, now, pending);
-
-        if (step == TURN_GO && start(core, pending))
-                return true;
-        if (step == TURN_WAIT)
-                core->quorum->send_at = MIN(core->quorum->send_at, now.boottime + TURN_POLL_USEC);
-        else
-                drop(core->quorum, pending);
-        return false;
-}
-
-static void start_due(Core *core, Instant now) {
-        g_autoptr(GHashTable) seen = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL);
-        Quorum *quorum = core->quorum;
-        g_autoptr(GPtrArray) all = g_ptr_array_copy(quorum->pending, NULL, NULL);
-        unsigned n_sending = 0;
-
-        quorum->send_at = USEC_INFINITY;
-        FOREACH (const Pending, pending, all)
-                n_sending += pending->number > 0;
-        FOREACH (Pending, pending, all) {
-                bool is_first = g_hash_table_add(seen, g_strjoin("\n", pending->notice->alert_id,
-                                                                       pending->recipient->address, NULL));
-
-                if (!is_first || pending->number > 0 || n_sending >= SENDING_MAX)
-                        continue;
-                if (pending->due > now.boottime)
-                        quorum->send_at = MIN(quorum->send_at, pending->due);
-                else
-                        n_sending += start_in_turn(core, now, pending);
-        }
+static QuorumView view_of(const Core *core, Instant now) {
+        return (QuorumView){
+                .has_master = quorum_exists(core, now),
+                .is_reported = core->quorum->since > 0,
+                .loss = &core->quorum->loss,
+        };
 }
 
 bool quorum_decide(Core *core, Instant now) {
         Quorum *quorum = core->quorum;
+        QuorumView view;
 
         watch(core, now);
-        if (quorum->changed) {
-                quorum->changed = false;
+        if (quorum->changed || quorum->outbox.changed) {
+                quorum->changed = quorum->outbox.changed = false;
                 core_emit(core, CORE_KEEP)->kept = codec_encode_text(&quorum_type, quorum);
                 return true;
         }
-        if (now.boottime < quorum->send_at)
+        if (now.boottime < quorum->outbox.send_at)
                 return false;
-        review_pending(core, now);
-        start_due(core, now);
+        view = view_of(core, now);
+        quorum_outbox_send(&quorum->outbox, core, now, &view);
         return true;
 }
 
-static Pending *find(const Quorum *quorum, uint64_t number) {
-        FOREACH (Pending, pending, quorum->pending)
-                if (number > 0 && pending->number == number)
-                        return pending;
-        return NULL;
-}
-
-/* If the network has just returned, the service is reached sooner than the other nodes. */
 bool quorum_may_deliver(Core *core, Instant now, uint64_t number) {
-        Pending *pending = find(core->quorum, number);
+        const QuorumView view = view_of(core, now);
 
-        if (!pending)
-                return false;
-        pending->is_stopped = count_losses(core) < pending->loss &&
-                              (!pending->was_online || quorum_exists(core, now));
-        return !pending->is_stopped;
+        return quorum_outbox_may_deliver(&core->quorum->outbox, core, &view, number);
 }
 
 bool quorum_is_sending(const Quorum *quorum, uint64_t number) {
-        return find(quorum, number);
+        return quorum_outbox_is_sending(&quorum->outbox, number);
 }
 
 void quorum_delivered(Core *core, Instant now, uint64_t number, const AttemptOutcome *outcome) {
-        Pending *pending = find(core->quorum, number);
-        Recipient *recipient;
-        Notice *result;
+        const QuorumView view = view_of(core, now);
 
-        if (!pending)
-                return;
-        pending->was_online = pending->is_stopped || outcome->result != ATTEMPT_UNREACHED;
-        if (pending->is_stopped) {
-                pending->is_stopped = false;
-                pending->number = 0;
-                pending->due = quorum_exists(core, now)
-                                               ? 0
-                                               : now.boottime + MIN(RECONNECT_USEC, core->timing.no_quorum);
-                core->quorum->send_at = 0;
-                return;
-        }
-        recipient = pending->recipient;
-        recipient->attempts++;
-        if (outcome->result == ATTEMPT_UNKNOWN)
-                core->quorum->changed = recipient->in_doubt = true;
-        g_free(recipient->answer);
-        recipient->answer = text_clean(outcome->answer ?: "", DETAIL_MAX_BYTES);
-        if (outcome->result == ATTEMPT_DELIVERED)
-                recipient->state = DELIVERY_DELIVERED;
-        else if (outcome->result == ATTEMPT_REFUSED)
-                recipient->state = DELIVERY_REFUSED;
-        else if (retry_gives_up(pending->notice->created, now.realtime, recipient->attempts))
-                recipient->state = DELIVERY_GAVE_UP;
-
-        result = notice_copy(pending->notice);
-        result->recipients = result->recipients ?: object_list_new(&recipient_type);
-        g_ptr_array_add(result->recipients, recipient_copy(recipient));
-        core_emit(core, CORE_QUORUM_ATTEMPTED)->quorum_notice = record_new(RECORD_NOTICE, result);
-
-        if (outcome->result == ATTEMPT_DELIVERED)
-                outbox_reached(core->outbox, pending->notice->alert_id, recipient->address);
-        end_turn(core, now, pending, outcome->result);
-        pending->number = 0;
-        pending->due = now.boottime + retry_delay(outcome->result == ATTEMPT_NEEDS_EDIT
-                                                                      ? RETRY_RARELY
-                                                                      : recipient->attempts,
-                                                      outcome->retry_after_usec, number);
-        core->quorum->send_at = 0;
-        if (recipient->state != DELIVERY_OWED)
-                drop(core->quorum, pending);
+        quorum_outbox_delivered(&core->quorum->outbox, core, now, &view, number, outcome);
 }
 
 int quorum_receive(
@@ -668,20 +401,14 @@ int quorum_receive(
 
         if (r < 0)
                 return r;
-        turns_receive(core->quorum->turns, core, now, from, decoded);
-        if (core->quorum->pending->len > 0)
-                core->quorum->send_at = 0;
+        quorum_outbox_receive(&core->quorum->outbox, core, now, from, decoded);
         return 0;
 }
 
 bool core_quorum_is_pending(const Core *core, const char *notice_id, const char *address) {
-        FOREACH (const Pending, pending, core->quorum->pending)
-                if (g_strcmp0(pending->notice->id, notice_id) == 0 &&
-                                g_strcmp0(pending->recipient->address, address) == 0)
-                        return true;
-        return false;
+        return quorum_outbox_has(&core->quorum->outbox, notice_id, address);
 }
 
 usec_t quorum_deadline(const Quorum *quorum) {
-        return MIN(quorum_look_at(quorum), quorum->send_at);
+        return MIN(quorum_look_at(quorum), quorum->outbox.send_at);
 }

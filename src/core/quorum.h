@@ -2,7 +2,7 @@
 #pragma once
 
 /* Internal to core/: NO QUORUM and QUORUM. Without a master nothing can be committed, so each node decides,
- * stores and sends these notifications by itself. For QUORUM, the nodes take turns: core/quorum-turns.h. */
+ * stores and sends these notifications by itself. core/quorum-outbox.h has their order and retries. */
 
 #include "core/core.h"
 

@@ -119,20 +119,44 @@ bool recipient_begin_again(Recipient *recipient) {
         return true;
 }
 
+/* The part of a result that is the same for both outboxes. Returns whether the message was delivered. What a
+ * failure means depends on whether another node can try. */
+static bool recipient_take_result(Recipient *recipient, const AttemptOutcome *outcome) {
+        g_free(recipient->answer);
+        recipient->answer = text_clean(outcome->answer, DETAIL_MAX_BYTES);
+        recipient->attempts++;
+        if (outcome->result != ATTEMPT_DELIVERED)
+                return false;
+        recipient->state = DELIVERY_DELIVERED;
+        g_clear_pointer(&recipient->tried, g_strfreev);
+        return true;
+}
+
+void recipient_settle_alone(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
+                usec_t realtime_usec) {
+        assert(notice);
+        assert(recipient);
+        assert(outcome);
+
+        if (recipient_take_result(recipient, outcome))
+                return;
+        if (outcome->result == ATTEMPT_UNKNOWN)
+                recipient->in_doubt = true;
+        if (outcome->result == ATTEMPT_REFUSED)
+                recipient_refuse(recipient);
+        else if (retry_gives_up(notice->created, realtime_usec, /* pauses= */ recipient->attempts))
+                recipient->state = DELIVERY_GAVE_UP;
+}
+
 static void recipient_settle(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
                 const Alert *alert, usec_t realtime_usec) {
         bool is_edited = alert && outcome->revision > 0 && outcome->revision != alert->revision;
 
-        g_free(recipient->answer);
-        recipient->answer = text_clean(outcome->answer, DETAIL_MAX_BYTES);
-        recipient->attempts++;
         recipient->at = realtime_usec;
         recipient->retry_at = 0;
-
-        if (outcome->result == ATTEMPT_DELIVERED) {
-                recipient->state = DELIVERY_DELIVERED;
-                g_clear_pointer(&recipient->tried, g_strfreev);
-        } else if (is_edited && skips_pause(outcome->result))
+        if (recipient_take_result(recipient, outcome))
+                return;
+        if (is_edited && skips_pause(outcome->result))
                 (void) recipient_begin_again(recipient);
         else
                 recipient_fail(notice, recipient, outcome, realtime_usec);

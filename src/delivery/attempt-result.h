@@ -56,5 +56,10 @@ typedef struct FinishedAttempt {
 Delta *alerts_on_outcomes(const Value *value, FinishedAttempt *const *attempts, size_t n,
                 usec_t realtime_usec, size_t *ret_n);
 
+/* The same step for a notification that only this node sends, such as NO QUORUM. No other node can try, so
+ * the first refusal is final. If the recipient stays DELIVERY_OWED, the caller plans the pause. */
+void recipient_settle_alone(const Notice *notice, Recipient *recipient, const AttemptOutcome *outcome,
+                usec_t realtime_usec);
+
 /* Whether a recent attempt ended with ATTEMPT_NEEDS_EDIT. */
 bool recipient_needs_edit(const Recipient *recipient);

@@ -380,9 +380,9 @@ MUTANTS = {
     "NO QUORUM at once": (
         "core/quorum.c", "MAX(timing->no_quorum, rest)", "MAX(USEC_PER_SEC, rest)"),
     "each node sends QUORUM": (
-        "core/quorum.c", "if (!takes_turns(core, pending) ||", "if (true ||"),
+        "core/quorum-outbox.c", "if (!takes_turns(core, pending) ||", "if (true ||"),
     "one QUORUM for several incidents of a service": (
-        "core/quorum.c", "(!alert_is_per_incident(alert) ||", "(true ||"),
+        "core/quorum-outbox.c", "(!alert_is_per_incident(alert) ||", "(true ||"),
     "NO QUORUM clears checks that it does not probe": (
         "core/unconfirmed.c", "find_unseen(unconfirmed, core, holds, seen);", ""),
     "a restart forgets NO QUORUM": (
@@ -700,7 +700,7 @@ MUTANTS = {
     "a step of the clock is time down": (
         "history/recorder.c", "skipped.total += now->realtime - watched;", ""),
     "a node's own trouble is NO QUORUM": (
-        "core/quorum.c", "count_losses(core) < pending->loss &&", "false &&"),
+        "core/quorum-outbox.c", "count_losses(core) < pending->loss &&", "false &&"),
     "a true NO QUORUM is dropped": (
         "history/recorder.c", "skipped.losses += unled >= now->failover_max;", ""),
 }
