@@ -231,6 +231,28 @@ MUTANTS = {
         "alerts/holds.c", "holds->timing->behind", "USEC_PER_DAY"),
     "the end of a hold sets no timer": (
         "alerts/holds.c", "holds->until = MIN(holds->until, instant);", ""),
+    "the end of a delay wakes no rule": (
+        "alerts/rules.c", "(void) holds_before(holds, result.wait.due);", ""),
+    "the end of an excuse wakes no rule": (
+        "alerts/account.c", "(void) holds_before(holds, (usec_t) excuse.time.end * USEC_PER_SEC);", ""),
+    "a known cause is never examined again": (
+        "alerts/causes.c", "MIN(LOOK_AGAIN_USEC, holds->timing->grace)", "0"),
+    "a repeated vote wakes no rule": (
+        "alerts/holds.c", "(void) holds_before(holds, holds->now + VOTES_POLL_USEC);", ";"),
+    "a lost verdict wakes no rule": (
+        "alerts/notifier.c", "usec_add(unprobed_since, notifier->timing->cannot_probe)", "USEC_INFINITY"),
+    "the end of prolonged hours wakes no rule": (
+        "alerts/holds.c", "(void) holds_before(holds, usec_add(holds->now, USEC_PER_MINUTE));", ";"),
+    "the round of a DOWN wakes no rule": (
+        "alerts/notifier.c", "pass->holds->until_round = true; return", "return"),
+    "the round of a RECOVERED wakes no rule": (
+        "alerts/notifier.c", "check->id)) { pass->holds->until_round = true;", "check->id)) {"),
+    "the round of a dependency wakes no rule": (
+        "alerts/holds.c", "holds->until_round = true;", ""),
+    "the round after a window wakes no rule": (
+        "alerts/notifier.c", "key); holds->until_round = true;", "key);"),
+    "a new verdict wakes no rule": (
+        "alerts/holds.c", "holds->until_probed = true;", ";"),
     "a held DOWN is not confirmed": (
         "alerts/notifier.c", "verdict_confirm(notifier->verdict, check->id, pass->now);", ";"),
     "an incident never reopens": (

@@ -6,4 +6,5 @@ unit_tests += [
         ['alerts-explanation', files('test-explanation.c'), pure_dep],
         ['alerts-notifier', files('test-notifier.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
+        ['alerts-wake-ups', files('test-wake-ups.c'), pure_dep],
 ]
