@@ -223,6 +223,12 @@
       - next, next_at (s): "DOWN" or "RECOVERED" if that message waits, and its time if that is known
       - held (s): "maintenance", "behind", "acknowledged" or "not observed" if that holds the DOWN back
 
+      Each of at most 256 rows of withheld (aa{sv}) is a message that is due, but that the master does not send yet.
+      There are none if the master does not answer.
+      - alert, event (s): the name of the alert, and the event as in AlertDelivered
+      - reason (s): "down unconfirmed" for DOWN; "up unconfirmed" or "down again" for RECOVERED; "awaits votes" or
+        "nodes down" for CANNOT PROBE; "other checks" for PROBED AGAIN; empty if this node does not know the reason
+
       The source of the explanation:
       - node_id, master, master_name (s), term (t), quorum (b): the status of this node
       - source (s): "master" for current votes, "pushed" for the last report of an unreachable master, or "nodes"

@@ -322,6 +322,7 @@ static void take_judgement(Explanation *e, Explanation *other) {
                 "fresh_for",
                 "confirm_delay",
                 "rounds_needed",
+                "withheld",
         };
 
         if (is_by(e, EXPLAINED_BY_MASTER) && e->term >= other->term)
@@ -378,6 +379,12 @@ static void sanitize(Explanation *other) {
 
                 if (!is_state(round->said))
                         blank(&round->said);
+        }
+        FOREACH (Withheld, withheld, other->withheld) {
+                if (notice_event_from_string(withheld->event) < 0)
+                        blank(&withheld->event);
+                if (withhold_reason_from_string(withheld->reason) < 0)
+                        blank(&withheld->reason);
         }
         for (guint i = other->deliveries ? other->deliveries->len : 0; i > 0; i--)
                 if (!delivery_report_is_valid(g_ptr_array_index(other->deliveries, i - 1)))

@@ -22,8 +22,9 @@ typedef struct ExplanationSources {
 } ExplanationSources;
 Explanation *explanation_new_of(const ExplanationSources *sources);
 
-/* Merges and consumes another node's explanation of the same check. The master contributes rounds and all
- * votes, other nodes only their own vote. All nodes contribute deliveries. Texts are sanitized first. */
+/* Merges and consumes another node's explanation of the same check. The master contributes rounds, all votes
+ * and the messages that it withholds, other nodes only their own vote. All nodes contribute deliveries.
+ * Texts are sanitized first. */
 void explanation_merge(Explanation *explanation, Explanation *other);
 /* After the last merge: drops the deliveries that are remembered as pending, but will not be tried again. */
 void explanation_drop_cancelled(Explanation *explanation, const Value *value);

@@ -12,6 +12,7 @@
 #include "alerts/rules.h"
 #include "base/limits.h"
 #include "base/text.h"
+#include "model/withheld.h"
 
 /* A DOWN waits at most this long for its confirming round. The confirmation then counts as long again. */
 #define CONFIRM_USEC USEC_PER_MINUTE
@@ -25,6 +26,14 @@
 /* Without this limit, a dead mail server could make each of many alerts report each other one. */
 #define STAND_INS_MAX 10
 
+/* A Withheld that borrows from the cluster state, because a pass may find thousands. */
+typedef struct WithheldEvent {
+        const Check *check;
+        const Alert *alert;
+        NoticeEvent event;
+        WithholdReason reason;
+} WithheldEvent;
+
 /* Its instants are CLOCK_BOOTTIME. */
 struct Notifier {
         char *node_id;
@@ -34,6 +43,8 @@ struct Notifier {
         GHashTable *confirming; /* ID of an incident -> usec_t *, when its round was asked for */
         GHashTable *waiting;    /* ID of an alert -> usec_t *, since when its events wait for such a round */
         GHashTable *crowded;    /* IDs of the alerts whose last notification had no room for all events */
+        GArray *withheld;       /* of WithheldEvent, from the last pass that looked at the incidents */
+        Value *withheld_in;     /* what they borrow from; NULL if there are none */
         GPtrArray *open_notes;
         usec_t resumed; /* CLOCK_REALTIME: the end of the last time without a master */
         Skipped skipped;
@@ -96,6 +107,7 @@ Notifier *notifier_new(
                 .confirming = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                 .waiting = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, g_free),
                 .crowded = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, NULL),
+                .withheld = g_array_new(FALSE, FALSE, sizeof(WithheldEvent)),
                 .deadline = USEC_INFINITY,
         };
         return notifier;
@@ -108,6 +120,8 @@ Notifier *notifier_free(Notifier *notifier) {
         g_hash_table_unref(notifier->confirming);
         g_hash_table_unref(notifier->waiting);
         g_hash_table_unref(notifier->crowded);
+        g_array_unref(notifier->withheld);
+        (void) value_unref(notifier->withheld_in);
         g_clear_pointer(&notifier->open_notes, g_ptr_array_unref);
         g_free(notifier->node_id);
         g_free(notifier);
@@ -170,9 +184,10 @@ static bool is_confirmed(Pass *pass, const Incident *incident, const Check *chec
         return !verdict_is_deciding(notifier->verdict, check->id) || !is_before(pass, asked + CONFIRM_USEC);
 }
 
-/* A RECOVERED that has waited for the alert's hours is false without the DOWN of the check's next incident.
- * That DOWN may still wait for its round. */
-static bool awaits_next_round(Pass *pass, const Incident *ended, const Check *check, const Alert *alert) {
+/* While a RECOVERED waited for the alert's hours, the check's next incident may have begun. RECOVERED is
+ * then true only together with the new DOWN. So it waits while the rules hold that DOWN back, and then for
+ * the round that confirms it. It does not wait for hours that never begin again. */
+static bool awaits_next_down(Pass *pass, const Incident *ended, const Check *check, const Alert *alert) {
         const Incident *next = check ? value_incident(pass->holds->value, check->id) : NULL;
         const IncidentAlert *sent;
         RuleResult down;
@@ -182,6 +197,8 @@ static bool awaits_next_round(Pass *pass, const Incident *ended, const Check *ch
                 return false;
         sent = incident_find_alert(next, alert->id);
         down = rules_apply(pass->holds, next, check, alert, sent);
+        if (down.action == RULE_HOLD)
+                return holds_hours_start(pass->holds, alert, pass->holds->now) != USEC_INFINITY;
         return down.action == RULE_SEND && down.event == NOTICE_DOWN &&
                !is_confirmed(pass, next, check, sent, down.waited_until);
 }
@@ -199,7 +216,7 @@ static void ask_round(Pass *pass, const Check *check, const char *key) {
 
 /* Unlike a DOWN, a RECOVERED that was held back needs a majority. The round only hurries the votes. Without
  * them it waits, and CANNOT PROBE says why. */
-static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_until, Batch *batch) {
+static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_until) {
         Notifier *notifier = pass->notifier;
         g_autofree char *key = g_strdup_printf("%s up %" G_GUINT64_FORMAT, check->id, held_until);
         usec_t due = usec_sub(pass->now, usec_sub(pass->holds->now, held_until));
@@ -208,10 +225,8 @@ static bool is_recovery_confirmed(Pass *pass, const Check *check, usec_t held_un
         if (holds_is_confirmed(pass->holds, check, held_until > pass->holds->now ? 0 : due))
                 return true;
         ask_round(pass, check, key);
-        if (verdict_is_deciding(notifier->verdict, check->id)) {
+        if (verdict_is_deciding(notifier->verdict, check->id))
                 pass->holds->until_round = true;
-                batch->is_incomplete |= !verdict_is_contradicted(notifier->verdict, check->id);
-        }
         return false;
 }
 
@@ -269,10 +284,74 @@ static bool awaits_other_verdicts(const Pass *pass, const Incident *ended) {
                holds_within(pass->holds, ended->transition->when, rule_timing_spread(pass->holds->timing));
 }
 
+/* The rules have said RULE_SEND. Unless this finds a reason, the event joins the alert's next notification.
+ * It asks for the round that a confirmation needs, and each reason sets its own wake-up. */
+static WithholdReason find_withhold_reason(Pass *pass, const Incident *incident, const Check *check,
+                const Alert *alert, const IncidentAlert *sent, const RuleResult *due) {
+        if (due->held_until > 0 && check && !is_recovery_confirmed(pass, check, due->held_until))
+                return WITHHOLD_UP_UNCONFIRMED;
+
+        switch (due->event) {
+        case NOTICE_DOWN:
+                /* The DOWN of an outage that has ended only waited behind a queue. */
+                if (incident->phase == INCIDENT_OPEN &&
+                                !is_confirmed(pass, incident, check, sent, due->waited_until))
+                        return WITHHOLD_DOWN_UNCONFIRMED;
+                break;
+        case NOTICE_RECOVERED:
+                if (awaits_next_down(pass, incident, check, alert))
+                        return WITHHOLD_DOWN_AGAIN;
+                break;
+        case NOTICE_CANNOT_PROBE:
+                if (!holds_lacks_verdict(pass->holds, check))
+                        return WITHHOLD_AWAITS_VOTES;
+                if (alert_knows_cause(pass->holds, alert, check))
+                        return WITHHOLD_NODES_DOWN;
+                break;
+        case NOTICE_PROBED_AGAIN:
+                if (awaits_other_verdicts(pass, incident))
+                        return WITHHOLD_OTHER_CHECKS;
+                break;
+        case NOTICE_ALERT_FAILING:
+                if (!alert->is_default && !needs_stand_in(pass, incident))
+                        return WITHHOLD_DEFAULT_ALERT_WORKS;
+                break;
+        default:
+                break;
+        }
+        return WITHHOLD_NONE;
+}
+
+/* Whether a round is about to release the event, so that the alert's other events should wait for it. */
+static bool follows_soon(const Verdict *verdict, const Check *check, WithholdReason reason) {
+        if (reason == WITHHOLD_UP_UNCONFIRMED)
+                return verdict_is_deciding(verdict, check->id) &&
+                       !verdict_is_contradicted(verdict, check->id);
+        return reason == WITHHOLD_DOWN_UNCONFIRMED;
+}
+
+static void withhold(
+                Pass *pass, Batch *batch, const Check *check, NoticeEvent event, WithholdReason reason) {
+        Notifier *notifier = pass->notifier;
+
+        if (!check)
+                return;
+        batch->is_incomplete |= follows_soon(notifier->verdict, check, reason);
+        if (!notifier->withheld_in)
+                notifier->withheld_in = value_ref((Value *) pass->holds->value);
+        g_array_append_val(notifier->withheld, ((WithheldEvent){ check, batch->alert, event, reason }));
+}
+
+static void forget_withheld(Notifier *notifier) {
+        g_array_set_size(notifier->withheld, 0);
+        notifier->withheld_in = value_unref(notifier->withheld_in);
+}
+
 /* Only the first call for an incident and a batch counts. batch may be NULL. */
 static void collect_for_alert(Pass *pass, const Record *record, const Check *check, Batch *batch,
                 const IncidentAlert *sent) {
         const Incident *incident = draft_get(pass->draft, record);
+        WithholdReason reason;
         RuleResult result;
 
         if (!batch || batch->seen == record)
@@ -295,24 +374,12 @@ static void collect_for_alert(Pass *pass, const Record *record, const Check *che
         }
         if (result.action != RULE_SEND)
                 return;
-        if (result.event == NOTICE_ALERT_FAILING && !batch->alert->is_default &&
-                        !needs_stand_in(pass, incident))
-                return;
-        if (result.event == NOTICE_CANNOT_PROBE &&
-                        (!holds_lacks_verdict(pass->holds, check) ||
-                                        alert_knows_cause(pass->holds, batch->alert, check)))
-                return;
-        if (result.event == NOTICE_PROBED_AGAIN && awaits_other_verdicts(pass, incident))
-                return;
-        if (result.held_until > 0 && check && !is_recovery_confirmed(pass, check, result.held_until, batch))
-                return;
-        if (result.event == NOTICE_RECOVERED && awaits_next_round(pass, incident, check, batch->alert))
-                return;
-        if (result.event == NOTICE_DOWN && incident->phase != INCIDENT_OPEN)
+
+        reason = find_withhold_reason(pass, incident, check, batch->alert, sent, &result);
+        if (reason != WITHHOLD_NONE)
+                withhold(pass, batch, check, result.event, reason);
+        else if (result.event == NOTICE_DOWN && incident->phase != INCIDENT_OPEN)
                 collect_late_down(record, check, batch);
-        else if (result.event == NOTICE_DOWN &&
-                        !is_confirmed(pass, incident, check, sent, result.waited_until))
-                batch->is_incomplete = true;
         else
                 g_array_append_val(batch->due, ((Due){ result.event, record, check }));
 }
@@ -562,6 +629,7 @@ static void run_pass(Pass *pass) {
                 add_batch(pass, alert);
         add_stand_ins(pass, /* failing= */ false);
         add_stand_ins(pass, /* failing= */ true); /* some of their recipients may work */
+        forget_withheld(pass->notifier);
         collect(pass);
         gather_batches(pass);
         FOREACH (const Batch, batch, pass->batches)
@@ -678,7 +746,25 @@ const GPtrArray *notifier_open_notes(const Notifier *notifier) {
         return notifier->open_notes;
 }
 
+GPtrArray *notifier_withheld(const Notifier *notifier, const char *check_id) {
+        GPtrArray *list = object_list_new(&withheld_type);
+
+        for (unsigned i = 0; i < notifier->withheld->len && list->len < WITHHELD_SHOWN_MAX; i++) {
+                const WithheldEvent *found = &g_array_index(notifier->withheld, WithheldEvent, i);
+                const Withheld withheld = {
+                        .alert = found->alert->name,
+                        .event = (char *) notice_event_to_string(found->event),
+                        .reason = (char *) withhold_reason_to_string(found->reason),
+                };
+
+                if (g_str_equal(found->check->id, check_id))
+                        g_ptr_array_add(list, withheld_copy(&withheld));
+        }
+        return list;
+}
+
 void notifier_pause(Notifier *notifier) {
+        forget_withheld(notifier);
         notifier->hash = (RecordDigest){};
         notifier->deadline = USEC_INFINITY;
         /* The rounds outlast a lapse of the lease. */

@@ -38,6 +38,9 @@ void notifier_set_may_mark(Notifier *notifier, bool may_mark);
 /* Of StatusNote, oldest first; consumed. RECOVERED points out those about its check. */
 void notifier_set_open_notes(Notifier *notifier, GPtrArray *notes);
 const GPtrArray *notifier_open_notes(const Notifier *notifier); /* may be NULL */
+/* Of Withheld: the check's events that were due in the last pass, but were not sent. It is empty unless this
+ * node is master. The caller owns the list and its elements. */
+GPtrArray *notifier_withheld(const Notifier *notifier, const char *check_id);
 /* This node is not master. */
 void notifier_pause(Notifier *notifier);
 

@@ -222,20 +222,6 @@ static RuleResult apply_late(const Check *check, const Alert *alert) {
         return (RuleResult){ .action = RULE_SEND, .event = NOTICE_DOWN };
 }
 
-/* While RECOVERED waited for the alert's hours, the check's next incident may have begun. Then RECOVERED is
- * true only together with the new DOWN. */
-static bool awaits_next_down(
-                Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
-        const Incident *next = check ? value_incident(holds->value, check->id) : NULL;
-
-        if (!text_is_set(alert->hours) || incident->kind != INCIDENT_OUTAGE ||
-                        incident->phase != INCIDENT_RECOVERED || !next || next->phase != INCIDENT_OPEN)
-                return false;
-        return holds_hours_start(holds, alert, holds->now) != USEC_INFINITY &&
-               apply_open(holds, next, check, alert, incident_find_alert(next, alert->id)).action ==
-                               RULE_HOLD;
-}
-
 /* A RECOVERED that has waited must not be the last word about a check that is not up. */
 static bool is_recovery_outdated(
                 Holds *holds, const Incident *incident, const Check *check, const Alert *alert) {
@@ -254,8 +240,7 @@ static RuleResult apply_end(Holds *holds, const Incident *incident, const Check 
                 const IncidentAlert *sent) {
         const usec_t delay = recovery_delay(holds, incident, check, alert, sent);
 
-        if (holds_within(holds, incident_up_since(incident), delay) ||
-                        awaits_next_down(holds, incident, check, alert))
+        if (holds_within(holds, incident_up_since(incident), delay))
                 return (RuleResult){};
         if (is_recovery_outdated(holds, incident, check, alert))
                 return (RuleResult){ .action = RULE_SEND, .event = NOTICE_CLOSED };

@@ -135,3 +135,27 @@ char *ladder_step_text(const LadderStep *step, usec_t now_realtime) {
                 g_string_append_printf(text, "%s %s", step->sent_at > 0 ? "," : ":", next);
         return g_string_free(text, /* free_segment= */ FALSE);
 }
+
+static const char *withhold_reason_text(const char *name) {
+        switch (withhold_reason_from_string(name)) {
+        case WITHHOLD_AWAITS_VOTES:
+                return "waits for new votes, which may give the check a verdict again";
+        case WITHHOLD_NODES_DOWN:
+                return "is not sent, because the outage of the check's nodes is reported instead";
+        case WITHHOLD_OTHER_CHECKS:
+                return "waits for other checks, so that one message names them all";
+        case WITHHOLD_UP_UNCONFIRMED:
+                return "waits until a majority confirms that the check is still up";
+        case WITHHOLD_DOWN_AGAIN:
+                return "waits for the next DOWN, because the check is down again";
+        case WITHHOLD_DOWN_UNCONFIRMED:
+                return "waits for a round that confirms the outage";
+        default: /* of a newer master */
+                return "is held back";
+        }
+}
+
+char *withheld_text(const Withheld *withheld) {
+        return g_strdup_printf("%s to %s %s", text_is_set(withheld->event) ? withheld->event : "a message",
+                        withheld->alert ?: "", withhold_reason_text(withheld->reason));
+}

@@ -15,5 +15,7 @@ char *hold_text(const HoldInfo *hold, usec_t now_realtime);
 char *hold_phrase(const HoldInfo *hold, usec_t now_realtime);
 /* To follow a state: " (maintenance until 04:00, behind router)", or "". */
 char *holds_text(const GPtrArray *holds, usec_t now_realtime);
+/* "DOWN to sms waits for a round that confirms the outage" */
+char *withheld_text(const Withheld *withheld);
 /* "sms after 10m: DOWN due at 14:15" */
 char *ladder_step_text(const LadderStep *step, usec_t now_realtime);

@@ -51,6 +51,7 @@ static Explanation *explain_here(LocalNode *local, const Check *check) {
         });
         judgement_done(&judgement);
         remove_dropped(explanation->deliveries, local->core);
+        explanation->withheld = core_withheld(local->core, check->id);
         explanation->stale = doubt_is_stale(known.doubt);
         explanation->stale_for = explanation->stale ? usec_sub(now.realtime, known.stale_since) : 0;
         return explanation;

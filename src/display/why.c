@@ -221,6 +221,11 @@ static void add_head(Page *page) {
         add_certificate(page);
         FOREACH (const HoldInfo, hold, e->holds)
                 add_hold(page, hold);
+        FOREACH (const Withheld, withheld, e->withheld) {
+                g_autofree char *text = withheld_text(withheld);
+
+                line_add(add_label(page, "held"), COLOR_NOTICE, text);
+        }
         line_add(add_label(page, "alerts"), COLOR_NONE,
                         text_is_set(alerts) ? alerts : "none (no notifications are sent)");
         add_ladder(page);

@@ -125,5 +125,6 @@ static const Field explanation_fields[] = {
                         .max = EXPLAINED_DELIVERIES_MAX),
         FIELD(Explanation, description, FIELD_STRING, .max = DESCRIPTION_MAX_BYTES, .flags = FIELD_TEXT),
         FIELD(Explanation, ladder, FIELD_LIST, .object = &ladder_step_type, .max = ALERTS_MAX),
+        FIELD(Explanation, withheld, FIELD_LIST, .object = &withheld_type, .max = WITHHELD_SHOWN_MAX),
 };
 const ObjectType explanation_type = OBJECT_TYPE(Explanation, "explanation", explanation_fields);

@@ -7,6 +7,7 @@
 
 #include "model/info.h"
 #include "model/observation.h"
+#include "model/withheld.h"
 
 /* One numbered round of a check, as the master remembers it. */
 typedef struct RoundView {
@@ -107,6 +108,7 @@ typedef struct Explanation {
         char *certificate_name;     /* of the CA that ends then; empty: the server's own certificate does */
         GPtrArray *holds;           /* of HoldInfo; from the node that the client asked */
         GPtrArray *ladder;          /* of LadderStep; likewise; empty if no alert has a delay or hours */
+        GPtrArray *withheld;        /* of Withheld; from the master */
 
         /* of a beat check, as in CheckInfo */
         usec_t every;

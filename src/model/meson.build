@@ -36,4 +36,5 @@ room_sources = files(
         'setting.c',
         'stand-in.c',
         'status-note.c',
+        'withheld.c',
 )

@@ -207,6 +207,24 @@ def test_a_ladder_is_shown_and_climbed():
         assert b" JST" in mail and b"no longer acknowledged" in mail, mail
 
 
+def test_every_node_says_why_the_master_withholds_a_message():
+    with running(3) as site:
+        site.add("web")
+        site.targets["web"].stop()
+        site.mailed("DOWN", "web")
+        site.quctl("alert", "edit", "ops", "--hours=2199-01-01 UTC", "--hours-for=1h")
+        site.targets["web"].start()
+        site.shows("web", "up")
+        site.quctl("check", "edit", "web", "--after=1h")
+        site.targets["web"].stop()
+        site.shows("web", "down")
+        site.quctl("alert", "edit", "ops", "--hours=daily UTC", "--hours-for=48h")
+        for node in site.cluster.nodes:
+            wait_for("the reason", lambda node=node: re.search(
+                r"(?m)^held +RECOVERED to ops waits for the next DOWN", node.quctl("why", "web").stdout))
+        assert not site.mails("RECOVERED", "web")
+
+
 def test_reminders_skip_an_acknowledged_check():
     with running(1) as site:
         site.quctl("alert", "edit", "ops", "--remind=1m,1h")

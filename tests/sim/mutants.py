@@ -244,9 +244,9 @@ MUTANTS = {
     "the end of prolonged hours wakes no rule": (
         "alerts/holds.c", "(void) holds_before(holds, usec_add(holds->now, USEC_PER_MINUTE));", ";"),
     "the round of a DOWN wakes no rule": (
-        "alerts/notifier.c", "pass->holds->until_round = true; return", "return"),
+        "alerts/notifier.c", "pass->holds->until_round = true; return !", "return !"),
     "the round of a RECOVERED wakes no rule": (
-        "alerts/notifier.c", "check->id)) { pass->holds->until_round = true;", "check->id)) {"),
+        "alerts/notifier.c", "pass->holds->until_round = true; return false;", "{} return false;"),
     "the round of a dependency wakes no rule": (
         "alerts/holds.c", "holds->until_round = true;", ""),
     "the round after a window wakes no rule": (
@@ -287,7 +287,7 @@ MUTANTS = {
     "CANNOT PROBE has no end": (
         "alerts/incidents.c", "holds_is_confirmed(holds, check, 0)", "false"),
     "a held RECOVERED is not confirmed": (
-        "alerts/notifier.c", "result.held_until > 0 && check", "false && check"),
+        "alerts/notifier.c", "due->held_until > 0 && check", "false && check"),
     "disabling releases a held RECOVERED": (
         "alerts/incidents.c", "if (!rules_recovery_needs_votes(holds, incident, check))", "if (true)"),
     "an outage behind a queue is dropped": (
@@ -672,9 +672,9 @@ MUTANTS = {
     "hours join the outages of a night": (
         "alerts/incidents.c", "!(alert && text_is_set(alert->hours))", "true"),
     "RECOVERED while the next DOWN waits": (
-        "alerts/rules.c", "|| awaits_next_down(holds, incident, check, alert)", ""),
+        "alerts/notifier.c", "if (down.action == RULE_HOLD)", "if (false)"),
     "RECOVERED while the next DOWN awaits its round": (
-        "alerts/notifier.c", "&& awaits_next_round(pass, incident, check, batch->alert)", "&& false"),
+        "alerts/notifier.c", "!is_confirmed(pass, next, check, sent, down.waited_until)", "false"),
     "RECOVERED for a check that is no longer watched": (
         "alerts/rules.c", "return state == CHECK_UNKNOWN;", "return false;"),
     "RECOVERED although no DOWN follows": (

@@ -7,4 +7,5 @@ unit_tests += [
         ['alerts-notifier', files('test-notifier.c'), pure_dep],
         ['alerts-property', files('test-property.c'), pure_dep],
         ['alerts-wake-ups', files('test-wake-ups.c'), pure_dep],
+        ['alerts-withheld', files('test-withheld.c'), pure_dep],
 ]

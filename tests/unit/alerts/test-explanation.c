@@ -389,6 +389,30 @@ static void set(char **text, const char *to) {
         *text = g_strdup(to);
 }
 
+/* Only the master withholds messages. A newer one may have other reasons. */
+static void test_withheld_comes_from_the_master(void) {
+        static const Withheld rows[] = { { "sms", "DOWN", "down unconfirmed" },
+                { "o\033ps", "PARTY", "later" } };
+        _cleanup_(value_unrefp) Value *value = a_value();
+        _cleanup_(explanation_freep) Explanation *e = explain(value, 1, false, 3 * SEC, NULL);
+        const Withheld *newer;
+
+        for (int leads = 0; leads <= 1; leads++) {
+                Explanation *other = explain(value, 0, leads, 0, NULL);
+
+                other->withheld = object_list_new(&withheld_type);
+                for (size_t i = 0; i < G_N_ELEMENTS(rows); i++)
+                        g_ptr_array_add(other->withheld, withheld_copy(&rows[i]));
+                explanation_merge(e, other);
+                g_assert_cmpuint(list_length(e->withheld), ==, leads ? 2 : 0);
+        }
+        g_assert_true(withheld_equal(e->withheld->pdata[0], &rows[0]));
+        newer = e->withheld->pdata[1];
+        g_assert_cmpstr(newer->alert, ==, "o ps");
+        g_assert_null(newer->event);
+        g_assert_null(newer->reason);
+}
+
 /* A member that claims to lead may say what it likes, but in our words, and of our voters only. */
 static void test_lies_are_made_fit_to_be_shown(void) {
         _cleanup_(value_unrefp) Value *value = a_value();
@@ -449,6 +473,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/explanation/merge/deliveries", test_deliveries_are_merged);
         g_test_add_func("/explanation/merge/deliveries-are-cut", test_deliveries_are_cut);
         g_test_add_func("/explanation/merge/a-full-memory", test_a_full_memory);
+        g_test_add_func("/explanation/merge/withheld", test_withheld_comes_from_the_master);
         g_test_add_func("/explanation/merge/lies", test_lies_are_made_fit_to_be_shown);
         g_test_add_func("/explanation/merge/another-check", test_another_check_is_not_merged);
         g_test_add_func("/explanation/cancelled-deliveries", test_cancelled_deliveries_are_dropped);

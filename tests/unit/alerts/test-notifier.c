@@ -3,6 +3,7 @@
 /* What the scenarios in tests/notifications/ do not cover: certificates, failing alerts, confirming rounds,
  * wrong clocks and limits. */
 
+#include "alerts/alerts.h"
 #include "base/limits.h"
 #include "delivery/backlog.h"
 #include "fixture.h"

@@ -272,6 +272,9 @@ static char *answer_explain(void) {
                         "\",\"result\":\"ok\",\"counts\":true,\"detail\":\"%s\","
                         "\"age\":\"4s\",\"connect\":\"12.345ms\"},{\"name\":\"bravo\",\"node_id\":\"" OTHER
                         "\",\"result\":\"silent\"}],\"rounds\":[{\"number\":12884901894,\"open\":true}],"
+                        "\"withheld\":[{\"alert\":\"oncall\",\"event\":\"DOWN\",\"reason\":\"down "
+                        "unconfirmed\"},"
+                        "{\"alert\":\"ops\",\"reason\":\"of the future\"}],"
                         "\"deliveries\":[{\"event\":\"DOWN\",\"alert\":\"ops\",\"recipient\":"
                         "\"ops@example.com\",\"result\":\"refused\",\"attempts\":1,\"answer\":\"%s\"}]}}",
                         evil("homepage", "home\\npage\\u001b[2J"), opt_no_quorum ? "nodes" : "master",
