@@ -209,6 +209,7 @@
       - transitions (t): the number of state changes
       - decided_by, decided_by_name (s), decided_term (t): the master and term of the last state change
       - decided_ok, decided_not_ok (t), decided_detail (s): the result of the deciding round, until it had a majority
+      - instability, unstable_since (s): as in org.quptime1.Check, but empty without the mark "unstable"
       - could_quote_body (b): true if the check is down by a wrong status, and quote_body could be set
       - certificate_expires (s): as in org.quptime1.Check
       - certificate_name (s): the CA certificate that ends first, or empty if the server's own certificate does
@@ -240,11 +241,12 @@
       - confirm_delay (s): the delay between two rounds
       - rounds_needed (t): how many consecutive rounds must agree
       - voters, majority (t): the number of voters, and how many must agree
+      - steady_probes (t): how many good probes in a row end the mark "unstable"
 
       The votes:
       - ok, not_ok, abstained (t): the numbers of fresh votes
       - stale (b), stale_for (s): whether fresh votes are too few for a majority, and for how long
-      - detail (s): as in org.quptime1.Check
+      - detail, unstable_detail, dissent (s): as in org.quptime1.Check
 
       Each row of votes (aa{sv}) describes one voter:
       - node_id, name, advertise (s): the node
@@ -256,6 +258,8 @@
       - age (s): the time since the probe ended
       - total, resolve, connect, tls, first_byte (s): the duration of the probe and its phases
       - certificate_expires (s): the end of the certificate that this node was served
+      - recent (aa{sv}): the last 60 probes of this node, oldest first, each with result and total (s). It is empty if
+        the node did not answer or runs an older version. A restart, or an edit that changes the probe, clears it
 
       The decision in progress, if there is a master:
       - phase (s): "calm", "suspect", "round", "between" or "proposed"
@@ -1055,6 +1059,21 @@
       The detail is the error of a failed probe, or empty.
     -->
     <signal name="CheckStateChanged">
+      <arg type="s" name="check_id"/>
+      <arg type="s" name="name"/>
+      <arg type="s" name="from"/>
+      <arg type="s" name="to"/>
+      <arg type="s" name="when"/>
+      <arg type="s" name="detail"/>
+    </signal>
+
+    <!--
+      CheckStabilityChanged: The mark "unstable" of a check began, ended or has another phase.
+      - from, to: values of the property Instability of org.quptime1.Check
+      - when: the time at which this node learned of it
+      - detail: the share of failed probes and their reason, or empty
+    -->
+    <signal name="CheckStabilityChanged">
       <arg type="s" name="check_id"/>
       <arg type="s" name="name"/>
       <arg type="s" name="from"/>

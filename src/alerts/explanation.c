@@ -47,6 +47,9 @@ static void fill_status(Explanation *e, const ExplanationSources *from) {
         e->decided_ok = status->ok;
         e->decided_not_ok = status->not_ok;
         e->decided_detail = g_strdup(status->detail);
+        if (status->instability != INSTABILITY_NONE)
+                e->instability = g_strdup(instability_to_string(status->instability));
+        e->unstable_since = status->unstable_since;
         e->could_quote_body = status->state == CHECK_DOWN && !from->check->quote_body &&
                               check_can_quote_body(from->check) && status->detail &&
                               g_str_has_prefix(status->detail, PHRASE_HTTP_STATUS);
@@ -82,6 +85,7 @@ static void fill_rule(Explanation *e, const ExplanationSources *from) {
         e->rounds_needed = from->judgement->needed;
         e->voters = n_voters;
         e->majority = majority_of(n_voters);
+        e->steady_probes = STEADY_PROBES;
 }
 
 static void say(ExplainedVote *vote, const Observation *observation, usec_t fresh_for) {
@@ -144,6 +148,8 @@ static void fill_votes(Explanation *e, const ExplanationSources *from) {
         mine = vote_of(e, from->node_id);
         if (mine && own && (is_silent(mine) || own->age < mine->age))
                 say(mine, own, e->fresh_for);
+        if (mine && from->recent)
+                mine->recent = recent_list(from->recent);
 }
 
 static void fill_judgement(Explanation *e, const ExplanationSources *from) {
@@ -159,6 +165,8 @@ static void fill_judgement(Explanation *e, const ExplanationSources *from) {
         e->stale = view->stale;
         e->stale_for = view->stale_for;
         e->detail = g_strdup(view->detail);
+        e->unstable_detail = g_strdup(view->unstable_detail);
+        e->dissent = g_strdup(view->dissent);
         if (!judgement->leading)
                 return;
         e->phase = g_strdup(judgement->phase);
@@ -284,6 +292,14 @@ static void take_field(Explanation *e, const char *field, const Explanation *oth
         object_copy_field(object_field(&explanation_type, field), e, other);
 }
 
+/* The recent probes come only from their own node, so they stay when its vote is replaced. */
+static void swap_recent(ExplainedVote *a, ExplainedVote *b) {
+        GPtrArray *recent = a->recent;
+
+        a->recent = b->recent;
+        b->recent = recent;
+}
+
 /* Uses the local list of voters, so duplicate votes and votes of non-voters are ignored. */
 static void take_votes(Explanation *e, Explanation *other) {
         for (guint i = 0; e->votes && i < e->votes->len; i++) {
@@ -297,6 +313,7 @@ static void take_votes(Explanation *e, Explanation *other) {
                 taken->advertise = g_strdup(mine->advertise);
                 if (!taken->result)
                         taken->result = g_strdup("silent");
+                swap_recent(taken, mine);
                 (void) explained_vote_free(mine);
                 e->votes->pdata[i] = taken;
         }
@@ -314,6 +331,8 @@ static void take_judgement(Explanation *e, Explanation *other) {
                 "stale",
                 "stale_for",
                 "detail",
+                "unstable_detail",
+                "dissent",
                 "phase",
                 "candidate",
                 "agreed",
@@ -341,6 +360,14 @@ static void take_own_vote(Explanation *e, Explanation *other) {
         swapped = *mine;
         *mine = *theirs;
         *theirs = swapped;
+        swap_recent(mine, theirs);
+}
+
+static void take_recent(Explanation *e, Explanation *other) {
+        ExplainedVote *mine = vote_of(e, other->node_id), *theirs = vote_of(other, other->node_id);
+
+        if (mine && theirs)
+                swap_recent(mine, theirs);
 }
 
 /* ---- untrusted input ---- */
@@ -401,6 +428,7 @@ void explanation_merge(Explanation *explanation, Explanation *other) {
                 return;
 
         sanitize(other);
+        take_recent(explanation, other);
         if (is_by(other, EXPLAINED_BY_MASTER))
                 take_judgement(explanation, other);
         else if (!is_by(explanation, EXPLAINED_BY_MASTER))

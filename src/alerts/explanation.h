@@ -14,6 +14,7 @@ typedef struct ExplanationSources {
         const Check *check; /* from the value */
         const CheckView *view;
         const Judgement *judgement;
+        const Recent *recent; /* may be NULL */
         const DeliveryHistory *history;
         const char *node_id;
         const char *master;
@@ -23,8 +24,8 @@ typedef struct ExplanationSources {
 Explanation *explanation_new_of(const ExplanationSources *sources);
 
 /* Merges and consumes another node's explanation of the same check. The master contributes rounds, all votes
- * and the messages that it withholds, other nodes only their own vote. All nodes contribute deliveries.
- * Texts are sanitized first. */
+ * and the messages that it withholds, other nodes only their own vote. All nodes contribute deliveries and
+ * their own recent probes. Texts are sanitized first. */
 void explanation_merge(Explanation *explanation, Explanation *other);
 /* After the last merge: drops the deliveries that are remembered as pending, but will not be tried again. */
 void explanation_drop_cancelled(Explanation *explanation, const Value *value);

@@ -102,6 +102,7 @@ const Method methods[] = {
 
 const Signal signals[] = {
         { "CheckStateChanged", "s check_id, s name, s from, s to, s when, s detail" },
+        { "CheckStabilityChanged", "s check_id, s name, s from, s to, s when, s detail" },
         { "AlertDelivered", "s notification_id, s alert, s check, s event, s recipient, s result, s answer" },
         { "NoteChanged", "s id, s thread, s status, s title, s text" },
         {}

@@ -5,6 +5,7 @@
 
 #include "applet/text.h"
 #include "base/list.h"
+#include "display/cells.h"
 #include "display/words.h"
 #include "model/node-check.h"
 
@@ -49,7 +50,10 @@ char *row_state_text(const Row *row, bool is_current, usec_t now_realtime) {
         if (!is_current && (row->last_state == CHECK_UP || row->last_state == CHECK_DOWN))
                 return g_strdup_printf("Was %s", check_state_to_string(row->last_state));
 
-        text = state_phrase(row->last_state, row->stale, usec_sub(now_realtime, since));
+        if (row->unstable_since_usec > 0)
+                text = unstable_phrase(usec_sub(now_realtime, row->unstable_since_usec));
+        else
+                text = state_phrase(row->last_state, row->stale, usec_sub(now_realtime, since));
         *text = g_ascii_toupper(*text);
         return text;
 }
@@ -90,7 +94,8 @@ static bool update_holds(Row *row, const CheckInfo *check, usec_t now_realtime) 
 
 static void update_search_text(Row *row) {
         g_autofree char *all = g_strjoin(" ", row->name, row->type, row->target, row->detail, row->holds,
-                        row_state_to_string(row->state), row->stale ? "stale" : "", NULL);
+                        row_state_to_string(row->state), row->stale ? "stale" : "",
+                        row->unstable_since_usec > 0 ? "unstable" : "", NULL);
 
         g_free(row->search_text);
         row->search_text = g_utf8_casefold(all, -1);
@@ -102,8 +107,10 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         const char *stale = check->stale_since > 0 && state != ROW_DISABLED ? check_info_stale_words(check)
                                                                             : NULL;
         const bool is_hidden = node_check_is_hidden(check);
+        const usec_t unstable_since = check_is_unstable(check) ? check->unstable_since : 0;
         bool moved = row->state != state || row->is_hidden != is_hidden, changed = row->stale != stale;
 
+        moved |= row->unstable_since_usec != unstable_since;
         changed |= update_text(&row->name, check->check.name);
         changed |= update_text(&row->type, check_type_name(&check->check));
         changed |= update_text(&row->target, check->check.target);
@@ -114,6 +121,7 @@ RowChange row_update(Row *row, const CheckInfo *check, usec_t now_realtime) {
         row->stale = stale;
         row->since_usec = check->since;
         row->stale_since_usec = check->stale_since;
+        row->unstable_since_usec = unstable_since;
         row->has_dependencies = check->check.depends_on && *check->check.depends_on;
         row->is_hidden = is_hidden;
 

@@ -29,12 +29,13 @@ struct _Row {
         char *detail;
         char *holds; /* "acknowledged by ann, behind gateway" */
         RowState state;
-        CheckState last_state;   /* differs from state if the check is stale */
-        const char *stale;       /* why; static; NULL: it is not stale */
-        usec_t since_usec;       /* the cluster's time, 0: never */
-        usec_t stale_since_usec; /* likewise */
-        usec_t recovery_usec;    /* likewise: when HOLD_RECOVERING ends */
-        unsigned hold_kinds;     /* a bit for each HoldKind */
+        CheckState last_state;      /* differs from state if the check is stale */
+        const char *stale;          /* why; static; NULL: it is not stale */
+        usec_t since_usec;          /* the cluster's time, 0: never */
+        usec_t stale_since_usec;    /* likewise */
+        usec_t unstable_since_usec; /* likewise; 0 unless check_is_unstable() */
+        usec_t recovery_usec;       /* likewise: when HOLD_RECOVERING ends */
+        unsigned hold_kinds;        /* a bit for each HoldKind */
         bool has_dependencies;
         bool is_behind; /* the board sets it, for a check that has no alert and so no HOLD_BEHIND */
         bool is_due;    /* HoldInfo.only_hours; the hours of an alert do not apply to this desktop */

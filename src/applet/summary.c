@@ -87,6 +87,7 @@ void summary_init(Summary *summary, const DaemonView *view, const Overview *over
 
         *summary = (Summary){
                 .state = is_current ? row_state_of(overview->state) : ROW_UNKNOWN,
+                .is_unstable = overview->is_unstable,
                 .figures = is_current ? figures_of(view, counts) : g_strdup(""),
                 .host = view->host ? shown_text(view->host) : NULL,
                 .hint = shown_text(hint),

@@ -40,12 +40,13 @@ typedef struct Trouble {
 
 /* Each text is one line and safe to display. */
 typedef struct Summary {
-        RowState state; /* down, unknown or up */
-        char *headline; /* "4 of 15 checks are down" */
-        char *figures;  /* "12 up · 1 disabled · 2 of 3 nodes live" */
-        char *host;     /* NULL: this computer */
-        char *hint;     /* of the daemon; empty if there is none, or a trouble contains it */
-        bool is_alone;  /* this machine was the only node at the last reading */
+        RowState state;   /* down, unknown or up */
+        char *headline;   /* "4 of 15 checks are down" */
+        char *figures;    /* "12 up · 1 disabled · 2 of 3 nodes live" */
+        char *host;       /* NULL: this computer */
+        char *hint;       /* of the daemon; empty if there is none, or a trouble contains it */
+        bool is_unstable; /* as in Overview */
+        bool is_alone;    /* this machine was the only node at the last reading */
         Trouble troubles[_TROUBLE_KIND_MAX];
 } Summary;
 

@@ -9,16 +9,18 @@ void label_show(GtkLabel *label, const char *text) {
         gtk_widget_set_visible(GTK_WIDGET(label), *text != '\0');
 }
 
-void icon_show(GtkImage *icon, RowState state) {
+void icon_show(GtkImage *icon, RowState state, bool is_unstable) {
         static const char *const classes[] = { [ROW_DOWN] = "error",
                 [ROW_UNKNOWN] = "warning",
                 [ROW_UP] = "success",
                 [ROW_DISABLED] = "dim-label" };
+        const char *class = state == ROW_UP && is_unstable ? "warning" : classes[state];
 
-        if (g_strcmp0(gtk_image_get_icon_name(icon), state_icon(state)) == 0)
+        if (g_strcmp0(gtk_image_get_icon_name(icon), state_icon(state)) == 0 &&
+                        gtk_widget_has_css_class(GTK_WIDGET(icon), class))
                 return;
         gtk_image_set_from_icon_name(icon, state_icon(state));
-        gtk_widget_set_css_classes(GTK_WIDGET(icon), (const char *[]){ classes[state], NULL });
+        gtk_widget_set_css_classes(GTK_WIDGET(icon), (const char *[]){ class, NULL });
         gtk_accessible_update_property(
                         GTK_ACCESSIBLE(icon), GTK_ACCESSIBLE_PROPERTY_LABEL, row_state_to_string(state), -1);
 }
@@ -28,7 +30,8 @@ void check_widgets_show(const CheckWidgets *widgets, const Row *row, const Board
         g_autofree char *line = g_strconcat(state, *row->holds ? " · " : "", row->holds, NULL);
         const bool can_acknowledge = board->is_current && row_can_acknowledge(row);
 
-        icon_show(widgets->icon, board->is_current || row->state == ROW_DISABLED ? row->state : ROW_UNKNOWN);
+        icon_show(widgets->icon, board->is_current || row->state == ROW_DISABLED ? row->state : ROW_UNKNOWN,
+                        row->unstable_since_usec > 0);
         label_show(widgets->name, row->name);
         label_show(widgets->detail, row->detail);
         label_show(widgets->state, line);

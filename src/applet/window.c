@@ -86,7 +86,7 @@ void window_update(Window *window) {
         const Summary *summary = &window->board->summary;
 
         adw_window_title_set_subtitle(part(window, "title"), summary->host ?: "");
-        icon_show(part(window, "icon"), summary->state);
+        icon_show(part(window, "icon"), summary->state, summary->is_unstable);
         label_show(part(window, "headline"), summary->headline);
         label_show(part(window, "figures"), summary->figures);
         show_troubles(window);

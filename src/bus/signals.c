@@ -188,6 +188,18 @@ static void on_transition(void *userdata, const Transition *t) {
         add_signal(userdata, "CheckStateChanged", arguments);
 }
 
+static void on_stability(
+                void *userdata, const Check *check, Instability from, Instability to, const char *detail) {
+        Bus *bus = userdata;
+        g_autofree char *when = usec_to_rfc3339(manager_time(bus->manager), /* without_fraction= */ false);
+        const char *const arguments[] = { check->id, check->name ?: "", instability_to_string(from),
+                instability_to_string(to), when, detail ?: "", NULL };
+
+        /* A change of the state alone has a smaller signal, without the mark. */
+        note_object(bus, NOTE_CHANGED, RECORD_CHECK, check->id);
+        add_signal(bus, "CheckStabilityChanged", arguments);
+}
+
 static void on_delivery(
                 void *userdata, const Notice *notice, const NoticeItem *item, const Recipient *recipient) {
         const Check *check = item->transition->check;
@@ -213,6 +225,7 @@ static const ManagerObserver observer = {
         .object_removed = on_object_removed,
         .object_changed = on_object_changed,
         .transition = on_transition,
+        .stability = on_stability,
         .delivery = on_delivery,
         .note = on_note,
 };

@@ -410,12 +410,13 @@ static void on_changed(Live *live, sd_bus_message *message) {
         notify_observer(live);
 }
 
-static void on_transition(Live *live, sd_bus_message *message) {
+static void on_transition(Live *live, sd_bus_message *message,
+                void (*notify)(void *userdata, const ClientTransition *transition)) {
         ClientTransition t;
 
-        if (live->observer->transition && sd_bus_message_read(message, "ssssss", &t.check_id, &t.check,
-                                                          &t.from, &t.to, &t.when, &t.detail) >= 0)
-                live->observer->transition(live->userdata, &t);
+        if (notify && sd_bus_message_read(message, "ssssss", &t.check_id, &t.check, &t.from, &t.to, &t.when,
+                                      &t.detail) >= 0)
+                notify(live->userdata, &t);
 }
 
 static void on_delivery(Live *live, sd_bus_message *message) {
@@ -456,7 +457,9 @@ static int on_signal(sd_bus_message *message, void *userdata, sd_bus_error *rete
         if (sd_bus_message_is_signal(message, INTERFACE_PROPERTIES, "PropertiesChanged"))
                 on_changed(live, message);
         else if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, "CheckStateChanged"))
-                on_transition(live, message);
+                on_transition(live, message, live->observer->transition);
+        else if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, "CheckStabilityChanged"))
+                on_transition(live, message, live->observer->stability);
         else if (sd_bus_message_is_signal(message, BUS_INTERFACE_MANAGER, "AlertDelivered"))
                 on_delivery(live, message);
         if (!live->observer->node_only && !live->observer->on_demand && outdates_copy(live, message))

@@ -26,6 +26,7 @@ interface Check {
 
 interface Summary {
     state: string;
+    unstable: boolean;
     headline: string;
     text: string;
     hint: string;

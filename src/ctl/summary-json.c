@@ -108,6 +108,8 @@ char *summary_json(const ClusterReading *reading, const SummaryStyle *style) {
 
         overview_init(&overview, reading);
         append_field(json, "state", check_state_to_string(overview.state));
+        append_name(json, "unstable");
+        g_string_append(json, overview.is_unstable ? "true" : "false");
         append_field(json, "headline", overview.headline);
         append_field(json, "text", overview.text);
         append_taken(json, "hint", hint_without_commands(reading->node->hint));

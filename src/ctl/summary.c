@@ -24,6 +24,8 @@ static char *detail_of(const CheckInfo *check, usec_t now) {
         g_autofree char *reason = check_reason(check, now), *time = text_response_time(check->response_time);
         const char *separator = *reason ? "; " : "";
 
+        if (check_is_unstable(check) || check_dissent(check))
+                return TAKE_PTR(reason);
         if (check_is(check, CHECK_UP) && text_is_set(check->detail))
                 return g_strdup_printf("%u of %u nodes ok; %s", (unsigned) check->ok,
                                 (unsigned) check->total, reason);
@@ -44,7 +46,7 @@ static void add_check(Table *table, const CheckInfo *check, usec_t now) {
         g_autofree char *tags = check->check.tags ? g_strjoinv(", ", check->check.tags) : NULL;
 
         table_add(table, check->check.name);
-        table_add_color(table, check_word(check), check_state_color(check));
+        table_add_color(table, check_marked_word(check), check_state_color(check));
         table_add(table, since > 0 ? age : "-");
         table_add(table, tags ?: "-");
         table_add(table, detail);
@@ -117,7 +119,8 @@ GPtrArray *summary_lines(const ClusterReading *reading, const SummaryStyle *styl
         Line *line = lines_add(lines);
 
         overview_init(&overview, reading);
-        line_printf(line, headline_color(overview.state), "%s.", overview.headline);
+        line_printf(line, overview.is_unstable ? COLOR_NOTICE : headline_color(overview.state), "%s.",
+                        overview.headline);
         line_add(line, COLOR_NONE, overview.more->str);
         if (text_is_set(reading->node->hint)) /* here, because the checks may fill many screens */
                 line_add(add_topic(lines, COLOR_NOTICE, "Hint"), COLOR_NONE, reading->node->hint);

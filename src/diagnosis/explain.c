@@ -43,6 +43,7 @@ static Explanation *explain_here(LocalNode *local, const Check *check) {
                         .check = check,
                         .view = view,
                         .judgement = &judgement,
+                        .recent = verdict_recent(verdict, check->id),
                         .history = local->deliveries,
                         .node_id = status.node_id,
                         .master = status.master,

@@ -41,6 +41,11 @@ char *check_votes_text(const CheckInfo *check) {
 char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
         g_autofree char *text = NULL;
 
+        if (check_is_unstable(check))
+                return g_strconcat("unstable: ",
+                                instability_reason(check->instability, check->unstable_detail), NULL);
+        if (check_dissent(check))
+                return g_strdup(check->dissent);
         if (text_is_set(check->detail))
                 return g_strdup(check->detail);
         if (check->certificate_expires > 0) {
@@ -58,6 +63,25 @@ char *check_detail_text(const CheckInfo *check, usec_t now_realtime) {
 
 bool check_is(const CheckInfo *check, CheckState state) {
         return !check->check.disabled && check_info_state(check) == state;
+}
+
+bool check_is_unstable(const CheckInfo *check) {
+        return check_is(check, CHECK_UP) && check->instability != INSTABILITY_NONE;
+}
+
+/* No signal announces the detail, so a client may have none yet, or one of an earlier phase. */
+const char *instability_reason(Instability instability, const char *detail) {
+        if (instability == INSTABILITY_SETTLING)
+                return "fewer probes fail now; waiting for a run of good ones";
+        if (text_is_set(detail))
+                return detail;
+        if (instability == INSTABILITY_UPLINK)
+                return "some probes time out; the connection of the node may be the cause";
+        return "some probes fail";
+}
+
+const char *check_dissent(const CheckInfo *check) {
+        return check_is(check, CHECK_UP) && text_is_set(check->dissent) ? check->dissent : NULL;
 }
 
 char *test_results_text(const GPtrArray *results, bool is_check, bool *ret_delivered) {

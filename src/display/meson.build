@@ -10,6 +10,7 @@ room_sources = files(
         'text.c',
         'trial-lines.c',
         'why-cause.c',
+        'why-probes.c',
         'why.c',
         'words.c',
         'wrap.c',

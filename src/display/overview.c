@@ -15,6 +15,7 @@ static const struct {
 } groups[GROUP_COUNT] = {
         [GROUP_DOWN] = { "down", "Down" },
         [GROUP_STALE] = { "stale", "No current state" },
+        [GROUP_UNSTABLE] = { "unstable", "Unstable" },
         [GROUP_UP] = { "up", "Up" },
         [GROUP_WAITING] = { "waiting", "Waiting for the first result" },
         [GROUP_DISABLED] = { "disabled", "Disabled" },
@@ -26,7 +27,7 @@ CheckGroup check_group(const CheckInfo *check) {
         if (check_is(check, CHECK_DOWN))
                 return GROUP_DOWN;
         if (check_is(check, CHECK_UP))
-                return GROUP_UP;
+                return check_is_unstable(check) ? GROUP_UNSTABLE : GROUP_UP;
         return check->stale_since > 0 ? GROUP_STALE : GROUP_WAITING;
 }
 
@@ -48,7 +49,7 @@ static bool is_explained(const CheckInfo *check) {
 
 /* Up, but a node fails or cannot probe. */
 static bool is_disputed(const CheckInfo *check) {
-        return check_group(check) == GROUP_UP && text_is_set(check->detail);
+        return check_group(check) == GROUP_UP && (text_is_set(check->detail) || check_dissent(check));
 }
 
 /* Outages that need a person come first, and among them the newest. */
@@ -157,11 +158,25 @@ static void say_group(Overview *overview, CheckState state, CheckGroup group, co
         say_count(overview, state, overview->counts[group], "check", /* name= */ NULL, predicate);
 }
 
+static void say_unstable(Overview *overview) {
+        const unsigned n = overview->counts[GROUP_UNSTABLE];
+        const unsigned first = overview->counts[GROUP_DOWN] + overview->counts[GROUP_STALE];
+        const Check *only = n == 1 ? overview->checks->pdata[first] : NULL;
+
+        overview->is_unstable = n > 0 && !overview->headline;
+        if (only)
+                say(overview, CHECK_UP, g_strdup_printf("%s is up, but unstable", only->name ?: ""));
+        else
+                say_group(overview, CHECK_UP, GROUP_UNSTABLE, "up, but unstable");
+}
+
 static void say_other_checks(Overview *overview) {
         const unsigned n_up = overview->counts[GROUP_UP];
 
         if (n_up > 1 && n_up == overview->checks->len)
                 say(overview, CHECK_UP, g_strdup_printf("All %u checks are up", n_up));
+        else if (overview->counts[GROUP_UNSTABLE] > 0)
+                say_count(overview, CHECK_UP, n_up, "other check", /* name= */ NULL, "up");
         else
                 say_group(overview, CHECK_UP, GROUP_UP, "up");
         say_group(overview, CHECK_UNKNOWN, GROUP_WAITING, "waiting for the first result");
@@ -188,8 +203,10 @@ void overview_init(Overview *overview, const ClusterReading *reading) {
         say_outages(overview, reading, blindness);
         say_nodes(overview, reading);
         say_alerts(overview, reading);
-        if (!blindness)
+        if (!blindness) {
                 say_group(overview, CHECK_UNKNOWN, GROUP_STALE, "without a current state");
+                say_unstable(overview);
+        }
         if (!blindness && overview->counts[GROUP_DOWN] == 0)
                 say_other_checks(overview);
         overview->text = g_strconcat(overview->headline, ".", overview->more->str, NULL);

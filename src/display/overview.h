@@ -6,10 +6,11 @@
 
 #include "model/info.h"
 
-/* In the order of lists. The first two need attention. */
+/* In the order of lists. The first three need attention. */
 typedef enum CheckGroup {
         GROUP_DOWN,
         GROUP_STALE,
+        GROUP_UNSTABLE,
         GROUP_UP,
         GROUP_WAITING,
         GROUP_DISABLED,
@@ -33,6 +34,7 @@ typedef struct ClusterReading {
 
 typedef struct Overview {
         CheckState state;  /* up: nothing needs a person; unknown: this node cannot tell */
+        bool is_unstable;  /* the state is up, but the headline is about checks with that mark */
         char *headline;    /* "3 of 15 checks are down" */
         GString *more;     /* " Node charlie is offline. Alert ops is failing.", or empty */
         char *text;        /* both */

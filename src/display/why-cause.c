@@ -50,6 +50,24 @@ static char *doubt_text(const Explanation *e, const char *failures) {
         return g_strdup_printf("%s has no state yet%s%s", e->name, *reason ? ": " : ".", reason);
 }
 
+const char *why_unstable(const Explanation *explanation) {
+        if (!text_is_set(explanation->instability))
+                return NULL;
+        return instability_reason((Instability) instability_from_string(explanation->instability),
+                        explanation->unstable_detail);
+}
+
+static char *up_text(const Explanation *e, const char *age, const char *failures, usec_t now_realtime) {
+        g_autofree char *marked = text_age(usec_sub(now_realtime, e->unstable_since));
+        const char *objections = text_is_set(e->dissent) ? e->dissent : failures;
+
+        if (why_unstable(e))
+                return g_strdup_printf("%s is up, but has been unstable for %s: %s", e->name, marked,
+                                why_unstable(e));
+        return g_strdup_printf("%s has been up for %s%s%s", e->name, age,
+                        *objections ? ", but probes fail: " : ".", objections);
+}
+
 static char *why_cause(const Explanation *e, usec_t now_realtime) {
         g_autofree char *age = text_age(usec_sub(now_realtime, e->since)),
                         *failures = reasons_text(e, "failed");
@@ -62,8 +80,7 @@ static char *why_cause(const Explanation *e, usec_t now_realtime) {
                 return g_strdup_printf("%s has been down for %s: %s", e->name, age,
                                 *failures ? failures : (e->decided_detail ?: ""));
         case CHECK_UP:
-                return g_strdup_printf("%s has been up for %s%s%s", e->name, age,
-                                *failures ? ", but probes fail: " : ".", failures);
+                return up_text(e, age, failures, now_realtime);
         default:
                 return doubt_text(e, failures);
         }
@@ -71,9 +88,11 @@ static char *why_cause(const Explanation *e, usec_t now_realtime) {
 
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime) {
         g_autofree char *cause = why_cause(explanation, now_realtime);
+        const CheckState state = current_state(explanation);
         Line *line = line_new();
 
-        line_add(line, headline_color(current_state(explanation)), cause);
+        line_add(line, state == CHECK_UP && why_unstable(explanation) ? COLOR_NOTICE : headline_color(state),
+                        cause);
         g_ptr_array_insert(lines, 0, line_new());
         g_ptr_array_insert(lines, 0, line);
 }

@@ -127,6 +127,26 @@ static void add_last_change(Page *page) {
                                 "with --quote-body, the next DOWN of this check quotes the error page");
 }
 
+static void add_stability(Page *page) {
+        const Explanation *e = page->e;
+        g_autofree char *age = text_age(usec_sub(page->style->now_realtime, e->unstable_since));
+        g_autofree char *name = text_shell_word(e->name ?: "");
+
+        if (text_is_set(e->dissent))
+                line_printf(add_label(page, "disagrees"), COLOR_NONE, "%s (a minority, so no alert)",
+                                e->dissent);
+        if (!why_unstable(e))
+                return;
+        line_printf(add_label(page, "unstable"), COLOR_NOTICE, "for %s: %s", age, why_unstable(e));
+        line_printf(add_label(page, ""), COLOR_NONE,
+                        "The mark means that probes have failed repeatedly, with good ones in between. It "
+                        "ends "
+                        "when a majority of the nodes has had %" G_GUINT64_FORMAT
+                        " good probes in a row, or a day "
+                        "without a failure. To turn it off, run \"quctl check edit %s --unstable off\".",
+                        e->steady_probes, name);
+}
+
 static bool is_domain(const Page *page) {
         return g_strcmp0(page->e->type, check_kind_to_string(CHECK_DOMAIN)) == 0;
 }
@@ -218,6 +238,7 @@ static void add_head(Page *page) {
         add_description(page);
         add_state(page);
         add_last_change(page);
+        add_stability(page);
         add_certificate(page);
         FOREACH (const HoldInfo, hold, e->holds)
                 add_hold(page, hold);
@@ -476,6 +497,10 @@ GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style) {
         assert(style);
 
         add_head(&page);
+        if (why_count_probes(explanation) > 0) {
+                add_section(&page, "RECENT PROBES");
+                why_add_probes(page.lines, explanation, style);
+        }
         if (style->add_more)
                 style->add_more(page.lines, style->width, style->userdata);
         if (!style->is_brief)

@@ -20,5 +20,10 @@ typedef struct WhyStyle {
 
 /* of Line; the caller's */
 GPtrArray *why_lines(const Explanation *explanation, const WhyStyle *style);
+/* The table of the recent probes. It needs a why_count_probes() above 0. */
+void why_add_probes(GPtrArray *lines, const Explanation *explanation, const WhyStyle *style);
+unsigned why_count_probes(const Explanation *explanation); /* the most that a voter has */
+/* Why the check has the mark "unstable", borrowed. NULL: it has none. */
+const char *why_unstable(const Explanation *explanation);
 /* "website has been down for 1m: connection refused (alpha, bravo)" */
 void why_prepend_cause(GPtrArray *lines, const Explanation *explanation, usec_t now_realtime);

@@ -9,15 +9,23 @@
 #include "display/cells.h"
 #include "model/phrases.h"
 
+#define UNSTABLE_WORDS "up, unstable"
+
 /* ---- checks ---- */
 
 const char *check_word(const CheckInfo *check) {
         return check->check.disabled ? "disabled" : check_state_to_string(check_info_state(check));
 }
 
+const char *check_marked_word(const CheckInfo *check) {
+        return check_is_unstable(check) ? UNSTABLE_WORDS : check_word(check);
+}
+
 usec_t check_word_since(const CheckInfo *check) {
         if (check->check.disabled)
                 return 0;
+        if (check_is_unstable(check))
+                return check->unstable_since;
         return check_is(check, CHECK_UNKNOWN) ? check->stale_since : check->since;
 }
 
@@ -35,9 +43,17 @@ char *state_phrase(CheckState last_state, const char *stale, usec_t age) {
         return g_strdup("waiting for the first result");
 }
 
+char *unstable_phrase(usec_t age) {
+        g_autofree char *span = text_age(age);
+
+        return g_strconcat(UNSTABLE_WORDS " for ", span, NULL);
+}
+
 char *check_phrase(const CheckInfo *check, usec_t now_realtime) {
         if (check->check.disabled)
                 return g_strdup(check_word(check));
+        if (check_is_unstable(check))
+                return unstable_phrase(usec_sub(now_realtime, check->unstable_since));
         if (check->stale_since > 0)
                 return state_phrase(check->state, check_info_stale_words(check),
                                 usec_sub(now_realtime, check->stale_since));
@@ -59,6 +75,8 @@ static char *plain_reason(const char *detail, bool is_beat) {
 char *check_reason(const CheckInfo *check, usec_t now_realtime) {
         g_autofree char *detail = check_detail_text(check, now_realtime);
 
+        if (check_is_unstable(check)) /* the state has the word already */
+                return g_strdup(instability_reason(check->instability, check->unstable_detail));
         return plain_reason(check->check.disabled ? "" : detail, check->check.type == CHECK_BEAT);
 }
 

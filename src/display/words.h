@@ -6,13 +6,15 @@
 
 #include "model/info.h"
 
-const char *check_word(const CheckInfo *check); /* "down", "up", "unknown" or "disabled" */
+const char *check_word(const CheckInfo *check);        /* "down", "up", "unknown" or "disabled" */
+const char *check_marked_word(const CheckInfo *check); /* the same, or "up, unstable" */
 /* When that began. 0: not known */
 usec_t check_word_since(const CheckInfo *check);
-/* "down for 4m", "was up, stale for 2m: no master" */
+/* "down for 4m", "up, unstable for 2h", "was up, stale for 2m: no master" */
 char *check_phrase(const CheckInfo *check, usec_t now_realtime);
 /* The same from its parts. stale: the reason, or NULL. age: of that, or else of the state. */
 char *state_phrase(CheckState last_state, const char *stale, usec_t age);
+char *unstable_phrase(usec_t age); /* likewise, if check_is_unstable() */
 /* What fails, or else what is worth knowing. May be empty. */
 char *check_reason(const CheckInfo *check, usec_t now_realtime);
 /* "acknowledged by ann until 07:10, behind gateway", or "" */

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "cluster/voters.h"
 #include "config/merge.h"
+#include "core/core.h"
 #include "loop/journal.h"
 
 /* A commit can cause ten thousand entries, which would block the loop. */
@@ -237,7 +238,89 @@ static void log_acknowledgement(const Value *after, const Incident *incident) {
                         text_is_set(reason) ? ": " : "", reason ?: "");
 }
 
+/* ---- the mark "unstable" ---- */
+
+/* A status may be NULL, here and below. */
+static Instability mark_of(const CheckStatus *status) {
+        return status ? status->instability : INSTABILITY_NONE;
+}
+
+static usec_t marked_since(const CheckStatus *status) {
+        return status ? status->unstable_since : 0;
+}
+
+/* The share and the reason are in the votes, not in the commit. A follower usually gets the commit first,
+ * and then has only its own probes. NULL: none of them has failed. */
+static char *unstable_detail(const LocalNode *local, const char *check_id) {
+        _cleanup_(check_view_freep) CheckView *view = NULL;
+        const Recent *recent;
+        RecentCounts counts;
+
+        if (!local->core)
+                return NULL;
+        view = verdict_view(core_verdict(local->core), check_id, /* with_votes= */ false, now_boottime());
+        if (view && view->unstable_detail)
+                return TAKE_PTR(view->unstable_detail);
+
+        recent = verdict_recent(core_verdict(local->core), check_id);
+        if (!recent || !recent_reason(recent))
+                return NULL;
+        counts = recent_count(recent);
+        return g_strdup_printf("%u of the last %u probes of this node failed: %s", counts.failed,
+                        counts.probes, recent_reason(recent));
+}
+
+static void log_unstable(const LocalNode *local, const Check *check, const CheckStatus *status) {
+        g_autofree char *since = usec_to_rfc3339(status->unstable_since, /* without_fraction= */ true);
+        g_autofree char *detail = unstable_detail(local, check->id);
+
+        journal_event(EVENT_UNSTABLE,
+                        JOURNAL_FIELDS({ JOURNAL_CHECK, check->id }, { JOURNAL_CHECK_NAME, check->name },
+                                        { JOURNAL_SINCE, since }, { JOURNAL_DETAIL, detail }),
+                        "Check %s is unstable%s%s", check->name, text_is_set(detail) ? ": " : "",
+                        detail ?: "");
+}
+
+/* Only the beginning and the end are logged, because the phases may alternate for days. Returns whether
+ * there was an entry. */
+static bool log_mark(
+                const LocalNode *local, const Check *check, const CheckStatus *old, const CheckStatus *new) {
+        const usec_t was_since = marked_since(old), since = marked_since(new);
+
+        if (!check || since == was_since)
+                return false;
+        if (was_since > 0)
+                journal_event(EVENT_UNSTABLE_ENDED,
+                                JOURNAL_FIELDS({ JOURNAL_CHECK, check->id },
+                                                { JOURNAL_CHECK_NAME, check->name }),
+                                "Check %s is no longer unstable", check->name);
+        if (since > 0)
+                log_unstable(local, check, new);
+        return true;
+}
+
+static void announce_mark(
+                LocalNode *local, const Check *check, const CheckStatus *old, const CheckStatus *new) {
+        g_autofree char *detail = NULL;
+
+        if (!check || (mark_of(old) == mark_of(new) && marked_since(old) == marked_since(new)))
+                return;
+        if (mark_of(new) == INSTABILITY_FAILING || mark_of(new) == INSTABILITY_UPLINK)
+                detail = unstable_detail(local, check->id);
+        local->observer->stability(local->observer_userdata, check, mark_of(old), mark_of(new), detail);
+}
+
 /* ---- missed events ---- */
+
+static void list_missed_marks(const LocalNode *local, const Value *before, const Value *after) {
+        size_t n, n_listed = 0;
+        Record *const *checks = value_slice(after, RECORD_CHECK, &n);
+
+        for (size_t i = 0; i < n && n_listed < MISSED_LISTED_MAX; i++)
+                n_listed += log_mark(local, checks[i]->object,
+                                value_object(before, RECORD_STATUS, checks[i]->id),
+                                value_object(after, RECORD_STATUS, checks[i]->id));
+}
 
 static uint64_t transitions_between(const CheckStatus *old, const CheckStatus *new) {
         return old && old->transitions <= new->transitions ? new->transitions - old->transitions
@@ -354,6 +437,9 @@ static void announce(LocalNode *local, const ClusterEvent *event, const Value *b
         case CLUSTER_STATUS:
                 if (event->new &&value_find(before, RECORD_CHECK, event->id))
                         local->observer->object_changed(local->observer_userdata, RECORD_STATUS, event->id);
+                if (value_find(before, RECORD_CHECK, event->id))
+                        announce_mark(local, value_object(after, RECORD_CHECK, event->id), event->old,
+                                        event->new);
                 break;
         default:
                 break;
@@ -376,6 +462,9 @@ static void log_event(LocalNode *local, const ClusterEvent *event, const Value *
                 break;
         case CLUSTER_TRANSITION:
                 log_transition(after, event->old, event->new);
+                break;
+        case CLUSTER_STATUS:
+                (void) log_mark(local, value_object(after, RECORD_CHECK, event->id), event->old, event->new);
                 break;
         case CLUSTER_ACKNOWLEDGED:
                 log_acknowledgement(after, event->new);
@@ -451,6 +540,7 @@ void announcements_after(Announcements *announcements, GArray *events, const Val
         if (missed && value_meta(after)) {
                 announcements_flush(announcements);
                 log_missed(before, after);
+                list_missed_marks(local, before, after);
                 return;
         }
         commit = g_new(Unlogged, 1);

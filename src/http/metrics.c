@@ -81,6 +81,24 @@ static void check_stale(GString *text, Series series, const void *object) {
         exposition_number(text, series, !check->check.disabled && check->stale_since > 0);
 }
 
+static void check_unstable(GString *text, Series series, const void *object) {
+        const CheckInfo *check = object;
+
+        if (check_can_be_unstable(&check->check) && check_info_state(check) != CHECK_UNKNOWN)
+                exposition_number(text, series, check->instability != INSTABILITY_NONE);
+}
+
+static void check_failed_probes(GString *text, Series series, const void *object) {
+        const CheckInfo *check = object;
+        char ratio[G_ASCII_DTOSTR_BUF_SIZE];
+
+        if (check->check.disabled || check->recent_probes == 0)
+                return;
+        (void) g_ascii_formatd(ratio, sizeof ratio, "%.3f",
+                        (double) check->recent_failed / (double) check->recent_probes);
+        exposition_text(text, series, ratio);
+}
+
 static void check_held(GString *text, Series series, const void *object) {
         const CheckInfo *check = object;
 
@@ -126,6 +144,10 @@ static const ObjectMetric check_metrics[] = {
         { "quptime_check_held", "Why notifications of the check are held back. No sample: they are not.",
                         check_held },
         { "quptime_check_stale", "Whether the state may be out of date.", check_stale },
+        { "quptime_check_unstable", "Whether the check is marked as failing some of its requests.",
+                        check_unstable },
+        { "quptime_check_failed_probes_ratio", "Share of the recent probes of this node that failed.",
+                        check_failed_probes },
         { "quptime_check_last_change_timestamp_seconds", "When the state of the check last changed.",
                         check_since },
         { "quptime_check_certificate_expiry_timestamp_seconds", "When the certificate expires.",

@@ -18,6 +18,8 @@ static const char *predicate_of(const CheckInfo *check) {
                 return check->stale_since > 0 ? "was down, and has no current state" : "is down";
         case SERVICE_UP:
                 return "is up";
+        case SERVICE_DEGRADED:
+                return "is up, but unstable";
         case SERVICE_PAUSED:
                 return "is disabled";
         default:

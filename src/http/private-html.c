@@ -5,6 +5,7 @@
 #include "http/private-html.h"
 
 #include "base/text.h"
+#include "display/cells.h"
 #include "display/chart.h"
 #include "display/history-text.h"
 #include "display/text.h"
@@ -100,6 +101,8 @@ ServiceState private_service_state(CheckState state) {
 }
 
 ServiceState private_state_of(const CheckInfo *check) {
+        if (check_is_unstable(check))
+                return SERVICE_DEGRADED;
         return check->check.disabled ? SERVICE_PAUSED : private_service_state(check_info_state(check));
 }
 

@@ -222,14 +222,17 @@ GBytes *private_list_html(const Visit *visit, const ClusterReading *list, const 
 
         survey_init(&survey, visit, list);
         survey.reports = reports;
-        out = private_begin(visit, private_service_state(survey.overview.state), survey.overview.headline);
+        out = private_begin(visit,
+                        survey.overview.is_unstable ? SERVICE_DEGRADED
+                                                    : private_service_state(survey.overview.state),
+                        survey.overview.headline);
         private_paragraph(&out, "reason", survey.overview.more->str);
         private_end_hero(&out, list->node, list->at);
         *hint = g_ascii_toupper(*hint);
         private_paragraph(&out, "warning", hint);
         put_search(&out, &survey);
         for (CheckGroup group = 0; group < GROUP_COUNT; group++) {
-                if (group == GROUP_UP)
+                if (group == GROUP_UNSTABLE)
                         put_alerts(&out, &survey);
                 put_group(&out, &survey, group);
         }

@@ -33,6 +33,8 @@ typedef enum Event {
         EVENT_MAINTENANCE,
         EVENT_ACKNOWLEDGED,
         EVENT_TRANSITION,
+        EVENT_UNSTABLE, /* a check got that mark */
+        EVENT_UNSTABLE_ENDED,
         EVENT_MISSED, /* summary after this node was offline */
         EVENT_DELIVERED,
         EVENT_DELIVERY_RETRY,

@@ -50,6 +50,7 @@ static const Field explained_vote_fields[] = {
         FIELD(ExplainedVote, tls, FIELD_DURATION),
         FIELD(ExplainedVote, first_byte, FIELD_DURATION),
         FIELD(ExplainedVote, certificate_expires, FIELD_TIME),
+        FIELD(ExplainedVote, recent, FIELD_LIST, .object = &recent_probe_type, .max = RECENT_PROBES_MAX),
 };
 const ObjectType explained_vote_type = OBJECT_TYPE(ExplainedVote, "vote", explained_vote_fields);
 
@@ -82,6 +83,8 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, decided_ok, FIELD_UINT),
         FIELD(Explanation, decided_not_ok, FIELD_UINT),
         FIELD(Explanation, decided_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(Explanation, instability, FIELD_STRING, .max = NAME_MAX_BYTES),
+        FIELD(Explanation, unstable_since, FIELD_TIME),
         FIELD(Explanation, could_quote_body, FIELD_BOOL),
         FIELD(Explanation, certificate_expires, FIELD_TIME),
         FIELD(Explanation, certificate_name, FIELD_STRING, .max = NAME_MAX_BYTES),
@@ -108,12 +111,15 @@ static const Field explanation_fields[] = {
         FIELD(Explanation, rounds_needed, FIELD_UINT),
         FIELD(Explanation, voters, FIELD_UINT),
         FIELD(Explanation, majority, FIELD_UINT),
+        FIELD(Explanation, steady_probes, FIELD_UINT),
         FIELD(Explanation, ok, FIELD_UINT),
         FIELD(Explanation, not_ok, FIELD_UINT),
         FIELD(Explanation, abstained, FIELD_UINT),
         FIELD(Explanation, stale, FIELD_BOOL),
         FIELD(Explanation, stale_for, FIELD_DURATION),
         FIELD(Explanation, detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(Explanation, unstable_detail, FIELD_STRING, .max = DETAIL_MAX_BYTES),
+        FIELD(Explanation, dissent, FIELD_STRING, .max = DETAIL_MAX_BYTES),
         FIELD(Explanation, votes, FIELD_LIST, .object = &explained_vote_type, .max = PEERS_MAX),
         FIELD(Explanation, phase, FIELD_STRING, .max = NAME_MAX_BYTES),
         FIELD(Explanation, candidate, FIELD_STRING, .max = NAME_MAX_BYTES),

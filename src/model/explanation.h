@@ -138,6 +138,7 @@ typedef struct Explanation {
         uint64_t rounds_needed;
         uint64_t voters;
         uint64_t majority;
+        uint64_t steady_probes; /* good ones in a row, which end the mark "unstable" */
 
         /* the votes */
         uint64_t ok; /* fresh ones */

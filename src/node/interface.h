@@ -20,6 +20,9 @@ typedef struct ManagerObserver {
          * holds. */
         void (*object_changed)(void *userdata, RecordKind kind, const char *id);
         void (*transition)(void *userdata, const Transition *transition);
+        /* The mark "unstable" began, ended or has another phase. detail may be NULL. */
+        void (*stability)(void *userdata, const Check *check, Instability from, Instability to,
+                        const char *detail);
         void (*delivery)(void *userdata, const Notice *notice, const NoticeItem *item,
                         const Recipient *recipient);
         void (*note)(void *userdata, const StatusNote *note); /* it was added, replaced or withdrawn */

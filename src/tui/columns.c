@@ -142,6 +142,8 @@ static const ListColumn check_columns[N_CHECK_COLUMNS] = {
 static Style state_style(const CheckInfo *check) {
         if (check->stale_since > 0)
                 return STYLE_DIM;
+        if (check_is_unstable(check))
+                return STYLE_NOTICE;
         return check_is(check, CHECK_UP) ? STYLE_GOOD : check_is(check, CHECK_DOWN) ? STYLE_BAD : STYLE_DIM;
 }
 
@@ -167,7 +169,7 @@ static char *state_cell(const CheckInfo *check) {
                 return g_strdup("○ disabled");
         return g_strdup_printf("%s %s%s",
                         check_is(check, CHECK_UP) || check_is(check, CHECK_DOWN) ? "●" : "○",
-                        check_word(check), state_remark(check));
+                        check_marked_word(check), state_remark(check));
 }
 
 static void append_part(GString *text, char *part_consumed) {
@@ -259,10 +261,10 @@ static size_t check_texts(const void *row, const char **ret, size_t max) {
         assert(max >= 6);
 
         ret[n++] = check->check.name;
-        ret[n++] = check_word(check);
+        ret[n++] = check_marked_word(check);
         ret[n++] = check->check.target;
         ret[n++] = check_type_name(&check->check);
-        ret[n++] = check->detail;
+        ret[n++] = check_is_unstable(check) ? check->unstable_detail : check_dissent(check) ?: check->detail;
         ret[n++] = check->stale_since > 0 ? "stale" : "";
         FOREACH (const HoldInfo, hold, check->holds)
                 if (n < max)

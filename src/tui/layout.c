@@ -56,6 +56,7 @@ void layout_count(Layout *layout, const GPtrArray *peers, const GPtrArray *check
         layout->n_offline = overview.n_offline;
         layout->n_down = overview.counts[GROUP_DOWN];
         layout->n_unknown = overview.counts[GROUP_STALE] + overview.counts[GROUP_WAITING];
+        layout->n_unstable = overview.counts[GROUP_UNSTABLE];
         layout->n_failing = overview.n_failing;
         layout->n_pending = 0;
         FOREACH (const AlertInfo, alert, alerts)
@@ -253,7 +254,9 @@ static char *trouble_of(const Layout *layout, Tab tab) {
                 return layout->n_pending > 0 ? g_strdup_printf("%zu pending", layout->n_pending) : NULL;
         if (layout->n_down > 0)
                 return g_strdup_printf("%zu down", layout->n_down);
-        return layout->n_unknown > 0 ? g_strdup_printf("%zu unknown", layout->n_unknown) : NULL;
+        if (layout->n_unknown > 0)
+                return g_strdup_printf("%zu unknown", layout->n_unknown);
+        return layout->n_unstable > 0 ? g_strdup_printf("%zu unstable", layout->n_unstable) : NULL;
 }
 
 /* Variants of a tab title, longest first. Totals are dropped before problems. */
@@ -347,7 +350,8 @@ static char *summary_text(const Layout *layout, Style *ret_style) {
                 age = text_age(usec_sub(layout->now_realtime, layout->read_at));
                 return g_strdup_printf("Last updated %s ago. %s", age, layout->problem);
         }
-        *ret_style = styles[layout->state];
+        *ret_style = layout->state == CHECK_UP && layout->n_unstable > 0 ? STYLE_NOTICE
+                                                                         : styles[layout->state];
         return layout->read_at > 0 ? g_strdup(layout->summary) : NULL;
 }
 

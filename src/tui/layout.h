@@ -26,7 +26,7 @@ typedef struct Layout {
         const char *history_problem; /* why the checks have no bars; borrowed; NULL: none */
         usec_t read_at;              /* when the data was read; 0: never */
         size_t totals[_TAB_MAX];
-        size_t n_offline, n_down, n_unknown, n_pending, n_failing;
+        size_t n_offline, n_down, n_unknown, n_unstable, n_pending, n_failing;
         char *summary; /* Overview.text; NULL: the node is not known or not initialized */
         CheckState state;
         char *failing_alerts; /* NULL: none */

@@ -59,6 +59,7 @@ foreach t : [
         'strangers',
         'redirects',
         'signals',
+        'unstable',
 ] + (curl_tls == 'openssl' ? ['tls_groups'] : [])
         test(
                 t,

@@ -84,10 +84,10 @@ def test_outage():
     return None
 
 
-def assert_down_fires(series, minutes):
-    """minutes: for each one, whether QuptimeCheckDown fires for the check "web"."""
-    expected = [{"expr": 'count by (check) (ALERTS{alertname="QuptimeCheckDown"})', "eval_time": f"{minute}m",
-                 "exp_samples": [{"labels": '{check="web"}', "value": 1}] if fires else []}
+def assert_fires(series, minutes, alert="QuptimeCheckDown", label="check"):
+    """minutes: for each one, whether the alert fires for the check "web"."""
+    expected = [{"expr": f'count by ({label}) (ALERTS{{alertname="{alert}"}})', "eval_time": f"{minute}m",
+                 "exp_samples": [{"labels": f'{{{label}="web"}}', "value": 1}] if fires else []}
                 for minute, fires in enumerate(minutes)]
     with tempfile.NamedTemporaryFile("w") as file:
         json.dump({"rule_files": [str(EXAMPLES / "prometheus-rules.yml")],
@@ -105,17 +105,28 @@ def test_lost_quorum_is_no_recovery():
         labels = f'job="q",instance="{node}"'
         series += [{"series": f"quptime_quorum{{{labels}}}", "values": quorum},
                    {"series": f'quptime_check_up{{{labels},name="web",type="http"}}', "values": up}]
-    assert_down_fires(series, (True, True, False, False))
+    assert_fires(series, (True, True, False, False))
     return None
 
 
 def test_hours_of_an_alert_do_not_silence_prometheus():
     """In minute 0, DOWN waits for the hours of an alert. In minute 1, a window holds it back."""
     labels = 'job="q",instance="a",name="web",type="http"'
-    assert_down_fires([{"series": f"quptime_check_up{{{labels}}}", "values": "0 0"},
-                       {"series": f'quptime_check_held{{{labels},reason="waiting"}}', "values": "1 stale"},
-                       {"series": f'quptime_check_held{{{labels},reason="maintenance"}}', "values": "_ 1"}],
-                      (True, False))
+    assert_fires([{"series": f"quptime_check_up{{{labels}}}", "values": "0 0"},
+                  {"series": f'quptime_check_held{{{labels},reason="waiting"}}', "values": "1 stale"},
+                  {"series": f'quptime_check_held{{{labels},reason="maintenance"}}', "values": "_ 1"}],
+                 (True, False))
+    return None
+
+
+def test_unstable_yields_to_an_outage_and_to_maintenance():
+    """The mark lasts from minute 1 to 4. The check is down in minute 2, and in a window in minute 3."""
+    labels = 'job="q",instance="a",name="web",type="http"'
+    assert_fires([{"series": 'quptime_quorum{job="q",instance="a"}', "values": "1 1 1 1 1 1"},
+                  {"series": f"quptime_check_unstable{{{labels}}}", "values": "0 1 1 1 1 0"},
+                  {"series": f"quptime_check_up{{{labels}}}", "values": "1 1 0 1 1 1"},
+                  {"series": f'quptime_check_held{{{labels},reason="maintenance"}}', "values": "_ _ _ 1 stale"}],
+                 (False, True, False, False, True, False), "QuptimeCheckUnstable", "name")
     return None
 
 

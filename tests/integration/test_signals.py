@@ -21,7 +21,8 @@ from harness import Failure
 from gi.repository import Gio, GLib
 
 NAME, PATH = "org.quptime1", "/org/quptime1"
-SILENT = {"Ok", "Performance", "ResponseTime", "LastSeen", "Pending", "Owed", "Time"}
+SILENT = {"Ok", "Performance", "ResponseTime", "LastSeen", "Pending", "Owed", "Time", "UnstableDetail", "Dissent",
+          "RecentProbes", "RecentFailed"}
 
 
 class CallError(Failure):

@@ -33,7 +33,8 @@ NOW = r"\(cluster version now \d+\)\n"
 # what prints an object or a list: each has a row with JSON
 LISTS = {"status", "why", "node list", "check list", "alert list", "trust list", "config show", "alert render", "monitor",
          "doctor"}
-CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail", "holds"]
+CHECK_KEYS = ["id", "name", "type", "target", "state", "ok", "total", "alerts", "detail", "holds", "instability",
+              "unstable_detail", "dissent"]
 STATUS_KEYS = ["node_id", "term", "master", "quorum", "quorum_live", "quorum_need", "version", "node", "peers", "alerts",
                "checks"]
 ROOT = MANUAL.parents[1]

@@ -6,7 +6,10 @@ import { showError } from "./messages.js";
 
 const TIMES = new Intl.DateTimeFormat(undefined, { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 /** @type {Record<string, Tone>} */
-const TONES = { up: "good", ok: "good", down: "bad", fail: "bad", failed: "bad", warn: "notice", stale: "notice" };
+const TONES = {
+    up: "good", ok: "good", down: "bad", fail: "bad", failed: "bad",
+    warn: "notice", stale: "notice", unstable: "notice",
+};
 
 /** @param {string} word a state, a group, a vote or a verdict */
 export const toneOf = word => TONES[word] ?? "dim";

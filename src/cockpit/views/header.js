@@ -10,7 +10,7 @@ export function header(summary, tabs, current) {
     const rest = summary.text.slice(`${summary.headline}.`.length);
     return [
         el("div", { class: "health", role: "status" },
-            icon(toneOf(summary.state)),
+            icon(toneOf(summary.unstable ? "unstable" : summary.state)),
             el("div", {}, el("h1", {}, summary.headline), el("p", { class: "dim" }, rest))),
         summary.hint && callout("notice", summary.hint),
         mayOnlyRead() && el("p", { class: "small dim" },

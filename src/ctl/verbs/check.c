@@ -34,11 +34,29 @@ static void add_row(Table *table, const CheckInfo *info) {
                 g_string_append_printf(alerts, "%s%s", alerts->len > 0 ? ", " : "", alert->name);
         table_add(table, check->name);
         table_add(table, check_type_name(check));
-        table_add_color(table, check_word(info), check_state_color(info));
+        table_add_color(table, check_marked_word(info), check_state_color(info));
         table_add(table, text_is_set(target) ? target : "-");
         table_add(table, every > 0 ? interval : "-");
         table_add(table, alerts->len > 0 ? alerts->str : "-");
         table_add(table, tags ?: "-");
+}
+
+/* Below the table, because a column would have no room beside the targets. */
+static void print_troubles(const Context *context, const GPtrArray *checks) {
+        g_autoptr(GPtrArray) lines = lines_new();
+
+        FOREACH (const CheckInfo, check, checks) {
+                g_autofree char *reason = NULL;
+
+                if (!check_is_unstable(check) && !check_dissent(check))
+                        continue;
+                if (lines->len == 0)
+                        (void) lines_add(lines);
+                reason = check_reason(check, daemon_time(context));
+                line_printf(lines_add(lines), COLOR_NONE, "%s is %s; %s", check->check.name,
+                                check_marked_word(check), reason);
+        }
+        print_wrapped(lines, wanted_width(context));
 }
 
 static void list_for_people(const Context *context, const GPtrArray *checks, bool with_tags) {
@@ -52,6 +70,7 @@ static void list_for_people(const Context *context, const GPtrArray *checks, boo
         if (!with_tags)
                 table_remove_column(table, "TAGS");
         table_print(table, &style, stdout);
+        print_troubles(context, checks);
 }
 
 static ExitStatus run_list(Context *context, const Arguments *arguments) {

@@ -12,6 +12,7 @@
 #include "ctl/json.h"
 #include "ctl/output.h"
 #include "ctl/verbs.h"
+#include "display/cells.h"
 #include "display/text.h"
 #include "wire/codec.h"
 
@@ -91,8 +92,28 @@ static bool is_wanted(const Monitor *monitor, const char *id, const char *name) 
         return !monitor->checks;
 }
 
-static void on_transition(void *userdata, const ClientTransition *t) {
-        const Monitor *monitor = userdata;
+static void print_transition(const char *time, const char *event, const ClientTransition *t) {
+        g_autofree char *words = g_strdup_printf("%s: %s -> ", t->check, t->from);
+        Color color = g_str_equal(t->to, "up")     ? COLOR_GOOD
+                      : g_str_equal(t->to, "down") ? COLOR_BAD
+                                                   : COLOR_DIM;
+
+        print_text(time, event, words, color, t->to, t->detail);
+}
+
+static void print_stability(const char *time, const char *event, const ClientTransition *t) {
+        const Instability mark = (Instability) instability_from_string(t->to);
+        g_autofree char *words = g_strconcat(t->check, ": ", NULL);
+
+        if (mark == INSTABILITY_NONE)
+                print_text(time, event, words, COLOR_GOOD, "no longer unstable", /* more= */ NULL);
+        else
+                print_text(time, event, words, COLOR_NOTICE, "unstable",
+                                instability_reason(mark, t->detail));
+}
+
+static void print_check_event(const Monitor *monitor, const char *event, const ClientTransition *t,
+                void (*as_text)(const char *time, const char *event, const ClientTransition *t)) {
         g_autofree char *time = NULL;
         usec_t when;
 
@@ -104,16 +125,18 @@ static void on_transition(void *userdata, const ClientTransition *t) {
                                 t->from, "to", t->to, "detail", t->detail, NULL);
                 g_autofree char *members = members_of(json);
 
-                print_json(time, "transition", members);
-        } else {
-                g_autofree char *words = g_strdup_printf("%s: %s -> ", t->check, t->from);
-                Color color = g_str_equal(t->to, "up")     ? COLOR_GOOD
-                              : g_str_equal(t->to, "down") ? COLOR_BAD
-                                                           : COLOR_DIM;
-
-                print_text(time, "transition", words, color, t->to, t->detail);
-        }
+                print_json(time, event, members);
+        } else
+                as_text(time, event, t);
         printed(monitor);
+}
+
+static void on_transition(void *userdata, const ClientTransition *t) {
+        print_check_event(userdata, "transition", t, print_transition);
+}
+
+static void on_stability(void *userdata, const ClientTransition *t) {
+        print_check_event(userdata, "stability", t, print_stability);
 }
 
 static void on_delivery(void *userdata, const ClientDelivery *d) {
@@ -242,6 +265,7 @@ static const ClientObserver observer = {
         .node_only = true,
         .changed = on_changed,
         .transition = on_transition,
+        .stability = on_stability,
         .delivery = on_delivery,
 };
 
@@ -284,7 +308,8 @@ const Verb verb_monitor = {
         .name = "monitor",
         .args = "[ID|NAME]",
         .help = "Show events as they happen",
-        .more = "Events are state changes, notifications, and changes of master, quorum or configuration.\n"
+        .more = "Events are notifications, and changes of state, stability, master, quorum or "
+                "configuration.\n"
                 "If you name checks, only their events are shown. Press Ctrl-C to stop.\n",
         .listed_by = "ListChecks",
         .run = run_monitor,

@@ -283,6 +283,51 @@ static void test_without_a_master_each_speaks_for_itself(void) {
         g_assert_false(vote(e, 2)->counts);
 }
 
+/* The explanation claims that this voter has made n probes. */
+static Explanation *with_probes(Explanation *e, guint voter, unsigned n) {
+        ExplainedVote *claimed = g_ptr_array_index(e->votes, voter);
+
+        claimed->recent = object_list_new(&recent_probe_type);
+        for (unsigned i = 0; i < n; i++)
+                g_ptr_array_add(claimed->recent, recent_probe_new());
+        return e;
+}
+
+static void test_recent_probes_come_from_their_node(void) {
+        _cleanup_(value_unrefp) Value *value = a_value();
+
+        for (unsigned with_master = 0; with_master < 2; with_master++)
+                for (unsigned first = 0; first < 2; first++) {
+                        _cleanup_(explanation_freep) Explanation *e =
+                                        with_probes(explain(value, 1, false, SEC, NULL), 1, 11);
+                        Explanation *answers[] = {
+                                with_probes(with_probes(explain(value, 0, with_master, SEC, NULL), 0, 10), 1,
+                                                50),
+                                with_probes(with_probes(explain(value, 2, false, SEC, NULL), 2, 12), 0, 50),
+                        };
+
+                        explanation_merge(e, answers[first]);
+                        g_assert_null(vote(e, first == 0 ? 2 : 0)->recent);
+                        explanation_merge(e, answers[1 - first]);
+                        for (guint i = 0; i < 3; i++)
+                                g_assert_cmpuint(list_length(vote(e, i)->recent), ==, 10 + i);
+                }
+}
+
+static void test_recent_probes_are_bounded(void) {
+        _cleanup_(value_unrefp) Value *value = a_value();
+
+        for (unsigned n = RECENT_PROBES_MAX; n <= RECENT_PROBES_MAX + 1; n++) {
+                _cleanup_(explanation_freep)
+                                Explanation *e = with_probes(explain(value, 0, true, 0, NULL), 0, n),
+                                            *again = NULL;
+                g_autofree char *text = codec_encode_text(&explanation_type, e);
+                const int r = codec_decode(&explanation_type, text, strlen(text), (void **) &again, NULL);
+
+                g_assert_cmpint(r == 0, ==, n == RECENT_PROBES_MAX);
+        }
+}
+
 static void test_deliveries_are_merged(void) {
         _cleanup_(value_unrefp) Value *value = a_value();
         _cleanup_(delivery_history_freep) DeliveryHistory *history = delivery_history_new();
@@ -470,6 +515,8 @@ int main(int argc, char **argv) {
         g_test_add_func("/explanation/secrets-stay", test_secrets_stay);
         g_test_add_func("/explanation/merge/the-master-counts", test_the_master_counts);
         g_test_add_func("/explanation/merge/without-a-master", test_without_a_master_each_speaks_for_itself);
+        g_test_add_func("/explanation/merge/recent-probes", test_recent_probes_come_from_their_node);
+        g_test_add_func("/explanation/merge/recent-probes-are-bounded", test_recent_probes_are_bounded);
         g_test_add_func("/explanation/merge/deliveries", test_deliveries_are_merged);
         g_test_add_func("/explanation/merge/deliveries-are-cut", test_deliveries_are_cut);
         g_test_add_func("/explanation/merge/a-full-memory", test_a_full_memory);

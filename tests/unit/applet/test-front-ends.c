@@ -28,6 +28,15 @@ static const Situation situations[] = {
         { "u", "", CHECK_UP, "1 check is up", "0" },
         { "uuu", "", CHECK_UP, "All 3 checks are up", "012" },
         { "uup", "", CHECK_UP, "All 3 checks are up", "201", "timeout" },
+        { "un", "", CHECK_UP, "All 2 checks are up", "10", "bravo: connection refused" },
+        { "upf", "", CHECK_UP, "svc2 is up, but unstable", "210",
+                        "12 of the last 40 probes failed: status 502" },
+        { "f", "", CHECK_UP, "svc0 is up, but unstable", "0", "p, unstable" },
+        { "cu", "", CHECK_UP, "svc0 is up, but unstable", "01", "fewer probes fail now" },
+        { "t", "", CHECK_UP, "svc0 is up, but unstable", "0",
+                        "the connection of the node may be the cause" },
+        { "uff", "", CHECK_UP, "2 checks are up, but unstable", "" },
+        { "uF", "", CHECK_DOWN, "svc1 is down", "10", "refused" },
         { "xuu", "", CHECK_UP, "2 checks are up", "120" },
         { "w", "", CHECK_UNKNOWN, "1 check is waiting for the first result", "0" },
         { "wu", "", CHECK_UP, "1 check is up", "10" },
@@ -54,9 +63,17 @@ static const struct {
         char letter;
         CheckState state;
         const char *detail, *hold, *doubt;
+        Instability instability;
+        const char *unstable_detail, *dissent;
 } samples[] = {
         { 'u', CHECK_UP },
         { 'p', CHECK_UP, "timeout" },
+        { 'n', CHECK_UP, "connection refused", .dissent = "bravo: connection refused" },
+        { 'f', CHECK_UP, .instability = INSTABILITY_FAILING,
+                        .unstable_detail = "12 of the last 40 probes failed: status 502" },
+        { 'c', CHECK_UP, .instability = INSTABILITY_SETTLING, .unstable_detail = "of an earlier reading" },
+        { 't', CHECK_UP, .instability = INSTABILITY_UPLINK },
+        { 'F', CHECK_DOWN, "refused", .instability = INSTABILITY_FAILING },
         { 'w', CHECK_UNKNOWN },
         { 'x', CHECK_DOWN }, /* disabled */
         { 'd', CHECK_DOWN, "refused" },
@@ -81,6 +98,10 @@ static CheckInfo *new_check(char letter, unsigned number) {
         check->state = samples[i].state;
         check->since = NOW - USEC_PER_HOUR + number;
         check->detail = g_strdup(samples[i].detail);
+        check->instability = samples[i].instability;
+        check->unstable_since = samples[i].instability != INSTABILITY_NONE ? NOW - USEC_PER_MINUTE : 0;
+        check->unstable_detail = g_strdup(samples[i].unstable_detail);
+        check->dissent = g_strdup(samples[i].dissent);
         check->stale_reason = g_strdup(samples[i].doubt);
         check->stale_since = samples[i].doubt ? NOW - USEC_PER_MINUTE : 0;
         if (samples[i].hold) {
@@ -109,6 +130,10 @@ static void assert_shows(const Situation *situation, const char *text) {
                 rest = after(rest, (char[]){ 's', 'v', 'c', *number, '\0' });
 }
 
+static bool is_unstable(const Situation *situation) {
+        return strstr(situation->headline, "unstable");
+}
+
 static void assert_status(const Situation *situation, const ClusterReading *reading) {
         g_autoptr(GPtrArray) lines = summary_lines(reading, &(SummaryStyle){});
         g_autofree char *json = summary_json(reading, &(SummaryStyle){});
@@ -119,7 +144,8 @@ static void assert_status(const Situation *situation, const ClusterReading *read
                 for (unsigned i = 0; i < line->spans->len; i++)
                         g_string_append(text, g_array_index(line->spans, Span, i).text);
         assert_shows(situation, text->str);
-        g_assert_cmpint(g_array_index(first->spans, Span, 0).color, ==, headline_color(situation->state));
+        g_assert_cmpint(g_array_index(first->spans, Span, 0).color, ==,
+                        is_unstable(situation) ? COLOR_NOTICE : headline_color(situation->state));
         assert_shows(situation, after(json, "\"text\":"));
         g_assert_true(g_str_has_prefix(
                         after(json, "{\"state\":\""), check_state_to_string(situation->state)));
@@ -150,7 +176,8 @@ static void assert_private_view(const Situation *situation, const ClusterReading
         g_autofree char *html = g_strndup(g_bytes_get_data(bytes, NULL), g_bytes_get_size(bytes));
 
         assert_shows(situation, after(html, "<h1>"));
-        g_assert_true(g_str_has_prefix(after(html, "\"hero is-"), classes[situation->state]));
+        g_assert_true(g_str_has_prefix(after(html, "\"hero is-"),
+                        is_unstable(situation) ? "slow" : classes[situation->state]));
         g_assert_null(strstr(html, "quctl"));
 }
 
@@ -176,6 +203,7 @@ static void assert_applet(const Situation *situation, const ClusterReading *read
         assert_shows(situation, text->str);
         g_assert_cmpstr(row_state_to_string(board->summary.state), ==,
                         check_state_to_string(situation->state));
+        g_assert_cmpint(board->summary.is_unstable, ==, is_unstable(situation));
         g_assert_cmpstr(board->summary.hint, ==, reading->node->quorum ? "it is slow; a note is open" : "");
 }
 

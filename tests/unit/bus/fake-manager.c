@@ -332,6 +332,10 @@ int manager_peer_view(Manager *m, const char *node_id, PeerView *ret) {
         return 0;
 }
 
+RecentCounts manager_check_recent(Manager *m, const char *check_id) {
+        return (RecentCounts){};
+}
+
 const ProbeInfo *manager_check_probe(Manager *m, const char *check_id) {
         return NULL;
 }

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "display/why.h"
+
+#define LEGEND ". ok  x failed  ? abstained  "
+
+/* results: the marks that the drawing should have. The probe at index i takes 10 + i ms, a failed one 9
+ * s. */
+static void add_voter(Explanation *explanation, const char *name, const char *results) {
+        ExplainedVote *vote = explained_vote_new();
+
+        vote->name = g_strdup(name);
+        vote->recent = object_list_new(&recent_probe_type);
+        for (size_t i = 0; results[i]; i++) {
+                RecentProbe probe = { OBSERVATION_OK, (10 + i) * USEC_PER_MSEC };
+
+                if (results[i] != '.')
+                        probe = (RecentProbe){ results[i] == 'x' ? OBSERVATION_FAILED
+                                                                 : OBSERVATION_ABSTAINED,
+                                9 * USEC_PER_SEC };
+                g_ptr_array_add(vote->recent, recent_probe_copy(&probe));
+        }
+        explanation->votes = explanation->votes ?: object_list_new(&explained_vote_type);
+        g_ptr_array_add(explanation->votes, vote);
+}
+
+static void assert_drawn(const Explanation *explanation, WhyStyle style, const char *expected) {
+        g_autoptr(GPtrArray) lines = lines_new();
+        g_autoptr(GString) text = g_string_new(NULL);
+
+        why_add_probes(lines, explanation, &style);
+        FOREACH (const Line, line, lines) {
+                for (unsigned i = 0; i < line->spans->len; i++)
+                        g_string_append(text, g_array_index(line->spans, Span, i).text);
+                g_string_append_c(text, '\n');
+        }
+        g_assert_cmpstr(text->str, ==, expected);
+}
+
+static void test_newest_probes_share_a_column(void) {
+        _cleanup_(explanation_freep) Explanation *explanation = explanation_new();
+
+        add_voter(explanation, "alpha", ".........");
+        add_voter(explanation, "東京", "x?x.x");
+        add_voter(explanation, "charlie", "xx");
+        add_voter(explanation, "delta", "");
+        assert_drawn(explanation, (WhyStyle){},
+                        "NODE     FAILED  MEDIAN\n"
+                        "alpha    0/9     14ms    .........\n"
+                        "東京     3/4     13ms        x?x.x\n"
+                        "charlie  2/2     -              xx\n"
+                        "delta    -       -\n" LEGEND "(the last 9, newest on the right)\n"
+                        "A node without probes has not answered, has just started, or runs an older "
+                        "version.\n");
+}
+
+static void test_narrow_terminals_lose_the_oldest(void) {
+        _cleanup_(explanation_freep) Explanation *explanation = explanation_new();
+
+        add_voter(explanation, "alpha", "xx...........................x");
+        add_voter(explanation, "bravo", "x..");
+        assert_drawn(explanation, (WhyStyle){ .width = 43 },
+                        "NODE   FAILED  MEDIAN\n"
+                        "alpha  3/30    25ms    ...................x\n"
+                        "bravo  1/3     12ms                     x..\n" LEGEND
+                        "(the last 20, newest on the right)\n");
+        assert_drawn(explanation, (WhyStyle){ .width = 29, .no_headers = true },
+                        "alpha  3/30  25ms\n"
+                        "x...........................x\n"
+                        "bravo  1/3   12ms\n"
+                        "                          x..\n");
+}
+
+int main(int argc, char *argv[]) {
+        g_test_init(&argc, &argv, NULL);
+        g_test_add_func("/why-probes/aligned", test_newest_probes_share_a_column);
+        g_test_add_func("/why-probes/narrow", test_narrow_terminals_lose_the_oldest);
+        return g_test_run();
+}
