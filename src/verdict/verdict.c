@@ -84,10 +84,10 @@ static void set_voters(Verdict *verdict, CheckVotes *votes, Voters voters, usec_
                 votes->past[i].awaited = 0; /* the slots move */
         votes->majority_at = MAX(votes->majority_at, majority_at);
         ballot_set_voters(&votes->ballot, voters);
-        if (check_votes_slot(verdict, votes, verdict->node_id) < 0)
-                votes->recent = recent_free(votes->recent);
         check_votes_changed(verdict, votes, now_usec);
         check_votes_restart(verdict, votes, now_usec);
+        if (check_votes_slot(verdict, votes, verdict->node_id) < 0)
+                votes->recent = recent_free(votes->recent);
 }
 
 /* The ranks of the nodes move. */
