@@ -13,7 +13,7 @@ import rules_alerts
 import rules_changes
 import rules_lead
 import rules_verdicts
-from records import Records
+from records import DELIVERED, Records
 
 RULES = (*rules_changes.RULES, *rules_lead.RULES, *rules_verdicts.RULES, *rules_alerts.RULES)
 
@@ -46,9 +46,26 @@ def run_went_well(records, _verdict):
             yield f"{line['node']} ended by itself, with {line['code']}"
 
 
+def the_evidence_was_read(records, _verdict):
+    """A rule that finds nothing to check passes. Every run has all of these, so if one is missing, a name in the journal
+    or the layout of a text has changed."""
+    last_document = max(rules_changes.documents(records).items(), default=(0, ""))[1]
+    found = {
+        "a lease": rules_lead.leases(records),
+        "a transition": rules_verdicts.transitions(records),
+        "a message that arrived": rules_alerts.attempts(records),
+        "a delivery in the journal": any(line.get("MESSAGE_ID") == DELIVERED for line in records.journal),
+        "a request of a user": records.client,
+        "the ledger in the last document": rules_changes.ledger_of(last_document),
+        "a check in the last document": "register-0" in rules_changes.names_of(last_document),
+        "a check at the end": records.final and all(final["checks"] for final in records.final),
+    }
+    yield from (f"no rule could read {what}" for what, evidence in found.items() if not evidence)
+
+
 def check(records):
     verdict = Verdict()
-    for rule in (run_went_well, *RULES):
+    for rule in (run_went_well, the_evidence_was_read, *RULES):
         name = rule.__name__.replace("_", " ")
         try:
             verdict.broken += [(name, sentence) for sentence in rule(records, verdict)]

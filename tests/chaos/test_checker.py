@@ -305,6 +305,24 @@ def test_what_cannot_be_read_is_no_pass():
     caught("run went well", lambda s: s.add("fault", t=50, what="instant", kind="ended", node="B", code=1))
 
 
+def test_other_words_blind_no_rule():
+    def rename(story, kind, field, old, new):
+        for line in story.lines[kind]:
+            if field in line:
+                line[field] = line[field].replace(old, new)
+
+    rule = "the evidence was read"
+    caught(rule, lambda s: rename(s, "journal", "MESSAGE_ID", MASTER, "another"))
+    caught(rule, lambda s: rename(s, "journal", "MESSAGE_ID", DELIVERED, "another"))
+    caught(rule, lambda s: rename(s, "document", "text", "body_template:", "body:"))
+    caught(rule, lambda s: rename(s, "document", "text", "  - id: register", "- id: register"))
+    caught(rule, lambda s: s.drop("journal", lambda j: "QUPTIME_TRANSITION" in j))
+    caught(rule, lambda s: (s.lines["mail"].clear(), s.lines["hook"].clear()))
+    caught(rule, lambda s: s.lines["client"].clear())
+    caught(rule, lambda s: [f["checks"].clear() for f in s.lines["final"]])
+    caught("every message is of a transition", lambda s: rename(s, "mail", "subject", "DOWN", "Outage of"))
+
+
 def test_a_seed_is_a_plan():
     for nodes in (3, 5):
         one, again, other = (plan.make(seed, nodes, 30) for seed in (7, 7, 8))
