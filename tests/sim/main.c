@@ -71,7 +71,9 @@ static int run_seeds(uint64_t first, uint64_t last, const Script *script, unsign
         uint64_t n_failed = 0, n_done = 0, seed = first;
         Job jobs[JOBS_MAX];
         unsigned n_jobs = 0;
+        bool has_read_all;
 
+        findings_begin();
         while (seed <= last || n_jobs > 0) {
                 if (seed <= last && n_failed >= n_enough)
                         last = seed - 1;
@@ -88,8 +90,9 @@ static int run_seeds(uint64_t first, uint64_t last, const Script *script, unsign
         if (n_failed > 0)
                 printf("to see one again as a play: tools/sim --seed N%s%s\n", script ? " --scene " : "",
                                 script ? script->name : "");
+        has_read_all = n_done < FINDINGS_SEEDS_MIN || findings_are_complete(tell);
         printf("%" G_GUINT64_FORMAT " passed, %" G_GUINT64_FORMAT " failed\n", n_done - n_failed, n_failed);
-        return n_failed ? EXIT_FAILURE : EXIT_SUCCESS;
+        return n_failed || !has_read_all ? EXIT_FAILURE : EXIT_SUCCESS;
 }
 
 static int run_one(uint64_t seed, const Script *script) {

@@ -8,6 +8,7 @@ quptime_sim = executable(
                 'disk.c',
                 'editors.c',
                 'faults.c',
+                'findings.c',
                 'history-file.c',
                 'history-replay.c',
                 'jobs.c',

@@ -212,7 +212,8 @@ static void judge(Sim *sim, const char *check_id, const GArray *segments, const 
                 for (unsigned k = 0; k < segments->len; k++) {
                         const Segment *segment = &g_array_index(segments, Segment, k);
 
-                        if (segment->kind == TIME_UP && segment->start < to && from < segment->end)
+                        if (finding(FOUND_BLIND_TIME, segment->start < to && from < segment->end) &&
+                                        segment->kind == TIME_UP)
                                 sim_fail(sim, "%s counts as up between %.4f and %.4f, when %s", check_id,
                                                 (double) span.from / 1e6, (double) span.to / 1e6, why);
                 }

@@ -62,7 +62,7 @@ static void read_item(
         g_hash_table_replace(inbox->latest, g_strdup(notice_item_check_id(item)), made);
         /* Chat messages are cut after 20 lines. */
         if (!attempt->has_template && attempt->notice->items->len <= 20 &&
-                        !strstr(attempt->bytes, item->transition->check->name))
+                        !finding(FOUND_NAME, strstr(attempt->bytes, item->transition->check->name)))
                 sim_fail(sim, "%s does not name every check", attempt->name);
         if (is_end(item->event))
                 g_hash_table_remove(inbox->open, item->incident);

@@ -125,7 +125,7 @@ static void judge_report(const Question *question, const char *check_id, const G
         for (unsigned i = 0; i < segments->len; i++) {
                 const Segment *segment = &g_array_index(segments, Segment, i);
 
-                if ((segment->kind == TIME_UP || segment->kind == TIME_DOWN) &&
+                if (finding(FOUND_REPORT, segment->kind == TIME_UP || segment->kind == TIME_DOWN) &&
                                 !was_observed(question->sim, check_id, segment))
                         sim_fail(question->sim,
                                         "the report of n%d says that %s was %s, and that was not observed",
@@ -158,9 +158,9 @@ static void ask_status(const Question *question, const GPtrArray *checks) {
                 _cleanup_(check_view_freep) CheckView *view = NULL;
                 const Knowledge known = knowledge_of_check(&question->now, check->id, &view);
 
-                if (known.doubt == DOUBT_NONE)
+                if (finding(FOUND_STATUS, known.doubt == DOUBT_NONE))
                         judge_state(question, "the status", check, known.state);
-                if (metric_says_up(question, check, view))
+                if (finding(FOUND_METRIC, metric_says_up(question, check, view)))
                         judge_state(question, "a metric", check, CHECK_UP);
         }
 }
@@ -217,13 +217,14 @@ static void judge_service(const Question *question, const PageData *data, const 
         if (service->up > seconds_up)
                 sim_fail(question->sim, "the page of n%d counts time as up for %s that was not observed",
                                 question->node->index, check->id);
-        if (service->state == SERVICE_UP || service->state == SERVICE_DOWN)
+        if (finding(FOUND_PAGE, service->state == SERVICE_UP || service->state == SERVICE_DOWN))
                 judge_state(question, "the page", check,
                                 service->state == SERVICE_UP ? CHECK_UP : CHECK_DOWN);
         FOREACH (const PageIncident, incident, data->incidents)
                 FOREACH (const PageOutage, outage, incident->outages)
-                        if (g_str_equal(outage->service, service->id) && outage->until > 0 &&
-                                        !outage->unobserved &&
+                        if (finding(FOUND_PAGE_RECOVERY, g_str_equal(outage->service, service->id) &&
+                                                                         outage->until > 0 &&
+                                                                         !outage->unobserved) &&
                                         !has_recovered(question->sim, check->id,
                                                         outage->until / USEC_PER_SEC))
                                 sim_fail(question->sim,

@@ -24,6 +24,7 @@ static usec_t election_on_disk(const Sim *sim, const SimNode *node) {
 
 static void sends_ping(Sim *sim, SimNode *node, const SimNode *to, const char *params) {
         node->seen.led_term = number_in(params, "\"term\":");
+        (void) finding(FOUND_PING, node->seen.led_term > 0);
         if (node->seen.led_term <= node->seen.ended_term && !node->has_backlog)
                 sim_fail(sim, "n%d leads after a failed write or a handover", node->index);
 }
@@ -31,24 +32,27 @@ static void sends_ping(Sim *sim, SimNode *node, const SimNode *to, const char *p
 static void sends_pong(Sim *sim, SimNode *node, const SimNode *to, const char *params) {
         usec_t promised = number_in(params, "\"election_timeout\":");
 
-        if (promised == 0 || node->has_backlog)
+        if (!finding(FOUND_PROMISE, promised > 0) || node->has_backlog)
                 return;
         if (promised > election_on_disk(sim, node))
                 sim_fail(sim, "n%d promises a longer silence than it would keep after a restart",
                                 node->index);
+        (void) finding(FOUND_ECHO, number_in(params, "\"sent\":") > 0);
         if (number_in(params, "\"sent\":") == node->seen.ping_sent)
                 node->seen.silent_until = node->seen.ping_received + promised;
 }
 
 static void sends_heartbeat(Sim *sim, SimNode *node, const SimNode *to, const char *params) {
-        if (number_in(params, "\"term\":") > node->disk.term && !node->has_backlog)
+        uint64_t term = number_in(params, "\"term\":");
+
+        if (finding(FOUND_HEARTBEAT, term > 0) && term > node->disk.term && !node->has_backlog)
                 sim_fail(sim, "n%d reports a term that is not on its disk", node->index);
 }
 
 static void sends_vote_request(Sim *sim, SimNode *node, const SimNode *to, const char *params) {
         uint64_t term = number_in(params, "\"term\":");
 
-        if (strstr(params, "\"trial\":true"))
+        if (finding(FOUND_PRE_VOTE, term > 0 && strstr(params, "\"trial\":true")))
                 node->seen.trial_term = term;
         else if (term > node->seen.trial_term && number_in(params, "\"handover\":") == 0)
                 sim_fail(sim, "n%d starts an election without a pre-vote", node->index);
@@ -62,7 +66,8 @@ static void sends_vote(Sim *sim, SimNode *node, const SimNode *to, const char *p
                 sim_fail(sim, "n%d votes within E after its start", node->index);
         if (term == node->seen.false_vote_term)
                 sim_fail(sim, "n%d breaks its silence for a handover of another term", node->index);
-        if (strstr(params, "\"granted\":true") && !strstr(params, "\"trial\":true") &&
+        if (finding(FOUND_GRANTED_VOTE, term > 0 && strstr(params, "\"granted\":true") &&
+                                                        !strstr(params, "\"trial\":true")) &&
                         (disk->term < term || (disk->term == term && strcmp(disk->vote, to->id) != 0)))
                 sim_fail(sim, "n%d grants a vote that is not on its disk", node->index);
 }

@@ -41,8 +41,9 @@ void work_decides(Sim *sim, SimNode *node, const Change *change) {
                 if (strcmp(op->kind, "status") == 0 && n++ == 0)
                         first = op;
         g_free(node->seen.first_of_batch);
-        node->seen.first_of_batch =
-                        n > 1 && !sim->faults && node->disk.stuck_until > 0 ? g_strdup(first->id) : NULL;
+        node->seen.first_of_batch = finding(FOUND_BATCH, n > 1) && !sim->faults && node->disk.stuck_until > 0
+                                                    ? g_strdup(first->id)
+                                                    : NULL;
 }
 
 void work_committed(Sim *sim, SimNode *node, const CoreEffect *effect) {
@@ -200,12 +201,13 @@ void work_sends(Sim *sim, SimNode *node, const SimNode *to, const char *method, 
                 sends_request(sim, node, to, params);
         else if (strcmp(method, METHOD_VIEWS) == 0)
                 node->seen.views_due[to->index] = 0;
-        else if (strcmp(params, "{\"greets\":true}") == 0)
+        else if (finding(FOUND_EMPTY_GREETING, strcmp(params, "{\"greets\":true}") == 0))
                 sends_empty_greeting(sim, node);
 }
 
 void work_receives(Sim *sim, SimNode *node, const SimEvent *message) {
-        if (strcmp(message->method, METHOD_OBSERVE) == 0 && strstr(message->params, "\"greets\":true") &&
+        if (strcmp(message->method, METHOD_OBSERVE) == 0 &&
+                        finding(FOUND_GREETING, strstr(message->params, "\"greets\":true")) &&
                         node_acts(sim, node) && first_check(node) &&
                         value_peer(core_value(node->core), message->from_id))
                 node->seen.views_due[message->from] = sim_clock(sim, node) + VIEWS_WITHIN_USEC;

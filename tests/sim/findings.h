@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* An oracle that looks for a word in a message, or judges only what an output claims, passes if it finds
+ * nothing. So it counts what it has found, and a run of many seeds fails if a count stays 0. */
+
+#include <stdbool.h>
+
+#define FINDINGS_SEEDS_MIN 50 /* fewer seeds may lack a kind by chance */
+
+#define FINDINGS(X)                                                                                         \
+        X(FOUND_PING, "the term of a ping")                                                                 \
+        X(FOUND_PROMISE, "the silence that a pong promises")                                                \
+        X(FOUND_ECHO, "the ping that a pong answers")                                                       \
+        X(FOUND_HEARTBEAT, "the term of a heartbeat")                                                       \
+        X(FOUND_PRE_VOTE, "a request for a pre-vote")                                                       \
+        X(FOUND_GRANTED_VOTE, "a granted vote")                                                             \
+        X(FOUND_GREETING, "a greeting to a new leader")                                                     \
+        X(FOUND_EMPTY_GREETING, "a greeting without observations")                                          \
+        X(FOUND_DECISION, "a decided state")                                                                \
+        X(FOUND_BATCH, "a change with several states")                                                      \
+        X(FOUND_EDIT, "the name of a new check in the differences of an edit")                              \
+        X(FOUND_CUT_FILE, "the alerts in cluster.yaml")                                                     \
+        X(FOUND_NAME, "the name of a check in a message")                                                   \
+        X(FOUND_STATUS, "a current state in the status")                                                    \
+        X(FOUND_METRIC, "a metric that says up")                                                            \
+        X(FOUND_REPORT, "observed time in a report")                                                        \
+        X(FOUND_PAGE, "a current state on a page")                                                          \
+        X(FOUND_PAGE_RECOVERY, "a recovery on a page")                                                      \
+        X(FOUND_BLIND_TIME, "the history of a time that was not observed")
+
+#define FINDING_NAME(name, text) name,
+typedef enum FindingKind { FINDINGS(FINDING_NAME) N_FINDINGS } FindingKind;
+
+void findings_begin(void); /* before the first seed is forked; without it, nothing is counted */
+/* Counts it if it was found. Returns `found`, so it can wrap a condition. */
+bool finding(FindingKind what, bool found);
+/* Prints each kind that no seed has found, and with `tell` all counts. */
+bool findings_are_complete(bool tell);
