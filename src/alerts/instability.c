@@ -6,6 +6,8 @@
 #include "alerts/waits.h"
 #include "cluster/voters.h"
 
+#define FAILING_CALM_FACTOR 6
+
 Instability instability_next(const Holds *holds, const Check *check, const CheckStatus *status) {
         const Instability mark = status->instability;
         const bool may_begin = holds->may_mark && status->state != CHECK_UNKNOWN;
@@ -52,6 +54,17 @@ bool instability_is_known(const Value *value, const char *check_id, const Alert 
                 return incident_is_known(record->object);
         sent = incident_find_alert(record->object, alert->id);
         return sent && sent->knows;
+}
+
+/* If a target fails 30 % of its requests, two rounds fail by chance about four times an hour. With the usual
+ * 10 minutes, most of these outages would get a DOWN and a RECOVERED. So RECOVERED waits for an hour while
+ * the probes keep failing. It must not wait for the end of the mark, or its open DOWN could hide real
+ * outages for weeks. */
+usec_t instability_calm(const Holds *holds, const Check *check) {
+        const CheckStatus *status = value_object(holds->value, RECORD_STATUS, check->id);
+
+        assert(status);
+        return holds->timing->calm * (status->instability == INSTABILITY_FAILING ? FAILING_CALM_FACTOR : 1);
 }
 
 /* An outage also counts after its RECOVERED, while it can reopen. Otherwise a flapping check would get

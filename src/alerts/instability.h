@@ -16,6 +16,8 @@ void instability_clear(CheckStatus *status);
 const Record *instability_find(const Value *value, const char *check_id);
 /* Whether the alert waits for the STABLE of the check. alert: NULL for any alert. */
 bool instability_is_known(const Value *value, const char *check_id, const Alert *alert);
+/* How long a check with the mark must be up before an alert that knows the mark gets RECOVERED. */
+usec_t instability_calm(const Holds *holds, const Check *check);
 
 /* Whether an alert that does not know the mark needs UNSTABLE, unless a window or its hours hold it back. */
 typedef enum UnstableNews {

@@ -145,10 +145,10 @@ static usec_t recovery_delay(Holds *holds, const Incident *incident, const Check
                 const IncidentAlert *sent) {
         if (incident->phase != INCIDENT_UP)
                 return 0;
-        if (incident->reopened && !has_seen_one_outage(check, alert, sent))
-                return holds->timing->calm;
         /* An unstable check is known to flap, so its first outage counts as a second one. */
         if (check && instability_is_known(holds->value, check->id, alert))
+                return instability_calm(holds, check);
+        if (incident->reopened && !has_seen_one_outage(check, alert, sent))
                 return holds->timing->calm;
         if (incident->ack_until > 0 || (check && holds_period(holds, check, /* longer= */ 0)))
                 return holds->timing->grace;

@@ -305,6 +305,25 @@ static void test_flapping_after_unstable(void) {
         cluster_end();
 }
 
+/* If requests fail at random, some rounds fail too. */
+static void test_recovered_waits_while_failing(void) {
+        begin_unstable(3);
+        edit("alert", "ops", "{'after':'0s'}");
+        for (unsigned i = 0; i < 3; i++) {
+                fail_for(MINUTE);
+                break_one_of_three();
+                cluster_play(25 * MINUTE);
+        }
+        cluster_play(30 * MINUTE);
+        assert_mails_so_far("UNSTABLE web; DOWN web");
+        assert_mails(10 * MINUTE, "RECOVERED web");
+        assert_mail_says(0, "still counts as unstable");
+
+        fail_for(MINUTE);
+        assert_mails(20 * MINUTE, "RECOVERED web"); /* no request fails any more */
+        cluster_end();
+}
+
 static void test_unstable_after_recovered(void) {
         begin(3);
         fail_for(2 * MINUTE);
@@ -457,6 +476,7 @@ int main(int argc, char **argv) {
         g_test_add_func("/unstable/cause/one-host", test_one_host_times_out);
         g_test_add_func("/unstable/outage/flapping", test_flapping);
         g_test_add_func("/unstable/outage/flapping-later", test_flapping_after_unstable);
+        g_test_add_func("/unstable/outage/still-failing", test_recovered_waits_while_failing);
         g_test_add_func("/unstable/outage/after-recovered", test_unstable_after_recovered);
         g_test_add_func("/unstable/outage/later-level", test_later_level_gets_no_stable);
         g_test_add_func("/unstable/settings/off", test_off);
