@@ -124,6 +124,7 @@ quptime_truth = executable(
                 'truth-cluster.c',
                 'truth-inbox.c',
                 'truth-lead.c',
+                'truth-partial.c',
                 'truth-rules.c',
                 'truth-score.c',
                 'truth-world.c',

@@ -2,7 +2,8 @@
 
 /* One check's year. On every node the real schedule says when to probe and the real verdict keeps the votes;
  * on the node that leads the verdict judges, its rounds ask the nodes, and a transition is committed and
- * shown to all. The other rules see the very same regular probes, and ask the same world when they retry.
+ * shown to all. There the real notifier sets the mark "unstable", and makes the messages of one alert. The
+ * other rules see the very same regular probes, and ask the same world when they retry.
  *
  * A probe that is ok while all is calm changes nothing but the age of a vote. Such votes are held back and
  * handed over, with their age, before anything else happens: that is how a quiet stretch is skipped. */
@@ -10,6 +11,8 @@
 #include <assert.h>
 #include <stdio.h>
 
+#include "alerts/incidents.h"
+#include "alerts/notifier.h"
 #include "schedule/schedule.h"
 #include "truth.h"
 #include "verdict/verdict.h"
@@ -47,8 +50,9 @@ typedef struct YearNode {
         Schedule *schedule; /* NULL: it does not run */
         Verdict *verdict;
         Aggregator aggregator;
-        usec_t due;  /* of the schedule */
-        usec_t held; /* the end of an ok probe not yet handed over, 0: none */
+        usec_t due;      /* of the schedule */
+        usec_t held;     /* the end of an ok probe not yet handed over, 0: none */
+        unsigned n_held; /* such probes, that one included */
         guint next_crash;
 } YearNode;
 
@@ -57,6 +61,7 @@ typedef struct Year {
         WorldTarget *target;
         const YearOptions *options;
         Tale *tales;
+        GArray *messages;
         YearCounts *counts;
 
         usec_t now;
@@ -69,9 +74,11 @@ typedef struct Year {
         guint next_lead;
         int leader; /* -1: nobody */
         uint64_t term;
+        Notifier *notifier; /* of the leader */
+        Outbox *outbox;
         Value *value;
         CheckState state;
-        uint64_t n_transitions;
+        bool is_marked;
         bool calm;
         unsigned round_causes, last_causes; /* of what failed in this round and the one before */
 } Year;
@@ -163,24 +170,82 @@ static Value *first_value(const Year *year) {
         check->timeout = year->target->timeout;
         check->revision = 1;
         delta_put_object(delta, RECORD_CHECK, check);
+        /* The year begins with a target that is known to be up. */
+        delta_put_object(delta, RECORD_STATUS,
+                        check_status_copy(&(CheckStatus){ .check_id = (char *) CHECK_ID,
+                                        .state = CHECK_UP,
+                                        .transitions = 1,
+                                        .was_known = true }));
+        delta_put_object(delta, RECORD_ALERT,
+                        alert_copy(&(Alert){ .id = (char *) "mail",
+                                        .type_name = (char *) "smtp",
+                                        .is_default = true,
+                                        .smtp_to = (char *[]){ (char *) "ann@example.com", NULL } }));
         apply(&value, delta);
         return value;
 }
 
-static void commit_state(Year *year, CheckState state) {
-        CheckStatus *status = check_status_new();
-        Delta *delta = delta_new();
+static void commit(Year *year, Delta *delta_consumed) {
+        const CheckStatus *status;
 
-        year->state = state;
-        status->check_id = g_strdup(CHECK_ID);
-        status->state = state;
-        status->transitions = ++year->n_transitions;
-        status->was_known = true;
-        delta_put_object(delta, RECORD_STATUS, status);
-        apply(&year->value, delta);
+        apply(&year->value, delta_consumed);
+        status = value_object(year->value, RECORD_STATUS, CHECK_ID);
+        if (year->is_marked != (status->instability != INSTABILITY_NONE)) {
+                year->is_marked = !year->is_marked;
+                year->counts->marks += year->is_marked;
+                say(year, year->leader, "%s the mark \"unstable\"", year->is_marked ? "sets" : "clears");
+        }
+        year->state = status->state;
+        outbox_set_value(year->outbox, year->value, year->now, year->now);
         for (unsigned k = 0; k < year->options->n_nodes; k++)
                 if (year->nodes[k].up)
                         verdict_configure(year->nodes[k].verdict, year->value, year->now);
+}
+
+static void commit_state(Year *year, CheckState state) {
+        Transition *transition = &(Transition){ .check = (Check *) value_check(year->value, CHECK_ID),
+                .from = year->state,
+                .to = state,
+                .term = year->term,
+                .when = year->now };
+
+        commit(year, incidents_on_transitions(year->value, &transition, 1, &rule_timing_default, NULL));
+}
+
+/* The service accepts each message at once. */
+static void deliver(Year *year) {
+        Delta *delta = delta_new();
+        size_t n;
+        Record *const *records = value_slice(year->value, RECORD_NOTICE, &n);
+
+        for (size_t i = 0; i < n; i++) {
+                const Notice *notice = records[i]->object;
+
+                FOREACH (const NoticeItem, item, notice->items) {
+                        say(year, year->leader, "sends %s", notice_event_to_string(item->event));
+                        g_array_append_val(year->messages, ((TruthMessage){ year->now, item->event }));
+                }
+                delta_delete(delta, RECORD_NOTICE, notice->id);
+        }
+        commit(year, delta);
+}
+
+static void notify(Year *year) {
+        _cleanup_(delta_freep) Delta *delta =
+                        notifier_plan(year->notifier, year->value, year->term, year->now, year->now);
+
+        if (!delta || delta_is_empty(delta))
+                return;
+        commit(year, TAKE_PTR(delta));
+        notifier_answered(year->notifier, CHANGE_DONE, year->now);
+        deliver(year);
+}
+
+static usec_t leader_deadline(const Year *year) {
+        if (year->leader < 0)
+                return USEC_INFINITY;
+        return MIN(verdict_next_deadline(year->nodes[year->leader].verdict),
+                        notifier_deadline(year->notifier));
 }
 
 /* ---- probes and observations ---- */
@@ -194,7 +259,25 @@ static Observation *make_observation(const Year *year, const Outcome *outcome, u
         observation->result = outcome->result;
         observation->detail = g_strdup("");
         observation->age = year->now - outcome->end;
+        observation->track = outcome->has_track ? track_record_copy(&outcome->track) : NULL;
         return observation;
+}
+
+/* track may be NULL. */
+static void keep_track(Outcome *outcome, const TrackRecord *track) {
+        outcome->has_track = track;
+        outcome->track = track ? *track : (TrackRecord){};
+        outcome->track.reason = NULL;
+}
+
+/* The node adds the probe to its recent ones, and notes in the outcome what they show. */
+static void remember(YearNode *node, Outcome *outcome) {
+        Observation observation = { .check_id = (char *) CHECK_ID, .result = outcome->result };
+
+        verdict_note_own_probe(
+                        node->verdict, &observation, rule_timing_default.calm, outcome->end, outcome->end);
+        keep_track(outcome, observation.track);
+        (void) track_record_free(observation.track);
 }
 
 static void start_probe(Year *year, unsigned k, uint64_t round) {
@@ -204,6 +287,7 @@ static void start_probe(Year *year, unsigned k, uint64_t round) {
         year->counts->probes++;
         if (year->calm && outcome.result == OBSERVATION_OK) {
                 node->held = outcome.end;
+                node->n_held++;
                 return;
         }
         push(year, (Event){ .at = outcome.end,
@@ -223,10 +307,14 @@ static void leave_calm(Year *year) {
         for (unsigned k = 0; k < year->options->n_nodes; k++) {
                 YearNode *node = &year->nodes[k];
                 Outcome outcome = { .result = OBSERVATION_OK, .end = node->held };
+                /* More good probes in a row would change nothing. */
+                const unsigned n_held = MIN(node->n_held, STEADY_PROBES + 1);
 
-                node->held = 0;
+                node->held = node->n_held = 0;
                 if (outcome.end == 0 || !node->up)
                         continue;
+                for (unsigned i = 1; i < n_held; i++)
+                        remember(node, &(Outcome){ .result = OBSERVATION_OK, .end = year->now });
                 if (outcome.end > year->now) {
                         push(year, (Event){ .at = outcome.end,
                                                    .kind = EVENT_PROBED,
@@ -235,6 +323,7 @@ static void leave_calm(Year *year) {
                                                    .outcome = outcome });
                         continue;
                 }
+                remember(node, &outcome);
                 verdict_observe(node->verdict, node->id, make_observation(year, &outcome, 0), year->now);
                 if (year->leader >= 0 && year->leader != (int) k)
                         verdict_observe(year->nodes[year->leader].verdict, node->id,
@@ -246,7 +335,7 @@ static void leave_calm(Year *year) {
 
 static bool is_calm(const Year *year) {
         if (year->options->patient || year->state != CHECK_UP || year->leader < 0 || year->events->len > 0 ||
-                        verdict_next_deadline(year->nodes[year->leader].verdict) != USEC_INFINITY ||
+                        year->is_marked || leader_deadline(year) != USEC_INFINITY ||
                         !aggregator_is_calm(&year->nodes[year->leader].aggregator))
                 return false;
         for (size_t i = 0; i < N_ONE_HOST; i++)
@@ -327,6 +416,7 @@ static void settle(Year *year) {
                 g_autoptr(GPtrArray) effects = NULL;
 
                 verdict_tick(verdict, year->now);
+                notify(year);
                 effects = verdict_take_effects(verdict);
                 if (effects->len == 0)
                         return;
@@ -347,7 +437,7 @@ static void on_observed(Year *year, const Event *event) {
                 tell_original(year, event->node, &event->outcome);
 }
 
-static void on_probed(Year *year, const Event *event) {
+static void on_probed(Year *year, Event *event) {
         YearNode *node = &year->nodes[event->node];
         g_autofree char *text = NULL;
         usec_t at;
@@ -355,7 +445,13 @@ static void on_probed(Year *year, const Event *event) {
         if (!node->up || node->life != event->life)
                 return;
 
-        text = outcome_to_string(&event->outcome);
+        remember(node, &event->outcome);
+        if (event->round == 0 && event->outcome.result == OBSERVATION_FAILED &&
+                        verdict_wants_extra_probe(node->verdict, CHECK_ID, year->now)) {
+                schedule_hasten(node->schedule, CHECK_ID, year->now);
+                node->due = schedule_next_deadline(node->schedule);
+        }
+        text = year->options->verbose ? outcome_to_string(&event->outcome) : NULL;
         say(year, (int) event->node, "%s %" G_GUINT64_FORMAT ": %s",
                         event->round > 0 ? "answers round" : "probed", event->round & UINT32_MAX, text);
         if (event->round > 0 && event->outcome.result == OBSERVATION_FAILED)
@@ -510,14 +606,15 @@ static void greet(Year *year, unsigned k) {
         own = verdict_own_observations(node->verdict, year->now);
         for (guint i = 0; i < own->len; i++) {
                 const Observation *observation = g_ptr_array_index(own, i);
+                Outcome outcome = { .result = observation->result, .end = year->now - observation->age };
 
+                keep_track(&outcome, observation->track);
                 push(year, (Event){ .at = at,
                                            .kind = EVENT_GREETED,
                                            .node = k,
                                            .term = year->term,
                                            .round = observation->round,
-                                           .outcome = { .result = observation->result,
-                                                           .end = year->now - observation->age } });
+                                           .outcome = outcome });
         }
 }
 
@@ -530,6 +627,7 @@ static void on_lead(Year *year) {
                 if (year->nodes[year->leader].up)
                         verdict_follow(year->nodes[year->leader].verdict, year->now);
                 year->leader = -1;
+                year->notifier = notifier_free(year->notifier);
                 year->next_lead++;
                 return;
         }
@@ -538,6 +636,9 @@ static void on_lead(Year *year) {
         year->term = lead->term;
         say(year, year->leader, "leads in term %" G_GUINT64_FORMAT, year->term);
         verdict_lead(year->nodes[year->leader].verdict, year->term, year->now);
+        year->notifier = notifier_new(year->nodes[year->leader].id, &rule_timing_default,
+                        year->nodes[year->leader].verdict, year->outbox);
+        notifier_set_may_mark(year->notifier, true);
         for (unsigned k = 0; k < year->options->n_nodes; k++)
                 greet(year, k);
 }
@@ -566,11 +667,9 @@ static void step(Year *year, usec_t deadline, usec_t lead, usec_t event) {
 
 static void run(Year *year) {
         for (;;) {
-                usec_t lead = next_lead(year), event = next_event(year), deadline = USEC_INFINITY, next;
+                usec_t lead = next_lead(year), event = next_event(year), deadline = leader_deadline(year);
+                usec_t next = MIN(MIN(lead, event), deadline);
 
-                if (year->leader >= 0)
-                        deadline = verdict_next_deadline(year->nodes[year->leader].verdict);
-                next = MIN(MIN(lead, event), deadline);
                 for (unsigned k = 0; k < year->options->n_nodes; k++)
                         next = MIN(next, MIN(year->nodes[k].due, next_crash(year, k)));
                 if (next >= year->world->end)
@@ -587,15 +686,18 @@ static void run(Year *year) {
 }
 
 void year_run(World *world, WorldTarget *target, const YearOptions *options, Tale tales[static _RULE_MAX],
-                YearCounts *counts) {
+                GArray *messages, YearCounts *counts) {
         Year year = {
                 .world = world,
                 .target = target,
                 .options = options,
                 .tales = tales,
+                .messages = messages,
                 .counts = counts,
                 .now = TRUTH_BEGIN,
                 .leader = -1,
+                .outbox = outbox_new(rule_timing_default.gather),
+                .state = CHECK_UP,
         };
 
         assert(options->n_nodes <= TRUTH_NODES_MAX);
@@ -611,10 +713,11 @@ void year_run(World *world, WorldTarget *target, const YearOptions *options, Tal
         year.value = first_value(&year);
         for (unsigned k = 0; k < options->n_nodes; k++)
                 node_start(&year, k);
-        commit_state(&year, CHECK_UP); /* the year begins with a target that is known to be up */
 
         run(&year);
 
+        (void) notifier_free(year.notifier);
+        (void) outbox_free(year.outbox);
         for (unsigned k = 0; k < options->n_nodes; k++) {
                 (void) schedule_free(year.nodes[k].schedule);
                 (void) verdict_free(year.nodes[k].verdict);

@@ -120,8 +120,10 @@ GArray *leads_new(World *world, unsigned n_nodes) {
 
         p.leads = g_array_new(FALSE, FALSE, sizeof(Lead));
         for (unsigned k = 0; k < n_nodes; k++) {
-                gather(changes, &world->nodes[k].bursts, k, GIVEN_UP_AFTER);
-                gather(changes, &world->nodes[k].cuts, k, 0);
+                if (n_nodes > 1) { /* a single node leads without an uplink */
+                        gather(changes, &world->nodes[k].bursts, k, GIVEN_UP_AFTER);
+                        gather(changes, &world->nodes[k].cuts, k, 0);
+                }
                 gather(changes, &world->nodes[k].crashes, k, 0);
         }
         g_array_sort(changes, compare_changes);

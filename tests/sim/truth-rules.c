@@ -26,6 +26,16 @@ const char *rule_name(Rule rule) {
 
 /* ---- what people are told ---- */
 
+void tales_init(Tale tales[static _RULE_MAX]) {
+        for (size_t i = 0; i < _RULE_MAX; i++)
+                tales[i].pages = g_array_new(FALSE, FALSE, sizeof(TruthPage));
+}
+
+void tales_done(Tale tales[static _RULE_MAX]) {
+        for (size_t i = 0; i < _RULE_MAX; i++)
+                g_array_unref(tales[i].pages);
+}
+
 bool tale_is_down(const Tale *tale) {
         return tale->pages->len > 0 && g_array_index(tale->pages, TruthPage, tale->pages->len - 1).down;
 }

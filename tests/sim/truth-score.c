@@ -166,11 +166,9 @@ static int compare_usec(gconstpointer a, gconstpointer b) {
         return x < y ? -1 : x > y;
 }
 
-usec_t score_delay(const Score *score, OutageKind kind, double quantile) {
-        GArray *delays = score->delays[kind];
-
-        if (delays->len == 0)
+uint64_t truth_quantile(GArray *values, double quantile) {
+        if (values->len == 0)
                 return USEC_INFINITY;
-        g_array_sort(delays, compare_usec);
-        return g_array_index(delays, usec_t, (guint) ((double) (delays->len - 1) * quantile + 0.5));
+        g_array_sort(values, compare_usec);
+        return g_array_index(values, uint64_t, (guint) ((double) (values->len - 1) * quantile + 0.5));
 }

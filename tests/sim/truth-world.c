@@ -471,6 +471,9 @@ static Outcome answered(Attempt *attempt) {
                                                 ? ready
                                                 : attempt->deadline,
                                 cause_of(spell));
+        if (ready >= target->partial.start && ready < target->partial.end &&
+                        chance(target->seed, 700 + attempt->k, ready) < target->partial.level)
+                return failed(attempt, ready, CAUSE_PARTIAL);
         return (Outcome){ .result = OBSERVATION_OK, .end = ready };
 }
 
@@ -504,6 +507,7 @@ char *causes_to_string(unsigned causes) {
                 "resolver",
                 "slow",
                 "loss",
+                "partial",
         };
         GString *s = g_string_new(NULL);
 

@@ -5,6 +5,9 @@
 #include "truth.h"
 
 #define DAY (24 * USEC_PER_HOUR)
+#define DAYS_PER_UNSTABLE                                                                                   \
+        (20 * 365) /* of one check, at least, if its target has only outages and slow hours */
+#define TRIALS_PER_CHECK 2
 
 typedef struct Settings {
         uint64_t seed;
@@ -20,6 +23,7 @@ typedef struct Ledger {
         Score scores[_RULE_MAX];
         YearCounts counts;
         bool broken;
+        uint64_t n_unstable;            /* messages */
         uint64_t n_restarts, n_outages; /* of the targets */
         GPtrArray *incidents;           /* of char *, quptime's */
         GPtrArray *pages;               /* quptime's: a GArray of Page for each check */
@@ -52,19 +56,21 @@ static void tell_incidents(Ledger *ledger, const GArray *told, unsigned number, 
         }
 }
 
-static void tales_init(Tale tales[static _RULE_MAX]) {
-        for (size_t i = 0; i < _RULE_MAX; i++)
-                tales[i].pages = g_array_new(FALSE, FALSE, sizeof(TruthPage));
-}
+static bool are_same_messages(const GArray *a, const GArray *b) {
+        for (guint i = 0; i < MIN(a->len, b->len); i++) {
+                const TruthMessage *x = &g_array_index(a, TruthMessage, i),
+                                   *y = &g_array_index(b, TruthMessage, i);
 
-static void tales_done(Tale tales[static _RULE_MAX]) {
-        for (size_t i = 0; i < _RULE_MAX; i++)
-                g_array_unref(tales[i].pages);
+                if (x->at != y->at || x->event != y->event)
+                        return false;
+        }
+        return a->len == b->len;
 }
 
 /* Whether skipping the quiet stretches changes anything. */
-static bool skips_nothing_that_matters(
-                World *world, WorldTarget *target, const YearOptions *options, const Tale *tales) {
+static bool skips_nothing_that_matters(World *world, WorldTarget *target, const YearOptions *options,
+                const Tale *tales, const GArray *messages) {
+        g_autoptr(GArray) other_messages = g_array_new(FALSE, FALSE, sizeof(TruthMessage));
         YearOptions patient = *options;
         YearCounts counts = {};
         Tale others[_RULE_MAX];
@@ -72,7 +78,7 @@ static bool skips_nothing_that_matters(
 
         patient.patient = true;
         tales_init(others);
-        year_run(world, target, &patient, others, &counts);
+        year_run(world, target, &patient, others, other_messages, &counts);
         for (unsigned i = 0; i < _RULE_MAX; i++) {
                 same = same && tales[i].pages->len == others[i].pages->len;
                 for (guint j = 0; same && j < tales[i].pages->len; j++) {
@@ -85,6 +91,10 @@ static bool skips_nothing_that_matters(
                         printf("skipping quiet stretches changes the pages of: %s\n", rule_name(i));
         }
         tales_done(others);
+        if (!are_same_messages(messages, other_messages)) {
+                printf("skipping quiet stretches changes the messages\n");
+                return false;
+        }
         return same;
 }
 
@@ -99,15 +109,19 @@ static void count_troubles(Ledger *ledger, const WorldTarget *target) {
 
 static void run_check(const Settings *settings, World *world, unsigned number, const YearOptions *options,
                 Ledger *ledger) {
+        g_autoptr(GArray) messages = g_array_new(FALSE, FALSE, sizeof(TruthMessage));
         Tale tales[_RULE_MAX];
         WorldTarget target;
 
         world_target_init(&target, world, number, settings->interval, settings->timeout);
         tales_init(tales);
-        year_run(world, &target, options, tales, &ledger->counts);
-        if (settings->asserts && number == 0 && !skips_nothing_that_matters(world, &target, options, tales))
+        year_run(world, &target, options, tales, messages, &ledger->counts);
+        if (settings->asserts && number == 0 &&
+                        !skips_nothing_that_matters(world, &target, options, tales, messages))
                 ledger->broken = true;
         count_troubles(ledger, &target);
+        for (guint i = 0; i < messages->len; i++)
+                ledger->n_unstable += g_array_index(messages, TruthMessage, i).event == NOTICE_UNSTABLE;
         g_ptr_array_add(ledger->pages, g_array_ref(tales[RULE_QUPTIME].pages));
         for (size_t i = 0; i < _RULE_MAX; i++) {
                 g_autoptr(GArray) told = g_array_new(FALSE, FALSE, sizeof(Trouble));
@@ -135,10 +149,11 @@ static void run_all(const Settings *settings, World *world, unsigned n_nodes, Le
         }
         for (unsigned i = 0; i < settings->n_checks; i++)
                 run_check(settings, world, i, &options, ledger);
-        printf("\n%u nodes, %u checks every %.0f s with a time-out of %.0f s, %u days, seed "
+        printf("\n%u %s, %u checks every %.0f s with a time-out of %.0f s, %u days, seed "
                "%" G_GUINT64_FORMAT ": %" G_GUINT64_FORMAT " probes, %" G_GUINT64_FORMAT
                " outages, %" G_GUINT64_FORMAT " restarts of less than 4 s, %u leads\n",
-                        n_nodes, settings->n_checks, (double) settings->interval / (double) USEC_PER_SEC,
+                        n_nodes, n_nodes == 1 ? "node" : "nodes", settings->n_checks,
+                        (double) settings->interval / (double) USEC_PER_SEC,
                         (double) settings->timeout / (double) USEC_PER_SEC, settings->n_days, settings->seed,
                         ledger->counts.probes, ledger->n_outages, ledger->n_restarts, leads->len);
 }
@@ -149,7 +164,7 @@ static void print_delays(const Score *score, OutageKind kind) {
         static const double quantiles[] = { 0.5, 0.9, 0.99, 1.0 };
 
         for (size_t i = 0; i < G_N_ELEMENTS(quantiles); i++) {
-                usec_t delay = score_delay(score, kind, quantiles[i]);
+                usec_t delay = truth_quantile(score->delays[kind], quantiles[i]);
 
                 if (delay == USEC_INFINITY)
                         printf(" |  -  ");
@@ -208,8 +223,6 @@ static bool holds(const Ledger *ledger, unsigned n_nodes) {
         const Score *own = &ledger->scores[RULE_QUPTIME], *original = &ledger->scores[RULE_ORIGINAL];
         const Score *first = &ledger->scores[RULE_FIRST];
 
-        if (ledger->broken)
-                return false;
         if (own->false_down > 0 || own->restarts > 0 || own->missed > 0 || own->beyond_calm > 0) {
                 printf("%u nodes: quptime's promise does not hold\n", n_nodes);
                 return false;
@@ -221,8 +234,38 @@ static bool holds(const Ledger *ledger, unsigned n_nodes) {
         return true;
 }
 
+/* A single node has no bound, because it cannot tell a poor path from a poor target. */
+static bool print_unstable(const Settings *settings, const Ledger *ledger, unsigned n_nodes) {
+        const uint64_t n_days = (uint64_t) settings->n_checks * settings->n_days;
+        const bool is_rare = n_nodes == 1 || ledger->n_unstable * DAYS_PER_UNSTABLE <= n_days;
+
+        printf("\nin %.1f years of checks: %" G_GUINT64_FORMAT " marks \"unstable\", %" G_GUINT64_FORMAT
+               " UNSTABLE\n",
+                        (double) n_days / 365, ledger->counts.marks, ledger->n_unstable);
+        if (!is_rare)
+                printf("that is more than one UNSTABLE in 20 years\n");
+        return is_rare;
+}
+
+/* Returns whether the promises hold. A single node's DOWN is not judged, because its test of its own uplink
+ * is not simulated. */
+static bool print_all(const Settings *settings, const World *world, const Ledger *ledger, unsigned n_nodes) {
+        const PartialOptions partial = { settings->seed, n_nodes, TRIALS_PER_CHECK * settings->n_checks,
+                settings->interval, settings->timeout };
+        bool good = print_unstable(settings, ledger, n_nodes) && !ledger->broken;
+
+        if (n_nodes > 1) {
+                print_ledger(ledger);
+                good = inbox_print(world, ledger->pages) && good;
+                good = (!settings->asserts || holds(ledger, n_nodes)) && good;
+        }
+        if (n_nodes <= 3)
+                good = partial_print(&partial) && good;
+        return good;
+}
+
 static bool run(const Settings *settings) {
-        static const unsigned sizes[] = { 3, 5 };
+        static const unsigned sizes[] = { 1, 3, 5 };
         bool good = true;
         World world;
 
@@ -234,16 +277,12 @@ static bool run(const Settings *settings) {
                         continue;
                 ledger_init(&ledger);
                 run_all(settings, &world, sizes[i], &ledger);
-                if (settings->only_check < 0) {
-                        print_ledger(&ledger);
-                        ledger.broken |= !inbox_print(&world, ledger.pages);
-                }
-                if (settings->asserts)
-                        good = holds(&ledger, sizes[i]) && good;
+                if (settings->only_check < 0)
+                        good = print_all(settings, &world, &ledger, sizes[i]) && good;
                 ledger_done(&ledger);
         }
         world_done(&world);
-        return good;
+        return good || !settings->asserts;
 }
 
 int main(int argc, char **argv) {
@@ -257,7 +296,7 @@ int main(int argc, char **argv) {
                 { "days", 0, 0, G_OPTION_ARG_INT, &days, "How long (default: 365)", "N" },
                 { "interval", 0, 0, G_OPTION_ARG_INT, &interval, "Seconds (default: 30)", "N" },
                 { "timeout", 0, 0, G_OPTION_ARG_INT, &timeout, "Seconds (default: 10)", "N" },
-                { "nodes", 0, 0, G_OPTION_ARG_INT, &nodes, "Only 3 or only 5", "N" },
+                { "nodes", 0, 0, G_OPTION_ARG_INT, &nodes, "Only 1, 3 or 5", "N" },
                 { "check", 0, 0, G_OPTION_ARG_INT, &only, "Only this one, telling what happens", "N" },
                 { "at", 0, 0, G_OPTION_ARG_DOUBLE, &at, "two minutes before and after", "SECONDS" },
                 { "assert", 0, 0, G_OPTION_ARG_NONE, &asserts, "Fail unless quptime keeps its promise",

@@ -12,11 +12,13 @@
  *   truth-cluster.c  a check's year: quptime's schedule and verdict rooms, and the other rules beside them
  *   truth-score.c    what each page was worth
  *   truth-inbox.c    what one person receives
+ *   truth-partial.c  targets that fail a share of their requests
  *   truth.c          arguments and tables */
 
 #include <glib.h>
 
 #include "base/usec.h"
+#include "model/notice.h"
 #include "model/observation.h"
 
 #define TRUTH_NODES_MAX 5
@@ -31,6 +33,7 @@ typedef enum SpellKind {
         SPELL_SILENT,   /* an outage: a black hole */
         SPELL_HUNG,     /* an outage: takes connections and never answers */
         SPELL_SLOW,     /* level: the median answer, as a share of the time-out */
+        SPELL_PARTIAL,  /* level: the share of the requests that get an error */
         SPELL_BURST,    /* level: loss of packets, each way */
         SPELL_CUT,      /* nothing passes */
         SPELL_AWAY      /* of a node: it does not run */
@@ -58,6 +61,7 @@ typedef enum Cause {
         CAUSE_RESOLVER = 1 << 4,
         CAUSE_SLOW = 1 << 5,
         CAUSE_LOSS = 1 << 6, /* near the target, or a single packet */
+        CAUSE_PARTIAL = 1 << 7,
 } Cause;
 
 typedef struct WorldNode {
@@ -79,6 +83,7 @@ typedef struct WorldTarget {
         usec_t interval, timeout;
         Line states; /* restarts and outages */
         Line slow, bursts;
+        Spell partial; /* empty, except in truth-partial.c */
         struct {
                 usec_t rtt;
                 Line bursts, cuts;
@@ -89,6 +94,8 @@ typedef struct Outcome {
         ObservationResult result; /* abstained: the node could not ask; rules without that notion: failed */
         usec_t end;
         unsigned causes; /* of Cause, unless ok */
+        bool has_track;
+        TrackRecord track; /* of the node that made the probe, without a reason */
 } Outcome;
 
 void world_init(World *world, uint64_t seed, usec_t length);
@@ -180,12 +187,21 @@ typedef enum Rule {
 #define N_ONE_HOST (_RULE_MAX - RULE_FIRST)
 extern const OneHost one_host_rules[N_ONE_HOST];
 const char *rule_name(Rule rule);
+void tales_init(Tale tales[static _RULE_MAX]);
+void tales_done(Tale tales[static _RULE_MAX]);
 
 /* ---- a check's year ---- */
 
 typedef struct YearCounts {
         uint64_t probes, asked, rounds, transitions;
+        uint64_t marks; /* "unstable" */
 } YearCounts;
+
+/* An event that quptime sends to an alert without a delay. */
+typedef struct TruthMessage {
+        usec_t at;
+        NoticeEvent event;
+} TruthMessage;
 
 typedef struct YearOptions {
         unsigned n_nodes;
@@ -195,9 +211,9 @@ typedef struct YearOptions {
         usec_t tell_from, tell_until;
 } YearOptions;
 
-/* pages of every rule are appended to tales */
+/* pages of every rule are appended to tales, and quptime's TruthMessages to messages */
 void year_run(World *world, WorldTarget *target, const YearOptions *options, Tale tales[static _RULE_MAX],
-                YearCounts *counts);
+                GArray *messages, YearCounts *counts);
 
 /* ---- what it was worth ---- */
 
@@ -230,9 +246,22 @@ usec_t truth_bound(const WorldTarget *target, unsigned n_nodes, OutageKind kind)
 /* told: of Trouble, appended */
 void score_add(Score *score, World *world, WorldTarget *target, const Tale *tale, const YearOptions *options,
                 GArray *told);
-usec_t score_delay(const Score *score, OutageKind kind, double quantile); /* USEC_INFINITY: none */
+/* values: of uint64_t; they are sorted. USEC_INFINITY: there is none. */
+uint64_t truth_quantile(GArray *values, double quantile);
 
 /* ---- what one person receives ---- */
 
 /* pages: a GArray of Page for each check. Returns false if the messages break a promise. */
 bool inbox_print(const World *world, const GPtrArray *pages);
+
+/* ---- targets that fail a share of their requests ---- */
+
+typedef struct PartialOptions {
+        uint64_t seed;
+        unsigned n_nodes, n_trials;
+        usec_t interval, timeout;
+} PartialOptions;
+
+/* Returns false if they are named too late for the default interval, if they cause too many messages, or
+ * if a message has no end. */
+bool partial_print(const PartialOptions *options);
